@@ -1,5 +1,5 @@
 //! What a node knows about staff access beyond the configuration: revoked tokens and the identities that accounts
-//! are bound to. Never verifies a token.
+//! are bound to.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicU64;

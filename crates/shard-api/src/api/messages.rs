@@ -1,4 +1,4 @@
-//! Everything that can reach a shard's worker, as one closed list. Never says what comes of it.
+//! All messages that a shard's worker and the matchmaker can receive, and the channels for their replies.
 
 use std::fmt;
 use std::sync::Arc;
@@ -16,21 +16,21 @@ use crate::store::journal::epoch_start::Chain;
 use crate::types::routing::{Availability, Estimate, RequestId, RoutingRequest};
 use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId};
 
-/// Where the result of a change goes.
+/// Where the result of an act is sent.
 #[derive(Debug)]
 pub enum Reply {
-    /// To a caller who waits.
+    /// To a waiting caller.
     Once(oneshot::Sender<Result<Receipt, RequestError>>),
-    /// To a connection, under its own number.
+    /// To a connection's mailbox, with the request's tag.
     Mail(Mailbox, u64),
-    /// To somebody who hears also that no result will come from here.
+    /// To a [`ReplySink`], which is also notified if the worker ends without a result.
     Sink(PendingReply),
-    /// To nobody: the worker asked itself.
+    /// Nowhere, because the worker made the request itself.
     Nobody,
 }
 
 impl Reply {
-    /// Gives the result; a caller who is gone gets nothing.
+    /// Sends the result. It is dropped if the caller is gone.
     pub fn give(self, result: Result<Receipt, RequestError>) {
         match self {
             Self::Once(to) => drop(to.send(result)),
@@ -43,29 +43,29 @@ impl Reply {
     }
 }
 
-/// Who waits for results, each under a number.
+/// Receives the results of several requests, each identified by a tag.
 pub trait ReplySink: Send + Sync + 'static {
     fn answered(&self, tag: u64, result: Result<Receipt, RequestError>);
 
-    /// The worker has ended and gives no result. What was asked may be stored all the same: the next owner is asked again,
-    /// under the same id.
+    /// The worker ended without a result. The act may still be stored, so the caller must retry it at the
+    /// next owner with the same id.
     fn lost(&self, tag: u64);
 }
 
-/// One result that is waited for. When it goes without having been given, it is lost.
+/// A reply that is owed to a [`ReplySink`]. Dropping it without a result calls [`ReplySink::lost`].
 pub struct PendingReply {
     to: Option<Arc<dyn ReplySink>>,
     tag: u64,
 }
 
 impl PendingReply {
-    /// Waits under a number.
+    /// A reply to the request with this tag.
     #[must_use]
     pub fn new(to: Arc<dyn ReplySink>, tag: u64) -> Self {
         Self { to: Some(to), tag }
     }
 
-    /// Nobody waits any more, and nothing is lost.
+    /// Discards the reply without notifying the sink.
     pub fn forget(mut self) {
         self.to = None;
     }
@@ -91,31 +91,31 @@ impl fmt::Debug for PendingReply {
     }
 }
 
-/// A question about a session that changes nothing, or an attachment.
+/// A read of a session, or a subscription to its events.
 #[derive(Debug)]
 pub enum Query {
-    /// Stream from here on.
+    /// Subscribes to the session's events.
     Attach {
-        /// Above this seq.
+        /// Only events after this seq are sent.
         from: Seq,
         to: Mailbox,
-        /// Answered with the published seq.
+        /// Receives the last published seq.
         reply: oneshot::Sender<Result<Seq, RequestError>>,
     },
-    /// Events of the past.
+    /// Reads a page of published events.
     Page {
-        /// Above this seq.
+        /// Only events after this seq are returned.
         from: Seq,
-        /// At most this many.
+        /// The maximum number of events.
         limit: usize,
         reply: oneshot::Sender<Result<EventPage, RequestError>>,
     },
-    /// How it stands.
+    /// Reads the session's state.
     Summary(oneshot::Sender<Result<Summary, RequestError>>),
 }
 
 impl Query {
-    /// Up to where the caller knows everything.
+    /// The last seq that the caller already has.
     #[must_use]
     pub const fn from(&self) -> Seq {
         match self {
@@ -124,7 +124,7 @@ impl Query {
         }
     }
 
-    /// Answers that there is no result.
+    /// Responds with an error.
     pub fn refuse(self, error: RequestError) {
         match self {
             Self::Attach { reply, .. } => drop(reply.send(Err(error))),
@@ -149,71 +149,69 @@ pub struct ErasureOrder {
     pub reply: oneshot::Sender<Result<Marker, RequestError>>,
 }
 
-/// Something for a worker.
+/// A message to a shard's worker.
 #[derive(Debug)]
 pub enum Msg {
-    /// Something for a session.
     Session(SessionId, ToSession),
-    /// Something for an agent's journal.
     Agent(AgentId, ToAgent),
     /// The matchmaker's estimates for waiting sessions of this shard.
     Estimates(Vec<(SessionId, Estimate)>),
-    /// Shards have changed their owners: what was said to others may have been said to nobody, and is said again.
+    /// Shards have changed owners, so pending messages to other journals may be lost and must be sent again.
     OwnersChanged,
-    /// Say when the journals of the active list have been read.
+    /// Requests a reply once the journals of the active list have been read.
     Recovered(oneshot::Sender<()>),
     Published(PublishedQuery),
     Import(Box<super::background::import::ToImporter>),
     Erase(Box<ErasureOrder>),
     /// The maintenance jobs have used up their timestamps, so the shard needs a new epoch.
     RenewEpoch,
-    /// End, when nothing is in flight any more or so much time has passed. Nothing new is decided.
+    /// Stops accepting input, and ends the worker when nothing is in flight or the timeout has passed.
     Stop(oneshot::Sender<()>, Duration),
 }
 
-/// Something for a session.
+/// A message to a session.
 #[derive(Debug)]
 pub enum ToSession {
     Act(Principal, ActRequest, Reply),
     Query(Principal, Query),
-    /// An agent's journal speaks; the answer goes back to it.
+    /// A message from an agent's journal, which receives the reply.
     Agent(AgentId, FromAgent),
-    /// A connection is gone.
+    /// The connection has closed.
     Detach(Mailbox),
 }
 
-/// Something for an agent's journal.
+/// A message to an agent's journal.
 #[derive(Debug)]
 pub enum ToAgent {
     Act(MessageId, AgentAct, Reply),
-    /// A session's errand; the answer goes back to it.
+    /// A command from a session, which receives the reply.
     Errand(SessionId, AgentInput),
-    /// The matchmaker proposes; the answer goes back to it.
+    /// A proposal from the matchmaker, which receives the reply.
     Reserve(ReservationId, AgentInput),
-    /// A session's answer.
+    /// A session's reply about a reservation.
     Told(ReservationId, ReservationReply),
-    /// How they stand.
+    /// Reads the agent's state.
     Summary(oneshot::Sender<Result<AgentSummary, RequestError>>),
-    /// Stream from here on; the device counts as connected.
+    /// Subscribes a device to new events. It counts as connected while it is attached.
     Attach(String, Mailbox, oneshot::Sender<Result<(), RequestError>>),
-    /// A connection is gone.
+    /// The connection has closed.
     Detach(Mailbox),
 }
 
-/// What the matchmaker hears.
+/// A message to the matchmaker.
 #[derive(Debug)]
 pub enum ToMatchmaker {
-    /// A session seeks an agent.
+    /// A session requests an agent.
     Seek(SessionId, Box<RoutingRequest>),
     /// A session withdraws a request.
     Unseek(RequestId),
     /// An agent is signed in.
     Announce(AgentId, Availability),
-    /// An agent is not signed in any more.
+    /// An agent has signed out.
     Gone(AgentId),
-    /// An agent's journal answered a proposal.
+    /// An agent's journal accepted or rejected a proposal.
     Answered(ReservationId, Result<(), AgentRefusal>),
-    /// Shards have changed their owners: a proposal that nobody has answered may have been made to nobody.
+    /// Shards have changed owners, so unanswered proposals may be lost.
     OwnersChanged,
     /// A session's queue position and estimated wait.
     Position(SessionId, oneshot::Sender<Option<Estimate>>),

@@ -1,6 +1,6 @@
 //! Requests to the owner of a journal and their results, with their field numbers between nodes (see
-//! [`crate::codec`]), and the traits for owners, other nodes and shard ownership. [`super::router`] finds the
-//! owner.
+//! [`crate::codec`]), and the traits for owners, other nodes and shard ownership. The router in the crate
+//! `holdfast-shard` finds the owner.
 
 pub mod access;
 pub mod background;

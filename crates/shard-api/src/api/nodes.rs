@@ -1,4 +1,5 @@
-//! The ports to who owns what and to other nodes. The real ones are a node's; tests and simulations have others.
+//! The traits for looking up shard owners and for calling other nodes. The server implements them with the
+//! cluster, and tests and simulations substitute their own.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,7 +10,7 @@ use futures_util::stream::BoxStream;
 use super::Wait;
 use crate::limits;
 
-/// Who owns a shard, as a node knows it.
+/// A shard's owner, according to this node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Owner {
     /// This node, at this epoch.
@@ -20,12 +21,12 @@ pub enum Owner {
     Nobody,
 }
 
-/// What a node knows of who owns what. It may be old; it never goes back.
+/// This node's view of shard ownership. It may be stale, but never reverts to an older state.
 pub trait Owners: Send + Sync + 'static {
-    /// Who owns a shard.
+    /// The current owner of a shard.
     fn owner(&self, shard: u16) -> Owner;
 
-    /// Ends when the owner of the shard is another than this one; at once if it is already.
+    /// Completes as soon as the shard's owner differs from `from`.
     fn changed(&self, shard: u16, from: Owner) -> Wait<()>;
 
     /// All other nodes that are up.
@@ -54,31 +55,31 @@ impl<T: SharedOwners> Owners for Arc<T> {
     }
 }
 
-/// What a node asks another for.
+/// The kind of a call to another node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Method {
-    /// A [`super::request::Request`]; answered with a [`crate::wire::Answer`].
+    /// A [`super::request::Request`], whose response is a [`crate::wire::Answer`].
     Call,
-    /// A [`crate::wire::PeerNote`]; answered with nothing.
+    /// A [`crate::wire::PeerNote`]. The response is empty.
     Note,
-    /// A `StreamFrame` of the router: one frame up a stream; answered with nothing once it has its place.
+    /// A `StreamFrame` from the router to a stream's owner. The empty response confirms that it is queued.
     Up,
 }
 
-/// There is no answer; what was asked may have been done.
+/// No response arrived. The other node may still have executed the call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the other node did not respond")]
 pub struct Lost;
 
-/// The way to other nodes.
+/// The transport to other nodes.
 pub trait Peers: Send + Sync + 'static {
-    /// Asks a node.
+    /// Calls a node, with the timeout `within`.
     fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>>;
 
-    /// Opens a stream that a node feeds; it ends when the node ends it, or is lost.
+    /// Opens a stream of messages from a node. It ends when the node closes it or the link is lost.
     ///
     /// # Errors
-    /// When there is no way to the node now.
+    /// The node is currently unreachable.
     fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost>;
 
     /// The configured round-trip time between sites; `None` if the cluster has one site.

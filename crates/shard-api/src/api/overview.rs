@@ -379,10 +379,10 @@ impl Overview {
             let is_open = line.waits.is_none();
             (is_open, is_open && line.overdue.is_none(), line.waits.unwrap_or(line.since), line.id)
         });
-        let mut told: HashMap<(String, bool), usize> = HashMap::new();
+        let mut counts: HashMap<(String, bool), usize> = HashMap::new();
         let mut known = HashSet::new();
         self.sessions.retain(|line| {
-            let count = told.entry((line.unit.clone(), line.waits.is_some())).or_default();
+            let count = counts.entry((line.unit.clone(), line.waits.is_some())).or_default();
             *count += 1;
             *count <= LINES_OF_UNIT && known.insert(line.id)
         });

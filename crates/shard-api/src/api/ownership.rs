@@ -1,4 +1,5 @@
-//! The port to the agreement on the map. The real one is the crate `holdfast-cluster`; tests and simulations have others.
+//! The trait for the replicated ownership map. The server implements it with Raft (`holdfast-cluster`), and
+//! tests and simulations substitute their own.
 
 use std::sync::Arc;
 
@@ -8,23 +9,25 @@ use holdfast_ownership::{Answer, Command};
 use crate::api::Wait;
 use crate::runtime::watch;
 
-/// The outcome of a proposal is not known; proposing it again adds nothing.
+/// The outcome of a proposal is unknown. Proposals are idempotent, so a retry is safe.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the ownership map did not respond: {0}")]
 pub struct ProposalUnknown(pub String);
 
-/// The agreement on the map.
+/// The replicated log of changes to the ownership map.
 pub trait OwnershipLog: Send + Sync + 'static {
-    /// The map, as new as this node knows it.
+    /// The latest map that this node knows.
     fn view(&self) -> Arc<View>;
 
-    /// Sees a number that grows with every change of the map.
+    /// Subscribes to a counter that grows with every change of the map.
     fn changed(&self) -> watch::Receiver<u64>;
 
-    /// Proposes a change. What the map refuses is an answer that changes nothing.
+    /// Proposes a change. A rejected command is not an error: it returns an `Answer` and leaves the map
+    /// unchanged.
     fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>>;
 
-    /// Whether this node hears no majority of those who vote, so that nothing it proposes is agreed on. Whoever cannot tell says no.
+    /// Whether this node has lost contact with the Raft quorum, so that its proposals cannot commit. Defaults
+    /// to `false`.
     fn is_alone(&self) -> bool {
         false
     }

@@ -1,4 +1,4 @@
-//! Which shard a journal lives in: a stable, documented hash. Never changes for the life of a cluster.
+//! Assigns journals to shards by a documented hash. Stored data depends on it, so it must never change.
 
 use xxhash_rust::xxh3::xxh3_64;
 

@@ -1,5 +1,5 @@
 //! The configuration on this node: the active version with its secrets resolved, and a summary of earlier
-//! versions. Never parses and never stores.
+//! versions.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -32,19 +32,19 @@ pub struct Centers {
     /// Versions that background consumers asked for, the latest first; `None` if unreadable.
     pub(super) cached_versions: futures_util::lock::Mutex<VecDeque<(u64, Option<Arc<Center>>)>>,
     secret_directory: SecretDirectory,
-    /// The standard responses in force.
+    /// The active standard responses.
     responses: ArcSwap<Document>,
-    /// The version in force, for whoever waits for another.
+    /// Publishes the number of the active version.
     renewed: watch::Sender<u64>,
-    /// What was seen last of the hours of each service.
-    hours: Mutex<BTreeMap<String, Seen>>,
+    /// The latest check of each service's opening hours.
+    hours: Mutex<BTreeMap<String, HoursCheck>>,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Known {
     /// The active version as it was parsed.
     declared: Arc<Center>,
-    /// The same with its secrets resolved and the people who signed in through a provider.
+    /// The same with its secrets resolved, and with the single sign-on users.
     current: Arc<Center>,
     secret_files: Arc<SecretFiles>,
     /// From the process settings, for a configuration without `[messaging]`.
@@ -56,14 +56,14 @@ struct Known {
     mask_history: Arc<MaskHistory>,
     former: Arc<Former>,
     people: Arc<BTreeMap<AgentId, Person>>,
-    /// The newest change of people that is among them.
+    /// The number of the last row that `people` includes.
     people_seen: u64,
     passwords: Arc<Overrides>,
     /// The number of the last row that `passwords` includes.
     passwords_seen: u64,
 }
 
-/// What a service hides from everybody, and what more from bots.
+/// A service's masks for storage, and its additional masks for bots.
 #[derive(Debug, Default)]
 pub(super) struct ServiceMasks {
     all: Masks,
@@ -72,7 +72,7 @@ pub(super) struct ServiceMasks {
 
 impl ServiceMasks {
     pub(super) fn of(center: &Center, service: &Service) -> Self {
-        // Below level 2 nothing could say that something was hidden.
+        // Below level 2, an event cannot record that its text was masked.
         if center.level < 2 {
             return Self::default();
         }
@@ -82,7 +82,7 @@ impl ServiceMasks {
 
 impl Known {
     /// Derives `current`.
-    fn settle(&mut self) {
+    fn derive_current(&mut self) {
         let mut current = self.declared.with_people(&self.people);
         passwords::apply(&mut current, &self.passwords);
         self.secret_errors = Arc::new(current.resolve_secrets(&self.secret_files));
@@ -92,7 +92,8 @@ impl Known {
 
     /// Logs each secret that has become unavailable, and when all are available again.
     fn log_secrets(&self, before: &Self) {
-        let (errors, before) = (&self.secret_errors, &before.secret_errors);
+        let errors = &self.secret_errors;
+        let before = &before.secret_errors;
         for (key, why) in errors.iter().filter(|(key, why)| before.get(*key) != Some(*why)) {
             tracing::error!(
                 error = format!("{key}: {why}"),
@@ -112,13 +113,13 @@ impl Known {
     }
 }
 
-/// Whether a service is open, as of a minute.
+/// Whether a service is open, cached for one minute and configuration version.
 #[derive(Clone, Copy, Debug)]
-struct Seen {
+struct HoursCheck {
     version: u64,
     minute: u64,
     open: bool,
-    /// When it was seen to close; 0 if it was closed when it was first looked at.
+    /// When this node saw it close; 0 if it is open, or was already closed at the first check.
     closed_at: Time,
 }
 
@@ -129,11 +130,11 @@ pub struct Place {
     current: Arc<Center>,
     service: String,
     masks: Arc<ServiceMasks>,
-    seen: Seen,
+    seen: HoursCheck,
 }
 
 impl Centers {
-    /// With the empty configuration only.
+    /// Starts with the empty configuration.
     #[must_use]
     pub fn new(secret_directory: SecretDirectory) -> Self {
         Self {
@@ -159,26 +160,27 @@ impl Centers {
         let before = self.known.load_full();
         let mut known = Known::clone(&before);
         let result = change(&mut known);
-        let (version, known) = (known.current.version, Arc::new(known));
+        let version = known.current.version;
+        let known = Arc::new(known);
         self.known.store(known.clone());
         known.log_secrets(&before);
         self.renewed.send_if_modified(|active| std::mem::replace(active, version) != version);
         result
     }
 
-    /// The version in force.
+    /// The active version.
     #[must_use]
     pub fn current(&self) -> Arc<Center> {
         self.known.load().current.clone()
     }
 
-    /// The standard responses in force.
+    /// The active standard responses.
     #[must_use]
     pub fn responses(&self) -> Arc<Document> {
         self.responses.load_full()
     }
 
-    /// Puts standard responses in force, unless newer ones are.
+    /// Activates these standard responses, unless newer ones are active.
     pub fn set_responses(&self, document: Document) {
         let new = Arc::new(document);
         self.responses.rcu(|known| if known.version < new.version { new.clone() } else { known.clone() });
@@ -200,12 +202,13 @@ impl Centers {
             if center.version > known.declared.version + 1 {
                 former.unread_below = center.version;
             }
-            (known.declared, known.masks) = (Arc::new(center), masks);
+            known.declared = Arc::new(center);
+            known.masks = masks;
             for (name, masks) in known.masks.iter() {
                 Arc::make_mut(&mut known.mask_history).add(known.declared.version, name, &masks.all);
             }
             known.secret_files = Arc::new(secret_files);
-            known.settle();
+            known.derive_current();
             true
         })
     }
@@ -237,7 +240,7 @@ impl Centers {
 
     /// Records that the versions from `version` to below `below` are read. `center` is that version, if it is
     /// readable.
-    pub(super) fn add_former(&self, (version, below): (u64, u64), center: Option<&Center>) {
+    pub(super) fn add_former(&self, version: u64, below: u64, center: Option<&Center>) {
         self.change(|known| {
             let former = Arc::make_mut(&mut known.former);
             if let Some(center) = center {
@@ -268,22 +271,22 @@ impl Centers {
         self.change(|known| {
             if known.declared.version == version {
                 known.secret_files = Arc::new(files);
-                known.settle();
+                known.derive_current();
                 tracing::info!(version, "secret files changed and were reloaded");
             }
         });
     }
 
-    /// Adds what has changed of people, up to a number.
+    /// Adds the changes of single sign-on users up to row `seen`.
     pub fn add_people(&self, seen: u64, changed: Vec<(AgentId, Person)>) {
         self.change(|known| {
             Arc::make_mut(&mut known.people).extend(changed);
             known.people_seen = known.people_seen.max(seen);
-            known.settle();
+            known.derive_current();
         });
     }
 
-    /// The newest change of people that is known.
+    /// The number of the last row of single sign-on users that was read.
     #[must_use]
     pub fn people_seen(&self) -> u64 {
         self.known.load().people_seen
@@ -295,7 +298,7 @@ impl Centers {
             if seen > known.passwords_seen {
                 Arc::make_mut(&mut known.passwords).extend(changed);
                 known.passwords_seen = seen;
-                known.settle();
+                known.derive_current();
             }
         });
     }
@@ -311,23 +314,23 @@ impl Centers {
         known.people_seen + known.passwords_seen
     }
 
-    /// Whether an agent stands in no file.
+    /// Whether an agent has no `[agent.NAME]` table, as is the case for a single sign-on user.
     #[must_use]
     pub fn is_person(&self, agent: &AgentId) -> bool {
         !self.known.load().declared.agents.contains_key(agent)
     }
 
-    /// Somebody who signed in by an identity provider.
+    /// A single sign-on user.
     #[must_use]
     pub fn person(&self, agent: &AgentId) -> Option<Person> {
         self.known.load().people.get(agent).cloned()
     }
 
-    /// Ends when another version than this one is in force.
+    /// Completes when a version other than `known` is active.
     pub fn renewed(&self, known: u64) -> impl Future<Output = ()> + Send + 'static {
         let mut version = self.renewed.subscribe();
         async move {
-            // A sender that is gone was the node's: it has ended.
+            // The sender is dropped only when the node stops.
             if version.wait_for(|version| *version != known).await.is_err() {
                 std::future::pending::<()>().await;
             }
@@ -357,9 +360,9 @@ impl Centers {
         people.chain(known.former.workbins.iter().cloned()).collect()
     }
 
-    /// A service as those see it who are in it: in the version in force. One that is gone is seen as the latest version had it: an open
-    /// interaction must always find rules to end by. `None` when no version that was read had the service,
-    /// or, for a new session, when it was removed.
+    /// A service as the active version defines it. An open session needs rules to end by, so it gets a
+    /// removed service as the last version that had it defined it. `None` if no version that was read had the
+    /// service, or if it was removed and the session `begins` now.
     #[must_use]
     pub fn place(&self, service: &str, begins: bool, now: Time) -> Option<Place> {
         let known = self.known.load();
@@ -378,16 +381,18 @@ impl Centers {
             current: known.current.clone(),
             service: service.to_owned(),
             masks: masks.clone(),
-            seen: self.look(center, service, now),
+            seen: self.check_hours(center, service, now),
         })
     }
 
-    /// Whether the service is open, worked out once a minute.
-    fn look(&self, center: &Center, service: &str, now: Time) -> Seen {
-        let always = Seen { version: 0, minute: 0, open: true, closed_at: Time(0) };
+    /// Whether the service is open. It is computed at most once a minute.
+    fn check_hours(&self, center: &Center, service: &str, now: Time) -> HoursCheck {
+        let always = HoursCheck { version: 0, minute: 0, open: true, closed_at: Time(0) };
         let name = center.services.get(service).and_then(|service| service.hours.as_ref());
         let Some(hours) = name.and_then(|name| center.hours.get(name)) else { return always };
-        let (version, minute, mut all) = (center.version, now.0 / 60_000, self.hours.lock());
+        let version = center.version;
+        let minute = now.0 / 60_000;
+        let mut all = self.hours.lock();
         let before = all.get(service).copied();
         if let Some(seen) = before.filter(|seen| (seen.version, seen.minute) == (version, minute)) {
             return seen;
@@ -399,7 +404,7 @@ impl Centers {
             Some(seen) if seen.open => now,
             Some(seen) => seen.closed_at,
         };
-        let seen = Seen { version, minute, open, closed_at };
+        let seen = HoursCheck { version, minute, open, closed_at };
         all.insert(service.to_owned(), seen);
         seen
     }
@@ -418,32 +423,32 @@ impl Place {
         &self.of.queues[&self.service().queue]
     }
 
-    /// What the service hides.
+    /// The masks that the service applies before storage.
     #[must_use]
     pub fn masks(&self) -> &Masks {
         &self.masks.all
     }
 
-    /// What more it hides from bots.
+    /// The additional masks for what it sends to bots.
     #[must_use]
     pub fn bot_masks(&self) -> &Masks {
         &self.masks.bots
     }
 
-    /// Whether it is within the opening hours.
+    /// Whether the service is within its opening hours.
     #[must_use]
     pub fn open(&self) -> bool {
         self.seen.open
     }
 
-    /// When this node saw it close, by a clock that is so much ahead; 0 when it did not.
+    /// When this node saw the service close, by a clock that is `ahead` milliseconds ahead; 0 if it did not.
     #[must_use]
     pub fn closed_at(&self, ahead: i64) -> Time {
         let at = self.seen.closed_at;
         if at > Time(0) { at.moved(ahead) } else { at }
     }
 
-    /// The version in force, also where the service is gone.
+    /// The active version, even if it no longer has the service.
     #[must_use]
     pub fn center(&self) -> &Center {
         &self.current

@@ -1,4 +1,4 @@
-//! Which configuration a session lives by, and when its service closed.
+//! Tests which configuration version applies to a session, and the closing time of its service.
 
 use super::centers::Centers;
 use super::secrets::SecretDirectory;
@@ -19,7 +19,7 @@ fn version(version: u64, nick: &str, limit: u32, more: &str) -> Center {
 }
 
 #[test]
-fn everybody_lives_by_the_version_in_force() {
+fn open_sessions_use_the_active_version() {
     let centers = Centers::new(SecretDirectory::default());
     centers.add(version(1, "Ann", 5, ""), SecretFiles::new());
     centers.add(version(2, "Anna", 9, "[queue.new]\nunit = \"u\"\n"), SecretFiles::new());
@@ -29,7 +29,7 @@ fn everybody_lives_by_the_version_in_force() {
 }
 
 #[test]
-fn a_service_that_is_gone_is_as_it_was_last_for_those_who_are_in_it() {
+fn a_removed_service_keeps_its_last_rules_for_open_sessions() {
     let centers = Centers::new(SecretDirectory::default());
     centers.add(version(2, "Ann", 4, ""), SecretFiles::new());
     centers.add(version(3, "Ann", 5, ""), SecretFiles::new());
@@ -39,7 +39,7 @@ fn a_service_that_is_gone_is_as_it_was_last_for_those_who_are_in_it() {
 }
 
 #[test]
-fn the_moment_of_closing_is_known_whoever_closes_it() {
+fn the_closing_time_is_recorded_for_opening_hours_and_for_a_new_version() {
     let open = |days: &str| format!("[hours.h]\nzone = \"UTC\"\nopen = [\"{days} 00:00-00:02\"]\n");
     let with = |number, days: &str| {
         let mut center = version(number, "Ann", 5, &open(days));

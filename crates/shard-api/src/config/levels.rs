@@ -1,5 +1,6 @@
-//! Raises what all nodes of the cluster understand. What an older release cannot read is written only when none is left, and from then on
-//! none can join: so the level is raised when a configuration needs it, not before, and an upgrade can be taken back until then.
+//! Raises the cluster's storage level. Data of a new level is written only when no node of an older release
+//! is left, and from then on none can join. The level is therefore raised only when a configuration needs it,
+//! so that an upgrade can be rolled back until then.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,27 +15,27 @@ use crate::runtime::Runtime;
 #[derive(Clone)]
 pub struct Levels {
     runtime: Arc<dyn Runtime>,
-    /// `None` is a single node: nobody else reads what it writes.
+    /// `None` on a single node, whose data no other node reads.
     map: Option<Arc<dyn OwnershipLog>>,
 }
 
-/// Why a level is not raised yet.
+/// Why a level cannot be raised yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TooEarly {
-    /// These nodes are of an older release.
+    /// These nodes run an older release.
     Older(Vec<String>),
-    /// The cluster did not agree in time; trying it again does no harm.
+    /// The proposal did not commit in time. A retry is safe.
     Unknown,
 }
 
 impl Levels {
-    /// Of a single node.
+    /// For a single node.
     #[must_use]
     pub const fn single(runtime: Arc<dyn Runtime>) -> Self {
         Self { runtime, map: None }
     }
 
-    /// Of a cluster.
+    /// For a member of a cluster.
     #[must_use]
     pub const fn of(runtime: Arc<dyn Runtime>, map: Arc<dyn OwnershipLog>) -> Self {
         Self { runtime, map: Some(map) }
@@ -53,22 +54,23 @@ impl Levels {
         self.map.as_ref().is_none_or(|map| older(&map.view().map, level).is_empty())
     }
 
-    /// Raises it, so that no older release joins from here on.
+    /// Raises the level, so that no older release can join any more.
     ///
     /// # Errors
-    /// When a node does not understand the level, also one that is down, for it may come back as it was; or when the map does not answer.
+    /// A node does not support the level, or the proposal times out. Nodes that are down count too, because
+    /// they may return with the same release.
     pub async fn raise(&self, level: u32) -> Result<(), TooEarly> {
         let Some(map) = &self.map else { return Ok(()) };
         let raised = Box::pin(raise(&**map, level));
-        let late = self.runtime.sleep(Duration::from_millis(limits::PROPOSE_WITHIN));
-        match futures_util::future::select(raised, late).await {
+        let timeout = self.runtime.sleep(Duration::from_millis(limits::PROPOSE_WITHIN));
+        match futures_util::future::select(raised, timeout).await {
             futures_util::future::Either::Left((raised, _)) => raised,
             futures_util::future::Either::Right(_) => Err(TooEarly::Unknown),
         }
     }
 }
 
-/// Goes on until the map has the level, or somebody stands in the way.
+/// Proposes the level until the map has it, or has a node that does not support it.
 async fn raise(map: &dyn OwnershipLog, level: u32) -> Result<(), TooEarly> {
     let mut changed = map.changed();
     loop {
@@ -80,7 +82,7 @@ async fn raise(map: &dyn OwnershipLog, level: u32) -> Result<(), TooEarly> {
         if !older.is_empty() {
             return Err(TooEarly::Older(older));
         }
-        // Before the first node has joined there is nobody to understand anything.
+        // Wait for the first node to join, because only then is it known which level is supported.
         if !seen.map.nodes().is_empty() {
             map.propose(Command::SetLevel { level }).await.map_err(|_| TooEarly::Unknown)?;
             if map.view().map.level() >= level {

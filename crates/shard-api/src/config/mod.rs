@@ -1,4 +1,4 @@
-//! The versioned configuration on this node and in the store. Never decides what a version means.
+//! Stores and loads the versioned configuration, and keeps this node's copy of it.
 
 pub mod accounts;
 pub mod centers;

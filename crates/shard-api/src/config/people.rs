@@ -1,5 +1,6 @@
-//! Who signed in by an identity provider and stands in no file: one row for each change, numbered by whoever writes first, so that every node
-//! reads on from the newest that it knows. Never decides what somebody may do: the configuration says what a group may.
+//! Single sign-on users who have no `[agent.NAME]` table. Each change is a numbered row that is written by
+//! compare-and-set, so a node reads only the rows after the last one that it knows. A row holds the user's
+//! groups; the configuration defines what those groups may do.
 
 use bytes::Bytes;
 
@@ -12,30 +13,30 @@ use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Table, WriteError};
 use crate::types::AgentId;
 
-/// The kind of configuration that people are.
+/// The partition of these rows in the table `config`.
 pub const KIND: &[u8] = b"people";
-/// How often others may be faster in a row.
+/// Attempts at a compare-and-set that other nodes keep winning.
 const TRIES: usize = 20;
 
-/// Reads every change above the newest that is known.
+/// Reads the changes that this node does not know yet.
 ///
 /// # Errors
-/// When the store gives no answer.
+/// The store does not respond.
 pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
     let from = key(centers.people_seen() + 1);
     let found = reading::partition(rows, Table::Config, Bytes::from_static(KIND), from).await?;
     let Some(last) = found.last() else { return Ok(()) };
     let seen = number(&last.clustering);
-    // What a later release has written in another way is somebody whom this one does not know.
+    // A row in a later release's format is skipped, so its user stays unknown to this node.
     let people = found.iter().filter_map(|row| decode_person(&row.value).ok()).collect();
     centers.add_people(seen, people);
     Ok(())
 }
 
-/// Writes down who somebody is, unless that is known.
+/// Stores a user, unless the stored data is the same.
 ///
 /// # Errors
-/// When the store gives no certain answer: ask again.
+/// The outcome is unknown or the write was rejected; a retry is safe.
 pub async fn put(
     rows: &dyn Rows,
     centers: &Centers,
@@ -49,7 +50,7 @@ pub async fn put(
         }
         let at = (Bytes::from_static(KIND), key(centers.people_seen() + 1));
         match rows.compare_and_set(Table::Config, at, None, encode_person(agent, person).into()).await {
-            // Whoever was faster is read first.
+            // Whether this write or another node's won, the next round reads the result.
             Ok(_) => {}
             Err(WriteError::Unknown(_)) => return Err(RequestError::Unknown),
             Err(WriteError::Refused(_)) => return Err(RequestError::Full),

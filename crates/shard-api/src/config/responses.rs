@@ -1,5 +1,5 @@
-//! The standard responses on this node and in the store: a text in versions of its own, one row for each, beside the configuration and without
-//! a new version of it. Never reads what the text says; whoever applies it has.
+//! Stores and loads the standard responses: one text, versioned separately from the configuration, with one
+//! row per version. The caller validates the text.
 //!
 //! From level 3 on, the text has a partition of its own, and the version's row holds that partition's key.
 
@@ -14,10 +14,10 @@ const RESPONSES: Documents = Documents("responses");
 /// The first level at which a version's text is stored apart from its row.
 const SPLIT_LEVEL: u32 = 3;
 
-/// Reads the newest version, if there is one above that which is known.
+/// Activates the newest stored version, if this node does not have it yet.
 ///
 /// # Errors
-/// When the store gives no answer.
+/// The store does not respond.
 pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
     let known = centers.responses().version;
     if let Some(document) = RESPONSES.newer(rows, known).await? {
@@ -26,10 +26,10 @@ pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
     Ok(())
 }
 
-/// Stores a new version made from `base`, if nobody was faster.
+/// Stores a new version that is based on `base`, unless another one was stored first.
 ///
 /// # Errors
-/// When another version is in force, or when the store gives no certain answer.
+/// Another version is active, or the outcome is unknown.
 pub async fn apply(rows: &dyn Rows, centers: &Centers, base: u64, text: String) -> Result<u64, ApplyError> {
     load(rows, centers).await.map_err(|_| RequestError::Unknown)?;
     let current = centers.responses().version;
@@ -48,7 +48,7 @@ pub async fn apply(rows: &dyn Rows, centers: &Centers, base: u64, text: String) 
 /// The text of one version.
 ///
 /// # Errors
-/// When the store gives no answer.
+/// The store does not respond.
 pub async fn text(rows: &dyn Rows, version: u64) -> Result<Option<String>, ReadError> {
     Ok(RESPONSES.version(rows, version).await?.map(|document| document.text.to_string()))
 }

@@ -85,7 +85,7 @@ pub async fn load_former(
         let _turn = centers.reading_former.lock().await;
         let Some(below) = centers.unread_for(wanted) else { break };
         let Some(row) = last(rows, 1, Some(below)).await? else {
-            centers.add_former((0, below), None);
+            centers.add_former(0, below, None);
             continue;
         };
         let version = number(&row.clustering);
@@ -94,7 +94,7 @@ pub async fn load_former(
         if let Err(error) = &parsed {
             tracing::warn!(version, %error, "an earlier configuration version cannot be read and is skipped");
         }
-        centers.add_former((version, below), parsed.as_ref().ok().map(|parsed| &parsed.center));
+        centers.add_former(version, below, parsed.as_ref().ok().map(|parsed| &parsed.center));
     }
     Ok(())
 }
@@ -304,7 +304,7 @@ async fn level_for(
 /// The text of one version.
 ///
 /// # Errors
-/// When the store gives no answer.
+/// When the store does not respond.
 pub async fn text(rows: &dyn Rows, version: u64) -> Result<Option<String>, ReadError> {
     let Some(row) = last(rows, version, version.checked_add(1)).await? else { return Ok(None) };
     Ok(Some(stored_text(rows, &row).await??.text))

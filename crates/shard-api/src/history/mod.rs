@@ -1,5 +1,5 @@
-//! What lies behind the events in memory: reads of journals and records, lists of records, workbins, threads
-//! and retries of old inputs. Returns only what an owner's chain or a record names.
+//! Reads history that is not in an owner's memory: journals, records, record lists, workbins, threads and the
+//! ids of old inputs. It returns only events that belong to an owner's chain or to a record.
 
 pub mod agent_days;
 #[deny(clippy::wildcard_enum_match_arm)]

@@ -1,5 +1,5 @@
-//! What a journal or record holds, as events: opening, pages of the past, searches for a message id.
-//! Only what an owner's chain names is ever returned; never decides what may be shown.
+//! Reads journals and records as decoded events: to open a journal, to return a page, or to find a message
+//! id. It returns only events on the owner's chain. The caller decides what may be disclosed.
 
 use std::sync::Arc;
 
@@ -19,18 +19,17 @@ use crate::store::reading::{self, Proof};
 use crate::store::rows::{ReadError, Rows, Slice, Table};
 use crate::types::{AgentId, JournalId, Seq};
 
-/// An input, and the names under which its sender may have authored an event.
+/// A request whose earlier attempt is searched for.
 pub struct Wanted<'a> {
-    /// The input.
     pub ask: &'a ActRequest,
-    /// The sender's names in the session.
+    /// The actors as which its sender may have written an event.
     pub authors: &'a [Actor],
 }
 
 impl Wanted<'_> {
-    /// The event, if it is the one.
+    /// Decodes a stored event, and returns it if it resulted from the request.
     fn of(&self, seq: Seq, body: &[u8]) -> Result<Option<Arc<Event>>, ReadError> {
-        // A quick test before an event is decoded: most do not carry the id.
+        // Most events lack the id, which is cheaper to check than to decode them.
         if !self.ask.ids().any(|id| contains(body, id.0.as_bytes())) {
             return Ok(None);
         }
@@ -42,25 +41,25 @@ impl Wanted<'_> {
 /// The reservations and external work that an agent's previous day still had.
 pub type HeldBefore = crate::agent::CarriedOver;
 
-/// What a reading of a journal found.
+/// The result of reading a journal.
 pub enum Opened {
-    /// Rows and cuts, perhaps none; and what an agent's day before still held.
+    /// Its events and epoch starts, which may be empty, and what an agent's previous day carried over.
     Journal(JournalId, Read, HeldBefore),
-    /// The record: the interaction is over. The flag says that its journal is not removed yet.
+    /// It is archived. The flag is true if the journal's rows are not deleted yet.
     Record(JournalId, RecordHead, bool),
     /// The erasure marker.
     Erased(JournalId, Marker),
 }
 
-/// Finds an agent's present day: the first without a record, from the one that was noted last.
+/// Finds an agent's current day: the first one without a record, starting at the last stored day number.
 ///
 /// # Errors
-/// When the store gives no answer.
+/// The store does not respond.
 pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> {
-    let note = keys::journal(&JournalId::Agent(agent.clone(), 0));
-    let noted = reading::partition(rows, Table::RecordHeads, note.into(), Bytes::new()).await?;
-    let noted = noted.first().and_then(|row| <[u8; 4]>::try_from(&row.value[..]).ok());
-    let mut run = noted.map_or(1, u32::from_be_bytes);
+    let day_key = keys::journal(&JournalId::Agent(agent.clone(), 0));
+    let stored_day = reading::partition(rows, Table::RecordHeads, day_key.into(), Bytes::new()).await?;
+    let stored_day = stored_day.first().and_then(|row| <[u8; 4]>::try_from(&row.value[..]).ok());
+    let mut run = stored_day.map_or(1, u32::from_be_bytes);
     let mut held = HeldBefore::default();
     let mut is_ahead = run > 1;
     loop {
@@ -72,7 +71,8 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
             }
             // The newest archived day is never erased, so the next one has a record or a marker too.
             Opened::Erased(..) => run += 1,
-            // It was noted, and its first event was lost with its owner: what it begins with stands in the record before it.
+            // The day's number was stored, but its first event was lost in a failover. Its initial state must
+            // come from the previous day's record.
             Opened::Journal(_, read, _) if is_ahead && never_began(&read) => run -= 1,
             found @ Opened::Journal(..) => return Ok(found),
         }
@@ -80,15 +80,15 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
     }
 }
 
-/// Whether nobody has begun this journal, as far as anybody could have been told.
+/// Whether the journal has no epoch start, in which case none of its events can have been published.
 pub fn never_began(read: &Read) -> bool {
     read.cuts.is_empty() && read.damage.is_none()
 }
 
-/// Protocol rule 5.
+/// Reads a journal and its record in the order of protocol rule 5.
 ///
 /// # Errors
-/// When the store gives no answer.
+/// The store does not respond.
 pub async fn journal(rows: &dyn Rows, id: JournalId, held: HeldBefore) -> Result<Opened, ReadError> {
     let found = reading::open(rows, &id).await?;
     Ok(opened(id, found, held))
@@ -113,7 +113,7 @@ fn opened(id: JournalId, (read, proof): (Read, Option<Proof>), held: HeldBefore)
 /// Events of a published part of a session's journal, with its redactions applied.
 ///
 /// # Errors
-/// When the store gives no answer or lacks a row that was published.
+/// The store does not respond, or lacks a published row.
 pub async fn events(
     store: &dyn Rows,
     id: &JournalId,
@@ -128,10 +128,10 @@ pub async fn events(
     Ok(events)
 }
 
-/// The sender's event with this message id above `after` and at or below `last`, along the chain.
+/// Searches the chain for the request's event, above `after` and up to `last`.
 ///
 /// # Errors
-/// When the store gives no answer or lacks a row that was published.
+/// The store does not respond, or lacks a published row.
 pub async fn find_id(
     store: &dyn Rows,
     id: &JournalId,
@@ -153,10 +153,10 @@ pub async fn find_id(
     Ok(None)
 }
 
-/// Events of a record: above `from`, at most `limit`, and none after [`limits::PAGE_BYTES`] are reached.
+/// Up to `limit` events of a record after `from`. The page also ends at [`limits::PAGE_BYTES`].
 ///
 /// # Errors
-/// When the store gives no answer or lacks a part.
+/// The store does not respond, or lacks a part.
 pub async fn recorded(
     store: &dyn Rows,
     id: &JournalId,
@@ -164,11 +164,12 @@ pub async fn recorded(
     (from, last): (Seq, Seq),
     limit: usize,
 ) -> Result<Vec<Arc<Event>>, ReadError> {
-    let (mut found, mut bytes) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut bytes = 0;
     if from >= last {
         return Ok(found);
     }
-    let (mut part, mut events) = find_part(store, id, (parts, last), from.next()).await?;
+    let (mut part, mut events) = find_part(store, id, parts, last, from.next()).await?;
     loop {
         for (seq, body) in events.into_iter().filter(|(seq, _)| *seq > from) {
             bytes += body.len();
@@ -187,10 +188,13 @@ pub async fn recorded(
 async fn find_part(
     store: &dyn Rows,
     id: &JournalId,
-    (parts, last): (u32, Seq),
+    parts: u32,
+    last: Seq,
     wanted: Seq,
 ) -> Result<(u32, Vec<(Seq, Vec<u8>)>), ReadError> {
-    let (mut parts, mut seqs, mut reads) = (1..parts + 1, 1..last.0 + 1, 0);
+    let mut parts = 1..parts + 1;
+    let mut seqs = 1..last.0 + 1;
+    let mut reads = 0;
     while !parts.is_empty() && seqs.contains(&wanted.0) {
         let count = u64::from(parts.end - parts.start);
         let offset =
@@ -207,10 +211,10 @@ async fn find_part(
     Err(ReadError(format!("event {wanted} of a record is missing")))
 }
 
-/// The sender's event with this message id in a record.
+/// Searches a record for the request's event.
 ///
 /// # Errors
-/// When the store gives no answer or lacks a part.
+/// The store does not respond, or lacks a part.
 pub async fn find_recorded(
     store: &dyn Rows,
     id: &JournalId,

@@ -1,5 +1,5 @@
-//! Lists of records: index rows by month, newest first, and the heads they point to. A projection: it may lag by a moment
-//! and never decides who may read a transcript.
+//! The index rows of record lists, which are kept by month and point to the records' heads. They are derived
+//! data and may lag briefly, so they are never used to authorize a read of a transcript.
 
 use futures_util::future::try_join_all;
 use jiff::Timestamp;
@@ -38,7 +38,8 @@ pub async fn erase_attribute_rows(
     head: &Head,
     hasher: &Hasher,
 ) -> Result<Vec<Mutation>, ReadError> {
-    let (month, entry) = (month(head.started), index_key(head.started, &JournalId::Session(head.id)));
+    let month = month(head.started);
+    let entry = index_key(head.started, &JournalId::Session(head.id));
     let mut reads = Vec::new();
     for (key, value) in &head.contact {
         let hashed = index_partition(&hasher.record_list(key, value), &month);
@@ -61,7 +62,8 @@ fn failure_timestamp(failure: &Undelivered) -> i64 {
 /// The rows that list a record under the destinations to which a delivery has failed.
 pub fn undelivered_rows(head: &Head) -> impl Iterator<Item = Mutation> {
     head.undelivered.iter().map(move |failure| {
-        let (list, id) = (undelivered_list(&failure.name), JournalId::Session(head.id));
+        let list = undelivered_list(&failure.name);
+        let id = JournalId::Session(head.id);
         record::index(&list, &month(head.started), head.started, &id, failure_timestamp(failure))
     })
 }

@@ -1,5 +1,5 @@
 //! Stored state of staff accounts: partitions of the `config` table that earlier releases never read, so they are
-//! written at every level, except [`security`]. Never decides who may sign in.
+//! written at every level, except [`security`].
 
 pub mod bindings;
 pub mod revocations;

@@ -15,7 +15,7 @@ impl PeerNote {
     #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
     pub fn for_session(session: SessionId, what: ToSession) -> Result<Self, ToSession> {
         match what {
-            ToSession::Agent(agent, said) => Ok(Self::Session(session, agent, said)),
+            ToSession::Agent(agent, message) => Ok(Self::Session(session, agent, message)),
             ToSession::Act(..) | ToSession::Query(..) | ToSession::Detach(_) => Err(what),
         }
     }

@@ -130,7 +130,7 @@ fn desk_note() -> impl Strategy<Value = MatchmakerNote> {
 fn note() -> impl Strategy<Value = PeerNote> {
     prop_oneof![
         (session(), agent(), from_agent().boxed())
-            .prop_map(|(session, agent, said)| PeerNote::Session(session, agent, said)),
+            .prop_map(|(session, agent, agent_message)| PeerNote::Session(session, agent, agent_message)),
         (agent(), agent_note().boxed()).prop_map(|(agent, note)| PeerNote::Agent(agent, note)),
         desk_note().boxed().prop_map(PeerNote::Matchmaker),
     ]
@@ -246,7 +246,8 @@ fn a_full_request() -> RoutingRequest {
 
 /// One of each kind.
 pub(super) fn samples() -> Vec<(String, PeerNote)> {
-    let sessions = for_sessions().map(|said| PeerNote::Session(SESSION, ann(), said)).into_iter();
+    let sessions =
+        for_sessions().map(|agent_message| PeerNote::Session(SESSION, ann(), agent_message)).into_iter();
     let agents = for_agents().map(|note| PeerNote::Agent(ann(), note));
     let notes = sessions.chain(agents).chain(for_the_desk().map(PeerNote::Matchmaker));
     let estimates = PeerNote::Estimates(vec![(SESSION, Estimate { position: 3, wait_s: Some(90) })]);
@@ -262,9 +263,12 @@ fn every_variant_has_a_sample() {
 
 #[test]
 fn a_note_becomes_a_message_and_the_same_note_again() {
-    for said in for_sessions() {
-        let what = ToSession::Agent(ann(), said.clone());
-        assert_eq!(PeerNote::for_session(SESSION, what).unwrap(), PeerNote::Session(SESSION, ann(), said));
+    for agent_message in for_sessions() {
+        let what = ToSession::Agent(ann(), agent_message.clone());
+        assert_eq!(
+            PeerNote::for_session(SESSION, what).unwrap(),
+            PeerNote::Session(SESSION, ann(), agent_message)
+        );
     }
     for note in for_agents() {
         let again = PeerNote::for_agent(ann(), ToAgent::from(note.clone())).unwrap();
@@ -319,14 +323,14 @@ fn times_are_converted_to_the_receivers_clock() {
     let (sent, read) = (Time(10 * HOUR), Time(9 * HOUR + 30));
     let (reservation, agent) = (RESERVATION, ann());
     let note = |deadline| {
-        let said = FromAgent::Reserved {
+        let agent_message = FromAgent::Reserved {
             reservation,
             agent: agent.clone(),
             queue: "shop".into(),
             deadline,
             terms: Terms::default(),
         };
-        PeerNote::Session(crate::types::SessionId([7; 16]), ann(), said)
+        PeerNote::Session(crate::types::SessionId([7; 16]), ann(), agent_message)
     };
     let (theirs, ours) = (note(sent.plus(20_000)), note(Time(9 * HOUR + 21_000)));
     assert_eq!(PeerNote::decode_at(&theirs.encode_at(sent), read), Ok(ours));
