@@ -1,5 +1,5 @@
-//! The one door to clocks, chance, tasks and waiting. Shard, journal and door reach the world only through [`Runtime`],
-//! so that a whole cluster can run inside one deterministic simulation. Never decides anything.
+//! The only source of time, randomness, tasks and sleeping. Workers, journals and the API get these from
+//! [`Runtime`], so that a whole cluster can run in one deterministic simulation.
 
 #[cfg(any(test, feature = "test-util"))]
 pub mod paused;
@@ -15,98 +15,99 @@ pub use tokio::sync::{mpsc, oneshot, watch};
 use crate::limits;
 use crate::types::Time;
 
-/// The exit code of a node that gave up.
+/// The exit code after an unrecoverable internal failure.
 pub const EXIT_GAVE_UP: i32 = 71;
 
-/// What runs tasks, tells the time and rolls dice.
+/// Provides tasks, clocks and random numbers.
 pub trait Runtime: Send + Sync + 'static {
-    /// The time of day, as [`TimeOfDay`] makes it from the system's clock. It may be set forward or back: for what lasts there is
-    /// [`Steady`].
+    /// The wall-clock time, which [`TimeOfDay`] derives from the system clock. It may step forward or back,
+    /// so use [`Steady`] for timeouts and durations.
     fn now(&self) -> Time;
 
-    /// The time of day without what it was set forward lately: what was good before is good still.
+    /// The wall-clock time without its recent forward steps, so that a step does not expire valid tokens.
     fn patient(&self) -> Time {
         self.now()
     }
 
-    /// A clock for durations only: nanoseconds since this runtime began, never backward.
+    /// Nanoseconds since this runtime started. It never decreases.
     fn monotonic(&self) -> u64;
 
-    /// Runs a task until it ends; a stop of the process does not wait for it unless its owner does.
+    /// Starts a task. A shutdown does not wait for it, unless the caller arranges that.
     fn spawn(&self, task: Pin<Box<dyn Future<Output = ()> + Send + 'static>>);
 
-    /// Ends after `wait`.
+    /// Completes after `wait`.
     fn sleep(&self, wait: Duration) -> Pin<Box<dyn Future<Output = ()> + Send + 'static>>;
 
-    /// Runs work that blocks on a thread of its own.
+    /// Runs blocking work on a separate thread.
     fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>);
 
-    /// Ends this node's life: it has lost something that it must not go on without (protocol trace F7). Its successor takes
-    /// a new generation and knows nothing of the old one's memory.
+    /// Ends this node because it has lost state without which it cannot safely continue (protocol trace F7).
+    /// After a restart it takes a new generation, and depends on nothing that was in memory.
     fn give_up(&self, why: &str);
 
-    /// How many processors the process may use; two in a simulation.
+    /// The number of CPUs that the process may use; 2 in a simulation.
     fn processors(&self) -> usize {
         2
     }
 
-    /// 128 random bits; secret-grade on a real machine, reproducible in a simulation.
+    /// 128 random bits: cryptographically secure in production, and reproducible in a simulation.
     fn random(&self) -> u128;
 }
 
-/// The time of day of a process, made from two clocks: it goes on with the one that nobody sets, and follows the system's clock when that says
-/// something else for a while. So a clock that is set wrong for a moment is not heeded, and one that is set right is.
+/// A wall clock that advances with the monotonic clock, and adopts a step of the system clock only after it
+/// has persisted for a while. A brief glitch is therefore ignored, and a lasting correction is followed.
 #[derive(Debug)]
 pub struct TimeOfDay {
-    /// By how much the time of day is ahead of the ticks.
+    /// Milliseconds by which the wall clock is ahead of the monotonic clock.
     ahead: i64,
-    /// What else the system's clock says, and since when, in milliseconds of the ticks.
-    doubt: Option<(i64, u64)>,
-    /// By how much it was set forward lately, and when.
+    /// A different offset that the system clock shows, and the monotonic millisecond since which it does.
+    pending_step: Option<(i64, u64)>,
+    /// The sum of the recent forward steps, and the monotonic millisecond of the last step.
     forward: (i64, u64),
 }
 
 impl TimeOfDay {
-    /// Begins with what the system's clock says; nanoseconds for ticks.
+    /// Starts at the system clock's time. `ticks` is the monotonic clock in nanoseconds.
     #[must_use]
     pub fn new(system: Time, ticks: u64) -> Self {
-        Self { ahead: system.ahead_of(Time(ticks / NANOS)), doubt: None, forward: (0, 0) }
+        Self { ahead: system.ahead_of(Time(ticks / NANOS)), pending_step: None, forward: (0, 0) }
     }
 
-    /// The time of day, when the system's clock says this.
+    /// The wall-clock time, given the current readings of both clocks.
     pub fn read(&mut self, system: Time, ticks: u64) -> Time {
         let millis = ticks / NANOS;
         let ahead = system.ahead_of(Time(millis));
         let is_near = |other: i64| ahead.abs_diff(other) <= limits::CLOCK_NEAR;
-        match self.doubt {
-            _ if is_near(self.ahead) => self.doubt = None,
+        match self.pending_step {
+            _ if is_near(self.ahead) => self.pending_step = None,
             Some((other, since)) if is_near(other) => {
                 if millis.saturating_sub(since) >= limits::CLOCK_BELIEVED {
-                    let lately = if self.is_lately(millis) { self.forward.0 } else { 0 };
-                    self.forward = ((lately + ahead - self.ahead).max(0), millis);
-                    (self.ahead, self.doubt) = (ahead, None);
+                    let earlier_steps = if self.stepped_recently(millis) { self.forward.0 } else { 0 };
+                    self.forward = ((earlier_steps + ahead - self.ahead).max(0), millis);
+                    self.ahead = ahead;
+                    self.pending_step = None;
                 }
             }
-            _ => self.doubt = Some((ahead, millis)),
+            _ => self.pending_step = Some((ahead, millis)),
         }
         Time(millis).moved(self.ahead)
     }
 
-    /// The same without what it was set forward in the last days.
+    /// Like [`Self::read`], but without the forward steps of the last [`limits::CLOCK_PATIENCE`].
     pub fn patient(&mut self, system: Time, ticks: u64) -> Time {
         let now = self.read(system, ticks);
-        if self.is_lately(ticks / NANOS) { now.moved(-self.forward.0) } else { now }
+        if self.stepped_recently(ticks / NANOS) { now.moved(-self.forward.0) } else { now }
     }
 
-    const fn is_lately(&self, millis: u64) -> bool {
+    const fn stepped_recently(&self, millis: u64) -> bool {
         millis.saturating_sub(self.forward.1) < limits::CLOCK_PATIENCE
     }
 }
 
-/// Nanoseconds of a millisecond.
+/// Nanoseconds per millisecond.
 const NANOS: u64 = 1_000_000;
 
-/// Time for what lasts: it agreed with the time of day when it was made, and goes on at one pace whatever is set since.
+/// A clock that starts at the wall-clock time, and ignores all later steps of the system clock.
 #[derive(Clone)]
 pub struct Steady {
     runtime: Arc<dyn Runtime>,
@@ -114,14 +115,14 @@ pub struct Steady {
 }
 
 impl Steady {
-    /// Begins now.
+    /// Starts at the current wall-clock time.
     #[must_use]
     pub fn new(runtime: Arc<dyn Runtime>) -> Self {
         let ahead = runtime.now().ahead_of(Time(runtime.monotonic() / NANOS));
         Self { runtime, ahead }
     }
 
-    /// Its time.
+    /// The current time by this clock.
     #[must_use]
     pub fn now(&self) -> Time {
         Time(self.runtime.monotonic() / NANOS).moved(self.ahead)
@@ -136,7 +137,7 @@ pub fn system_clock() -> Time {
     Time(since.map_or(0, |d| u64::try_from(d.as_millis()).unwrap_or(u64::MAX)))
 }
 
-/// The runtime of a real process: tokio, the system clock, the system's random source.
+/// The production runtime: Tokio, the system clock and the operating system's random source.
 #[derive(Debug)]
 pub struct Real {
     began: std::time::Instant,
@@ -209,31 +210,33 @@ mod tests {
     const START: u64 = 1_770_000_000_000;
     const HOUR: i64 = 3_600_000;
 
-    /// Reads the clock once a second while the system's clock is so much ahead, from one second to another.
-    fn passes(day: &mut TimeOfDay, (from, to): (u64, u64), ahead: i64) -> (Time, Time) {
+    /// Reads the clock at each of these seconds, with the system clock `ahead` milliseconds ahead. Returns
+    /// the last results of `read` and `patient`.
+    fn advance(day: &mut TimeOfDay, seconds: std::ops::Range<u64>, ahead: i64) -> (Time, Time) {
         let mut last = (Time(0), Time(0));
-        for second in from..to {
-            let (system, ticks) = (Time(START + second * 1_000).moved(ahead), second * 1_000 * NANOS);
+        for second in seconds {
+            let system = Time(START + second * 1_000).moved(ahead);
+            let ticks = second * 1_000 * NANOS;
             last = (day.read(system, ticks), day.patient(system, ticks));
         }
         last
     }
 
     #[test]
-    fn a_clock_that_is_wrong_for_a_moment_is_not_heeded_and_one_that_is_set_right_is() {
+    fn a_brief_clock_step_is_ignored_and_a_lasting_one_is_adopted() {
         for by in [HOUR, -HOUR, 24 * HOUR] {
             let mut day = TimeOfDay::new(Time(START), 0);
-            assert_eq!(passes(&mut day, (0, 10), 0).0, Time(START + 9_000));
-            assert_eq!(passes(&mut day, (10, 14), by).0, Time(START + 13_000));
-            assert_eq!(passes(&mut day, (14, 20), 0).0, Time(START + 19_000));
-            let (now, patient) = passes(&mut day, (20, 40), by);
+            assert_eq!(advance(&mut day, 0..10, 0).0, Time(START + 9_000));
+            assert_eq!(advance(&mut day, 10..14, by).0, Time(START + 13_000));
+            assert_eq!(advance(&mut day, 14..20, 0).0, Time(START + 19_000));
+            let (now, patient) = advance(&mut day, 20..40, by);
             assert_eq!(now, Time(START + 39_000).moved(by), "it has stayed so");
             assert_eq!(patient, Time(START + 39_000).moved(by.min(0)), "tokens are good as long as before");
         }
     }
 
     #[test]
-    fn a_drift_is_followed_without_a_leap() {
+    fn clock_drift_is_followed_in_small_steps() {
         let mut day = TimeOfDay::new(Time(START), 0);
         for second in 0..100_000 {
             let system = Time(START + second * 1_001);

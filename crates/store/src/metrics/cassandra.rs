@@ -1,5 +1,4 @@
-//! What a store on Apache Cassandra counts, copied before a scrape; and what is assumed of it. Never decides what is
-//! counted.
+//! The metrics of the Cassandra store, which are copied before each scrape, and of its preflight checks.
 
 use prometheus::{IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Registry};
 
@@ -7,18 +6,18 @@ use super::copied::Copied;
 use super::held::{counter, counters, gauge, gauges, kept};
 use super::table;
 
-/// Handles of the store on Cassandra; at rest with another store.
+/// The handles of those metrics. They stay at zero with the embedded store.
 #[derive(Debug)]
 pub struct Cassandra {
     /// By kind and outcome.
     requests: IntCounterVec,
-    /// Time of those that were answered well, by kind.
+    /// The latency of successful requests, by kind.
     pub seconds: Copied,
-    /// On their way, by kind.
+    /// Requests in flight, by kind.
     pub in_flight: IntGaugeVec,
-    /// Sent once more.
+    /// Requests that were retried at another server.
     pub retries: IntCounter,
-    /// Sent to a second node because the first was slow.
+    /// Requests that were sent to a second server because the first was slow.
     pub speculated: IntCounter,
     /// Writes of more than one row.
     pub batches: IntCounter,
@@ -26,31 +25,31 @@ pub struct Cassandra {
     pub rows: IntCounter,
     /// Bytes written.
     pub bytes: IntCounter,
-    /// Groups that travelled with others.
+    /// Groups of rows that shared another group's request.
     pub merged: IntCounter,
-    /// Slices read in company.
+    /// Reads that shared another read's request.
     pub read_together: IntCounter,
     /// Rows read.
     pub rows_read: IntCounter,
-    /// Slices read in halves.
+    /// Rejected ranges that were then read in pieces.
     pub halved: IntCounter,
-    /// Groups that wait.
+    /// Groups of rows that wait to be sent.
     pub queued: IntGauge,
-    /// Bytes that wait or travel.
+    /// Bytes that are queued or in flight.
     pub held_bytes: IntGauge,
-    /// Refused because too much waits.
+    /// Batches rejected because the queue was full or Cassandra was unavailable.
     pub refused: IntCounter,
     /// Connections to all servers.
     pub connections: IntGauge,
     /// Whether there is a session.
     pub connected: IntGauge,
-    /// Sessions made.
+    /// Sessions opened.
     pub connects: IntCounter,
-    /// Tries that failed.
+    /// Failed attempts to open a session.
     pub connect_failures: IntCounter,
-    /// Whether requests are held back.
+    /// Whether the circuit breaker is open.
     pub circuit_open: IntGauge,
-    /// Times that this began.
+    /// Times that the circuit breaker opened.
     pub circuit_opened: IntCounter,
     assumptions: IntGaugeVec,
 }
@@ -83,12 +82,12 @@ impl Cassandra {
         }
     }
 
-    /// Brings the count of one kind and outcome to what it is now.
+    /// Raises the request counter of one kind and outcome to the total `now`.
     pub fn requests(&self, kind: &'static str, outcome: &'static str, now: u64) {
         super::catch_up(&self.requests.with_label_values(&[kind, outcome]), now);
     }
 
-    /// What was found about one assumption: 0, 1 or 2.
+    /// Sets the result of one preflight check: 0 for ok, 1 for a warning and 2 for an error.
     pub fn assumption(&self, code: &'static str, severity: i64) {
         self.assumptions.with_label_values(&[code]).set(severity);
     }

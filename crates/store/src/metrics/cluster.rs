@@ -1,46 +1,46 @@
-//! What a member of a cluster counts: the agreement, the detector, the links. Never decides what is counted.
+//! The metrics of Raft, the failure detector and the peer links.
 
 use prometheus::{HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Registry};
 
 use super::held::{counter, counters, gauge, gauges, histograms};
 use super::table;
 
-/// Handles of the cluster; at rest on a node without one.
+/// The handles of those metrics. They stay at zero on a single node.
 #[derive(Debug)]
 pub struct Cluster {
-    /// Depositions that this node proposed, by why.
+    /// Evictions that this node proposed, by reason.
     pub depositions: IntCounterVec,
-    /// Pods that Kubernetes was to be told of, by outcome.
+    /// Attempts to mark a Kubernetes pod as not ready, by outcome.
     pub pods_unready: IntCounterVec,
     /// The Raft term.
     pub term: IntGauge,
-    /// Whether this node leads.
+    /// Whether this node is the Raft leader.
     pub leads: IntGauge,
-    /// Whether this node votes.
+    /// Whether this node is a Raft voter.
     pub votes: IntGauge,
-    /// The nodes that vote, by state.
+    /// Raft voters, by state.
     pub voters: IntGaugeVec,
-    /// The entry that the map stands at.
+    /// The index of the last log entry that was applied to the ownership map.
     pub applied: IntGauge,
     /// Proposals of this node, by outcome.
     pub proposals: IntGaugeVec,
     /// Nodes that are up.
     pub nodes_up: IntGauge,
-    /// The longest time without a beat of some peer since the last scrape, microseconds.
+    /// The longest gap between a peer's heartbeats since the last scrape, in microseconds.
     pub longest_gap: IntGauge,
-    /// The longest time that this node stood still since the last scrape, microseconds.
+    /// The longest stall of this process since the last scrape, in microseconds.
     pub longest_stall: IntGauge,
-    /// The silence that is suspicious now, milliseconds.
+    /// The current heartbeat timeout, in milliseconds.
     pub suspect_after: IntGauge,
-    /// Links, by how they fare.
+    /// Peer links, by state.
     pub links: IntGaugeVec,
-    /// Hellos between nodes, by how they came out.
+    /// Peer handshakes, by outcome.
     pub hellos: IntGaugeVec,
     /// Edges that are connected.
     pub edges: IntGauge,
-    /// What edges asked for and did not get, by what.
+    /// Denied edge requests, by kind.
     pub edge_denied: IntCounterVec,
-    /// Of an edge: nodes that it hears.
+    /// On an edge: the nodes from which it receives heartbeats.
     pub nodes_heard: IntGauge,
     /// Shards that were handed over.
     pub handed_over: IntCounter,
@@ -48,7 +48,7 @@ pub struct Cluster {
     pub drill_end: IntGauge,
     /// Whether the Raft log's file system is full.
     pub disk_full: IntGauge,
-    /// Phases of takeovers, seconds.
+    /// The time until each phase of a takeover, in seconds.
     pub(super) takeovers: HistogramVec,
 }
 
@@ -102,7 +102,7 @@ fn edge_denied(registry: &Registry) -> IntCounterVec {
     denied
 }
 
-/// As of every metric, something of it is there before the first event.
+/// Creates one series in advance, so that the metric is exported before the first handshake.
 fn hellos(registry: &Registry) -> IntGaugeVec {
     let hellos = gauges(registry, table::PEER_HELLOS);
     hellos.with_label_values(&["welcomed"]).set(0);

@@ -1,4 +1,4 @@
-//! A histogram that somebody else keeps, in the buckets of the table, and that is copied before a scrape. Never counts.
+//! A histogram whose counts are kept elsewhere, and copied here before each scrape.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use prometheus::proto::{Bucket, Histogram, LabelPair, Metric, MetricFamily, Metr
 
 use super::table::{self, SECONDS};
 
-/// What stands in the buckets, not cumulated; the last is everything slower. And the sum of all, seconds.
+/// The count of each bucket (not cumulative, with the overflow bucket last), and the sum in seconds.
 type Counts = (Vec<u64>, f64);
 
 /// A histogram with one label.
@@ -21,7 +21,6 @@ pub struct Copied {
 }
 
 impl Copied {
-    /// Of a metric of the table.
     pub(super) fn new(metric: table::Metric) -> Self {
         let labels = metric.labels.iter().map(ToString::to_string).collect();
         let desc =
@@ -30,12 +29,13 @@ impl Copied {
         Self { metric, desc, counts: Arc::default() }
     }
 
-    /// Takes over what was counted for a label: one number for each bound of the table and one for what is slower.
+    /// Replaces the counts of a label. `buckets` has one for each bound of [`SECONDS`], and one for slower
+    /// samples.
     pub fn copy(&self, label: &'static str, buckets: Vec<u64>, seconds: f64) {
         self.counts.lock().insert(label, (buckets, seconds));
     }
 
-    fn one(&self, label: &str, (buckets, seconds): &Counts) -> Metric {
+    fn series(&self, label: &str, (buckets, seconds): &Counts) -> Metric {
         let mut total = 0;
         let mut shown = Vec::new();
         for (at, count) in buckets.iter().enumerate() {
@@ -70,7 +70,9 @@ impl Collector for Copied {
         family.set_name(self.metric.name.to_owned());
         family.set_help(self.metric.help.to_owned());
         family.set_field_type(MetricType::HISTOGRAM);
-        family.set_metric(self.counts.lock().iter().map(|(label, counts)| self.one(label, counts)).collect());
+        family.set_metric(
+            self.counts.lock().iter().map(|(label, counts)| self.series(label, counts)).collect(),
+        );
         vec![family]
     }
 }

@@ -1,31 +1,31 @@
-//! What is counted of the files that people send each other.
+//! The metrics of file uploads, virus scans and cleanup.
 
 use prometheus::{Histogram, IntCounter, IntCounterVec, Registry};
 
 use super::held::{counter, counters, histogram};
 use super::table;
 
-/// Its handles.
+/// The handles of those metrics.
 #[derive(Debug)]
 pub struct Files {
-    /// Files that were taken.
+    /// Accepted uploads.
     pub taken: IntCounter,
-    /// Files that were refused, by the code of the refusal.
+    /// Rejected uploads, by error code.
     pub refused: IntCounterVec,
-    /// Deleted because nobody names them.
+    /// Files deleted because no event refers to them.
     pub orphaned: IntCounter,
-    /// Deleted because they are kept no longer.
+    /// Files deleted because their retention period ended.
     pub over: IntCounter,
-    /// Time of a verdict.
+    /// The duration of virus scans.
     pub scan_seconds: Histogram,
-    /// The scanner did not answer.
+    /// Scans for which the scanner was unavailable.
     pub scanner_away: IntCounter,
 }
 
 impl Files {
     pub(super) fn register(registry: &Registry) -> Self {
         let results = counters(registry, table::FILES);
-        // There from the beginning, so that alerts see the first one.
+        // Export these series at zero, so that alerts see the first failure as an increase.
         for away in ["files_away", "scanner_away"] {
             results.with_label_values(&[away]);
         }

@@ -1,4 +1,5 @@
-//! The handles of all metrics, grouped by who counts. Made from [`super::table`]; never decides what is counted.
+//! The metrics of the API, shard workers, the embedded store, listeners and the process, and the functions
+//! that register a metric of [`super::table`].
 
 use std::time::Duration;
 
@@ -9,7 +10,8 @@ use prometheus::{
 
 use super::table::{self, Kind, Metric, PATIENCE, SECONDS};
 
-/// What edges count; reached through [`edge`](super::edge), [`sent`](super::sent), [`shed`](super::shed) and [`sockets`](super::sockets).
+/// The API's metrics, which are updated through [`edge`](super::edge), [`sent`](super::sent),
+/// [`shed`](super::shed) and [`sockets`](super::sockets).
 #[derive(Debug)]
 pub struct Edge {
     pub(super) requests: IntCounterVec,
@@ -19,34 +21,34 @@ pub struct Edge {
     pub(super) sockets: IntGaugeVec,
 }
 
-/// What shard workers count.
+/// The metrics of shard workers.
 #[derive(Debug)]
 pub struct Shard {
     /// Changes acknowledged.
     pub sends_acknowledged: IntCounter,
     /// Sessions in memory.
     pub sessions_active: IntGauge,
-    /// Sessions whose machine failed.
+    /// Sessions whose state machine failed.
     pub sessions_quarantined: IntGauge,
-    /// Sessions brought into memory.
+    /// Sessions loaded into memory.
     pub opened_total: IntCounter,
     /// Events of a later release that were read.
     pub events_later: IntCounter,
-    /// Journals that are to be opened after shards changed hands.
+    /// Journals that wait to be opened after a change of owner.
     pub recovering: IntGauge,
-    /// How many of them may be opened at once.
+    /// How many of them may be opened concurrently.
     pub recovery_turns: IntGauge,
-    /// From batch to certain answer, seconds.
+    /// The time from sending a batch until its outcome is known, in seconds.
     pub store_write_seconds: Histogram,
-    /// Writes without a certain answer.
+    /// Writes with an unknown outcome.
     pub store_unknown_total: IntCounter,
-    /// Looks at the own fence.
+    /// Fence checks.
     pub looks: IntCounter,
-    /// Looks without an answer.
+    /// Fence checks that failed.
     pub looks_failed: IntCounter,
-    /// Time of a clean look, seconds.
+    /// The latency of clean fence checks, in seconds.
     pub look_seconds: Histogram,
-    /// Publications that clean looks allowed.
+    /// Publications that clean fence checks released.
     pub looks_shared: IntCounter,
     /// Timers that fired.
     pub timers_fired_total: IntCounter,
@@ -57,7 +59,7 @@ pub struct Shard {
     pub offers_total: Offers,
     /// Invitations of colleagues, by mode and result.
     pub consults_total: IntCounterVec,
-    /// Sessions that wait, by queue.
+    /// Waiting sessions, by queue.
     pub queue_waiting: IntGaugeVec,
     /// How long they waited, by queue and outcome.
     pub queue_wait: HistogramVec,
@@ -67,7 +69,7 @@ pub struct Shard {
     pub message_waits: IntCounterVec,
     /// Ended waits of live customers, by queue and result.
     pub live_waits: IntCounterVec,
-    /// Requests to systems outside, by whom and result.
+    /// The latency of requests to external systems, by destination and result.
     pub outside_seconds: HistogramVec,
     /// Steps that were entered, by flow and name.
     pub flow_steps: IntCounterVec,
@@ -75,24 +77,22 @@ pub struct Shard {
     pub template_failures: IntCounterVec,
     /// Shards whose workers run here.
     pub shards_owned: IntGauge,
-    /// Incarnations that ended, by why.
+    /// Incarnations that ended, by reason.
     pub lives_ended: IntCounterVec,
 }
 
 /// Offers to agents, by outcome.
 #[derive(Debug)]
 pub struct Offers {
-    /// The agent took it.
     pub accepted: IntCounter,
-    /// The agent did not want it.
     pub declined: IntCounter,
-    /// The agent did not answer.
+    /// The agent did not respond in time.
     pub expired: IntCounter,
-    /// The session ended or changed its mind.
+    /// The session ended or withdrew its request.
     pub withdrawn: IntCounter,
 }
 
-/// What the store counts; copied before a scrape, see [`before_scrape`](super::before_scrape).
+/// The metrics of the embedded store, which are copied in [`before_scrape`](super::before_scrape).
 #[derive(Debug)]
 pub struct Store {
     /// Group commits.
@@ -101,27 +101,27 @@ pub struct Store {
     pub rows: IntCounter,
     /// Bytes written.
     pub bytes: IntCounter,
-    /// Time of the commits.
+    /// The total duration of the commits.
     pub commit_seconds: Counter,
-    /// Log folded into the database.
+    /// Flushes of the write-ahead log to the database.
     pub checkpoints: IntCounter,
-    /// Time of those.
+    /// The total duration of those flushes.
     pub checkpoint_seconds: Counter,
-    /// Refused for want of space.
+    /// Inputs rejected because the disk is full.
     pub refused_full: IntCounter,
-    /// Refused because too much waits.
+    /// Batches rejected because the queue is full.
     pub refused_busy: IntCounter,
-    /// File opened again.
+    /// Times that the database was reopened after an error.
     pub reopened: IntCounter,
-    /// Changes that wait.
+    /// Queued operations.
     pub queue_depth: IntGauge,
     /// Free space, bytes.
     pub free_bytes: IntGauge,
-    /// Whether new input is refused.
+    /// Whether new input is rejected.
     pub full: IntGauge,
 }
 
-/// What listeners count.
+/// The metrics of the listeners.
 #[derive(Debug)]
 pub struct Listeners {
     /// Open connections.
@@ -130,14 +130,14 @@ pub struct Listeners {
     pub accepted: IntCounterVec,
     /// Handshakes that failed.
     pub tls_failures: IntCounterVec,
-    /// When certificates end.
+    /// When each listener's certificate expires.
     pub certificate_ends: IntGaugeVec,
 }
 
-/// What the process says about itself.
+/// The metrics of the process.
 #[derive(Debug)]
 pub struct Process {
-    /// Whether it takes traffic.
+    /// Whether it accepts traffic.
     pub ready: IntGauge,
     /// Version of the contact center's configuration.
     pub config_version: IntGauge,
@@ -247,7 +247,7 @@ impl Shard {
 }
 
 impl Shard {
-    /// There is such a queue: its counts are there before anybody has waited in it, so that rates see the first one.
+    /// Exports a queue's series at zero, so that Prometheus sees its first wait as an increase.
     pub fn knows(&self, queue: &str) {
         for outcome in ["answered", "abandoned"] {
             self.queue_wait.with_label_values(&[queue, outcome]);
@@ -292,7 +292,7 @@ impl Store {
         }
     }
 
-    /// Moves a counter up to a total that the store keeps itself.
+    /// Raises a counter to a total that the store keeps itself.
     pub fn catch_up(counter: &IntCounter, total: u64) {
         counter.inc_by(total.saturating_sub(counter.get()));
     }

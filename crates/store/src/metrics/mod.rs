@@ -1,5 +1,6 @@
-//! Every metric of Holdfast: declared in [`table`], held here, scraped by the ops listener. Children are looked up once
-//! and kept, so that a hot path pays two nanoseconds. Never holds chat text, userdata, a name of a person or a token.
+//! The handles of all metrics, which [`table`] declares and the ops listener exports. Labeled series are
+//! looked up once and kept, so an update on a hot path takes about two nanoseconds. Labels must never contain
+//! chat text, userdata, a person's name or a token.
 
 mod backlog;
 mod cassandra;
@@ -35,7 +36,7 @@ pub use knowledge::Knowledge;
 pub use messaging::Messaging;
 pub use page::page;
 pub use privacy::Privacy;
-/// A gauge by itself, for who counts in more places than one.
+/// For code that updates a gauge from several places.
 pub use prometheus::IntGauge;
 pub use reports::Reports;
 pub use restore::Restore;
@@ -91,18 +92,18 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
     }
 });
 
-/// What runs before each scrape, to copy figures that others keep.
+/// A callback that copies externally kept counters before each scrape.
 type Copier = Box<dyn Fn() + Send>;
 
 static COPIERS: Mutex<Vec<Copier>> = Mutex::new(Vec::new());
 
-/// Counts one request: which surface, how it ended (`ok`, `refused`, `unknown`, `failed`), how long it took.
+/// Counts one request with its API, its outcome (`ok`, `refused`, `unknown` or `failed`) and its latency.
 pub fn edge(surface: &'static str, outcome: &'static str, seconds: f64) {
     ALL.edge.requests.with_label_values(&[surface, outcome]).inc();
     ALL.edge.seconds.with_label_values(&[surface]).observe(seconds);
 }
 
-/// Counts one change that a client asked for: how it ended, as in [`edge`], and how long it took.
+/// Counts one act of a client with its outcome, as in [`edge`], and its latency.
 pub fn sent(outcome: &'static str, seconds: f64) {
     ALL.edge.sends.with_label_values(&[outcome, ""]).observe(seconds);
 }
@@ -112,7 +113,7 @@ pub fn drill_sent(outcome: &'static str, seconds: f64) {
     ALL.edge.sends.with_label_values(&[outcome, "true"]).observe(seconds);
 }
 
-/// Notes how long a takeover took until a phase was over.
+/// Records the time from the start of a takeover to the end of a phase.
 pub fn takeover(phase: &str, seconds: f64) {
     ALL.cluster.takeovers.with_label_values(&[phase, ""]).observe(seconds);
 }
@@ -122,7 +123,7 @@ pub fn drill_takeover(phase: &str, seconds: f64) {
     ALL.cluster.takeovers.with_label_values(&[phase, "true"]).observe(seconds);
 }
 
-/// Counts something that was refused because a bound was reached.
+/// Counts a rejection that is due to a limit.
 pub fn shed(reason: &'static str) {
     ALL.edge.shed.with_label_values(&[reason]).inc();
 }
@@ -144,31 +145,31 @@ pub fn store_reads() -> &'static IntCounter {
     &ALL.store_reads
 }
 
-/// What shard workers count.
+/// The metrics of shard workers.
 #[must_use]
 pub fn shard() -> &'static Shard {
     &ALL.shard
 }
 
-/// What the store counts.
+/// The metrics of the embedded store.
 #[must_use]
 pub fn store() -> &'static Store {
     &ALL.store
 }
 
-/// What a store on Cassandra counts, and what is assumed of it.
+/// The metrics of the Cassandra store and its preflight checks.
 #[must_use]
 pub fn cassandra() -> &'static Cassandra {
     &ALL.cassandra
 }
 
-/// What a member of a cluster counts.
+/// The metrics of Raft, the failure detector and the peer links.
 #[must_use]
 pub fn cluster() -> &'static Cluster {
     &ALL.cluster
 }
 
-/// What listeners count.
+/// The metrics of the listeners.
 #[must_use]
 pub fn listeners() -> &'static Listeners {
     &ALL.listeners
@@ -216,13 +217,13 @@ pub fn knowledge() -> &'static Knowledge {
     &ALL.knowledge
 }
 
-/// What is counted of files.
+/// The metrics of uploaded files.
 #[must_use]
 pub fn files() -> &'static Files {
     &ALL.files
 }
 
-/// What the process counts.
+/// The metrics of the process.
 #[must_use]
 pub fn process() -> &'static Process {
     &ALL.process
@@ -233,12 +234,12 @@ pub fn before_scrape(copy: impl Fn() + Send + 'static) {
     COPIERS.lock().push(Box::new(copy));
 }
 
-/// Brings a counter to a figure that somebody else counts and that only grows.
+/// Raises a counter to a total that is kept elsewhere.
 pub fn catch_up(counter: &prometheus::IntCounter, now: u64) {
     counter.inc_by(now.saturating_sub(counter.get()));
 }
 
-/// Everything, in the text format of Prometheus.
+/// All metrics in the Prometheus text format.
 #[must_use]
 pub fn scrape() -> Vec<u8> {
     for copy in COPIERS.lock().iter() {

@@ -1,10 +1,10 @@
-//! The documentation of all metrics, made from the table. Never touches a file.
+//! Generates the reference page of all metrics from their table.
 
 use std::fmt::Write as _;
 
 use super::table::{ALL, Kind, PATIENCE, SECONDS};
 
-/// The page as it stands in `docs/reference/metrics.md`.
+/// The content of `docs/reference/metrics.md`.
 #[must_use]
 pub fn page() -> String {
     let mut page = String::from(
@@ -28,10 +28,11 @@ pub fn page() -> String {
     let bounds = |bounds: &[f64]| bounds.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
     let waits = ALL.iter().filter(|metric| metric.kind == Kind::Waits);
     let waits: Vec<String> = waits.map(|metric| format!("`{}`", metric.name)).collect();
-    let (machines, people) = (bounds(&SECONDS), bounds(&PATIENCE));
+    let latency_bounds = bounds(&SECONDS);
+    let wait_bounds = bounds(&PATIENCE);
     let _ = write!(
         page,
-        "\nHistogram buckets, in seconds: {machines}.\n\nBuckets of {}: {people}.\n",
+        "\nHistogram buckets, in seconds: {latency_bounds}.\n\nBuckets of {}: {wait_bounds}.\n",
         waits.join(", ")
     );
     page

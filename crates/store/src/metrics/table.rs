@@ -1,39 +1,37 @@
-//! The table of metrics: name, kind, labels, unit and meaning, each in one place. `docs/reference/metrics.md` is made from it.
-//! Never counts anything.
+//! Declares every metric with its name, type, labels, unit and description. `docs/reference/metrics.md` is
+//! generated from this table.
 
-/// What a metric is.
+/// The type of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Only goes up, and begins again at a start.
+    /// Only increases, and resets when the process starts.
     Counter,
     /// Goes up and down.
     Gauge,
-    /// How often values fell into each range of [`SECONDS`].
+    /// A histogram with the buckets of [`SECONDS`].
     Histogram,
-    /// The same for the patience of people, in ranges of [`PATIENCE`].
+    /// A histogram of customers' waits, with the buckets of [`PATIENCE`].
     Waits,
 }
 
 /// One metric.
 #[derive(Clone, Copy, Debug)]
 pub struct Metric {
-    /// Name as it is scraped.
+    /// The exported name.
     pub name: &'static str,
-    /// What it is.
     pub kind: Kind,
-    /// Label names, bounded sets only.
+    /// Label names. Each label must have a bounded set of values.
     pub labels: &'static [&'static str],
-    /// What one of it is.
     pub unit: &'static str,
-    /// What it means.
+    /// The description in the exported `HELP` line and on the reference page.
     pub help: &'static str,
 }
 
-/// Bounds of every histogram of seconds: half a millisecond to ten seconds, where promises are made.
+/// The bucket bounds of latency histograms in seconds, which cover the service level objectives.
 pub const SECONDS: [f64; 14] =
     [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0];
 
-/// Bounds of how long people waited, seconds: a second to half an hour, where centers make their promises.
+/// The bucket bounds of customers' waits in seconds, which cover the usual service level targets.
 pub const PATIENCE: [f64; 11] = [1.0, 5.0, 10.0, 20.0, 30.0, 60.0, 120.0, 300.0, 600.0, 1200.0, 1800.0];
 
 macro_rules! metrics {

@@ -1,4 +1,4 @@
-//! That what is declared is what is scraped, and that the documentation says the same.
+//! Tests that every declared metric is exported, and that its name follows the conventions.
 
 use super::table::{ALL, Kind};
 use super::*;
@@ -93,7 +93,7 @@ fn names_follow_the_conventions() {
 }
 
 #[test]
-fn figures_that_others_keep_are_copied_before_a_scrape() {
+fn external_counters_are_copied_before_a_scrape() {
     before_scrape(|| Store::catch_up(&store().commits, 41));
     before_scrape(|| Store::catch_up(&store().commits, 42));
     let text = String::from_utf8(scrape()).expect("text");
