@@ -1,57 +1,57 @@
-//! A process that outlives the one that started it: known by its id and by when it began, so that nobody else's is ever
-//! signalled.
+//! A handle to a process that may outlive the command that started it. It is identified by its id and its
+//! start time, so that another process that reuses the id is never signaled.
 
 use std::path::Path;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
 
-/// A process, for as long as it is the same.
+/// Identifies one process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Process {
-    /// Its id.
     pub pid: u32,
-    /// When it began, in the kernel's ticks: ids come again, this does not.
-    began: u64,
+    /// Its start time, in clock ticks since boot.
+    start_time: u64,
 }
 
-/// What a process does.
+/// The state of a process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum State {
-    /// It runs, or waits for something.
+    /// Running or sleeping.
     Running,
-    /// It was stopped by a signal and goes on with another.
+    /// Stopped by SIGSTOP, until SIGCONT.
     Paused,
-    /// It is no more, and its sockets are closed.
+    /// It has exited, and its sockets are closed.
     Gone,
 }
 
 impl Process {
-    /// The process with this id, which is ours and lives.
+    /// The running process with this id, which the caller must have started.
     pub fn of(pid: u32) -> anyhow::Result<Self> {
-        let (_, began) = stat(pid).with_context(|| format!("process {pid} is gone"))?;
-        Ok(Self { pid, began })
+        let (_, start_time) = stat(pid).with_context(|| format!("process {pid} is gone"))?;
+        Ok(Self { pid, start_time })
     }
 
-    /// The one that was kept in a file.
+    /// Loads a handle that [`Self::keep`] saved.
     pub fn kept(file: &Path) -> Option<Self> {
         let text = std::fs::read_to_string(file).ok()?;
-        let (pid, began) = text.trim().split_once(' ')?;
-        Some(Self { pid: pid.parse().ok()?, began: began.parse().ok()? })
+        let (pid, start_time) = text.trim().split_once(' ')?;
+        Some(Self { pid: pid.parse().ok()?, start_time: start_time.parse().ok()? })
     }
 
-    /// Keeps it in a file.
+    /// Saves the handle in a file.
     pub fn keep(self, file: &Path) -> anyhow::Result<()> {
-        let written = std::fs::write(file, format!("{} {}", self.pid, self.began));
+        let written = std::fs::write(file, format!("{} {}", self.pid, self.start_time));
         written.with_context(|| format!("cannot write {}", file.display()))
     }
 
-    /// What it does now.
+    /// Its current state.
     pub fn state(self) -> State {
         match stat(self.pid) {
-            Some((state, began)) if began == self.began => match state {
+            Some((state, start_time)) if start_time == self.start_time => match state {
                 'T' | 't' => State::Paused,
-                // A dead process that its parent has not asked for; its last thread has closed its sockets.
+                // A zombie that its parent has not reaped. Its sockets are closed once its last thread has
+                // exited.
                 'Z' | 'X' if threads(self.pid) <= 1 => State::Gone,
                 _ => State::Running,
             },
@@ -71,7 +71,7 @@ impl Process {
         Ok(())
     }
 
-    /// Resident memory, MiB.
+    /// Its resident memory in MiB.
     pub fn memory(self) -> Option<u64> {
         let status = std::fs::read_to_string(format!("/proc/{}/status", self.pid)).ok()?;
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
@@ -83,10 +83,10 @@ fn threads(pid: u32) -> usize {
     std::fs::read_dir(format!("/proc/{pid}/task")).map_or(0, Iterator::count)
 }
 
-/// The state letter and the start of a process.
+/// The state letter and the start time of a process.
 fn stat(pid: u32) -> Option<(char, u64)> {
     let text = std::fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
-    // A name may hold blanks and brackets; what follows its last bracket does not.
+    // The command name may contain spaces and parentheses, so parse only what follows the last `)`.
     let fields: Vec<&str> = text.rsplit_once(')')?.1.split_whitespace().collect();
     Some((fields.first()?.chars().next()?, fields.get(19)?.parse().ok()?))
 }
@@ -96,15 +96,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_process_is_known_by_its_beginning() {
+    fn a_reused_pid_is_detected_by_the_start_time() {
         let own = Process::of(std::process::id()).unwrap();
         assert_eq!(own.state(), State::Running);
-        assert_eq!(Process { began: own.began + 1, ..own }.state(), State::Gone);
+        assert_eq!(Process { start_time: own.start_time + 1, ..own }.state(), State::Gone);
         assert!(own.memory().is_some_and(|memory| memory > 0));
     }
 
     #[test]
-    fn a_process_goes_through_its_states() {
+    fn the_state_follows_stop_continue_and_kill() {
         let mut child = Command::new("sleep").arg("60").spawn().unwrap();
         let process = Process::of(child.id()).unwrap();
         let until = |state| while process.state() != state {};

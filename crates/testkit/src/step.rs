@@ -1,4 +1,4 @@
-//! One step of a task: a command with a name, its minutes and its end. Never interprets output.
+//! Runs a command as a named and timed step of an xtask command, and locates the repository's folders.
 
 use std::fs::File;
 use std::path::PathBuf;
@@ -14,7 +14,7 @@ pub fn root() -> PathBuf {
     testkit.ancestors().nth(2).map_or_else(|| testkit.clone(), ToOwned::to_owned)
 }
 
-/// Cargo, in the root of the repository, as the one that runs us.
+/// A command for the Cargo that runs this process, in the root of the repository.
 #[must_use]
 pub fn cargo(arguments: &[&str]) -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
@@ -22,13 +22,13 @@ pub fn cargo(arguments: &[&str]) -> Command {
     command
 }
 
-/// Where cargo puts what it builds.
+/// Cargo's target folder.
 #[must_use]
 pub fn target() -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), PathBuf::from)
 }
 
-/// Runs a command to its end; fails with its name and exit code.
+/// Runs a command, and returns how long it took. The error has the step's name and the exit status.
 #[expect(clippy::disallowed_methods, reason = "a task for people measures itself; no simulation runs it")]
 pub fn run(name: &str, command: &mut Command) -> anyhow::Result<Duration> {
     eprintln!("--- {name}");
@@ -40,7 +40,7 @@ pub fn run(name: &str, command: &mut Command) -> anyhow::Result<Duration> {
     Ok(began.elapsed())
 }
 
-/// The same for a program that may hang: killed and failed when it takes longer than `limit`.
+/// Like [`run`], but kills the command and fails if it takes longer than `limit`.
 #[expect(clippy::disallowed_methods, reason = "a task for people measures itself; no simulation runs it")]
 pub fn run_within(name: &str, command: &mut Command, limit: Duration) -> anyhow::Result<Duration> {
     eprintln!("--- {name}, {} min at most", limit.as_secs() / 60);
@@ -70,7 +70,7 @@ pub fn log_to(command: &mut Command, file_name: &str) -> anyhow::Result<PathBuf>
     Ok(log)
 }
 
-/// Whether a program can be found.
+/// Whether a program is on the `PATH`.
 #[must_use]
 pub fn installed(program: &str) -> bool {
     let path = std::env::var_os("PATH").unwrap_or_default();

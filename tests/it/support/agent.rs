@@ -1,35 +1,34 @@
-//! An agent as the staff API knows one.
+//! A test client of the staff API.
 
 use serde_json::{Value, json};
 
 use super::http::{Ask, ask};
 use super::{Node, Socket};
 
-/// The password of every agent of the tests.
+/// The password of every test agent.
 pub const PASSWORD: &str = "holdfast-demo";
 
 /// A signed-in agent.
 #[derive(Clone, Debug)]
 pub struct Agent {
     base: String,
-    /// The token.
     pub token: String,
 }
 
 impl Agent {
-    /// Signs in.
+    /// Signs in with [`PASSWORD`].
     pub async fn sign_in(node: &Node, name: &str) -> Self {
         let body = json!({"agent": name, "password": PASSWORD, "device": "test"});
         let answer = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
         Self { base: node.staff(), token: answer["token"].as_str().expect("a token").to_owned() }
     }
 
-    /// One who has signed in already.
+    /// An agent with an existing token.
     pub fn with_token(node: &Node, token: &str) -> Self {
         Self { base: node.staff(), token: token.to_owned() }
     }
 
-    /// A request of this agent.
+    /// Starts an authenticated request to a path of the staff listener.
     pub fn ask(&self, method: &str, path: &str) -> Ask {
         ask(method, &format!("{}{path}", self.base)).bearer(&self.token)
     }
@@ -39,12 +38,12 @@ impl Agent {
         self.back(0).await
     }
 
-    /// Opens it as one who begins with so many watches.
+    /// Opens the socket as a reconnecting client that announces how many sessions it will watch.
     pub async fn back(&self, watches: usize) -> Option<Socket> {
         Socket::open(&format!("{}/v1/agents/me/ws?watches={watches}", self.base), &self.token).await
     }
 
-    /// Opens the socket and says that offers may come.
+    /// Opens the socket, and sets the agent's state to ready.
     pub async fn ready(&self) -> Socket {
         let mut socket = self.socket().await.expect("a socket");
         assert!(socket.send(&json!({"op": "state", "state": "ready"})).await);
@@ -52,7 +51,7 @@ impl Agent {
         socket
     }
 
-    /// Waits for the offer of a session and takes it; answers the reservation.
+    /// Waits for the offer of a session, accepts it, and returns the reservation.
     pub async fn accept(&self, socket: &mut Socket, session: &str) -> String {
         let offered = |frame: &Value| frame["offer"]["session"] == session;
         let reservation = socket
@@ -67,7 +66,7 @@ impl Agent {
         reservation
     }
 
-    /// Sends a message in a session.
+    /// Sends a message in a session, and returns its seq.
     pub async fn say(&self, socket: &mut Socket, session: &str, (id, text): (&str, &str)) -> u64 {
         assert!(socket.send(&json!({"op": "send", "session": session, "id": id, "text": text})).await);
         socket.ack(id).await

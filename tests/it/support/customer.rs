@@ -1,4 +1,4 @@
-//! A customer as the public API knows one.
+//! A test client of the public API.
 
 use serde_json::{Value, json};
 
@@ -9,11 +9,8 @@ use super::{Node, Socket};
 #[derive(Clone, Debug)]
 pub struct Customer {
     base: String,
-    /// The session.
     pub session: String,
-    /// The party.
     pub party: u64,
-    /// The token.
     pub token: String,
 }
 
@@ -23,7 +20,7 @@ impl Customer {
         Self::create_with(node, &json!({"service": service, "nick": "Cleo"})).await
     }
 
-    /// Creates a session as the body says.
+    /// Creates a session with this request body.
     pub async fn create_with(node: &Node, body: &Value) -> Self {
         let made = ask("POST", &format!("{}/v1/sessions", node.public())).json(body).send().await.good();
         let session = made["session"].as_str().expect("a session").to_owned();
@@ -35,13 +32,13 @@ impl Customer {
         }
     }
 
-    /// One who has come by another way.
+    /// A customer of an existing session.
     pub fn known(node: &Node, session: &str, party: u64, token: &str) -> Self {
         let base = format!("{}/v1/sessions/{session}", node.public());
         Self { base, session: session.to_owned(), party, token: token.to_owned() }
     }
 
-    /// A request about the session.
+    /// Starts an authenticated request to a path below the session's URL.
     pub fn ask(&self, method: &str, below: &str) -> Ask {
         ask(method, &format!("{}{below}", self.base)).bearer(&self.token)
     }
@@ -57,13 +54,13 @@ impl Customer {
         answer["events"].as_array().cloned().unwrap_or_default()
     }
 
-    /// Opens the socket.
+    /// Opens the socket, which delivers the events after `from`.
     pub async fn socket(&self, from: u64) -> Option<Socket> {
         Socket::open(&format!("{}/ws?from={from}", self.base), &self.token).await
     }
 }
 
-/// The texts of the messages among events.
+/// The texts of the messages among these events.
 pub fn texts(events: &[Value]) -> Vec<String> {
     let messages = events.iter().filter(|event| event["type"] == "message");
     messages.filter_map(|event| event["text"].as_str().map(ToOwned::to_owned)).collect()

@@ -1,5 +1,5 @@
-//! The desk of somebody who follows a document word by word: a folder, the programs that it names, and one shell for all of its
-//! commands. A block of commands that is marked `sh` is run by a test as it stands.
+//! Runs the commands of a documentation page as a reader would: unchanged, in one shell and in a temporary
+//! folder. Only code blocks that are marked `sh` are run.
 
 use std::path::{Path, PathBuf};
 
@@ -7,20 +7,20 @@ use holdfast_testkit::programs;
 
 use super::node::run;
 
-/// Who asks what nodes refuse notices it: `curl` by itself ends well whatever the answer is.
+/// A wrapper that makes `curl` fail on an HTTP error status, which it otherwise ignores.
 const CURL: &str = "#!/bin/sh\nPATH=${PATH#*:} exec curl --fail-with-body --show-error \"$@\"\n";
 
 /// The programs that documents use and a machine may lack.
 const OPTIONAL: [&str; 3] = ["curl", "jq", "openssl"];
 
-/// A folder with programs of its own.
+/// A temporary working directory, with scripts that take precedence on the `PATH`.
 pub struct Desk {
     folder: tempfile::TempDir,
     variables: Vec<(String, String)>,
 }
 
 impl Desk {
-    /// With `holdfast` and `curl`.
+    /// A directory with wrappers for `holdfast` and `curl`.
     pub fn new() -> Self {
         let desk = Self { folder: tempfile::tempdir().expect("a folder"), variables: Vec::new() };
         std::fs::create_dir(desk.programs()).expect("a folder");
@@ -29,7 +29,7 @@ impl Desk {
         desk
     }
 
-    /// Where its files are.
+    /// The working directory of the commands.
     pub fn folder(&self) -> &Path {
         self.folder.path()
     }
@@ -38,7 +38,7 @@ impl Desk {
         self.folder.path().join("programs")
     }
 
-    /// One more program, as the text of a script.
+    /// Adds a script to the `PATH`.
     pub fn program(&self, name: &str, text: &str) {
         use std::os::unix::fs::PermissionsExt as _;
         let path = self.programs().join(name);
@@ -46,13 +46,13 @@ impl Desk {
         std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o755)).expect("made a program");
     }
 
-    /// With a variable that the commands know.
+    /// Sets an environment variable for the commands.
     pub fn set(mut self, name: &str, value: &str) -> Self {
         self.variables.push((name.to_owned(), value.to_owned()));
         self
     }
 
-    /// Runs commands, of which none may fail. Skips them and returns false if they need a missing program.
+    /// Runs commands, and panics if one fails. Skips them and returns false if they need a missing program.
     pub async fn runs(&self, commands: &str) -> bool {
         if OPTIONAL.iter().any(|program| commands.contains(program) && !programs::available(program)) {
             return false;
@@ -62,13 +62,14 @@ impl Desk {
         bash.args(["-euxo", "pipefail", "-c", commands]).current_dir(self.folder());
         bash.env("PATH", path).envs(self.variables.iter().cloned());
         let output = run(bash).await;
-        let said = [output.stdout, output.stderr].map(|said| String::from_utf8_lossy(&said).into_owned());
-        assert!(output.status.success(), "{commands}\n---\n{}", said.join("\n---\n"));
+        let printed =
+            [output.stdout, output.stderr].map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
+        assert!(output.status.success(), "{commands}\n---\n{}", printed.join("\n---\n"));
         true
     }
 
-    /// Runs every block of a document that is marked `sh`, with what is the reader's own instead of the examples.
-    /// Returns false if they were skipped.
+    /// Runs every `sh` block of a document, after replacing each example value in `own` with the test's
+    /// value. Returns false if they were skipped.
     pub async fn follows(&self, document: &str, own: &[(&str, &str)]) -> bool {
         let mut commands = String::new();
         for block in document.split("\n```sh\n").skip(1) {

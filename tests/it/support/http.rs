@@ -1,4 +1,4 @@
-//! Requests as clients make them, and answers as tests read them. Never repeats a request by itself.
+//! The HTTP client of the end-to-end tests. It never retries a request.
 
 use std::sync::LazyLock;
 
@@ -7,12 +7,12 @@ use serde_json::Value;
 /// One client for all tests of the process.
 static CLIENT: LazyLock<reqwest::Client> = LazyLock::new(|| {
     let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
-    // A connection that outlives the node it led to would fail the request after a restart.
+    // Keep no idle connections: one to a node that has been restarted would fail the next request.
     let client = reqwest::Client::builder().pool_max_idle_per_host(0).timeout(super::wait::PATIENCE).build();
     client.expect("a client")
 });
 
-/// What came back.
+/// A complete response.
 #[derive(Clone, Debug)]
 pub struct Answer {
     /// HTTP status.
@@ -30,12 +30,12 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// The body as JSON; `null` when it is none.
+    /// The body as JSON; `null` if it is not valid JSON.
     pub fn json(&self) -> Value {
         serde_json::from_str(&self.text).unwrap_or_default()
     }
 
-    /// The body as JSON of an answer that must be a success.
+    /// Asserts a 2xx status, and returns the body as JSON.
     #[track_caller]
     pub fn good(&self) -> Value {
         assert!((200..300).contains(&self.status), "{} {}", self.status, self.text);
@@ -48,89 +48,92 @@ impl Answer {
     }
 }
 
-/// A request that is being made.
+/// A request builder.
 pub struct Ask(reqwest::RequestBuilder);
 
-/// A request to a URL.
+/// Starts a request to a URL.
 pub fn ask(method: &str, url: &str) -> Ask {
     let method = method.parse().expect("a method");
     Ask(CLIENT.request(method, url))
 }
 
 impl Ask {
-    /// With a token or key.
+    /// Adds a bearer token or API key.
     pub fn bearer(self, token: &str) -> Self {
         Self(self.0.bearer_auth(token))
     }
 
-    /// With a header.
+    /// Adds a header.
     pub fn header(self, name: &str, value: &str) -> Self {
         Self(self.0.header(name, value))
     }
 
-    /// With a JSON body.
+    /// Sets a JSON body.
     pub fn json(self, body: &Value) -> Self {
         Self(self.0.json(body))
     }
 
-    /// With a body of text.
+    /// Sets a text body.
     pub fn text(self, body: impl Into<String>) -> Self {
         Self(self.0.body(body.into()))
     }
 
-    /// With a body of bytes.
+    /// Sets a body of bytes, or a streamed one.
     pub fn text_body(self, body: impl Into<reqwest::Body>) -> Self {
         Self(self.0.body(body))
     }
 
-    /// Sends it and answers the headers that came back.
+    /// Sends the request, and returns the response's headers.
     pub async fn headers(self) -> reqwest::header::HeaderMap {
         self.0.send().await.expect("an answer").headers().clone()
     }
 
-    /// Sends it and leaves the body open, as a stream is.
+    /// Sends the request, and returns the response's body as a stream.
     pub async fn open(self) -> Stream {
         Stream(self.0.send().await.expect("an answer"))
     }
 
-    /// Sends it; `None` when nothing came back, as from a node that is gone.
+    /// Sends the request; `None` if no complete response arrives, as when the node is down.
     pub async fn maybe(self) -> Option<Answer> {
         let response = self.0.send().await.ok()?;
         let header = |name: &str| {
             let value = response.headers().get(name).and_then(|value| value.to_str().ok());
             value.unwrap_or_default().trim_matches('"').to_owned()
         };
-        let (status, kind) = (response.status().as_u16(), header("content-type"));
-        let (tag, id) = (header("etag"), header("x-request-id"));
+        let status = response.status().as_u16();
+        let kind = header("content-type");
+        let tag = header("etag");
+        let id = header("x-request-id");
         let retry = header("retry-after").parse().ok();
         let text = response.text().await.ok()?;
         Some(Answer { status, kind, tag, id, retry, text })
     }
 
-    /// Sends it and answers status, headers and body to the byte.
+    /// Sends the request, and returns the status, the headers and the exact bytes of the body.
     pub async fn raw(self) -> (u16, reqwest::header::HeaderMap, Vec<u8>) {
         let response = self.0.send().await.expect("an answer");
-        let (status, headers) = (response.status().as_u16(), response.headers().clone());
+        let status = response.status().as_u16();
+        let headers = response.headers().clone();
         (status, headers, response.bytes().await.expect("a whole body").to_vec())
     }
 
-    /// Sends it and answers what came back.
+    /// Sends the request, and panics if no response arrives.
     pub async fn send(self) -> Answer {
         self.maybe().await.expect("an answer")
     }
 }
 
-/// A body that is still coming.
+/// A response body that is still being received.
 pub struct Stream(reqwest::Response);
 
 impl Stream {
-    /// The next part; fails the test when the stream ends.
+    /// The next chunk. Panics if the stream has ended.
     pub async fn part(&mut self) -> Vec<u8> {
         self.0.chunk().await.expect("a readable body").expect("more of the stream").to_vec()
     }
 }
 
-/// Events of an SSE body that ends with `ended`, or that was cut.
+/// The session events in an SSE body, which may be truncated.
 pub fn sse_events(body: &[u8]) -> Vec<Value> {
     let body = String::from_utf8_lossy(body);
     let data = body.lines().filter_map(|line| line.strip_prefix("data: "));

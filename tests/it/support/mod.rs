@@ -1,5 +1,4 @@
-//! What tests through the front door share: nodes, customers, agents, sockets, and waiting. Never asserts for a test what
-//! the test is about.
+//! Shared support for the end-to-end tests: nodes, customers, agents, sockets and waiting.
 
 pub mod agent;
 pub mod customer;

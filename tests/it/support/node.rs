@@ -1,5 +1,5 @@
-//! A node as a process of its own, in a directory of its own, on ports reserved for it. Killed, stopped and started
-//! again as tests need it; its log is shown when the test fails.
+//! Runs a node as a child process, with a temporary directory and reserved ports. A test can kill, stop and
+//! restart it. Its log is printed if the test fails.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Output};
@@ -10,10 +10,10 @@ use holdfast_testkit::node::{self, Signal};
 use super::http::{Ask, ask};
 use super::wait::until;
 
-/// The API key of the tests: supervisor and admin.
+/// The tests' API key, with the roles supervisor and admin.
 pub const KEY: &str = "hk_0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
 
-/// The contact center of the tests: the demo's up to storage level 2, with a key for programs.
+/// The default test configuration: the part of the demo's that needs at most storage level 2, plus [`KEY`].
 pub fn center() -> String {
     let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, KEY.as_bytes());
     let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
@@ -25,7 +25,7 @@ pub fn center() -> String {
 
 const SAMPLE_DATA: &str = "--sample-data";
 
-/// How a node is started.
+/// A builder for a [`Node`].
 pub struct Plan {
     directory: tempfile::TempDir,
     flags: Vec<String>,
@@ -35,14 +35,14 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// A node with the contact center of the tests.
+    /// A node with the default test configuration.
     pub fn new() -> Self {
         let directory = tempfile::tempdir().expect("a directory");
         std::fs::write(directory.path().join("center.toml"), center()).expect("written");
         Self { directory, flags: Vec::new(), variables: Vec::new(), applies_center: false }
     }
 
-    /// With a contact center of its own.
+    /// Uses this contact center configuration instead.
     pub fn center(self, text: &str) -> Self {
         std::fs::write(self.directory.path().join("center.toml"), text).expect("written");
         self
@@ -69,7 +69,7 @@ impl Plan {
         self
     }
 
-    /// With generated history and its configuration, instead of the contact center of the tests.
+    /// With generated history and its configuration, instead of the default test configuration.
     pub fn sample(mut self, conversations: u32, days: u32) -> Self {
         self.flags.push(SAMPLE_DATA.to_owned());
         self.flags
@@ -77,13 +77,13 @@ impl Plan {
         self
     }
 
-    /// With a setting, by its variable.
+    /// Sets a process setting through its environment variable.
     pub fn set(mut self, variable: &str, value: &str) -> Self {
         self.variables.push((variable.to_owned(), value.to_owned()));
         self
     }
 
-    /// Directory that its store will have.
+    /// The directory that its store will have.
     pub fn data(&self) -> PathBuf {
         self.directory.path().join("data")
     }
@@ -120,7 +120,7 @@ pub struct Node {
 }
 
 impl Node {
-    /// A node with the contact center of the tests, ready.
+    /// Starts a node with the default test configuration, and waits until it is ready.
     pub async fn start() -> Self {
         Plan::new().start().await
     }
@@ -130,7 +130,7 @@ impl Node {
         self.plan.data()
     }
 
-    /// A place for files of the test.
+    /// A directory for the test's own files.
     pub fn scratch(&self) -> &Path {
         self.plan.directory.path()
     }
@@ -155,12 +155,12 @@ impl Node {
         self.addresses().ops.clone()
     }
 
-    /// A request to the ops listener with the key of the tests.
+    /// Starts a request to the ops listener with [`KEY`].
     pub fn admin(&self, method: &str, path: &str) -> Ask {
         ask(method, &format!("{}{path}", self.ops())).bearer(KEY)
     }
 
-    /// Starts the process and waits until it is ready; the second time on the ports of the first.
+    /// Starts the process and waits until it is ready. A restart uses the same ports.
     pub async fn start_again(&mut self) {
         self.spawn();
         let pid = self.process.pid();
@@ -175,12 +175,12 @@ impl Node {
         self.addresses = Some(found);
     }
 
-    /// Starts the process and waits for nothing.
+    /// Starts the process without waiting for it.
     pub fn spawn(&mut self) {
         self.process.spawn().expect("the binary starts");
     }
 
-    /// `kill -9`, and waits until the process is gone.
+    /// Sends SIGKILL, and waits until the process is gone.
     pub fn kill(&mut self) {
         self.process.kill().expect("it runs");
     }
@@ -190,12 +190,12 @@ impl Node {
         self.process.signal(signal).expect("it runs");
     }
 
-    /// Waits until the process ends by itself.
+    /// Waits until the process exits.
     pub async fn ended(&mut self) -> ExitStatus {
         until("the node to end", || std::future::ready(self.process.exit_status().expect("it runs"))).await
     }
 
-    /// Stops it gently.
+    /// Sends SIGTERM, and waits for the exit.
     pub async fn stop(&mut self) -> ExitStatus {
         self.signal(Signal::TERM);
         self.ended().await
@@ -215,7 +215,7 @@ impl Node {
     }
 }
 
-/// The binary, without settings of whoever runs the tests.
+/// A command for the binary under test, without the settings in the caller's environment.
 pub fn holdfast() -> Command {
     node::command(super::binary())
 }

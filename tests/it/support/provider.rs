@@ -1,4 +1,4 @@
-//! A small identity provider on this machine: OpenID Connect with PKCE, as far as a sign-in needs it. People are whoever the test says.
+//! A mock OpenID Connect provider with PKCE. The test chooses each user's claims.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,15 +16,15 @@ use jsonwebtoken::{Algorithm, EncodingKey, Header, encode};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
-/// As whom Holdfast is known here, and its secret.
+/// Holdfast's client id and secret at this provider.
 pub const CLIENT: (&str, &str) = ("holdfast", "a secret & more");
-/// Where pages come back to.
+/// The only redirect URI that it accepts.
 pub const REDIRECT: &str = "https://desk.example.com/";
 
-/// The provider.
+/// A running provider.
 #[derive(Clone)]
 pub struct Provider {
-    /// Its address.
+    /// Its issuer URL.
     pub url: String,
     inner: Arc<Inner>,
 }
@@ -32,14 +32,14 @@ pub struct Provider {
 struct Inner {
     key: EncodingKey,
     public: Value,
-    /// What each code stands for, until it is changed.
+    /// The PKCE challenge and the claims of each authorization code that has not been exchanged yet.
     codes: Mutex<BTreeMap<String, (String, Value)>>,
     /// The UserInfo response for each access token, which is the code that it was issued for.
     user_info: Mutex<BTreeMap<String, Value>>,
 }
 
 impl Provider {
-    /// Starts it.
+    /// Starts a provider on a free port.
     #[expect(clippy::disallowed_methods, reason = "it ends with the test's runtime")]
     pub async fn start() -> Self {
         let random = SystemRandom::new();
@@ -65,7 +65,7 @@ impl Provider {
         provider
     }
 
-    /// Somebody has signed in here, and the page goes back with this code.
+    /// Simulates a user's sign-in: registers an authorization code for these claims, and returns it.
     pub fn signs_in(&self, code: &str, (verifier, nonce): (&str, &str), claims: &Value) -> String {
         let challenge = URL_SAFE_NO_PAD.encode(digest(&SHA256, verifier.as_bytes()));
         let mut claims = claims.clone();
@@ -100,7 +100,7 @@ async fn keys(State(provider): State<Provider>) -> Json<Value> {
     Json(json!({ "keys": [provider.inner.public] }))
 }
 
-/// A code is good once, for whoever has the verifier, and for the client alone.
+/// Exchanges a code. It is valid once, and only with the client's credentials and the PKCE verifier.
 async fn token(
     State(provider): State<Provider>,
     headers: HeaderMap,
@@ -108,7 +108,7 @@ async fn token(
 ) -> Result<Json<Value>, (StatusCode, Json<Value>)> {
     let error = |code: &str| (StatusCode::BAD_REQUEST, Json(json!({ "error": code })));
     let form: BTreeMap<_, _> = body.split('&').filter_map(|pair| pair.split_once('=')).collect();
-    let of = |name: &str| form.get(name).copied().unwrap_or_default();
+    let field = |name: &str| form.get(name).copied().unwrap_or_default();
     let secret = STANDARD.encode(format!("{}:a%20secret%20%26%20more", CLIENT.0));
     let is_client = headers.get("authorization").is_some_and(|given| *given == format!("Basic {secret}"));
     if !is_client {
@@ -119,12 +119,13 @@ async fn token(
         return Err(error("invalid_request"));
     }
     let (challenge, claims) =
-        provider.inner.codes.lock().remove(of("code")).ok_or_else(|| error("invalid_grant"))?;
-    let is_page = challenge == URL_SAFE_NO_PAD.encode(digest(&SHA256, of("code_verifier").as_bytes()));
-    if !is_page || of("redirect_uri") != "https%3A%2F%2Fdesk.example.com%2F" {
+        provider.inner.codes.lock().remove(field("code")).ok_or_else(|| error("invalid_grant"))?;
+    let has_verifier =
+        challenge == URL_SAFE_NO_PAD.encode(digest(&SHA256, field("code_verifier").as_bytes()));
+    if !has_verifier || field("redirect_uri") != "https%3A%2F%2Fdesk.example.com%2F" {
         return Err(error("invalid_grant"));
     }
     let header = Header { kid: Some("one".into()), ..Header::new(Algorithm::ES256) };
     let token = encode(&header, &claims, &provider.inner.key).expect("signed");
-    Ok(Json(json!({"access_token": of("code"), "token_type": "Bearer", "id_token": token})))
+    Ok(Json(json!({"access_token": field("code"), "token_type": "Bearer", "id_token": token})))
 }

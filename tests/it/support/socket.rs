@@ -1,4 +1,5 @@
-//! A WebSocket as pages open it: frames in, frames out, each wait bounded. Never answers anything by itself.
+//! A WebSocket client that connects as the web pages do. Every read has a timeout, and it sends no frames
+//! other than those of the test.
 
 use futures_util::{SinkExt as _, StreamExt as _};
 use serde_json::Value;
@@ -15,12 +16,11 @@ pub struct Socket {
     stream: WebSocketStream<MaybeTlsStream<TcpStream>>,
 }
 
-/// What a socket gives next.
+/// The result of a read.
 #[derive(Clone, Debug)]
 pub enum Next {
-    /// A frame.
     Frame(Value),
-    /// The server closed it with this code; 0 when the connection was cut.
+    /// The server closed the socket with this code; 0 if the connection was lost.
     Closed(u16),
 }
 
@@ -32,13 +32,14 @@ fn request(url: &str, token: &str) -> Request<()> {
 }
 
 impl Socket {
-    /// Opens it; `None` when nothing answers or the token is refused.
+    /// Connects; `None` if the server is unreachable or rejects the token.
     pub async fn open(url: &str, token: &str) -> Option<Self> {
         let (stream, _) = tokio_tungstenite::connect_async(request(url, token)).await.ok()?;
         Some(Self { stream })
     }
 
-    /// Opens it over a connection whose system keeps hardly anything for a reader that does not read.
+    /// Connects with a tiny receive buffer, so that a client that stops reading soon blocks the server's
+    /// writes.
     pub async fn open_narrow(url: &str, token: &str) -> Self {
         let address = url.trim_start_matches("http://").split('/').next().unwrap_or_default();
         let narrow = tokio::net::TcpSocket::new_v4().expect("a socket");
@@ -55,7 +56,7 @@ impl Socket {
         self.stream.send(Message::text(frame.to_string())).await.is_ok()
     }
 
-    /// The next frame or the end.
+    /// The next frame, or the close code.
     pub async fn next(&mut self) -> Next {
         tokio::time::timeout(PATIENCE, self.read()).await.expect("a frame in time")
     }
@@ -75,7 +76,7 @@ impl Socket {
         }
     }
 
-    /// Reads on to the first frame that `wanted` wants, and answers what it made of it.
+    /// Skips frames until `wanted` returns a value, and returns that.
     pub async fn find<T>(&mut self, mut wanted: impl FnMut(&Value) -> Option<T>) -> T {
         loop {
             match self.next().await {
@@ -89,7 +90,7 @@ impl Socket {
         }
     }
 
-    /// Reads on to the end; answers its code.
+    /// Skips frames until the socket closes, and returns the close code.
     pub async fn end(&mut self) -> u16 {
         loop {
             if let Next::Closed(code) = self.next().await {
@@ -98,20 +99,21 @@ impl Socket {
         }
     }
 
-    /// Reads on to the joining of a party with this role.
+    /// Waits until a party with this role joins, and returns the event.
     pub async fn joined(&mut self, role: &str) -> Value {
-        let came =
+        let is_join =
             |frame: &Value| frame["event"]["type"] == "joined" && frame["event"]["party"]["role"] == role;
-        self.find(|frame| came(frame).then(|| frame["event"].clone())).await
+        self.find(|frame| is_join(frame).then(|| frame["event"].clone())).await
     }
 
-    /// Reads on to a message with this text; answers the event.
+    /// Waits for a message with this text, and returns the event.
     pub async fn message(&mut self, text: &str) -> Value {
-        let said = |frame: &Value| frame["event"]["type"] == "message" && frame["event"]["text"] == text;
-        self.find(|frame| said(frame).then(|| frame["event"].clone())).await
+        let is_message =
+            |frame: &Value| frame["event"]["type"] == "message" && frame["event"]["text"] == text;
+        self.find(|frame| is_message(frame).then(|| frame["event"].clone())).await
     }
 
-    /// Reads on to the acknowledgement of a message; answers its seq.
+    /// Waits for the acknowledgement of a message, and returns its seq.
     pub async fn ack(&mut self, id: &str) -> u64 {
         self.find(|frame| {
             assert!(frame["refused"]["id"] != id, "{frame}");

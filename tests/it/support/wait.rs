@@ -1,48 +1,47 @@
-//! Waiting for a condition, with a deadline that fails the test. Never waits for time to pass.
+//! Polls a condition, and fails the test after a deadline.
 
 use std::time::Duration;
 
-/// How long a test waits for anything.
+/// The default timeout of every wait.
 pub const PATIENCE: Duration = Duration::from_secs(20);
 
-/// Between two looks at a condition.
-const LOOK: Duration = Duration::from_millis(5);
+const POLL_INTERVAL: Duration = Duration::from_millis(5);
 
-/// The first `Some` that `look` gives; fails the test with `what` when there is none in time.
+/// Polls `check` until it returns a value. On a timeout, it panics with the description `what`.
 #[track_caller]
-pub fn until<T, F>(what: &str, look: impl FnMut() -> F) -> impl Future<Output = T>
+pub fn until<T, F>(what: &str, check: impl FnMut() -> F) -> impl Future<Output = T>
 where
     F: Future<Output = Option<T>>,
 {
-    until_within(PATIENCE, what, look)
+    until_within(PATIENCE, what, check)
 }
 
-/// The same with another patience.
+/// Like [`until`], with a custom timeout.
 #[track_caller]
 pub fn until_within<T, F>(
-    patience: Duration,
+    limit: Duration,
     what: &str,
-    mut look: impl FnMut() -> F,
+    mut check: impl FnMut() -> F,
 ) -> impl Future<Output = T>
 where
     F: Future<Output = Option<T>>,
 {
     let caller = std::panic::Location::caller();
     async move {
-        let looking = async {
+        let polling = async {
             loop {
-                if let Some(found) = look().await {
+                if let Some(found) = check().await {
                     return found;
                 }
                 pause().await;
             }
         };
-        let found = tokio::time::timeout(patience, looking).await;
-        found.unwrap_or_else(|_| panic!("{caller}: waited {patience:?} for {what}"))
+        let found = tokio::time::timeout(limit, polling).await;
+        found.unwrap_or_else(|_| panic!("{caller}: waited {limit:?} for {what}"))
     }
 }
 
 #[expect(clippy::disallowed_methods, reason = "between two looks at a condition of another process")]
 async fn pause() {
-    tokio::time::sleep(LOOK).await;
+    tokio::time::sleep(POLL_INTERVAL).await;
 }

@@ -1,5 +1,5 @@
-//! What servers are made of: Java 17, and the jars that Maven fetches once. Installs what is missing where it may, and says
-//! what to install where it may not.
+//! Provides what a Cassandra server needs: Java 17, and the jars, which Maven downloads once. It installs
+//! missing packages if it has the rights, and otherwise reports what to install.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -11,7 +11,7 @@ use crate::step;
 
 const POM: &str = include_str!("templates/pom.xml");
 
-/// What a person has to do where we may not.
+/// The instructions that are shown if the installation fails.
 const ADVICE: &str = "install Java 17 and Maven (Debian: apt-get install openjdk-17-jdk-headless maven), set \
      JAVA_HOME, or point HOLDFAST_CASSANDRA=host:port,... at an existing cluster";
 
@@ -21,7 +21,7 @@ pub fn is_root() -> bool {
     std::fs::metadata("/proc/self").is_ok_and(|about| about.uid() == 0)
 }
 
-/// A command that runs as root, if that can be had without asking anybody.
+/// A command that runs as root, through `sudo` without a password prompt if necessary.
 pub fn as_root(program: &str) -> Command {
     if is_root() {
         return Command::new(program);
@@ -51,7 +51,7 @@ pub fn apt(packages: &[&str]) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Java 17, wherever it is.
+/// Finds Java 17 in `JAVA_HOME`, on the `PATH` or in `/usr/lib/jvm`.
 pub fn java() -> Option<PathBuf> {
     let home = std::env::var_os("JAVA_HOME").map(|home| PathBuf::from(home).join("bin/java"));
     let installed = std::fs::read_dir("/usr/lib/jvm").into_iter().flatten().filter_map(Result::ok);
@@ -60,11 +60,11 @@ pub fn java() -> Option<PathBuf> {
 }
 
 fn is_17(java: &Path) -> bool {
-    let asked = Command::new(java).arg("-version").stdin(Stdio::null()).output();
-    asked.is_ok_and(|said| String::from_utf8_lossy(&said.stderr).contains("version \"17."))
+    let result = Command::new(java).arg("-version").stdin(Stdio::null()).output();
+    result.is_ok_and(|version| String::from_utf8_lossy(&version.stderr).contains("version \"17."))
 }
 
-/// What is missing to start a server, without installing anything.
+/// The first program that a server needs and this machine lacks. Installs nothing.
 pub fn missing(version: Version) -> Option<&'static str> {
     match (java(), step::installed("mvn") || library(version).is_dir()) {
         (None, _) => Some("Java 17"),
@@ -73,7 +73,7 @@ pub fn missing(version: Version) -> Option<&'static str> {
     }
 }
 
-/// Java 17 and the folder of jars, fetched and installed as needed.
+/// The paths of Java 17 and of the folder of jars. Installs and downloads them if necessary.
 pub fn ensure(version: Version) -> anyhow::Result<(PathBuf, PathBuf)> {
     if let Some(missing) = missing(version) {
         eprintln!("--- installing {missing}");
@@ -88,13 +88,13 @@ pub fn ensure(version: Version) -> anyhow::Result<(PathBuf, PathBuf)> {
     Ok((java, library))
 }
 
-/// Where the jars are: in the build folder, or where `HOLDFAST_CACHE` says.
+/// The folder of the jars: in `HOLDFAST_CACHE` if it is set, or else in the target folder.
 fn library(version: Version) -> PathBuf {
     let cache = std::env::var_os("HOLDFAST_CACHE").map(PathBuf::from);
     cache.unwrap_or_else(step::target).join("cassandra").join(format!("lib-{}", version.patch()))
 }
 
-/// Fetches into a folder beside, so that half of the jars never look like all.
+/// Downloads into a temporary folder and renames it, so that an interrupted download never looks complete.
 fn fetch(version: Version, library: &Path) -> anyhow::Result<()> {
     let partial = library.with_extension(format!("partial-{}", std::process::id()));
     std::fs::create_dir_all(&partial)?;
@@ -111,13 +111,13 @@ fn fetch(version: Version, library: &Path) -> anyhow::Result<()> {
     let name = format!("fetch Apache Cassandra {} (70 MB)", version.patch());
     step::run(&name, maven.current_dir(&partial).stdin(Stdio::null()))?;
     if std::fs::rename(&partial, library).is_err() {
-        // Somebody else was faster.
+        // A concurrent download finished first.
         std::fs::remove_dir_all(&partial)?;
     }
     Ok(())
 }
 
-/// Every jar of a folder, in the order of their names.
+/// The jars in a folder, sorted by name.
 pub fn jars(library: &Path) -> anyhow::Result<Vec<PathBuf>> {
     let entries = std::fs::read_dir(library).with_context(|| format!("no jars in {}", library.display()))?;
     let paths = entries.filter_map(|entry| Some(entry.ok()?.path()));

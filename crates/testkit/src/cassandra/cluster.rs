@@ -1,5 +1,5 @@
-//! A cluster of real servers on loopback addresses: started together, broken one by one, stopped together. Never touches a
-//! process that it did not start.
+//! Starts and stops a cluster of real Cassandra servers on loopback addresses, and injects faults into single
+//! servers. It signals only processes that it started.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -14,46 +14,46 @@ use super::there::VARIABLE;
 use super::{ready, tls};
 use crate::process::State;
 
-/// Who signs in where a password is asked for.
+/// The user and password of a cluster that requires authentication.
 pub const LOGIN: (&str, &str) = ("cassandra", "cassandra");
 
-/// A cluster, as its files tell about it.
+/// A handle to a cluster. Its state is in files, so a later command can find it again.
 #[derive(Debug, Clone)]
 pub struct Cluster {
     /// Its addresses and its folder.
     pub layout: ClusterLayout,
-    /// How it was made.
     pub settings: Settings,
     ours: bool,
 }
 
 impl Cluster {
-    /// Starts what does not run of it and waits until it is ready. Data of the last start are gone on with if they fit;
-    /// `fresh` begins without.
+    /// Starts the servers that are not running, and waits until the cluster is ready. It keeps the data of
+    /// the last start if the settings are compatible, unless `fresh` is set.
     pub fn up(layout: ClusterLayout, settings: Settings, fresh: bool) -> anyhow::Result<Self> {
         let cluster = Self { layout, settings, ours: false };
-        if cluster.mark().exists() {
-            std::fs::remove_file(cluster.mark())?;
+        if cluster.marker_file().exists() {
+            std::fs::remove_file(cluster.marker_file())?;
         }
         cluster.begin(fresh)
     }
 
-    /// A cluster of this process: it begins without data, and is killed and erased when the guard goes.
+    /// Starts an empty cluster for this process. Dropping the guard kills its servers.
     pub fn ours(layout: ClusterLayout, settings: Settings) -> anyhow::Result<Guard> {
-        // What a run that was killed has left; a person's cluster is refused by the start.
-        if let Some(left) = Self::stored(layout)?.filter(|left| left.mark().exists()) {
-            left.kill_all()?;
+        // Kill the servers that an aborted run left behind. A cluster that was started by hand has no marker,
+        // and makes `prepare_folder` fail if it is running.
+        if let Some(previous) = Self::stored(layout)?.filter(|previous| previous.marker_file().exists()) {
+            previous.kill_all()?;
         }
         let cluster = Self { layout, settings, ours: true };
-        cluster.make_room(true)?;
+        cluster.prepare_folder(true)?;
         std::fs::create_dir_all(layout.folder())?;
-        write(&cluster.mark(), "")?;
+        write(&cluster.marker_file(), "")?;
         let guard = Guard(cluster);
         guard.0.clone().begin(false)?;
         Ok(guard)
     }
 
-    /// The one that was started here, running or not.
+    /// The cluster that was last started with this layout, whether or not it is running.
     pub fn found(layout: ClusterLayout) -> anyhow::Result<Self> {
         let found = Self::stored(layout)?;
         found.with_context(|| format!("there is no cluster at {}: `cargo xtask cassandra up`", layout.ip(1)))
@@ -63,19 +63,19 @@ impl Cluster {
         Ok(layout.stored()?.map(|settings| Self { layout, settings, ours: false }))
     }
 
-    /// The file that tells a cluster of a run from one of a person.
-    fn mark(&self) -> PathBuf {
+    /// The file that marks a cluster as belonging to a test run, rather than started by hand.
+    fn marker_file(&self) -> PathBuf {
         self.layout.folder().join("of-a-run")
     }
 
     fn begin(self, fresh: bool) -> anyhow::Result<Self> {
-        self.make_room(fresh)?;
+        self.prepare_folder(fresh)?;
         self.layout.store(&self.settings)?;
         self.mend()?;
         Ok(self)
     }
 
-    /// Undoes every fault, and waits until each node reaches each.
+    /// Clears every fault, starts the stopped servers, and waits until all reach each other.
     pub fn mend(&self) -> anyhow::Result<()> {
         let nodes: Vec<u8> = self.nodes().collect();
         for node in &nodes {
@@ -87,20 +87,20 @@ impl Cluster {
         self.restart(&nodes).map(|_| ())
     }
 
-    /// Erases data that would not fit; a running cluster with other settings is left alone.
-    fn make_room(&self, fresh: bool) -> anyhow::Result<()> {
-        let Some(left) = Self::stored(self.layout)? else { return Ok(()) };
-        let runs = left.nodes().any(|node| left.server(node).state() != State::Gone);
-        if runs {
+    /// Erases the old data if it is incompatible or `fresh` is set. Fails instead if that cluster is running.
+    fn prepare_folder(&self, fresh: bool) -> anyhow::Result<()> {
+        let Some(previous) = Self::stored(self.layout)? else { return Ok(()) };
+        let is_running = previous.nodes().any(|node| previous.server(node).state() != State::Gone);
+        if is_running {
             ensure!(
-                left.settings == self.settings && !fresh,
+                previous.settings == self.settings && !fresh,
                 "a cluster is already running with {}: run `cargo xtask cassandra down` first",
-                left.settings.flags()
+                previous.settings.flags()
             );
             return Ok(());
         }
-        if fresh || !left.settings.same_data(&self.settings) {
-            left.erase()?;
+        if fresh || !previous.settings.same_data(&self.settings) {
+            previous.erase()?;
         }
         Ok(())
     }
@@ -115,7 +115,7 @@ impl Cluster {
         Server { layout: self.layout, node }
     }
 
-    /// The environment of tests and nodes that use it; the contact points come last.
+    /// The environment variables for tests and nodes that use it. The contact points come last.
     pub fn variables(&self) -> anyhow::Result<Vec<(&'static str, String)>> {
         let mut variables = vec![
             ("HOLDFAST_CASSANDRA_XTASK", std::env::current_exe()?.display().to_string()),
@@ -133,12 +133,12 @@ impl Cluster {
         Ok(variables)
     }
 
-    /// Where its nodes listen for clients.
+    /// The CQL addresses of its servers, separated by commas.
     pub fn contact_points(&self) -> String {
         self.nodes().map(|node| self.layout.cql(node).to_string()).collect::<Vec<_>>().join(",")
     }
 
-    /// Fails unless each of these is one of its nodes.
+    /// Fails unless the cluster has all of these nodes.
     pub fn check(&self, nodes: &[u8]) -> anyhow::Result<()> {
         match nodes.iter().find(|node| !self.nodes().contains(node)) {
             Some(node) => bail!("there is no node {node}: expected 1 to {}", self.settings.nodes),
@@ -146,30 +146,30 @@ impl Cluster {
         }
     }
 
-    /// Starts nodes that do not run, all at once, and waits until they serve.
+    /// Starts those of the nodes that are not running, and waits until they are ready.
     pub fn restart(&self, nodes: &[u8]) -> anyhow::Result<Duration> {
         self.start(nodes)?;
         ready::wait(self, nodes)
     }
 
-    /// Starts nodes that do not run, and waits for nothing.
+    /// Like [`Self::restart`], but does not wait.
     pub fn start(&self, nodes: &[u8]) -> anyhow::Result<()> {
         nodes.iter().try_for_each(|node| self.server(*node).ports_are_free())?;
         nodes.iter().try_for_each(|node| self.server(*node).start(&self.settings, self.ours))
     }
 
-    /// Whether all nodes serve and reach each other now. It must have been so once.
+    /// Whether all nodes serve and reach each other now. The cluster must have been ready before.
     pub fn is_whole(&self) -> bool {
         ready::is_whole(self)
     }
 
-    /// Waits until a node that was away has been sent what was written meanwhile: until then the others are busy with that, and
-    /// reads that ask it find the difference.
+    /// Waits until all hints are delivered to a node that was down. Until then, hinted handoff and read
+    /// repair slow the cluster down.
     pub fn caught_up(&self) -> anyhow::Result<Duration> {
         ready::caught_up(self)
     }
 
-    /// Fails when one of these has ended, with its last words.
+    /// Fails with the end of its log if one of these nodes has exited.
     pub fn alive(&self, nodes: &[u8]) -> anyhow::Result<()> {
         match nodes.iter().map(|node| self.server(*node)).find(|server| server.state() == State::Gone) {
             Some(gone) => {
@@ -179,22 +179,22 @@ impl Cluster {
         }
     }
 
-    /// SIGKILL for a node; returns when its process is gone.
+    /// Sends SIGKILL to a node, and waits until its process is gone.
     pub fn kill(&self, node: u8) -> anyhow::Result<()> {
         self.server(node).kill()
     }
 
-    /// SIGKILL for all nodes.
+    /// Kills all nodes.
     pub fn kill_all(&self) -> anyhow::Result<()> {
         self.nodes().try_for_each(|node| self.kill(node))
     }
 
-    /// SIGSTOP for a node: its connections stay, and nothing answers.
+    /// Freezes a node with SIGSTOP. Its connections stay open, but it does not respond.
     pub fn pause(&self, node: u8) -> anyhow::Result<()> {
         self.server(node).pause()
     }
 
-    /// SIGCONT for a node.
+    /// Resumes a frozen node with SIGCONT.
     pub fn resume(&self, node: u8) -> anyhow::Result<()> {
         self.server(node).resume()
     }
@@ -204,7 +204,7 @@ impl Cluster {
         cut.make(self.layout, node, self.settings.nodes)
     }
 
-    /// Heals them.
+    /// Restores the links of a node.
     pub fn heal(&self, node: u8) -> anyhow::Result<()> {
         cut::heal(self.layout, node)
     }
@@ -214,7 +214,7 @@ impl Cluster {
         cut::is_cut(self.layout, node)
     }
 
-    /// Stops all nodes, politely.
+    /// Stops all nodes gracefully.
     pub fn down(&self) -> anyhow::Result<()> {
         for node in self.nodes() {
             self.heal(node)?;
@@ -223,7 +223,7 @@ impl Cluster {
         self.nodes().try_for_each(|node| self.server(node).stopped())
     }
 
-    /// Removes its files and data; it must not run.
+    /// Removes the cluster's files and data. It must be stopped.
     pub fn erase(&self) -> anyhow::Result<()> {
         let folder = self.layout.folder();
         std::fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))
@@ -240,7 +240,7 @@ impl Cluster {
     }
 }
 
-/// A cluster that goes with this value.
+/// Kills the cluster's servers when it is dropped.
 pub struct Guard(Cluster);
 
 impl std::ops::Deref for Guard {
@@ -253,8 +253,8 @@ impl std::ops::Deref for Guard {
 
 impl Drop for Guard {
     fn drop(&mut self) {
-        let gone = self.0.nodes().try_for_each(|node| self.0.heal(node)).and_then(|()| self.0.kill_all());
-        if let Err(error) = gone {
+        let stopped = self.0.nodes().try_for_each(|node| self.0.heal(node)).and_then(|()| self.0.kill_all());
+        if let Err(error) = stopped {
             eprintln!("!!! the servers could not be stopped: {error:#}");
         }
     }

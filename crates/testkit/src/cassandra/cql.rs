@@ -1,5 +1,5 @@
-//! As much of CQL's protocol (version 4) as a readiness probe needs: sign in, one statement at a time, rows as text. Never
-//! for the server, which has a real driver.
+//! A minimal blocking client of the CQL protocol (version 4), for readiness probes and test setup. It
+//! authenticates, runs one statement at a time, and returns rows as text.
 
 use std::io::{ErrorKind, Read, Write};
 use std::net::{IpAddr, SocketAddr, TcpStream};
@@ -9,20 +9,17 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 
-/// Longest wait for a connection and for each answer; a write that a server gives up takes two seconds.
-const PATIENCE: Duration = Duration::from_secs(10);
-/// Longest answer, bytes.
-const LONGEST: usize = 64 << 20;
+/// The timeout for connecting and for each response. It exceeds the server's write timeout of two seconds.
+const TIMEOUT: Duration = Duration::from_secs(10);
+const MAX_RESPONSE_BYTES: usize = 64 << 20;
 
-/// How many replicas have to answer.
+/// How many replicas must respond.
 #[derive(Debug, Clone, Copy)]
 #[repr(u16)]
 pub enum Consistency {
-    /// Any one.
     One = 1,
     /// More than half.
     Quorum = 4,
-    /// Each.
     All = 5,
 }
 
@@ -42,14 +39,14 @@ pub struct Client {
 
 enum Stream {
     Plain(TcpStream),
-    /// TLS is left to `openssl s_client`: it ends with its time limit, or with us.
+    /// `openssl s_client` handles TLS. It ends after [`TIMEOUT`], or when the client is dropped.
     Tls(Child),
 }
 
 impl Drop for Client {
     fn drop(&mut self) {
         if let Stream::Tls(child) = &mut self.stream {
-            // It may have ended already.
+            // It may have exited already.
             let _ = child.kill();
             let _ = child.wait();
         }
@@ -57,27 +54,27 @@ impl Drop for Client {
 }
 
 impl Client {
-    /// Connects and signs in.
+    /// Connects and authenticates.
     pub fn connect(address: SocketAddr, options: ConnectOptions<'_>) -> anyhow::Result<Self> {
         let stream = match options.certificate {
             Some(certificate) => tls(address, certificate)?,
             None => plain(address)?,
         };
         let mut client = Self { stream };
-        // One option: the version of the language.
+        // The body of STARTUP is a map with one option, the CQL version.
         let mut startup = 1_u16.to_be_bytes().to_vec();
         for text in ["CQL_VERSION", "3.0.0"] {
             startup.extend(u16::try_from(text.len())?.to_be_bytes());
             startup.extend(text.as_bytes());
         }
-        let (opcode, _) = client.ask(0x01, &startup)?;
+        let (opcode, _) = client.request(0x01, &startup)?;
         match (opcode, options.login) {
             (0x02, _) => Ok(client),
             (0x03, Some((user, password))) => {
                 let token = format!("\0{user}\0{password}");
                 let mut response = i32::try_from(token.len())?.to_be_bytes().to_vec();
                 response.extend(token.as_bytes());
-                let (opcode, _) = client.ask(0x0f, &response)?;
+                let (opcode, _) = client.request(0x0f, &response)?;
                 ensure!(opcode == 0x10, "{address} responded to authentication with {opcode:#x}");
                 Ok(client)
             }
@@ -86,19 +83,19 @@ impl Client {
         }
     }
 
-    /// Runs one statement; its rows as text, columns in their order, nothing for a null.
+    /// Runs one statement, and returns its rows as text. A null becomes an empty string.
     pub fn run(&mut self, statement: &str, consistency: Consistency) -> anyhow::Result<Vec<Vec<String>>> {
         let mut body = i32::try_from(statement.len())?.to_be_bytes().to_vec();
         body.extend(statement.as_bytes());
         body.extend((consistency as u16).to_be_bytes());
         body.push(0);
-        let (opcode, body) = self.ask(0x07, &body).with_context(|| statement.to_owned())?;
+        let (opcode, body) = self.request(0x07, &body).with_context(|| statement.to_owned())?;
         ensure!(opcode == 0x08, "{statement} returned opcode {opcode:#x}");
         let mut bytes = Bytes(&body);
         if bytes.int()? == 2 { rows(&mut bytes) } else { Ok(Vec::new()) }
     }
 
-    fn ask(&mut self, opcode: u8, body: &[u8]) -> anyhow::Result<(u8, Vec<u8>)> {
+    fn request(&mut self, opcode: u8, body: &[u8]) -> anyhow::Result<(u8, Vec<u8>)> {
         let mut frame = vec![0x04, 0, 0, 0, opcode];
         frame.extend(i32::try_from(body.len())?.to_be_bytes());
         frame.extend(body);
@@ -107,7 +104,7 @@ impl Client {
         self.read(&mut header)?;
         let [_, _, _, _, opcode, length @ ..] = header;
         let length = usize::try_from(i32::from_be_bytes(length))?;
-        ensure!(length <= LONGEST, "unexpected response length: {length} bytes");
+        ensure!(length <= MAX_RESPONSE_BYTES, "unexpected response length: {length} bytes");
         let mut body = vec![0; length];
         self.read(&mut body)?;
         if opcode == 0 {
@@ -136,22 +133,22 @@ impl Client {
             Stream::Tls(child) => child.stdout.as_mut().context("openssl exited")?.read_exact(bytes),
         };
         read.map_err(|error| match error.kind() {
-            ErrorKind::WouldBlock | ErrorKind::TimedOut => anyhow::anyhow!("no response within {PATIENCE:?}"),
+            ErrorKind::WouldBlock | ErrorKind::TimedOut => anyhow::anyhow!("no response within {TIMEOUT:?}"),
             _ => error.into(),
         })
     }
 }
 
 fn plain(address: SocketAddr) -> anyhow::Result<Stream> {
-    let stream = TcpStream::connect_timeout(&address, PATIENCE)?;
-    stream.set_read_timeout(Some(PATIENCE))?;
-    stream.set_write_timeout(Some(PATIENCE))?;
+    let stream = TcpStream::connect_timeout(&address, TIMEOUT)?;
+    stream.set_read_timeout(Some(TIMEOUT))?;
+    stream.set_write_timeout(Some(TIMEOUT))?;
     Ok(Stream::Plain(stream))
 }
 
 fn tls(address: SocketAddr, certificate: &Path) -> anyhow::Result<Stream> {
     let mut openssl = Command::new("timeout");
-    openssl.arg(PATIENCE.as_secs().to_string()).args([
+    openssl.arg(TIMEOUT.as_secs().to_string()).args([
         "openssl",
         "s_client",
         "-quiet",
@@ -163,7 +160,7 @@ fn tls(address: SocketAddr, certificate: &Path) -> anyhow::Result<Stream> {
     Ok(Stream::Tls(child.context("cannot run openssl (package openssl), which is needed for TLS")?))
 }
 
-/// What is left of an answer.
+/// The unread part of a response.
 struct Bytes<'a>(&'a [u8]);
 
 impl<'a> Bytes<'a> {
@@ -186,7 +183,7 @@ impl<'a> Bytes<'a> {
         Ok(String::from_utf8_lossy(self.take(length.into())?).into_owned())
     }
 
-    /// The names of a keyspace and of a table.
+    /// Skips the names of a keyspace and a table.
     fn skip_table(&mut self) -> anyhow::Result<()> {
         self.string()?;
         self.string()?;
@@ -195,7 +192,8 @@ impl<'a> Bytes<'a> {
 }
 
 fn rows(bytes: &mut Bytes<'_>) -> anyhow::Result<Vec<Vec<String>>> {
-    let (flags, columns) = (bytes.int()?, bytes.int()?);
+    let flags = bytes.int()?;
+    let columns = bytes.int()?;
     ensure!(flags & 0b110 == 0, "paged responses are not supported");
     let global = flags & 1 != 0;
     if global {
@@ -206,8 +204,9 @@ fn rows(bytes: &mut Bytes<'_>) -> anyhow::Result<Vec<Vec<String>>> {
         if !global {
             bytes.skip_table()?;
         }
-        let (name, kind) = (bytes.string()?, bytes.short()?);
-        // Collections have more to tell about themselves.
+        let name = bytes.string()?;
+        let kind = bytes.short()?;
+        // Collection types are followed by further metadata, which this client does not parse.
         ensure!((1..0x20).contains(&kind), "column {name} has a type that a probe does not read");
         kinds.push(kind);
     }

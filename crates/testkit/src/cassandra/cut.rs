@@ -1,5 +1,6 @@
-//! Cuts links with nftables. Nodes share one machine, and a connection to a loopback address has the same source whoever
-//! opens it, so a sender is known by its group id. Each cut node has a table of its own; nobody else's is touched.
+//! Cuts the links between servers with nftables. All loopback connections have the same source address, so
+//! the rules identify a sender by its group id. Each cut node has its own table, and no other table is
+//! changed.
 
 use std::fmt::Write as _;
 
@@ -19,7 +20,7 @@ pub enum Way {
     Out,
 }
 
-/// What of a node is cut off.
+/// Selects the links of a node that are cut.
 #[derive(Debug, Clone, Default, clap::Args)]
 #[group(id = "parts")]
 pub struct Cut {
@@ -41,28 +42,30 @@ pub struct Cut {
 }
 
 impl Cut {
-    /// The rules that make it, of a cluster with so many nodes.
+    /// The nftables rules for this cut of `node`, in a cluster of `nodes` servers.
     fn rules(&self, layout: ClusterLayout, node: u8, nodes: u8) -> String {
         let mut rules = String::new();
-        let end = if self.refuse { "reject with tcp reset" } else { "drop" };
+        let verdict = if self.refuse { "reject with tcp reset" } else { "drop" };
         let others = (1..=nodes).filter(|other| *other != node && !self.only_clients);
         for other in others.filter(|other| self.from.is_empty() || self.from.contains(other)) {
             for (sender, receiver, way) in [(node, other, Way::Out), (other, node, Way::In)] {
                 if self.one_way.is_none_or(|only| only == way) {
-                    let (group, ip) = (layout.group(sender), layout.ip(receiver));
-                    let _ = writeln!(rules, "    meta skgid {group} ip daddr {ip} tcp dport {LINK} {end}");
+                    let group = layout.group(sender);
+                    let ip = layout.ip(receiver);
+                    let _ =
+                        writeln!(rules, "    meta skgid {group} ip daddr {ip} tcp dport {LINK} {verdict}");
                 }
             }
         }
         if self.clients || self.only_clients {
             let ip = layout.ip(node);
-            let _ = writeln!(rules, "    ip daddr {ip} tcp dport {CQL} {end}");
-            let _ = writeln!(rules, "    ip saddr {ip} tcp sport {CQL} {end}");
+            let _ = writeln!(rules, "    ip daddr {ip} tcp dport {CQL} {verdict}");
+            let _ = writeln!(rules, "    ip saddr {ip} tcp sport {CQL} {verdict}");
         }
         rules
     }
 
-    /// Cuts; what was cut of this node before is healed by the same step.
+    /// Applies the cut. It atomically replaces any earlier cut of this node.
     pub fn make(&self, layout: ClusterLayout, node: u8, nodes: u8) -> anyhow::Result<()> {
         // Only root can start servers with the group ids that the rules match.
         ensure!(self.only_clients || is_root(), "cutting links between servers needs root");
@@ -79,12 +82,12 @@ fn table(layout: ClusterLayout, node: u8) -> String {
     format!("holdfast_cassandra_{}", layout.ip(node).octets()[3])
 }
 
-/// Whether something of a node is cut.
+/// Whether any link of a node is cut.
 pub fn is_cut(layout: ClusterLayout, node: u8) -> bool {
     nft::has(&table(layout, node))
 }
 
-/// Heals all that is cut of a node.
+/// Restores all links of a node.
 pub fn heal(layout: ClusterLayout, node: u8) -> anyhow::Result<()> {
     if !is_cut(layout, node) {
         return Ok(());
@@ -101,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn a_whole_cut_has_both_directions_of_each_link() {
+    fn the_default_cut_blocks_both_directions_of_each_link() {
         assert_eq!(
             rules(&Cut::default()),
             [
@@ -114,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn parts_can_be_cut() {
+    fn a_cut_can_be_limited_to_one_peer_one_direction_or_clients() {
         let out = Cut { from: vec![2], one_way: Some(Way::Out), ..Cut::default() };
         assert_eq!(rules(&out), ["meta skgid 9003 ip daddr 127.0.0.2 tcp dport 7000 drop"]);
         let clients = Cut { only_clients: true, ..Cut::default() };

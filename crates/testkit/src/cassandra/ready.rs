@@ -1,5 +1,5 @@
-//! When a cluster is ready: every CQL port answers, all nodes see each other, writes reach what they must reach. Never
-//! waits without an end.
+//! Waits until a Cassandra cluster is ready: every CQL port responds, all nodes know each other, and a test
+//! write reaches its replicas.
 
 use std::net::TcpStream;
 use std::time::Duration;
@@ -11,25 +11,24 @@ use super::cql::{Client, Consistency};
 use crate::process::State;
 use crate::wait::{Wait, now, pause};
 
-/// Longest wait: three servers on a busy machine of two cores take a minute.
-const PATIENCE: Duration = Duration::from_secs(240);
-/// How often progress is shown.
-const SHOWN: Duration = Duration::from_secs(10);
-/// Between two looks.
-const LOOK: Duration = Duration::from_millis(100);
+/// Three servers take a minute to start on a busy machine with two cores.
+const TIMEOUT: Duration = Duration::from_secs(240);
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// What is kept for a server that is away lies in a file after this time: `hints_flush_period`, and as much again.
-const KEPT: Duration = Duration::from_secs(2);
+/// The time within which pending hints appear in files: twice `hints_flush_period`.
+const HINTS_FLUSHED_WITHIN: Duration = Duration::from_secs(2);
 
-/// Where probes write.
+/// The keyspace of the test writes.
 const KEYSPACE: &str = "holdfast_probe";
 
-/// Waits until the given nodes serve. If all nodes of the cluster run, each has to reach each; else writes at quorum.
+/// Waits until the given nodes serve. If the whole cluster is running and uncut, each node must reach all
+/// replicas; otherwise a quorum is enough.
 pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
     let began = now();
-    let mut shown = began;
+    let mut last_progress = began;
     let mut silent = nodes.to_vec();
-    let mut known = false;
+    let mut has_table = false;
     loop {
         silent.retain(|node| {
             let listens = listens(cluster, *node);
@@ -38,68 +37,71 @@ pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
             }
             !listens
         });
-        let Err(trouble) = look(cluster, nodes, &mut known) else { return Ok(began.elapsed()) };
+        let Err(error) = probe(cluster, nodes, &mut has_table) else { return Ok(began.elapsed()) };
         cluster.alive(nodes)?;
-        if began.elapsed() > PATIENCE {
+        if began.elapsed() > TIMEOUT {
             let folder = cluster.layout.folder();
-            bail!("not ready after {PATIENCE:?}: {trouble:#}; the logs are in {}", folder.display());
+            bail!("not ready after {TIMEOUT:?}: {error:#}; the logs are in {}", folder.display());
         }
-        if shown.elapsed() > SHOWN {
-            shown = now();
-            eprintln!("    {:.0} s: {trouble:#}", began.elapsed().as_secs_f64());
+        if last_progress.elapsed() > PROGRESS_INTERVAL {
+            last_progress = now();
+            eprintln!("    {:.0} s: {error:#}", began.elapsed().as_secs_f64());
         }
-        pause(LOOK);
+        pause(POLL_INTERVAL);
     }
 }
 
-/// One look at all nodes, which were ready before.
+/// Probes all nodes once. The cluster must have been ready before, so that the probe's table exists.
 pub fn is_whole(cluster: &Cluster) -> bool {
     let nodes: Vec<u8> = cluster.nodes().collect();
-    look(cluster, &nodes, &mut true).is_ok()
+    probe(cluster, &nodes, &mut true).is_ok()
 }
 
-/// Waits until no server keeps anything for another one.
+/// Waits until no server has undelivered hints.
 pub fn caught_up(cluster: &Cluster) -> anyhow::Result<Duration> {
     let began = now();
-    pause(KEPT);
+    pause(HINTS_FLUSHED_WITHIN);
     while let Some(node) = cluster.nodes().find(|node| cluster.server(*node).keeps_hints()) {
-        ensure!(began.elapsed() < PATIENCE, "node {node} still has undelivered hints after {PATIENCE:?}");
-        pause(LOOK);
+        ensure!(began.elapsed() < TIMEOUT, "node {node} still has undelivered hints after {TIMEOUT:?}");
+        pause(POLL_INTERVAL);
     }
     Ok(began.elapsed())
 }
 
 fn listens(cluster: &Cluster, node: u8) -> bool {
-    TcpStream::connect_timeout(&cluster.layout.cql(node), LOOK).is_ok()
+    TcpStream::connect_timeout(&cluster.layout.cql(node), POLL_INTERVAL).is_ok()
 }
 
-/// One look; an error says what is still missing. `known` remembers that the probe's table is there.
-fn look(cluster: &Cluster, nodes: &[u8], known: &mut bool) -> anyhow::Result<()> {
-    let whole =
+/// Probes the nodes once. The error says what is still missing. `has_table` records that the probe's table
+/// exists.
+fn probe(cluster: &Cluster, nodes: &[u8], has_table: &mut bool) -> anyhow::Result<()> {
+    let is_healthy =
         cluster.nodes().all(|node| cluster.server(node).state() == State::Running && !cluster.is_cut(node));
-    let looked_at = if whole { cluster.nodes().collect() } else { nodes.to_vec() };
-    let reach = if whole { Consistency::All } else { Consistency::Quorum };
+    let probed = if is_healthy { cluster.nodes().collect() } else { nodes.to_vec() };
+    let consistency = if is_healthy { Consistency::All } else { Consistency::Quorum };
     let mut clients = Vec::new();
-    for node in looked_at {
+    for node in probed {
         let client = cluster.connect(node).with_context(|| format!("node {node} does not serve yet"))?;
         clients.push((node, client));
     }
     for (node, client) in &mut clients {
-        peers(client, cluster.settings.nodes).with_context(|| format!("node {node}"))?;
+        check_peers(client, cluster.settings.nodes).with_context(|| format!("node {node}"))?;
     }
-    if let Some((_, first)) = clients.first_mut().filter(|_| !*known) {
-        create(first, cluster.settings.nodes)?;
-        *known = true;
+    if let Some((_, first)) = clients.first_mut().filter(|_| !*has_table) {
+        create_probe_table(first, cluster.settings.nodes)?;
+        *has_table = true;
     }
     for (node, client) in &mut clients {
         let write = format!("INSERT INTO {KEYSPACE}.probe (node, at) VALUES ({node}, 0)");
-        client.run(&write, reach).with_context(|| format!("node {node} does not reach the others yet"))?;
+        client
+            .run(&write, consistency)
+            .with_context(|| format!("node {node} does not reach the others yet"))?;
     }
     Ok(())
 }
 
-/// Whether a node knows all others, and all have the same schema.
-fn peers(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
+/// Checks that a node knows all others, and that all have the same schema.
+fn check_peers(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
     let others = agreeing_peers(client)?;
     ensure!(others + 1 == usize::from(nodes), "sees {others} of {} others", nodes - 1);
     Ok(())
@@ -107,7 +109,7 @@ fn peers(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
 
 /// Waits until all servers have applied a schema change.
 pub fn wait_for_schema(client: &mut Client) -> anyhow::Result<()> {
-    Wait::within(PATIENCE).every(200).retry("schema agreement", || agreeing_peers(client).map(drop))
+    Wait::within(TIMEOUT).every(200).retry("schema agreement", || agreeing_peers(client).map(drop))
 }
 
 /// The number of a server's peers, which must all have its schema.
@@ -118,9 +120,9 @@ fn agreeing_peers(client: &mut Client) -> anyhow::Result<usize> {
     Ok(others.len())
 }
 
-fn create(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
-    let there = format!("SELECT table_name FROM system_schema.tables WHERE keyspace_name = '{KEYSPACE}'");
-    if !client.run(&there, Consistency::One)?.is_empty() {
+fn create_probe_table(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
+    let query = format!("SELECT table_name FROM system_schema.tables WHERE keyspace_name = '{KEYSPACE}'");
+    if !client.run(&query, Consistency::One)?.is_empty() {
         return Ok(());
     }
     let strategy = format!("{{'class': 'NetworkTopologyStrategy', 'datacenter1': {nodes}}}");

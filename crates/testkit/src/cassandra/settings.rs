@@ -1,4 +1,4 @@
-//! How a cluster is made, where its files are, and what is kept of it between two runs. Never starts anything.
+//! The settings, addresses and folders of a local Cassandra cluster. The settings are saved between commands.
 
 use std::net::{Ipv4Addr, SocketAddr};
 use std::path::{Path, PathBuf};
@@ -8,16 +8,17 @@ use clap::{Parser, ValueEnum};
 
 use crate::step;
 
-/// The port of CQL on each address.
+/// The CQL port of each server.
 pub const CQL: u16 = 9042;
-/// The port between nodes on each address.
+/// The internode port of each server.
 pub const LINK: u16 = 7000;
-/// JMX listens on one address for all nodes, so each has a port of its own: this and the last number of its address.
+/// The base of the JMX ports. All servers bind JMX to 127.0.0.1, so each adds the last octet of its address.
 const JMX: u16 = 7198;
-/// Group ids tell nodes apart where addresses cannot: this and the last number of the address.
+/// The base of the group ids by which firewall rules identify a server. Each adds the last octet of its
+/// address.
 const GROUP: u32 = 9000;
 
-/// A release line that Holdfast is tested on.
+/// A Cassandra release series that Holdfast is tested on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Version {
     /// The latest release series.
@@ -29,7 +30,7 @@ pub enum Version {
 }
 
 impl Version {
-    /// The release of the line that is fetched.
+    /// The patch release that is downloaded.
     pub fn patch(self) -> &'static str {
         match self {
             Self::V5_0 => "5.0.9",
@@ -38,7 +39,7 @@ impl Version {
     }
 }
 
-/// A switch.
+/// A setting that is on or off.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Switch {
     /// Yes.
@@ -47,7 +48,7 @@ pub enum Switch {
     Off,
 }
 
-/// What an acknowledgement of a server waits for.
+/// When a server syncs its commit log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum CommitLog {
     /// Sync periodically: a process crash loses nothing, a power failure up to ten seconds.
@@ -56,7 +57,7 @@ pub enum CommitLog {
     Group,
 }
 
-/// Which of Java's two compilers work in a server.
+/// Which JIT compilers a server's JVM uses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Compilers {
     /// Only the first-tier JIT compiler: starts quickly.
@@ -66,7 +67,7 @@ pub enum Compilers {
 }
 
 impl Compilers {
-    /// The switch of `java`.
+    /// The value of the JVM option `TieredStopAtLevel`.
     pub fn level(self) -> &'static str {
         match self {
             Self::First => "1",
@@ -75,7 +76,7 @@ impl Compilers {
     }
 }
 
-/// How a cluster is made.
+/// The settings of a Cassandra cluster.
 #[derive(Debug, Clone, PartialEq, Eq, clap::Args)]
 pub struct Settings {
     /// Number of servers
@@ -115,10 +116,11 @@ struct Stored {
 }
 
 impl Settings {
-    /// What a test wants: defaults, so many nodes of this line.
+    /// The default settings, with this number of nodes and this release series.
     pub fn of(nodes: u8, version: Version) -> Self {
         let mut settings = Self::parse(std::iter::empty::<&str>()).expect("each flag has a default");
-        (settings.nodes, settings.version) = (nodes, version);
+        settings.nodes = nodes;
+        settings.version = version;
         settings
     }
 
@@ -146,21 +148,21 @@ impl Settings {
         flags
     }
 
-    /// Whether data of `other` can be gone on with.
+    /// Whether a cluster with these settings can reuse the data of one with `other`.
     pub fn same_data(&self, other: &Self) -> bool {
         (self.nodes, self.version) == (other.nodes, other.version)
     }
 }
 
-/// The addresses and the folder of a cluster: 127.0.0.K and those after it.
+/// The addresses and the folder of a cluster. Its nodes have consecutive addresses in 127.0.0.0/24.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ClusterLayout {
-    /// The last number of the first node's address.
+    /// The last octet of the first node's address.
     pub first: u8,
 }
 
 impl ClusterLayout {
-    /// The last number of the address of node `node`, which counts from 1.
+    /// The last octet of a node's address. Nodes are counted from 1.
     fn number(self, node: u8) -> u8 {
         self.first.saturating_add(node).saturating_sub(1)
     }
@@ -170,17 +172,17 @@ impl ClusterLayout {
         Ipv4Addr::new(127, 0, 0, self.number(node))
     }
 
-    /// Where a node listens for clients.
+    /// A node's CQL address.
     pub fn cql(self, node: u8) -> SocketAddr {
         (self.ip(node), CQL).into()
     }
 
-    /// Where a node listens for its tools.
+    /// A node's JMX address, for `nodetool`.
     pub fn jmx(self, node: u8) -> SocketAddr {
         (Ipv4Addr::LOCALHOST, JMX + u16::from(self.number(node))).into()
     }
 
-    /// The group id that tells which node sends a packet.
+    /// The group id of a node's process, by which firewall rules identify its packets.
     pub fn group(self, node: u8) -> u32 {
         GROUP + u32::from(self.number(node))
     }
@@ -206,14 +208,14 @@ impl ClusterLayout {
         settings.map(Some).with_context(|| format!("{} cannot be read", self.file().display()))
     }
 
-    /// Keeps the settings for the commands that follow.
+    /// Saves the settings for later commands.
     pub fn store(self, settings: &Settings) -> anyhow::Result<()> {
         std::fs::create_dir_all(self.folder())?;
         write(&self.file(), &settings.flags())
     }
 }
 
-/// Writes a file; an error names it.
+/// Writes a file, and names it in the error.
 pub fn write(file: &Path, text: &str) -> anyhow::Result<()> {
     std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
 }

@@ -1,4 +1,4 @@
-//! The certificate of a cluster that speaks TLS: made for it, trusted by nobody else. Never leaves the build folder.
+//! Generates a self-signed certificate for a local Cassandra cluster with TLS, in the cluster's folder.
 
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -7,10 +7,10 @@ use anyhow::{Context as _, ensure};
 
 use super::settings::ClusterLayout;
 
-/// Its password protects nothing: who can read the file can read this.
+/// The keystore's password. Java requires one, but it is no secret.
 const PASSWORD: &str = "holdfast-dev";
 
-/// The certificate that clients have to trust, PEM.
+/// The PEM certificate that clients must trust.
 pub fn certificate(layout: ClusterLayout) -> PathBuf {
     layout.folder().join("tls").join("ca.pem")
 }
@@ -19,7 +19,7 @@ fn keystore(layout: ClusterLayout) -> PathBuf {
     layout.folder().join("tls").join("server.p12")
 }
 
-/// Makes key and certificate for all addresses of the cluster, unless they are there.
+/// Generates the key and a certificate for all addresses of the cluster, unless they exist.
 pub fn ensure(layout: ClusterLayout) -> anyhow::Result<()> {
     if certificate(layout).is_file() {
         return Ok(());
@@ -34,20 +34,21 @@ pub fn ensure(layout: ClusterLayout) -> anyhow::Result<()> {
 }
 
 fn keytool(layout: ClusterLayout) -> Command {
-    let beside = super::artifacts::java().map(|java| java.with_file_name("keytool"));
-    let mut keytool = Command::new(beside.filter(|tool| tool.is_file()).unwrap_or_else(|| "keytool".into()));
+    let next_to_java = super::artifacts::java().map(|java| java.with_file_name("keytool"));
+    let mut keytool =
+        Command::new(next_to_java.filter(|tool| tool.is_file()).unwrap_or_else(|| "keytool".into()));
     keytool.args(["-storetype", "PKCS12", "-storepass", PASSWORD, "-alias", "server", "-keystore"]);
     keytool.arg(keystore(layout));
     keytool
 }
 
 fn run(keytool: &mut Command) -> anyhow::Result<()> {
-    let said = keytool.stdin(Stdio::null()).output().context("keytool cannot be run")?;
-    ensure!(said.status.success(), "keytool failed: {}", String::from_utf8_lossy(&said.stdout));
+    let result = keytool.stdin(Stdio::null()).output().context("keytool cannot be run")?;
+    ensure!(result.status.success(), "keytool failed: {}", String::from_utf8_lossy(&result.stdout));
     Ok(())
 }
 
-/// The part of `cassandra.yaml`.
+/// The TLS section of `cassandra.yaml`.
 pub fn yaml(layout: ClusterLayout) -> String {
     let keystore = std::path::absolute(keystore(layout)).unwrap_or_else(|_| keystore(layout));
     format!(

@@ -1,4 +1,4 @@
-//! The API key of an admin, for a contact center that is made here. Never for real customers: it lies in a file beside it.
+//! Generates an admin's API key for a local cluster. The key is saved in plain text, so it is only for tests.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -6,7 +6,7 @@ use std::process::Command;
 
 use anyhow::{Context as _, ensure};
 
-/// Writes a contact center with a key of its own, and gives the key.
+/// Writes the configuration `center` with a new admin key added, and returns the key.
 pub fn write(binary: &Path, mut center: String, file: &Path) -> anyhow::Result<String> {
     let (key, hash) = generate(binary)?;
     write!(center, "\n[key.xtask]\nroles = [\"admin\"]\nkey_sha256 = \"{hash}\"\n")?;

@@ -1,5 +1,5 @@
-//! One look at a node from outside: whether it is ready, and its metrics. Never waits long: a node that was stopped takes
-//! connections and says nothing.
+//! Reads a node's readiness and metrics from its ops listener. Timeouts are short, because a frozen node
+//! accepts connections but never responds.
 
 use std::net::SocketAddr;
 
@@ -7,57 +7,57 @@ use anyhow::ensure;
 
 use crate::http::{Response, probe};
 
-/// What a node says of itself.
+/// A snapshot of a node's readiness and metrics.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Look {
-    /// Whether it takes traffic.
+    /// Whether it accepts traffic.
     pub is_ready: bool,
     page: Vec<(String, f64)>,
 }
 
 impl Look {
-    /// Looks.
+    /// Queries the node with this ops address.
     pub fn at(ops: SocketAddr) -> anyhow::Result<Self> {
         let Response { status, body: page } = probe(ops, "/metrics", None)?;
         ensure!(status == 200, "/metrics: {status}");
         Ok(Self::of(&page, probe(ops, "/readyz", None)?.status == 200))
     }
 
-    /// What somebody else was told by a node: its metrics, and whether it is ready.
+    /// Builds a snapshot from a metrics page that the caller has fetched.
     pub fn of(page: &str, is_ready: bool) -> Self {
         Self { is_ready, page: read(page) }
     }
 
-    /// A metric, summed over those of its labels that hold `label`.
+    /// The sum of a metric's series whose labels contain the text `label`.
     pub fn sum(&self, name: &str, label: &str) -> f64 {
-        let of = |line: &str| {
-            let (own, labels) = line.split_once('{').unwrap_or((line, ""));
-            own == name && labels.contains(label)
+        let is_selected = |line: &str| {
+            let (metric, labels) = line.split_once('{').unwrap_or((line, ""));
+            metric == name && labels.contains(label)
         };
-        self.page.iter().filter(|(line, _)| of(line)).map(|(_, value)| value).sum()
+        self.page.iter().filter(|(line, _)| is_selected(line)).map(|(_, value)| value).sum()
     }
 
-    /// The same as a count.
+    /// The sum of all series of a metric, as an integer.
     pub fn count(&self, name: &str) -> usize {
         self.sum(name, "").max(0.0) as usize
     }
 
-    /// Whether it leads the agreement on the map.
+    /// Whether it is the Raft leader.
     pub fn leads(&self) -> bool {
         self.count("holdfast_raft_leads") == 1
     }
 
-    /// Shards whose workers run there.
+    /// The number of shards that it serves.
     pub fn owned(&self) -> usize {
         self.count("holdfast_shards_owned")
     }
 
-    /// Nodes that are up in its map.
+    /// The number of nodes that are up in its ownership map.
     pub fn up(&self) -> usize {
         self.count("holdfast_nodes_up")
     }
 
-    /// Every line of one metric, with its labels.
+    /// The name, labels and value of every series that starts with `prefix`.
     pub fn lines<'a>(&'a self, prefix: &'a str) -> impl Iterator<Item = (&'a str, f64)> + 'a {
         self.page
             .iter()

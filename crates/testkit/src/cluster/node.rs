@@ -1,4 +1,4 @@
-//! One node or edge: a process of its own with a folder of its own. Never waits for the cluster.
+//! Controls the process of one node or edge of a local cluster. Each has its own folder.
 
 use std::io::ErrorKind;
 use std::path::PathBuf;
@@ -17,18 +17,18 @@ use crate::wait::Wait;
 
 /// The default level, so that drills see the log that operators see.
 const LEVEL: &str = "info";
-/// Longest wait for a node that was asked to stop: its own deadline, and a little.
-const POLITENESS: Duration = Duration::from_secs(70);
-/// Longest wait until the kernel has taken a killed process apart, or stopped it.
-const TAKING_APART: Duration = Duration::from_secs(30);
+/// How long a graceful stop may take: slightly longer than the node's own shutdown deadline.
+const STOP_TIMEOUT: Duration = Duration::from_secs(70);
+/// How long SIGKILL, SIGSTOP or SIGCONT may take to have its effect.
+const SIGNAL_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The secret that the edges of a cluster on this machine prove: it keeps nobody out who can read this.
+/// The secret with which the edges of a local cluster authenticate. It is public, and only for tests.
 const EDGE_SECRET: &str = "edges of a cluster of this machine alone";
 
 /// A node or an edge, running or not.
 #[derive(Debug, Clone, Copy)]
 pub struct Node<'a> {
-    /// What is known of its cluster.
+    /// The plan of its cluster.
     pub plan: &'a Plan,
     /// Its number and ports.
     pub slot: NodeSlot,
@@ -44,7 +44,7 @@ impl Node<'_> {
         self.folder().join("data")
     }
 
-    /// What it writes.
+    /// The path of its log.
     pub fn log(self) -> PathBuf {
         self.folder().join("node.log")
     }
@@ -57,7 +57,7 @@ impl Node<'_> {
         Process::kept(&self.pid_file())
     }
 
-    /// What its process does now.
+    /// The state of its process.
     pub fn state(self) -> State {
         self.process().map_or(State::Gone, Process::state)
     }
@@ -68,34 +68,34 @@ impl Node<'_> {
         Some((process.pid, process.memory()?))
     }
 
-    /// Whether it was started and nobody ended it.
+    /// Whether it was started and has not been stopped or killed on purpose.
     pub fn was_started(self) -> bool {
         self.pid_file().exists()
     }
 
-    /// Whether it was ever a member.
+    /// Whether it has ever joined the cluster.
     pub fn is_member(self) -> bool {
         self.raft().exists()
     }
 
-    /// Where its part of the agreement on the map lies.
+    /// Its Raft directory.
     pub fn raft(self) -> PathBuf {
         self.data().join("raft")
     }
 
-    /// Removes that, whether it runs or not.
+    /// Removes its Raft directory, even while it is running.
     pub fn wipe_raft(self) -> anyhow::Result<()> {
         let folder = self.raft();
         std::fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))
     }
 
-    /// What it says of itself.
+    /// Reads its readiness and metrics.
     pub fn look(self) -> anyhow::Result<Look> {
         Look::at(self.slot.ops())
     }
 
-    /// Starts it unless it runs: with `founds` it may found the cluster, else it joins by the others. With `ours` it dies with
-    /// the thread that started it.
+    /// Starts it unless it is running. With `founds`, it may bootstrap the cluster; otherwise it joins
+    /// through the other nodes. With `ours`, it is killed when the calling thread ends.
     pub fn start(self, founds: bool, ours: bool) -> anyhow::Result<()> {
         if self.state() != State::Gone {
             return Ok(());
@@ -108,8 +108,8 @@ impl Node<'_> {
         }
         command.args(["--pdeathsig", if ours { "KILL" } else { "clear" }]).arg(&self.plan.binary);
         match self.slot.role {
-            Role::Node => self.serve(&mut command, founds),
-            Role::Edge => self.serve_alone(&mut command),
+            Role::Node => self.add_node_arguments(&mut command, founds),
+            Role::Edge => self.add_edge_arguments(&mut command),
         }
         if !self.plan.edges.is_empty() {
             command.env("HOLDFAST_CLUSTER__EDGE_SECRET", EDGE_SECRET);
@@ -122,8 +122,8 @@ impl Node<'_> {
         Process::of(child.id())?.keep(&self.pid_file())
     }
 
-    fn serve(self, command: &mut Command, founds: bool) {
-        let (plan, slot) = (self.plan, self.slot);
+    fn add_node_arguments(self, command: &mut Command, founds: bool) {
+        let Self { plan, slot } = self;
         command.args(["serve", "--log-format", "json", "--log-level", LEVEL, "--name", &slot.name()]);
         let listeners =
             Listeners { public: slot.public(), staff: slot.staff(), ops: slot.ops(), peer: slot.peer() };
@@ -143,7 +143,7 @@ impl Node<'_> {
         }
     }
 
-    fn serve_alone(self, command: &mut Command) {
+    fn add_edge_arguments(self, command: &mut Command) {
         let slot = self.slot;
         command.args(["serve", "--role", "edge", "--log-format", "json", "--log-level", LEVEL]);
         command.args(["--name", &slot.name(), "--public", &slot.public().to_string()]);
@@ -152,35 +152,35 @@ impl Node<'_> {
         command.args(["--join", &nodes.join(",")]);
     }
 
-    /// SIGKILL; the process is gone on return.
+    /// Sends SIGKILL, and waits until the process is gone.
     pub fn kill(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("KILL")?;
-        self.gone_within(TAKING_APART)
+        self.gone_within(SIGNAL_TIMEOUT)
     }
 
-    /// SIGTERM and the wait for its end; how it ended is in its log.
+    /// Sends SIGTERM, and waits for the exit. Only its log shows whether the shutdown was clean.
     pub fn end(self) -> anyhow::Result<()> {
         self.ask_to_end()?;
         self.ended()
     }
 
-    /// The wait for the end of a node that was asked to end.
+    /// Waits for the exit after [`Self::ask_to_end`].
     pub fn ended(self) -> anyhow::Result<()> {
-        self.gone_within(POLITENESS)
+        self.gone_within(STOP_TIMEOUT)
     }
 
-    /// SIGTERM alone, once: a second one would end it at once.
+    /// Sends SIGTERM without waiting. Call it only once, because a second signal forces an immediate exit.
     pub fn ask_to_end(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("TERM")?;
-        // A stopped one hears nothing.
+        // A frozen process handles the signal only after it is resumed.
         process.signal("CONT")
     }
 
     fn gone_within(self, time: Duration) -> anyhow::Result<()> {
-        self.heeds(State::Gone, time)?;
-        // Without the file nobody asks for it any more.
+        self.wait_for_state(State::Gone, time)?;
+        // Without its pid file, the node no longer counts as started.
         match std::fs::remove_file(self.pid_file()) {
             Err(error) if error.kind() != ErrorKind::NotFound => {
                 Err(error).context("cannot remove a stale pid file")
@@ -189,28 +189,28 @@ impl Node<'_> {
         }
     }
 
-    /// SIGSTOP.
+    /// Freezes it with SIGSTOP.
     pub fn stop(self) -> anyhow::Result<()> {
         self.process().with_context(|| format!("node {} does not run", self.slot.number))?.signal("STOP")?;
-        self.heeds(State::Paused, TAKING_APART)
+        self.wait_for_state(State::Paused, SIGNAL_TIMEOUT)
     }
 
-    /// SIGCONT.
+    /// Resumes it with SIGCONT.
     pub fn go_on(self) -> anyhow::Result<()> {
         self.process().with_context(|| format!("node {} does not run", self.slot.number))?.signal("CONT")?;
-        self.heeds(State::Running, TAKING_APART)
+        self.wait_for_state(State::Running, SIGNAL_TIMEOUT)
     }
 
-    fn heeds(self, then: State, time: Duration) -> anyhow::Result<()> {
+    fn wait_for_state(self, expected: State, timeout: Duration) -> anyhow::Result<()> {
         let number = self.slot.number;
-        Wait::within(time).every(2).until(&format!("node {number} to be {then:?}"), || {
+        Wait::within(timeout).every(2).until(&format!("node {number} to be {expected:?}"), || {
             let state = self.state();
-            ensure!(state == then || state != State::Gone, "node {number} does not run");
-            Ok((state == then).then_some(()))
+            ensure!(state == expected || state != State::Gone, "node {number} does not run");
+            Ok((state == expected).then_some(()))
         })
     }
 
-    /// Removes its files and data; it must not run.
+    /// Removes its files and data. It must be stopped.
     pub fn erase(self) -> anyhow::Result<()> {
         let folder = self.folder();
         if !folder.exists() {
@@ -219,12 +219,12 @@ impl Node<'_> {
         std::fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))
     }
 
-    /// The last lines of its log that tell of trouble, or the last lines.
+    /// The last errors and non-JSON lines in its log, or the last lines if there are none.
     pub fn last_words(self) -> String {
         let text = String::from_utf8_lossy(&std::fs::read(self.log()).unwrap_or_default()).into_owned();
         let last = |lines: Vec<&str>| lines[lines.len().saturating_sub(6)..].join("\n");
-        let trouble: Vec<&str> =
+        let errors: Vec<&str> =
             text.lines().filter(|line| line.contains("\"ERROR\"") || !line.starts_with('{')).collect();
-        last(if trouble.is_empty() { text.lines().collect() } else { trouble })
+        last(if errors.is_empty() { text.lines().collect() } else { errors })
     }
 }

@@ -1,4 +1,4 @@
-//! What is remembered of a cluster between two commands: its store, its nodes and their ports. Never starts anything.
+//! The description of a local cluster, which is saved between commands: its store, its nodes and their ports.
 
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
@@ -9,41 +9,38 @@ use serde_json::{Value, json};
 use super::store::Store;
 use crate::{sites, step};
 
-/// The first port that is tried: below those that the kernel gives to outgoing connections, so that the port of a node that
-/// is down is still free when it comes back.
+/// The first port that is tried. It is below the ephemeral range, so the kernel does not give a stopped
+/// node's port to an outgoing connection.
 const FIRST_PORT: u16 = 18_000;
-/// Ports between two nodes.
+/// The distance between the first ports of two nodes.
 const STRIDE: u16 = 10;
-/// Ports between two clusters.
+/// The number of ports in one cluster's block.
 const BLOCK: u16 = 200;
 /// How many blocks are tried.
 const BLOCKS: u16 = 20;
-/// Above the group ids of people and of servers of Cassandra.
+/// The base of the nodes' group ids, above those of users and of the Cassandra servers.
 const GROUP: u32 = 1_000_000;
-/// How many nodes vote in a cluster that is big enough for five.
-const FIVE: usize = 5;
+/// The number of voters in a cluster of at least this many nodes. A smaller one has three.
+const MAX_VOTERS: usize = 5;
 
-/// The most nodes of a cluster.
+/// The maximum number of nodes.
 pub const NODES_MAX: u8 = 9;
 
 /// The maximum number of edges. Their slots follow that of the load balancer.
 pub const EDGES_MAX: u8 = 4;
 
-/// What a process is.
+/// The role of a process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Role {
-    /// A node.
     Node,
-    /// An edge.
     Edge,
 }
 
 /// The number of a node or edge, and its four consecutive ports starting at `port`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NodeSlot {
-    /// Node or edge.
     pub role: Role,
-    /// Its number, from 1; its name is `n` and this, or `e` and this.
+    /// Counted from 1.
     pub number: u8,
     /// The site in whose namespace it runs.
     pub site: Option<u8>,
@@ -55,32 +52,32 @@ impl NodeSlot {
         (self.site.map_or(Ipv4Addr::LOCALHOST, |site| sites::LAYOUT.ip(site)), self.port + listener).into()
     }
 
-    /// For customers.
+    /// The address of the public listener.
     pub fn public(self) -> SocketAddr {
         self.at(0)
     }
 
-    /// For agents.
+    /// The address of the staff listener.
     pub fn staff(self) -> SocketAddr {
         self.at(1)
     }
 
-    /// For operators.
+    /// The address of the ops listener.
     pub fn ops(self) -> SocketAddr {
         self.at(2)
     }
 
-    /// For other nodes.
+    /// The address of the peer listener.
     pub fn peer(self) -> SocketAddr {
         self.at(3)
     }
 
-    /// The group id of its process, where nodes are told apart by it: a number that no other node on this machine has.
+    /// The group id by which firewall rules identify its process. It is unique on this machine.
     pub fn group(self) -> u32 {
         GROUP + u32::from(self.port)
     }
 
-    /// Its name.
+    /// Its name, such as `n1` for a node or `e1` for an edge.
     pub fn name(self) -> String {
         match self.role {
             Role::Node => format!("n{}", self.number),
@@ -93,28 +90,27 @@ impl NodeSlot {
     }
 }
 
-/// A cluster on paper.
+/// The description of a local cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Plan {
-    /// Where everything of it lies.
+    /// The folder with all of its files.
     pub folder: PathBuf,
-    /// The program.
+    /// The `holdfast` binary.
     pub binary: PathBuf,
-    /// Its Cassandra.
     pub store: Store,
-    /// How many nodes vote.
+    /// The number of Raft voters.
     pub voters: usize,
-    /// The contact center to begin with.
+    /// The file with the initial contact center configuration.
     pub center: PathBuf,
-    /// The key of an admin of it, if it was made here.
+    /// An admin's API key, if the configuration was generated.
     pub key: Option<String>,
-    /// Whether its nodes speak TLS to each other.
+    /// Whether the peer links use TLS.
     pub tls: bool,
-    /// Its nodes, by number.
+    /// Sorted by number.
     pub nodes: Vec<NodeSlot>,
-    /// The edges in front of them, by number.
+    /// Sorted by number.
     pub edges: Vec<NodeSlot>,
-    /// Whether each node has a group id of its own.
+    /// Whether each node has its own group id, so that its links can be cut.
     pub apart: bool,
     /// Additional environment variables of the nodes. They are not stored.
     pub variables: Vec<(&'static str, String)>,
@@ -125,7 +121,7 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// One with so many nodes, on ports that nobody has.
+    /// Plans a cluster of this many nodes on a free block of ports.
     pub fn draw(folder: PathBuf, (binary, store): (PathBuf, Store), nodes: u8) -> anyhow::Result<Self> {
         ensure!((1..=NODES_MAX).contains(&nodes), "a cluster here has 1 to {NODES_MAX} nodes");
         let mut blocks = (0..BLOCKS).map(|block| FIRST_PORT + block * BLOCK);
@@ -134,7 +130,7 @@ impl Plan {
         let Some(first_port) = blocks.find(is_free) else {
             bail!("no block of free ports from {FIRST_PORT} on")
         };
-        let voters = if usize::from(nodes) >= FIVE { FIVE } else { 3 };
+        let voters = if usize::from(nodes) >= MAX_VOTERS { MAX_VOTERS } else { 3 };
         let nodes = (1..=nodes).map(|number| slot(first_port, number)).collect();
         Ok(Self {
             folder,
@@ -160,17 +156,17 @@ impl Plan {
         found.copied().with_context(|| format!("there is no node {number}: they are {}", numbers.join(", ")))
     }
 
-    /// Puts so many edges in front.
+    /// Sets the number of edges.
     pub fn put_in_front(&mut self, edges: u8) {
         self.edges = (1..=edges.min(EDGES_MAX)).map(|number| edge(self.first_port, number)).collect();
     }
 
-    /// The first port of its block: it names a cluster that runs.
+    /// The first port of its block, which is unique among running clusters.
     pub fn first_port(&self) -> u16 {
         self.first_port
     }
 
-    /// Where one address in front of all nodes is, for customers and for staff.
+    /// The public and staff addresses of a load balancer in front of all nodes.
     pub fn one_address(&self) -> (SocketAddr, SocketAddr) {
         let at = slot(self.first_port, NODES_MAX + 1);
         (at.public(), at.staff())
@@ -182,7 +178,7 @@ impl Plan {
         (1..=NODES_MAX).map(|number| slot(self.first_port, number)).chain(edges)
     }
 
-    /// Adds a node.
+    /// Adds a node with the lowest free number.
     pub fn add(&mut self) -> anyhow::Result<NodeSlot> {
         let free = (1..=NODES_MAX).find(|number| self.nodes.iter().all(|slot| slot.number != *number));
         let added = slot(self.first_port, free.context("the maximum number of nodes is reached")?);
@@ -191,7 +187,7 @@ impl Plan {
         Ok(added)
     }
 
-    /// Forgets a node.
+    /// Removes a node from the plan.
     pub fn forget(&mut self, number: u8) {
         self.nodes.retain(|slot| slot.number != number);
     }
@@ -200,12 +196,12 @@ impl Plan {
         folder.join("cluster.json")
     }
 
-    /// Where clusters of people lie.
+    /// The folder of the cluster that `cargo xtask cluster up` starts.
     pub fn home() -> PathBuf {
         step::target().join("cluster")
     }
 
-    /// Keeps it for the commands that follow.
+    /// Saves the plan for later commands.
     pub fn keep(&self) -> anyhow::Result<()> {
         std::fs::create_dir_all(&self.folder)?;
         let file = Self::file(&self.folder);
@@ -213,7 +209,7 @@ impl Plan {
             .with_context(|| format!("cannot write {}", file.display()))
     }
 
-    /// The one that was kept in a folder, if there is one.
+    /// Loads the plan that was saved in a folder, if there is one.
     pub fn kept(folder: &Path) -> anyhow::Result<Option<Self>> {
         let file = Self::file(folder);
         let Ok(text) = std::fs::read_to_string(&file) else { return Ok(None) };
@@ -272,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_kept_comes_back() {
+    fn a_saved_plan_round_trips() {
         let mut plan = plan();
         plan.put_in_front(2);
         assert_eq!(Plan::of(&plan.folder, &plan.json()), Some(plan));

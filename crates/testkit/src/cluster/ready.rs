@@ -1,5 +1,6 @@
-//! When a cluster is at work: every node that runs is ready and linked with each other, all shards have workers, one node leads
-//! and enough vote; and when it has settled: the shards are spread evenly, too. Never waits without an end.
+//! Waits until a local cluster is serving or settled. It is *serving* when every node is ready and linked to
+//! all others, every shard has a worker, and Raft has one leader and enough voters. It is *settled* when the
+//! shards are also spread evenly.
 
 use std::time::Duration;
 
@@ -12,15 +13,15 @@ pub use holdfast_pauses::history::SHARDS;
 use crate::process::State;
 use crate::wait::{Wait, now};
 
-/// A debug build on two busy cores takes most of a minute to recover some hundred sessions.
+/// A debug build on two busy cores takes most of a minute to recover a few hundred sessions.
 const WAIT: Wait = Wait::within(Duration::from_secs(240));
 
-/// Waits until the nodes of the plan, all of which run, have settled.
+/// Waits until the cluster has settled. All nodes of the plan must be running.
 pub fn wait(cluster: &Cluster) -> anyhow::Result<Duration> {
     until(cluster, "the cluster to settle", || settled(cluster))
 }
 
-/// Waits until they work, however unevenly: some of them may still be giving shards away.
+/// Waits until the cluster is serving, even if shards are still being handed over.
 pub fn at_work(cluster: &Cluster) -> anyhow::Result<Duration> {
     until(cluster, "the cluster to serve", || looks(cluster).map(drop))
 }
@@ -34,7 +35,7 @@ fn until(cluster: &Cluster, what: &str, check: impl Fn() -> anyhow::Result<()>) 
     waited.with_context(|| format!("the logs are in {}", cluster.plan.folder.display()))
 }
 
-/// Waits until one node is ready, whatever the others do.
+/// Waits until one node is ready, regardless of the others.
 pub fn first(cluster: &Cluster, number: u8) -> anyhow::Result<Duration> {
     let node = cluster.node(number)?;
     until(cluster, &format!("node {number}"), || {
@@ -43,12 +44,14 @@ pub fn first(cluster: &Cluster, number: u8) -> anyhow::Result<Duration> {
     })
 }
 
-/// Waits until all edges are ready and hear every node.
+/// Waits until all edges are ready and receive heartbeats from every node.
 pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
-    let (began, nodes) = (now(), cluster.numbers().len());
-    let hears_all = |look: Look| look.is_ready && look.count("holdfast_edge_nodes_heard") == nodes;
+    let began = now();
+    let nodes = cluster.numbers().len();
+    let is_connected = |look: Look| look.is_ready && look.count("holdfast_edge_nodes_heard") == nodes;
     for edge in cluster.edges() {
-        let (name, log) = (edge.slot.name(), edge.log());
+        let name = edge.slot.name();
+        let log = edge.log();
         WAIT.until(&format!("edge {name} to connect to all nodes; see {}", log.display()), || {
             ensure!(
                 edge.state() != State::Gone,
@@ -56,13 +59,13 @@ pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
                 log.display(),
                 edge.last_words()
             );
-            Ok(edge.look().is_ok_and(hears_all).then_some(()))
+            Ok(edge.look().is_ok_and(is_connected).then_some(()))
         })?;
     }
     Ok(began.elapsed())
 }
 
-/// Fails when a node that was started has ended by itself, with its last words.
+/// Fails with the end of its log if a node has exited unexpectedly.
 fn alive(cluster: &Cluster) -> anyhow::Result<()> {
     let started = |number: &u8| cluster.node(*number).is_ok_and(|node| node.was_started());
     for number in cluster.numbers().into_iter().filter(started) {
@@ -74,7 +77,7 @@ fn alive(cluster: &Cluster) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// One look at all; an error says what is missing.
+/// Checks once whether the cluster has settled. The error says what is missing.
 pub fn settled(cluster: &Cluster) -> anyhow::Result<()> {
     let looks = looks(cluster)?;
     let share = SHARDS / looks.len();
@@ -87,7 +90,7 @@ pub fn settled(cluster: &Cluster) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// All nodes, which work; an error says what is missing.
+/// A snapshot of each node, if the cluster is serving. The error says what is missing.
 fn looks(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Look)>> {
     let mut looks = Vec::new();
     for number in cluster.numbers() {
@@ -117,7 +120,7 @@ fn linked(looks: &[(u8, Look)]) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// How many of so many nodes must vote: votes are odd.
+/// The number of voters that a cluster of this size must have, which is always odd.
 fn least_votes(wanted: usize, nodes: usize) -> usize {
     let most = wanted.min(nodes);
     if most.is_multiple_of(2) { most.saturating_sub(1) } else { most }
@@ -128,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn votes_are_odd() {
+    fn the_number_of_voters_is_odd() {
         let least = |wanted, nodes| least_votes(wanted, nodes);
         assert_eq!(
             [least(3, 1), least(3, 2), least(3, 3), least(3, 4), least(5, 4), least(5, 5)],

@@ -1,5 +1,5 @@
-//! The Cassandra of a cluster: one that is named, or servers of our own. Never drops a keyspace that is not made for
-//! clusters like this one.
+//! The store of a local cluster: an external Cassandra, or servers that are started for it. Only keyspaces
+//! with the prefix `holdfast_try_` are ever dropped.
 
 use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::path::Path;
@@ -11,26 +11,26 @@ use serde_json::{Value, json};
 use crate::cassandra::cql::{Client, ConnectOptions, Consistency};
 use crate::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, named, ready};
 
-/// The last number of the first address of servers that `cluster up` starts.
+/// The last octet of the first Cassandra server that `cluster up` starts.
 const FIRST: u8 = 161;
-/// All keyspaces of clusters here begin so; only these are ever dropped.
+/// The prefix of every keyspace that this module creates or drops.
 const PREFIX: &str = "holdfast_try_";
 
-/// Where nodes keep their conversations.
+/// The store that the nodes of a local cluster use.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Store {
-    /// Where its servers listen.
+    /// The contact points, separated by commas.
     points: String,
     datacenter: String,
     keyspace: String,
-    /// Replicas of each row.
+    /// The replication factor; 0 for the embedded store.
     servers: u8,
-    /// The first address of servers that were started for this cluster, and stop with it.
+    /// The last octet of the first server, if the servers were started for this cluster and stop with it.
     started: Option<u8>,
 }
 
 impl Store {
-    /// On servers that run.
+    /// A keyspace on running servers.
     pub fn at(points: String, servers: u8, name: &str) -> Self {
         let datacenter = std::env::var("HOLDFAST_CASSANDRA_DATACENTER");
         let datacenter = datacenter.unwrap_or_else(|_| "datacenter1".to_owned());
@@ -42,7 +42,7 @@ impl Store {
         Self::at(String::new(), 0, "embedded")
     }
 
-    /// On servers that somebody names, if somebody does.
+    /// A keyspace on the servers in `HOLDFAST_CASSANDRA`, if that is set.
     pub fn named(name: &str) -> Option<Self> {
         let points = named()?;
         let servers = u8::try_from(points.split(',').count()).unwrap_or(3).min(3);
@@ -50,7 +50,7 @@ impl Store {
         Some(Self::at(points, servers, name))
     }
 
-    /// On servers of our own, which stay until [`Self::stop`].
+    /// A keyspace on newly started servers, which run until [`Self::stop`].
     pub fn started(servers: u8, name: &str) -> anyhow::Result<Self> {
         let layout = ClusterLayout { first: FIRST };
         eprintln!("--- start {servers} server(s) of Apache Cassandra at {}", layout.ip(1));
@@ -58,10 +58,10 @@ impl Store {
         Ok(Self { started: Some(FIRST), ..Self::at(cluster.contact_points(), servers, name) })
     }
 
-    /// Makes the tables; `fresh` drops what is there of this cluster first.
+    /// Applies the schema. With `fresh`, it first drops the keyspace.
     pub fn prepare(&self, binary: &Path, fresh: bool) -> anyhow::Result<()> {
         if let Some(first) = self.started {
-            // Servers of our own may have been stopped since.
+            // The servers may have been stopped since they were started.
             Cluster::found(ClusterLayout { first })?.mend()?;
         }
         if fresh {
@@ -95,7 +95,7 @@ impl Store {
         &self.keyspace
     }
 
-    /// The whole name of a table.
+    /// A table's name, qualified by the keyspace.
     pub fn table(&self, name: &str) -> String {
         format!("{}.{name}", self.keyspace)
     }
@@ -109,11 +109,11 @@ impl Store {
         let mut client = self.connect()?;
         let drop = format!("DROP KEYSPACE IF EXISTS {}", self.keyspace);
         client.run(&drop, Consistency::One).context("cannot drop the keyspace of the previous run")?;
-        // A server that spends seconds on deleting the tables drops the next schema change as overdue.
+        // Deleting the tables can take seconds, during which the next schema change would time out.
         ready::wait_for_schema(&mut client)
     }
 
-    /// What a node is told of it.
+    /// The environment variables that configure a node for this store.
     pub fn variables(&self) -> Vec<(&'static str, String)> {
         let cassandra = [
             ("HOLDFAST_STORE__KIND", "cassandra".to_owned()),
@@ -124,7 +124,7 @@ impl Store {
         cassandra.into_iter().filter(|_| self.servers > 0).chain(crate::node::test_switches()).collect()
     }
 
-    /// Stops the servers that were started for it; their data stay.
+    /// Stops the servers that were started for it, and keeps their data.
     pub fn stop(&self) -> anyhow::Result<()> {
         match self.started {
             Some(first) => Cluster::found(ClusterLayout { first })?.down(),
@@ -132,7 +132,7 @@ impl Store {
         }
     }
 
-    /// For people.
+    /// A description for messages.
     pub fn about(&self) -> String {
         format!("Cassandra at {}, keyspace {}", self.points, self.keyspace)
     }

@@ -1,5 +1,4 @@
-//! Certificates of a cluster that speaks TLS between its nodes: an authority made for it, and one certificate for each
-//! process, for the address of this machine. Never leaves the build folder, and never for real customers.
+//! Generates the certificates for mutual TLS in a local cluster: a test CA, and one certificate per process.
 
 use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
@@ -9,14 +8,14 @@ use rcgen::KeyPair;
 
 use crate::tls::Authority;
 
-/// Where a process finds what it shows and whom it believes.
+/// The TLS files of one process.
 #[derive(Debug, Clone)]
 pub struct Files {
     /// Its certificate.
     pub certificate: PathBuf,
     /// The key of the certificate.
     pub key: PathBuf,
-    /// The authority.
+    /// The certificate of the CA that it trusts.
     pub ca: PathBuf,
 }
 
@@ -30,7 +29,7 @@ impl Files {
         }
     }
 
-    /// What a process is told of them.
+    /// The environment variables that configure a process to use them.
     pub fn variables(&self) -> [(&'static str, &Path); 3] {
         [
             ("HOLDFAST_LISTEN__PEER__TLS_CERTIFICATE", &self.certificate),
@@ -40,15 +39,16 @@ impl Files {
     }
 }
 
-/// The files of a process on this machine, made where they are missing.
+/// The files of a process on the loopback address. Generates those that are missing.
 pub fn ensure(folder: &Path, name: &str) -> anyhow::Result<Files> {
     ensure_for(folder, name, &["127.0.0.1", "localhost"])
 }
 
-/// The same for whoever is called by these names.
-pub fn ensure_for(folder: &Path, name: &str, called: &[&str]) -> anyhow::Result<Files> {
+/// Like [`ensure`], with a certificate for these host names and IP addresses.
+pub fn ensure_for(folder: &Path, name: &str, hosts: &[&str]) -> anyhow::Result<Files> {
     std::fs::create_dir_all(folder)?;
-    let (files, ca_key) = (Files::of(folder, name), folder.join("ca.key"));
+    let files = Files::of(folder, name);
+    let ca_key = folder.join("ca.key");
     if !files.ca.is_file() {
         let authority = Authority::generate()?;
         write(&ca_key, &authority.key_pem())?;
@@ -56,7 +56,7 @@ pub fn ensure_for(folder: &Path, name: &str, called: &[&str]) -> anyhow::Result<
     }
     if !files.certificate.is_file() {
         let key = std::fs::read_to_string(&ca_key).context("cannot read the CA key")?;
-        let issued = Authority::with_key(KeyPair::from_pem(&key)?)?.issue(called)?;
+        let issued = Authority::with_key(KeyPair::from_pem(&key)?)?.issue(hosts)?;
         write(&files.key, &issued.signing_key.serialize_pem())?;
         write(&files.certificate, &issued.cert.pem())?;
     }
@@ -77,11 +77,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_there_stays() {
+    fn existing_certificates_are_reused() {
         let folder = std::env::temp_dir().join(format!("holdfast-xtask-tls-{}", std::process::id()));
         let read = |file: &Path| std::fs::read_to_string(file).unwrap();
         let first = ensure(&folder, "n1").unwrap();
-        let (ca, own) = (read(&first.ca), read(&first.certificate));
+        let ca = read(&first.ca);
+        let own = read(&first.certificate);
         let other = ensure(&folder, "n2").unwrap();
         assert_eq!(read(&ensure(&folder, "n1").unwrap().certificate), own);
         assert_eq!(read(&other.ca), ca);

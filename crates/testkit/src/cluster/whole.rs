@@ -1,5 +1,4 @@
-//! A cluster of nodes on this machine: started together, broken one by one, stopped together. Never touches a process that it
-//! did not start.
+//! Starts, resizes and stops a cluster of nodes on this machine. It signals only processes that it started.
 
 use std::path::Path;
 use std::process::Command;
@@ -12,22 +11,22 @@ use super::plan::Plan;
 use super::ready;
 use crate::process::State;
 
-/// A cluster.
+/// A local cluster of nodes and edges.
 #[derive(Debug, Clone)]
 pub struct Cluster {
-    /// What is known of it.
     pub plan: Plan,
-    /// Whether its nodes die with us.
+    /// Whether its processes are killed when the thread that started them ends.
     ours: bool,
 }
 
 impl Cluster {
-    /// By a plan; `ours` dies with the thread that starts it.
+    /// A cluster with this plan. With `ours`, its processes are killed when the thread that started them
+    /// ends.
     pub fn of(plan: Plan, ours: bool) -> Self {
         Self { plan, ours }
     }
 
-    /// The one that was started in a folder, running or not.
+    /// The cluster that was last started in a folder, whether or not it is running.
     pub fn found(folder: &Path) -> anyhow::Result<Self> {
         let plan = Plan::kept(folder)?.context("there is no cluster: `cargo xtask cluster up`")?;
         Ok(Self::of(plan, false))
@@ -48,22 +47,22 @@ impl Cluster {
         self.plan.nodes.iter().map(|slot| Node { plan: &self.plan, slot: *slot })
     }
 
-    /// The edges in front of them.
+    /// All of its edges.
     pub fn edges(&self) -> impl Iterator<Item = Node<'_>> {
         self.plan.edges.iter().map(|slot| Node { plan: &self.plan, slot: *slot })
     }
 
-    /// All processes: edges end first.
+    /// All processes, with the edges first so that they stop before the nodes.
     fn all(&self) -> impl Iterator<Item = Node<'_>> {
         self.edges().chain(self.nodes())
     }
 
-    /// Whether any of its processes is there.
+    /// Whether any of its processes exists.
     pub fn runs(&self) -> bool {
         self.all().any(|node| node.state() != State::Gone)
     }
 
-    /// Starts what does not run of it and waits until it has settled.
+    /// Starts the processes that are not running, and waits until the cluster has settled.
     pub fn up(&self) -> anyhow::Result<Duration> {
         if self.nodes().all(|node| !node.is_member()) {
             let founder = self.nodes().next().context("a cluster has a node")?;
@@ -81,7 +80,7 @@ impl Cluster {
         Ok(took + ready::edges(self)?)
     }
 
-    /// Starts all nodes that do not run, and lets go on those that were stopped.
+    /// Starts the stopped nodes, and resumes the frozen ones.
     pub fn start_all(&self) -> anyhow::Result<()> {
         for node in self.nodes() {
             match node.state() {
@@ -92,27 +91,27 @@ impl Cluster {
         Ok(())
     }
 
-    /// Starts a node that does not run.
+    /// Starts a node unless it is running.
     pub fn start(&self, number: u8) -> anyhow::Result<()> {
         self.node(number)?.start(false, self.ours)
     }
 
-    /// Starts a node that does not run, which founds the cluster anew.
+    /// Like [`Self::start`], but the node may bootstrap a new cluster.
     pub fn start_founder(&self, number: u8) -> anyhow::Result<()> {
         self.node(number)?.start(true, self.ours)
     }
 
-    /// Adds a node and starts it; nobody has waited for it on return.
+    /// Adds a node and starts it, without waiting until it is ready.
     pub fn add(&mut self) -> anyhow::Result<u8> {
         let number = self.plan.add()?.number;
-        // A node of this number may have been here before.
+        // A removed node with the same number may have left data.
         self.node(number)?.erase()?;
         self.plan.keep()?;
         self.start(number)?;
         Ok(number)
     }
 
-    /// Lets a node give its shards away and end, and forgets it.
+    /// Stops a node gracefully, so that it hands over its shards, and removes it from the cluster.
     pub fn remove(&mut self, number: u8) -> anyhow::Result<()> {
         ensure!(self.plan.nodes.len() > 1, "cannot remove the last node: use `cargo xtask cluster down`");
         let name = self.node(number)?.slot.name();
@@ -122,16 +121,16 @@ impl Cluster {
         self.forget(&name)
     }
 
-    /// Lets the others forget a node that has ended.
+    /// Runs `holdfast cluster remove` for a stopped node.
     fn forget(&self, name: &str) -> anyhow::Result<()> {
         let Some(key) = &self.plan.key else {
             eprintln!("    to remove it, run as an admin: holdfast cluster remove {name}");
             return Ok(());
         };
-        let asked = self.plan.nodes.first().context("a cluster has a node")?;
+        let remaining = self.plan.nodes.first().context("a cluster has a node")?;
         let mut remove = Command::new(&self.plan.binary);
         remove.args(["cluster", "remove", name]).env("HOLDFAST_KEY", key);
-        remove.env("HOLDFAST_OPS_URL", format!("http://{}", asked.ops()));
+        remove.env("HOLDFAST_OPS_URL", format!("http://{}", remaining.ops()));
         let done = remove.output().context("holdfast cluster remove cannot be run")?;
         ensure!(
             done.status.success(),
@@ -141,7 +140,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Ends all nodes politely, and kills what does not end.
+    /// Stops all processes gracefully, and kills those that time out.
     pub fn end(&self) -> anyhow::Result<()> {
         self.all().try_for_each(Node::ask_to_end)?;
         for node in self.all() {
@@ -153,12 +152,12 @@ impl Cluster {
         Ok(())
     }
 
-    /// SIGKILL for all nodes.
+    /// Kills all processes.
     pub fn kill_all(&self) -> anyhow::Result<()> {
         self.all().try_for_each(Node::kill)
     }
 
-    /// Removes files and data of all nodes, also of those that were removed; none may run.
+    /// Removes the files and data of all nodes, including removed ones. All must be stopped.
     pub fn erase(&self) -> anyhow::Result<()> {
         let all = || self.plan.slots().map(|slot| Node { plan: &self.plan, slot });
         ensure!(all().all(|node| node.state() == State::Gone), "nodes are still running");
@@ -166,7 +165,7 @@ impl Cluster {
     }
 }
 
-/// A cluster whose nodes are killed when this value goes.
+/// Kills the cluster's processes when it is dropped.
 pub struct Guard(pub Cluster);
 
 impl Drop for Guard {

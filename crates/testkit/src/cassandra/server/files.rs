@@ -1,4 +1,4 @@
-//! The files that a server reads, written from templates. Never touches its data.
+//! Generates a Cassandra server's configuration files from templates.
 
 use std::path::{Path, PathBuf};
 
@@ -14,10 +14,10 @@ const MODULES: &str = include_str!("../templates/modules.args");
 const SERVER: &str = include_str!("../templates/server.args");
 const NODETOOL: &str = include_str!("../templates/nodetool.args");
 
-/// Where a server in a container listens for its tools.
+/// The JMX port of a server in a container.
 const JMX: u16 = 7199;
 
-/// Writes all that node `node` reads; tells nothing of the folder's data.
+/// Writes all configuration files of a node. Its data stays unchanged.
 pub fn write_all(layout: ClusterLayout, node: u8, settings: &Settings, library: &Path) -> anyhow::Result<()> {
     let folder = std::path::absolute(layout.node(node))?;
     std::fs::create_dir_all(folder.join("tmp"))
@@ -32,17 +32,20 @@ pub fn write_all(layout: ClusterLayout, node: u8, settings: &Settings, library: 
     write(&folder.join("nodetool.xml"), &logback("System.err", "WARN"))?;
     let jars = artifacts::jars(library)?;
     let jmx = layout.jmx(node).port();
-    let java = (jmx, settings.heap.as_str(), settings.compilers);
-    write(&folder.join("server.args"), &arguments(SERVER, &folder, &jars, java))?;
-    write(&folder.join("nodetool.args"), &arguments(NODETOOL, &folder, &jars, java))
+    let render =
+        |template: &str| arguments(template, &folder, &jars, jmx, &settings.heap, settings.compilers);
+    write(&folder.join("server.args"), &render(SERVER))?;
+    write(&folder.join("nodetool.args"), &render(NODETOOL))
 }
 
-/// The file of arguments that `java` is given, for a server whose files are in `folder`.
+/// The JVM's argument file for a server whose files are in `folder`.
 fn arguments(
     template: &str,
     folder: &Path,
     jars: &[PathBuf],
-    (jmx, heap, compilers): (u16, &str, Compilers),
+    jmx: u16,
+    heap: &str,
+    compilers: Compilers,
 ) -> String {
     let filled = template
         .replace("%FOLDER%", &folder.to_string_lossy())
@@ -54,17 +57,18 @@ fn arguments(
     format!("{MODULES}{filled}")
 }
 
-/// The files of server `node` of `nodes` in a container, by their paths in `folder`. Its host is called `cassandra-0` and so
-/// on, as pods of a stateful set are, and it listens on whatever address that has.
+/// The files of server `node` of `nodes` in a container, as pairs of a path in `folder` and the content.
+/// Hosts are named `cassandra-0` and so on, like the pods of a StatefulSet, and each server listens on its
+/// host's address.
 pub fn packed(folder: &Path, jars: &[PathBuf], heap: &str, (node, nodes): (u8, u8)) -> [(String, String); 3] {
     let own = format!("cassandra-{}", node - 1);
-    // A host knows its own name at once, and those of others when they are there.
+    // A host can resolve its own name immediately, but those of the others only once they exist.
     let others = (0..nodes).map(|other| format!("cassandra-{other}.cassandra"));
     let seeds: Vec<_> = std::iter::once(own.clone()).chain(others).collect();
-    let yaml = fill(("packed", ""), &seeds, node, &Settings::of(nodes, Version::V5_0)).replace("%TLS%", "");
+    let yaml = fill("packed", "", &seeds, node, &Settings::of(nodes, Version::V5_0)).replace("%TLS%", "");
     let file = format!("of-{nodes}/{own}");
-    let java = (JMX, heap, Compilers::First);
-    let server = arguments(SERVER, folder, jars, java).replace("/cassandra.yaml", &format!("/{file}.yaml"));
+    let server = arguments(SERVER, folder, jars, JMX, heap, Compilers::First)
+        .replace("/cassandra.yaml", &format!("/{file}.yaml"));
     [
         (format!("{file}.yaml"), yaml),
         (format!("{file}.args"), server),
@@ -76,7 +80,7 @@ fn classpath(jars: &[PathBuf]) -> String {
     jars.iter().map(|jar| jar.to_string_lossy()).collect::<Vec<_>>().join(":")
 }
 
-/// The agent that measures objects; the server's figures of its memtables need it.
+/// The path of jamm, the Java agent with which Cassandra measures its memtables.
 fn jamm(jars: &[PathBuf]) -> String {
     let named =
         |jar: &&PathBuf| jar.file_name().is_some_and(|name| name.to_string_lossy().starts_with("jamm-"));
@@ -90,11 +94,11 @@ fn logback(target: &str, level: &str) -> String {
 fn yaml(layout: ClusterLayout, node: u8, settings: &Settings) -> String {
     let seeds: Vec<String> = (1..=settings.nodes).map(|node| layout.ip(node).to_string()).collect();
     let tls = if settings.tls { tls::yaml(layout) } else { String::new() };
-    fill((&layout.first.to_string(), &layout.ip(node).to_string()), &seeds, node, settings)
+    fill(&layout.first.to_string(), &layout.ip(node).to_string(), &seeds, node, settings)
         .replace("%TLS%", &tls)
 }
 
-fn fill((name, address): (&str, &str), seeds: &[String], node: u8, settings: &Settings) -> String {
+fn fill(name: &str, address: &str, seeds: &[String], node: u8, settings: &Settings) -> String {
     YAML.replace("%FIRST%", name)
         .replace("%TOKEN%", &token(node, settings.nodes).to_string())
         .replace("%ADDRESS%", address)
@@ -116,7 +120,7 @@ fn commitlog(mode: CommitLog) -> &'static str {
     }
 }
 
-/// Tokens share the ring evenly.
+/// A node's initial token. The tokens divide the ring evenly.
 fn token(node: u8, nodes: u8) -> i128 {
     let ring = 1_i128 << 64;
     i128::from(i64::MIN) + i128::from(node - 1) * (ring / i128::from(nodes))
@@ -134,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn a_packed_server_knows_itself_before_others_do() {
+    fn a_server_in_a_container_lists_itself_as_the_first_seed() {
         let jars = [PathBuf::from("/cassandra/jars/jamm-0.4.0.jar")];
         let [(name, yaml), (_, server), _] = packed(Path::new("/cassandra"), &jars, "384m", (2, 3));
         assert!(!yaml.contains('%') && !server.contains('%'), "{yaml}\n{server}");

@@ -1,4 +1,4 @@
-//! One server: a process of Apache Cassandra with files and data in a folder of its own. Never waits for the cluster.
+//! Controls one Cassandra process, which has its own folder for configuration and data.
 
 mod files;
 
@@ -17,15 +17,15 @@ use super::{artifacts, tls};
 use crate::sites;
 use crate::wait::{now, pause};
 
-/// Longest wait for a server that was asked to stop; then it is killed.
-const POLITENESS: Duration = Duration::from_secs(30);
-/// Longest wait until the kernel has taken a killed server apart.
-const TAKING_APART: Duration = Duration::from_secs(30);
+/// How long a graceful stop may take before the server is killed.
+const STOP_TIMEOUT: Duration = Duration::from_secs(30);
+/// How long a signal may take to have its effect.
+const SIGNAL_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A server, running or not.
 #[derive(Debug, Clone, Copy)]
 pub struct Server {
-    /// Where the cluster is.
+    /// The layout of its cluster.
     pub layout: ClusterLayout,
     /// Its number, from 1.
     pub node: u8,
@@ -44,7 +44,7 @@ impl Server {
         self.folder().join("pid")
     }
 
-    /// What it writes.
+    /// The path of its log.
     pub fn log(self) -> PathBuf {
         self.folder().join("out.log")
     }
@@ -53,7 +53,7 @@ impl Server {
         Process::kept(&self.pid_file())
     }
 
-    /// What it does now.
+    /// The state of its process.
     pub fn state(self) -> State {
         self.process().map_or(State::Gone, Process::state)
     }
@@ -64,7 +64,8 @@ impl Server {
         Some((process.pid, process.memory()?))
     }
 
-    /// Writes its files and starts it, unless it runs. With `ours` it dies with the thread that started it.
+    /// Writes its configuration and starts it, unless it is running. With `ours`, it is killed when the
+    /// calling thread ends.
     pub fn start(self, settings: &Settings, ours: bool) -> anyhow::Result<()> {
         if self.state() != State::Gone {
             return Ok(());
@@ -87,8 +88,8 @@ impl Server {
         Process::of(child.id())?.keep(&self.pid_file())
     }
 
-    /// What becomes Java in the same process: in a session of its own, in a group of its own, and as root without the right
-    /// to pin memory, which would double what it takes.
+    /// The wrapper command that executes Java in a new session. As root, it also sets the server's group id,
+    /// and drops the capability to lock memory, which would double the server's resident size.
     fn command(self, ours: bool) -> Command {
         let mut command = sites::command(self.site(), "setsid");
         command.arg("setpriv");
@@ -100,13 +101,13 @@ impl Server {
         command
     }
 
-    /// Fails when it does not run and somebody else has its ports.
+    /// Fails if the server is stopped and another process uses one of its ports.
     pub fn ports_are_free(self) -> anyhow::Result<()> {
         if self.state() != State::Gone || self.site().is_some() {
             return Ok(());
         }
-        let (cql, link) = (self.layout.cql(self.node), (self.layout.ip(self.node), LINK).into());
-        for address in [cql, link, self.layout.jmx(self.node)] {
+        let link = (self.layout.ip(self.node), LINK).into();
+        for address in [self.layout.cql(self.node), link, self.layout.jmx(self.node)] {
             TcpListener::bind(address).with_context(|| {
                 format!("{address} is in use by another process; choose other addresses with --first K")
             })?;
@@ -114,61 +115,61 @@ impl Server {
         Ok(())
     }
 
-    /// Whether it keeps writes for another server that was away.
+    /// Whether it has undelivered hints for another server.
     pub fn keeps_hints(self) -> bool {
-        let kept = std::fs::read_dir(self.folder().join("data/hints"));
-        kept.is_ok_and(|files| {
+        let entries = std::fs::read_dir(self.folder().join("data/hints"));
+        entries.is_ok_and(|files| {
             files.flatten().any(|file| file.path().extension().is_some_and(|kind| kind == "hints"))
         })
     }
 
-    /// SIGKILL; returns when the process is gone.
+    /// Sends SIGKILL, and waits until the process is gone.
     pub fn kill(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("KILL")?;
-        ensure!(gone_within(process, TAKING_APART), "process {} did not exit", process.pid);
+        ensure!(gone_within(process, SIGNAL_TIMEOUT), "process {} did not exit", process.pid);
         std::fs::remove_file(self.pid_file()).context("cannot remove a stale pid file")
     }
 
-    /// Asks it to stop; [`Self::stopped`] waits for it.
+    /// Sends SIGTERM. [`Self::stopped`] waits for the exit.
     pub fn ask_to_stop(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("TERM")?;
-        // A paused one hears nothing.
+        // A frozen process handles the signal only after it is resumed.
         process.signal("CONT")
     }
 
-    /// Waits until it has stopped; kills it when it takes too long.
+    /// Waits until it has stopped, and kills it after a timeout.
     pub fn stopped(self) -> anyhow::Result<()> {
-        if self.process().is_some_and(|process| !gone_within(process, POLITENESS)) {
-            eprintln!("    node {} did not stop within {POLITENESS:?}; killing it", self.node);
+        if self.process().is_some_and(|process| !gone_within(process, STOP_TIMEOUT)) {
+            eprintln!("    node {} did not stop within {STOP_TIMEOUT:?}; killing it", self.node);
         }
         self.kill()
     }
 
-    /// SIGSTOP.
+    /// Freezes it with SIGSTOP.
     pub fn pause(self) -> anyhow::Result<()> {
         self.signal("STOP", State::Paused)
     }
 
-    /// SIGCONT.
+    /// Resumes it with SIGCONT.
     pub fn resume(self) -> anyhow::Result<()> {
         self.signal("CONT", State::Running)
     }
 
-    fn signal(self, name: &str, then: State) -> anyhow::Result<()> {
+    fn signal(self, name: &str, expected: State) -> anyhow::Result<()> {
         let Some(process) = self.process() else { bail!("node {} does not run", self.node) };
         process.signal(name)?;
         let began = now();
-        while process.state() != then {
+        while process.state() != expected {
             ensure!(process.state() != State::Gone, "node {} does not run", self.node);
-            ensure!(began.elapsed() < TAKING_APART, "node {} did not react to {name}", self.node);
+            ensure!(began.elapsed() < SIGNAL_TIMEOUT, "node {} did not react to {name}", self.node);
             pause(Duration::from_millis(5));
         }
         Ok(())
     }
 
-    /// `nodetool` for this server; returns its exit code.
+    /// Runs `nodetool` against this server, and returns the exit code.
     pub fn nodetool(self, arguments: &[String]) -> anyhow::Result<i32> {
         let java = artifacts::java().context("Java 17 is missing")?;
         let jmx = self.layout.jmx(self.node);
@@ -178,13 +179,13 @@ impl Server {
         Ok(tool.stdin(Stdio::null()).status()?.code().unwrap_or(1))
     }
 
-    /// The last lines of its log that tell of trouble, or the last lines.
+    /// The last errors in its log, or the last lines if there are none.
     pub fn last_words(self) -> String {
         let text = std::fs::read(self.log()).unwrap_or_default();
         let text = String::from_utf8_lossy(&text);
         let last = |lines: Vec<&str>| lines[lines.len().saturating_sub(8)..].join("\n");
-        let trouble: Vec<&str> = text.lines().filter(|line| line.starts_with("ERROR")).collect();
-        last(if trouble.is_empty() { text.lines().collect() } else { trouble })
+        let errors: Vec<&str> = text.lines().filter(|line| line.starts_with("ERROR")).collect();
+        last(if errors.is_empty() { text.lines().collect() } else { errors })
     }
 }
 

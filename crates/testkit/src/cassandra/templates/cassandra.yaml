@@ -17,7 +17,7 @@ seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters: [{seeds: "%SEEDS%"}]
 hinted_handoff_enabled: %HINTS%
-# Ten times as often as by default: files tell whether a server that was away still lacks something.
+# Ten times the default frequency, because the tests detect pending hints by their files.
 hints_flush_period: 1s
 authenticator: %AUTHENTICATOR%
 authorizer: AllowAllAuthorizer
