@@ -1,4 +1,4 @@
-//! Where Apache Cassandra is and how it is spoken to, as a node is told. Never connects, and never prints the password.
+//! The settings of the connection to Apache Cassandra, and their validation.
 
 use std::path::{Path, PathBuf};
 
@@ -9,25 +9,25 @@ use super::validate::{Problem, require_file};
 use super::{Settings, StoreKind};
 use crate::limits;
 
-/// How a node reaches Apache Cassandra; looked at only with `store.kind = "cassandra"`.
+/// `[store.cassandra]`, which is used only with `store.kind = "cassandra"`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Cassandra {
-    /// Servers to ask first; the others are learned from them.
+    /// The initial servers, from which the others are discovered.
     #[serde(default, skip_serializing_if = "AddressList::is_empty")]
     pub contact_points: AddressList<9042>,
-    /// The keyspace that holds everything.
+    /// The keyspace of all tables.
     pub keyspace: String,
-    /// The one data centre whose quorum counts.
+    /// The only datacenter that receives requests.
     pub datacenter: Option<String>,
     /// The rack whose servers coordinate this node's requests; defaults to its site.
     pub rack: Option<String>,
-    /// Who signs in; nobody does without it.
+    /// The role to authenticate as. Without one, the node does not authenticate.
     pub username: Option<String>,
     /// File that holds the password.
     pub password_file: Option<PathBuf>,
-    /// Certificates of the authorities that the servers' certificates come from; tls_ca enables TLS.
+    /// The CA certificates for verifying the servers. Setting it enables TLS.
     pub tls_ca: Option<PathBuf>,
-    /// Certificate that this node shows.
+    /// This node's client certificate.
     pub tls_certificate: Option<PathBuf>,
     /// Private key of that certificate.
     pub tls_key: Option<PathBuf>,
@@ -37,13 +37,13 @@ pub struct Cassandra {
     pub connections: usize,
     /// The minimum interval between write requests, in milliseconds.
     pub write_pace_ms: u64,
-    /// Least time from one look to the next, milliseconds.
+    /// The minimum interval between fence checks, in milliseconds.
     pub look_pace_ms: u64,
-    /// Looks in flight at once.
+    /// The maximum number of concurrent fence checks.
     pub looks_in_flight: usize,
-    /// An answer that takes longer is asked of a second server, too, milliseconds.
+    /// The minimum milliseconds after which a slow request is also sent to a second server.
     pub speculative_ms: u64,
-    /// Longest wait for one answer, milliseconds.
+    /// The request timeout, in milliseconds.
     pub timeout_ms: u64,
 }
 
@@ -70,7 +70,7 @@ impl Default for Cassandra {
     }
 }
 
-/// A keyspace is written into statements as it is, so it holds nothing that would have to be quoted.
+/// The keyspace's name is inserted into statements unquoted, so it must be a plain identifier.
 fn is_keyspace(name: &str) -> bool {
     let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
     (1..=48).contains(&name.len())
@@ -79,10 +79,10 @@ fn is_keyspace(name: &str) -> bool {
         && !name.starts_with("system")
 }
 
-/// What is wrong with the part about Cassandra.
+/// Validates the Cassandra settings.
 pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     let given = &settings.store.cassandra;
-    points(settings, problems);
+    check_contact_points(settings, problems);
     if !is_keyspace(&given.keyspace) {
         problems
             .push(("store.cassandra.keyspace", format!("{:?} is not a valid keyspace name", given.keyspace)));
@@ -93,12 +93,12 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     if given.rack.as_deref().is_some_and(|name| name.is_empty() || name.len() > 128) {
         problems.push(("store.cassandra.rack", "is not a valid rack name".to_owned()));
     }
-    sign_in(settings, problems);
-    tls(given, problems);
-    numbers(given, problems);
+    check_credentials(settings, problems);
+    check_tls(given, problems);
+    check_ranges(given, problems);
 }
 
-fn points(settings: &Settings, problems: &mut Vec<Problem>) {
+fn check_contact_points(settings: &Settings, problems: &mut Vec<Problem>) {
     let key = "store.cassandra.contact_points";
     let given = &settings.store.cassandra;
     for point in given.contact_points.0.iter().filter(|point| !super::addresses::is_host_port(point)) {
@@ -117,7 +117,7 @@ fn points(settings: &Settings, problems: &mut Vec<Problem>) {
     }
 }
 
-fn sign_in(settings: &Settings, problems: &mut Vec<Problem>) {
+fn check_credentials(settings: &Settings, problems: &mut Vec<Problem>) {
     match (&settings.store.cassandra.username, &settings.cassandra_password) {
         (Some(_), None) => {
             let why = "is missing, and HOLDFAST_STORE__CASSANDRA__PASSWORD is not set, but a user name is";
@@ -130,9 +130,10 @@ fn sign_in(settings: &Settings, problems: &mut Vec<Problem>) {
     }
 }
 
-fn tls(given: &Cassandra, problems: &mut Vec<Problem>) {
-    let (ca, certificate, key) =
-        ("store.cassandra.tls_ca", "store.cassandra.tls_certificate", "store.cassandra.tls_key");
+fn check_tls(given: &Cassandra, problems: &mut Vec<Problem>) {
+    let ca = "store.cassandra.tls_ca";
+    let certificate = "store.cassandra.tls_certificate";
+    let key = "store.cassandra.tls_key";
     let files = [(ca, &given.tls_ca), (certificate, &given.tls_certificate), (key, &given.tls_key)];
     for (key, file) in files {
         if let Some(file) = file.as_deref().map(Path::new) {
@@ -149,7 +150,7 @@ fn tls(given: &Cassandra, problems: &mut Vec<Problem>) {
     }
 }
 
-fn numbers(given: &Cassandra, problems: &mut Vec<Problem>) {
+fn check_ranges(given: &Cassandra, problems: &mut Vec<Problem>) {
     let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
     let checks = [
         ("store.cassandra.connections", count(given.connections), 1..=64),

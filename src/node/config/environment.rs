@@ -1,4 +1,4 @@
-//! Variables of the environment: values as people and their tools put them there, and names that set nothing. Never reads a secret.
+//! Converts the text of a setting to its type, and detects `HOLDFAST_` variables that are not settings.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use super::keys::{KEYS, Key};
 use super::layers::SECRETS;
 use crate::text::normalize::{distance, fold};
 
-/// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
+/// The variables of commands and tests that are not settings, without the prefix `HOLDFAST_`.
 pub const OTHERS: [&str; 50] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
@@ -83,7 +83,7 @@ pub fn unknown_variables(environment: &BTreeMap<String, String>) -> Vec<UnknownV
     let ours = environment.iter().filter(|(name, _)| name.to_ascii_uppercase().starts_with(PREFIX));
     let unknown = ours.filter(|(name, value)| {
         let rest = name.strip_prefix(PREFIX).unwrap_or_default();
-        !known.contains(name) && !OTHERS.contains(&rest) && !is_of_kubernetes(rest, value)
+        !known.contains(name) && !OTHERS.contains(&rest) && !is_injected_by_kubernetes(rest, value)
     });
     unknown.map(|(name, _)| unknown_variable(name, &known)).collect()
 }
@@ -103,8 +103,8 @@ fn unknown_variable(name: &str, known: &[String]) -> UnknownVariable {
     UnknownVariable { finding, is_near_miss: near.is_some() }
 }
 
-/// Whether Kubernetes has put it there by itself, for a Service whose name begins with `holdfast`.
-fn is_of_kubernetes(rest: &str, value: &str) -> bool {
+/// Whether Kubernetes injected the variable for a Service whose name begins with `holdfast`.
+fn is_injected_by_kubernetes(rest: &str, value: &str) -> bool {
     let rest = format!("_{rest}");
     let address = ["tcp://", "udp://", "sctp://"].iter().any(|scheme| value.starts_with(scheme));
     let port = |(_, after): (&str, &str)| {
@@ -120,14 +120,15 @@ fn is_of_kubernetes(rest: &str, value: &str) -> bool {
         || rest.split_once("_PORT_").is_some_and(port)
 }
 
-/// A value without what tools put around it: spaces, a line end, the quotes of an `--env-file`.
+/// Removes surrounding whitespace, and the quotes that an `--env-file` leaves in a value.
 pub(super) fn bare(text: &str) -> &str {
     let text = text.trim();
     let quoted = |quote| text.strip_prefix(quote).and_then(|rest: &str| rest.strip_suffix(quote));
     quoted('"').or_else(|| quoted('\'')).unwrap_or(text)
 }
 
-/// What the text of a key means: a number, yes or no, one of a few words in any case.
+/// Converts a setting's text to the type of its default: a Boolean, a number or one of its allowed words.
+/// Case is ignored. Any other text stays a string.
 pub(super) fn meant(path: &str, text: &str) -> Value {
     let Some(key) = Key::find(path) else { return Value::from(text) };
     let word = fold(text);
@@ -149,9 +150,9 @@ pub(super) fn meant(path: &str, text: &str) -> Value {
     }
 }
 
-/// The same for all texts of a file.
+/// Applies [`meant`] to every string of a table, recursively.
 pub(super) fn all_meant(path: &str, values: Dict) -> Dict {
-    let of = |(name, value): (String, Value)| {
+    let convert = |(name, value): (String, Value)| {
         let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
         let value = match value {
             Value::Dict(tag, inner) => Value::Dict(tag, all_meant(&path, inner)),
@@ -160,5 +161,5 @@ pub(super) fn all_meant(path: &str, values: Dict) -> Dict {
         };
         (name, value)
     };
-    values.into_iter().map(of).collect()
+    values.into_iter().map(convert).collect()
 }

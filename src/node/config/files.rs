@@ -1,4 +1,4 @@
-//! Where the files lie that people send each other, and who scans them, as a node is told. Never connects, and never prints the key.
+//! The settings of the file store and the virus scanner, and their validation.
 
 use std::path::PathBuf;
 
@@ -8,21 +8,21 @@ use serde::{Deserialize, Serialize};
 use super::validate::Problem;
 use super::{Settings, StoreKind};
 
-/// The file store of a node.
+/// `[files]`: storage for uploaded files.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Files {
-    /// A directory, `s3://BUCKET`, `store` or `off`; what fits the store where it is not set.
+    /// A directory, `s3://BUCKET`, `store` or `off`. The default depends on `store.kind`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
-    /// The server of a bucket that is not Amazon's.
+    /// The S3 endpoint, if it is not Amazon's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub endpoint: Option<String>,
-    /// Where a bucket lies.
+    /// The bucket's region.
     pub region: String,
-    /// File that holds the name of the bucket's key and its secret.
+    /// The file with the access key id and the secret key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub key_file: Option<PathBuf>,
-    /// Where clamd listens.
+    /// The address or socket path of clamd.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub scanner: Option<String>,
 }
@@ -33,21 +33,22 @@ impl Default for Files {
     }
 }
 
-/// Where files lie.
+/// Where uploaded files are stored.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FilesAt {
     /// In a directory.
     Directory(PathBuf),
     /// In the bucket of this name.
     Bucket(String),
-    /// In the store of conversations.
+    /// In the conversation store.
     Store,
-    /// None are taken.
+    /// Uploads are disabled.
     Nowhere,
 }
 
 impl Settings {
-    /// Where files lie. Where nobody says it: beside the embedded store, and in Cassandra, which all nodes of a cluster have.
+    /// Where uploaded files are stored. The default is a directory beside the embedded store, or else
+    /// Cassandra, which all nodes of a cluster share.
     #[must_use]
     pub fn files_at(&self) -> FilesAt {
         match self.files.url.as_deref().map(str::trim) {
@@ -64,7 +65,7 @@ impl Settings {
         }
     }
 
-    /// The name of the bucket's key and its secret.
+    /// The access key id and the secret key of the file bucket.
     #[must_use]
     pub fn bucket_key(&self) -> Option<(String, SecretString)> {
         split_key(self.files_key.as_ref()?)
@@ -91,7 +92,7 @@ pub(super) fn check_bucket(
     }
 }
 
-/// What is wrong about it.
+/// Validates the file settings.
 pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     let files = &settings.files;
     match settings.files_at() {
@@ -108,8 +109,8 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
         ("files.key_file", settings.files_key.as_ref()),
         problems,
     );
-    let is_place = |at: &String| at.starts_with('/') || super::addresses::is_host_port(at);
-    if files.scanner.as_ref().is_some_and(|at| !is_place(at)) {
+    let is_address = |at: &String| at.starts_with('/') || super::addresses::is_host_port(at);
+    if files.scanner.as_ref().is_some_and(|at| !is_address(at)) {
         problems.push(("files.scanner", "is neither an address nor the path of a socket".to_owned()));
     }
 }

@@ -1,4 +1,5 @@
-//! What is wrong with a configuration, where, and what would be right. Never prints a secret: it is given none.
+//! Errors in the process configuration, each with its origin, key and allowed values. Callers must not put a
+//! secret into one.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -13,7 +14,7 @@ use crate::center::explain;
 pub enum Origin {
     /// A line of a file.
     File {
-        /// The file as it was named.
+        /// The path as it was given.
         file: String,
         /// Counted from 1.
         line: usize,
@@ -22,7 +23,7 @@ pub enum Origin {
     Variable(String),
     /// A flag on the command line.
     Flag,
-    /// Nobody set it.
+    /// The built-in default.
     Default,
 }
 
@@ -37,13 +38,13 @@ impl fmt::Display for Origin {
     }
 }
 
-/// One thing that is wrong.
+/// One error in the configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     pub origin: Origin,
-    /// Which key, dotted; empty when the text is no TOML at all.
+    /// The dotted key; empty for an error that concerns no key, such as a syntax error.
     pub key: String,
-    /// What is wrong with it.
+    /// The error message.
     pub problem: String,
 }
 
@@ -61,7 +62,7 @@ impl fmt::Display for Finding {
     }
 }
 
-/// Everything that is wrong, one line each.
+/// All errors, which are displayed one per line.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))]
 pub struct Findings(pub Vec<Finding>);
@@ -71,7 +72,7 @@ pub struct Findings(pub Vec<Finding>);
 pub struct Lines(BTreeMap<String, usize>);
 
 impl Lines {
-    /// Reads a text; what does not parse comes back as (line, message).
+    /// Indexes a text. Each syntax error is returned with its line number.
     pub fn of(text: &str) -> Result<Self, Vec<(usize, String)>> {
         let (table, errors) = DeTable::parse_recoverable(text);
         if errors.is_empty() {
@@ -96,7 +97,7 @@ impl Lines {
         }
     }
 
-    /// Every key that is no table.
+    /// Every key that has no keys below it.
     pub fn keys(&self) -> impl Iterator<Item = &str> {
         let table = |key: &str| {
             self.0

@@ -1,18 +1,18 @@
-//! Every key of the process configuration in one table: what it means, its default, what it may be. `docs/reference/settings.md`
-//! is made from it. Never reads a value.
+//! Declares every process setting with its default, allowed values and description.
+//! `docs/reference/settings.md` is generated from this table.
 
 use std::fmt::Write as _;
 
-/// One key.
+/// The declaration of one setting.
 #[derive(Clone, Copy, Debug)]
 pub struct Key {
     /// Dotted path in `holdfast.toml`.
     pub path: &'static str,
-    /// The default, as it would be written.
+    /// The default in TOML syntax; empty if there is none.
     pub default: &'static str,
-    /// What it may be.
+    /// A description of the allowed values.
     pub allowed: &'static str,
-    /// What it is for.
+    /// A description of its purpose.
     pub help: &'static str,
 }
 
@@ -26,7 +26,7 @@ const BOUND: &str = "an integer from 0 to 4294967295; 0 is unlimited";
 const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
-/// Every key.
+/// All settings.
 pub const KEYS: [Key; 91] = [
     key(
         "node.name",
@@ -443,13 +443,13 @@ pub const KEYS: [Key; 91] = [
 ];
 
 impl Key {
-    /// The key of this path.
+    /// The setting with this dotted path.
     #[must_use]
     pub fn find(path: &str) -> Option<&'static Self> {
         KEYS.iter().find(|key| key.path == path)
     }
 
-    /// The words that it may be, if it is one of a few.
+    /// The allowed words, if the setting is an enumeration.
     #[must_use]
     pub fn words(&self) -> Option<Vec<&'static str>> {
         let words: Vec<_> = self.allowed.split(", ").collect();
@@ -464,7 +464,7 @@ impl Key {
     }
 }
 
-/// The table as it stands in `docs/reference/settings.md`.
+/// The table of settings in `docs/reference/settings.md`.
 #[must_use]
 pub fn table() -> String {
     let mut page = String::from(

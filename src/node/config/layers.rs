@@ -1,5 +1,5 @@
-//! The layers of the process configuration: defaults, file, environment, flags. Reads the file and the environment;
-//! never decides whether a value makes sense.
+//! Loads the process configuration by merging its layers: defaults, file, environment and flags. It tracks
+//! the origin of each value for error messages. The rules for the values are in `validate`.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -50,10 +50,10 @@ pub(super) const SECRETS: [(&str, &str); 6] = [
     (DECISION_LOG_KEY_VARIABLE, "decision_log.key_file"),
 ];
 
-/// Names of the layers, by which a value's place is found again.
-const FLAGGED: &str = "flag";
-const FILED: &str = "file";
-const SET: &str = "environment";
+/// The names of the layers, from which a value's origin is determined.
+const FLAG_LAYER: &str = "flag";
+const FILE_LAYER: &str = "file";
+const ENVIRONMENT_LAYER: &str = "environment";
 
 /// Values that were given on the command line, by key.
 pub type Flags = BTreeMap<&'static str, String>;
@@ -61,16 +61,16 @@ pub type Flags = BTreeMap<&'static str, String>;
 /// Where a configuration is read from.
 #[derive(Clone, Debug, Default)]
 pub struct Sources {
-    /// A file that must exist; without it [`DEFAULT_FILE`] is read if it does.
+    /// A file that must exist. Without one, [`DEFAULT_FILE`] is read if it exists.
     pub file: Option<PathBuf>,
-    /// The environment.
+    /// The environment variables.
     pub environment: BTreeMap<String, String>,
-    /// The command line.
+    /// The command-line flags.
     pub flags: Flags,
 }
 
 impl Sources {
-    /// The environment of this process.
+    /// The sources with this process's environment.
     #[must_use]
     pub fn of_process(file: Option<PathBuf>, flags: Flags) -> Self {
         // A variable that is not Unicode is ignored, unless that could turn encryption off.
@@ -84,7 +84,7 @@ impl Sources {
     }
 }
 
-/// One layer with its name, for the messages.
+/// The name and the values of one layer.
 struct Layer(&'static str, Dict);
 
 impl Provider for Layer {
@@ -97,7 +97,7 @@ impl Provider for Layer {
     }
 }
 
-/// What is known while reading.
+/// The merged layers, and the errors found so far.
 struct Reading {
     figment: Figment,
     file: String,
@@ -114,22 +114,26 @@ pub fn load(sources: &Sources) -> Result<Settings, Findings> {
         findings: Vec::new(),
     };
     reading.read_file(sources.file.as_deref());
-    reading.merge(SET, environment(sources));
-    reading.merge(FLAGGED, nest(sources.flags.iter().map(|(key, value)| (*key, value.clone()))));
-    reading.fill_in();
+    reading.merge(ENVIRONMENT_LAYER, environment(sources));
+    reading.merge(FLAG_LAYER, nest(sources.flags.iter().map(|(key, value)| (*key, value.clone()))));
+    reading.add_defaults();
     let Some(mut settings) = reading.settings() else { return Err(Findings(reading.findings)) };
-    let secret = ("cluster.secret_file", settings.cluster.secret_file.as_deref());
-    settings.secret = reading.secret(secret, sources.environment.get(SECRET_VARIABLE));
-    let secret = ("cluster.edge_secret_file", settings.cluster.edge_secret_file.as_deref());
-    settings.edge_secret = reading.secret(secret, sources.environment.get(EDGE_SECRET_VARIABLE));
-    let password = ("store.cassandra.password_file", settings.store.cassandra.password_file.as_deref());
-    settings.cassandra_password = reading.secret(password, sources.environment.get(PASSWORD_VARIABLE));
-    let key = ("files.key_file", settings.files.key_file.as_deref());
-    settings.files_key = reading.secret(key, sources.environment.get(KEY_VARIABLE));
-    let key = ("export.key_file", settings.export.key_file.as_deref());
-    settings.export_key = reading.secret(key, sources.environment.get(EXPORT_KEY_VARIABLE));
-    let key = ("decision_log.key_file", settings.decision_log.key_file.as_deref());
-    settings.decision_log_key = reading.secret(key, sources.environment.get(DECISION_LOG_KEY_VARIABLE));
+    let file = settings.cluster.secret_file.as_deref();
+    settings.secret = reading.secret("cluster.secret_file", file, sources.environment.get(SECRET_VARIABLE));
+    let file = settings.cluster.edge_secret_file.as_deref();
+    settings.edge_secret =
+        reading.secret("cluster.edge_secret_file", file, sources.environment.get(EDGE_SECRET_VARIABLE));
+    let file = settings.store.cassandra.password_file.as_deref();
+    settings.cassandra_password =
+        reading.secret("store.cassandra.password_file", file, sources.environment.get(PASSWORD_VARIABLE));
+    let file = settings.files.key_file.as_deref();
+    settings.files_key = reading.secret("files.key_file", file, sources.environment.get(KEY_VARIABLE));
+    let file = settings.export.key_file.as_deref();
+    settings.export_key =
+        reading.secret("export.key_file", file, sources.environment.get(EXPORT_KEY_VARIABLE));
+    let file = settings.decision_log.key_file.as_deref();
+    settings.decision_log_key =
+        reading.secret("decision_log.key_file", file, sources.environment.get(DECISION_LOG_KEY_VARIABLE));
     resolve_regions(&mut settings, &sources.environment);
     if settings.node.role == Role::Edge {
         reading.forbidden(&sources.environment);
@@ -138,19 +142,20 @@ pub fn load(sources: &Sources) -> Result<Settings, Findings> {
     settings.encryption.suspect_variable = encryption::suspect_variable(&sources.environment);
     let problems = validate::check(&settings);
     for (key, problem) in problems {
-        reading.find(key, problem);
+        reading.report(key, problem);
     }
     if reading.findings.is_empty() { Ok(settings) } else { Err(Findings(reading.findings)) }
 }
 
-/// The variables that name a key. Others are none of ours: Kubernetes invents `HOLDFAST_PORT` for a service of that name.
+/// The variables that are settings. Others are ignored, because Kubernetes injects names such as
+/// `HOLDFAST_PORT`.
 fn environment(sources: &Sources) -> Dict {
     let set =
         KEYS.iter().filter_map(|key| Some((key.path, sources.environment.get(&key.variable())?.clone())));
     nest(set)
 }
 
-/// Dotted keys to nested tables.
+/// Converts dotted keys to nested tables.
 fn nest(values: impl Iterator<Item = (&'static str, String)>) -> Dict {
     let mut root = Dict::new();
     for (path, text) in values {
@@ -189,13 +194,13 @@ impl Reading {
         self.figment = std::mem::take(&mut self.figment).merge(Layer(name, values));
     }
 
-    /// What nobody has said is as usual, but that a host for all doors moves those without an address of their own.
-    fn fill_in(&mut self) {
-        let mut usual = Settings::default();
+    /// Adds the defaults. `listen.host` changes the default address of every listener.
+    fn add_defaults(&mut self) {
+        let mut default_settings = Settings::default();
         if let Ok(host) = self.figment.extract_inner("listen.host") {
-            usual.listen = Listen::at(host);
+            default_settings.listen = Listen::at(host);
         }
-        self.figment = std::mem::take(&mut self.figment).join(Serialized::defaults(usual));
+        self.figment = std::mem::take(&mut self.figment).join(Serialized::defaults(default_settings));
     }
 
     fn read_file(&mut self, named: Option<&Path>) {
@@ -204,17 +209,17 @@ impl Reading {
         let bytes = match std::fs::read(path) {
             Ok(bytes) => bytes,
             Err(error) if named.is_none() && error.kind() == std::io::ErrorKind::NotFound => return,
-            Err(error) => return self.find_in_file(1, "", format!("cannot be read: {error}")),
+            Err(error) => return self.report_in_file(1, "", format!("cannot be read: {error}")),
         };
         let text = match encoding::text(&bytes) {
             Ok(text) => text,
-            Err(why) => return self.find_in_file(why.line, "", why.problem),
+            Err(why) => return self.report_in_file(why.line, "", why.problem),
         };
         match Lines::of(&text) {
             Ok(lines) => self.lines = lines,
             Err(errors) => {
                 for (line, problem) in errors {
-                    self.find_in_file(line, "", problem);
+                    self.report_in_file(line, "", problem);
                 }
                 return;
             }
@@ -224,7 +229,7 @@ impl Reading {
             .map_err(|error| figment::Error::from(error.to_string()))
             .and_then(Value::serialize)
         {
-            self.merge(FILED, all_meant("", values));
+            self.merge(FILE_LAYER, all_meant("", values));
         }
     }
 
@@ -259,26 +264,26 @@ impl Reading {
                 (_, Some(near)) => format!("unknown key; did you mean {near}?"),
                 (_, None) => format!("unknown key; allowed: {}", siblings(&key)),
             };
-            self.find_in_file(self.lines.line(&key), &key, problem);
+            self.report_in_file(self.lines.line(&key), &key, problem);
         }
     }
 
-    fn find_in_file(&mut self, line: usize, key: &str, problem: String) {
+    fn report_in_file(&mut self, line: usize, key: &str, problem: String) {
         let origin = Origin::File { file: self.file.clone(), line };
         self.findings.push(Finding { origin, key: key.to_owned(), problem });
     }
 
-    fn find(&mut self, key: &str, problem: String) {
+    fn report(&mut self, key: &str, problem: String) {
         let origin = self.origin(key);
         self.findings.push(Finding { origin, key: key.to_owned(), problem });
     }
 
-    /// Finds what was given to an edge and is not for one, whatever its value; the value is not printed.
+    /// Reports every setting and secret that an edge must not have, without printing its value.
     fn forbidden(&mut self, environment: &BTreeMap<String, String>) {
         for key in &KEYS {
             if let Some(why) = role::forbidden(key.path).filter(|_| self.origin(key.path) != Origin::Default)
             {
-                self.find(key.path, why.to_owned());
+                self.report(key.path, why.to_owned());
             }
         }
         let secrets = SECRETS.into_iter().filter(|(variable, _)| *variable != EDGE_SECRET_VARIABLE);
@@ -292,9 +297,11 @@ impl Reading {
     fn origin(&self, key: &str) -> Origin {
         let source = self.figment.find_metadata(key).map(|metadata| metadata.name.to_string());
         match source.as_deref() {
-            Some(FILED) => Origin::File { file: self.file.clone(), line: self.lines.line(key) },
-            Some(SET) => Origin::Variable(Key::find(key).map_or_else(|| key.to_owned(), Key::variable)),
-            Some(FLAGGED) => Origin::Flag,
+            Some(FILE_LAYER) => Origin::File { file: self.file.clone(), line: self.lines.line(key) },
+            Some(ENVIRONMENT_LAYER) => {
+                Origin::Variable(Key::find(key).map_or_else(|| key.to_owned(), Key::variable))
+            }
+            Some(FLAG_LAYER) => Origin::Flag,
             _ => Origin::Default,
         }
     }
@@ -305,35 +312,49 @@ impl Reading {
             Err(error) => error,
         };
         for error in error {
-            // The path of such an error is the key within the section, then the section.
+            // The error's path has the key within the section first, and then the section.
             let own = error.path.len().saturating_sub(path.split('.').count());
             let inner = error.path.iter().take(own).cloned();
             let key: Vec<String> = std::iter::once(path.to_owned()).chain(inner).collect();
-            self.find(&key.join("."), say(&error.kind));
+            self.report(&key.join("."), describe(&error.kind));
         }
         None
     }
 
-    /// Every section is tried, so that each reports its first mistake.
+    /// Extracts all sections before it fails, so that each can report its first error.
     fn settings(&mut self) -> Option<Settings> {
-        let doors = (
-            self.section("listen.public"),
-            self.section("listen.staff"),
-            self.section("listen.ops"),
-            self.section("listen.peer"),
-        );
-        let (host, pace_boards) = (self.section("listen.host"), self.section("listen.pace_boards"));
-        let some = self.figment.find_value("listen.proxies").is_ok();
-        let proxies = if some { self.section("listen.proxies") } else { Some(Networks::default()) };
-        let (node, store, log) = (self.section("node"), self.section("store"), self.section("log"));
-        let (create, files) = (self.section("create"), self.section("files"));
-        let (traces, stop, cluster) = (self.section("traces"), self.section("stop"), self.section("cluster"));
-        let (secrets, messaging) = (self.section("secrets"), self.section("messaging"));
-        let (search, export, admin) = (self.section("search"), self.section("export"), self.section("admin"));
-        let (decision_log, encryption) = (self.section("decision_log"), self.section("encryption"));
-        let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
-        let listen =
-            Listen { host: host?, proxies: proxies?, pace_boards: pace_boards?, public, staff, ops, peer };
+        let public = self.section("listen.public");
+        let staff = self.section("listen.staff");
+        let ops = self.section("listen.ops");
+        let peer = self.section("listen.peer");
+        let host = self.section("listen.host");
+        let pace_boards = self.section("listen.pace_boards");
+        let has_proxies = self.figment.find_value("listen.proxies").is_ok();
+        let proxies = if has_proxies { self.section("listen.proxies") } else { Some(Networks::default()) };
+        let node = self.section("node");
+        let store = self.section("store");
+        let log = self.section("log");
+        let create = self.section("create");
+        let files = self.section("files");
+        let traces = self.section("traces");
+        let stop = self.section("stop");
+        let cluster = self.section("cluster");
+        let secrets = self.section("secrets");
+        let messaging = self.section("messaging");
+        let search = self.section("search");
+        let export = self.section("export");
+        let admin = self.section("admin");
+        let decision_log = self.section("decision_log");
+        let encryption = self.section("encryption");
+        let listen = Listen {
+            host: host?,
+            proxies: proxies?,
+            pace_boards: pace_boards?,
+            public: public?,
+            staff: staff?,
+            ops: ops?,
+            peer: peer?,
+        };
         Some(Settings {
             node: node?,
             store: store?,
@@ -360,37 +381,33 @@ impl Reading {
         })
     }
 
-    /// The secret of a variable, or of the file that a key names.
-    fn secret(
-        &mut self,
-        (key, file): (&str, Option<&Path>),
-        variable: Option<&String>,
-    ) -> Option<SecretString> {
+    /// Reads a secret from its variable, or else from the file that the setting `key` names.
+    fn secret(&mut self, key: &str, file: Option<&Path>, variable: Option<&String>) -> Option<SecretString> {
         if let Some(secret) = variable {
             return Some(SecretString::from(secret.trim().to_owned()));
         }
         let path = file?;
-        // Editors put marks into files of secrets, too.
+        // Decode it as text, because an editor may have added a byte order mark.
         let read = std::fs::read(path).map_err(|error| error.to_string());
         match read.and_then(|bytes| encoding::text(&bytes).map_err(|why| why.to_string())) {
             Ok(secret) => Some(SecretString::from(secret.trim().to_owned())),
             Err(error) => {
-                self.find(key, format!("{} cannot be read: {error}", path.display()));
+                self.report(key, format!("{} cannot be read: {error}", path.display()));
                 None
             }
         }
     }
 }
 
-/// The problem in words; what is allowed is said by the finding.
-fn say(kind: &figment::error::Kind) -> String {
+/// The message of an error. It omits the allowed values, which [`Finding`] appends.
+fn describe(kind: &figment::error::Kind) -> String {
     match kind {
         figment::error::Kind::UnknownVariant(found, _) => format!("found {found:?}"),
         other => other.to_string(),
     }
 }
 
-/// The keys that could stand where an unknown one stands.
+/// The valid keys of the table that contains an unknown key.
 fn siblings(key: &str) -> String {
     let above = key.rsplit_once('.').map_or("", |(above, _)| above);
     let near: Vec<&str> = KEYS

@@ -1,5 +1,6 @@
-//! What one process needs to start: addresses, store, secrets, logs. Read from `holdfast.toml`, then the environment,
-//! then flags; the later wins. What the contact center is lives in the store and never here.
+//! The process settings: addresses, store, secrets and logging. They come from `holdfast.toml`, the
+//! environment and flags, and a later source overrides an earlier one. The contact center configuration is
+//! separate, and is kept in the store.
 
 mod addresses;
 mod admin;
@@ -38,26 +39,26 @@ pub use role::Role;
 pub use search::Search;
 pub use units::{ByteSize, Millis};
 
-/// Everything that a process needs to start.
+/// All process settings.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Settings {
-    /// Who this process is.
+    /// This process's name and role.
     pub node: Node,
     /// Where conversations are kept.
     pub store: Store,
     /// The four listeners.
     pub listen: Listen,
-    /// How many sessions strangers may create.
+    /// The rate limits for anonymous sessions.
     pub create: Create,
-    /// What is logged, and how.
+    /// The log level and format.
     pub log: Log,
-    /// Where traces go, if anywhere.
+    /// The export of traces.
     pub traces: Traces,
-    /// How the process ends.
+    /// The timing of a graceful shutdown.
     pub stop: Stop,
     /// The cluster that this node belongs to.
     pub cluster: Cluster,
-    /// Where files lie that people send each other.
+    /// Storage for uploaded files.
     #[serde(default)]
     pub files: Files,
     /// Where the secrets of the contact center configuration are.
@@ -139,20 +140,19 @@ impl Settings {
     }
 }
 
-/// Who this process is.
+/// `[node]`: this process's name and role.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Node {
     /// Shown in logs and to peers.
     pub name: String,
-    /// Node or edge.
     #[serde(default)]
     pub role: Role,
-    /// Threads that run tasks; 0 takes one for each core.
+    /// The number of async worker threads; 0 means one per core.
     pub threads: usize,
-    /// The failure domain that it stands in.
+    /// Its failure domain.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub zone: String,
-    /// Whether admins may drill it.
+    /// Whether admins may inject faults into it with a drill.
     #[serde(default = "yes")]
     pub drills: bool,
 }
@@ -161,28 +161,26 @@ const fn yes() -> bool {
     true
 }
 
-/// Where conversations are kept.
+/// `[store]`: where conversations are kept.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Store {
-    /// Which store.
     pub kind: StoreKind,
     /// Directory of the embedded store, and of `addresses.json`.
     pub directory: PathBuf,
-    /// Memory for pages of the embedded store.
+    /// The size of the embedded store's page cache.
     pub cache: ByteSize,
-    /// Free space below which new messages are refused before anything is written.
+    /// The free disk space below which new messages are rejected.
     pub reserve: ByteSize,
-    /// Apache Cassandra.
     pub cassandra: Cassandra,
 }
 
-/// Which store keeps the conversations.
+/// The type of the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum StoreKind {
-    /// Files of this process, for one node.
+    /// Local files, for a single node.
     Embedded,
-    /// Apache Cassandra, which outlives every node.
+    /// Apache Cassandra, which the nodes of a cluster share.
     Cassandra,
 }
 
@@ -191,10 +189,10 @@ pub enum StoreKind {
 pub struct Listen {
     /// The host of listeners that have no explicit address.
     pub host: IpAddr,
-    /// Proxies that may say whom they speak for.
+    /// Trusted proxies, whose forwarded client address is used.
     #[serde(default, skip_serializing_if = "Networks::is_empty")]
     pub proxies: Networks,
-    /// Whether large boards share a bandwidth.
+    /// Whether the updates of large supervisor boards share one bandwidth limit.
     #[serde(default)]
     pub pace_boards: bool,
     /// Customers and channels.
@@ -213,16 +211,16 @@ pub struct Listen {
 pub struct ListenerConfig {
     /// Address and port; port 0 lets the system choose, see `addresses.json`.
     pub address: SocketAddr,
-    /// Connections at once; past that a new one is answered `503` and closed.
+    /// The maximum number of open connections. Further ones get a `503` and are closed.
     pub connections: usize,
     /// Certificate chain in PEM; TLS is on when this and `tls_key` are set.
     pub tls_certificate: Option<PathBuf>,
     /// Private key in PEM.
     pub tls_key: Option<PathBuf>,
-    /// Of the peer listener alone: authorities in PEM whose certificates other nodes must show.
+    /// Peer listener only: the CA certificates in PEM for verifying other nodes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tls_ca: Option<PathBuf>,
-    /// Of the peer listener alone: the name that every node's certificate is issued for, where it is not the node's host.
+    /// Peer listener only: the name in every node's certificate, if it is not the node's host.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tls_name: Option<String>,
     /// Staff listener only: the origins that may show the desk in a frame.
@@ -230,20 +228,21 @@ pub struct ListenerConfig {
     pub frame_ancestors: Origins,
 }
 
-/// What mutual TLS between nodes needs.
+/// The settings of mutual TLS between nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerTls {
-    /// Certificate chain that this node shows, in both directions.
+    /// This node's certificate chain, for both inbound and outbound connections.
     pub certificate: PathBuf,
     /// Its private key.
     pub key: PathBuf,
-    /// Authorities that it believes.
+    /// The trusted CA certificates.
     pub ca: PathBuf,
-    /// What others' certificates must be issued for; without it the host by which they are reached.
+    /// The name that other nodes' certificates must have. By default it is the host that is dialed.
     pub name: Option<String>,
 }
 
-/// How many sessions customers without a verified identity may create in a minute; 0 is no bound.
+/// `[create]`: the sessions per minute that customers without a verified identity may create. 0 means no
+/// limit.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Create {
     /// From one address.
@@ -252,70 +251,70 @@ pub struct Create {
     pub per_node: u32,
 }
 
-/// What is logged, and how.
+/// `[log]`: the log level and format.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Log {
-    /// Level, or filters as `tracing` knows them: `info,holdfast::shard=debug`.
+    /// A level, or `tracing` filters such as `info,holdfast::shard=debug`.
     pub level: String,
-    /// One JSON object a line, or text for people.
     pub format: LogFormat,
 }
 
-/// How a log line looks.
+/// The format of log lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum LogFormat {
-    /// One JSON object a line.
+    /// One JSON object per line.
     Json,
-    /// Text for people.
+    /// Human-readable text.
     Text,
 }
 
-/// Where traces go.
+/// `[traces]`: the export of traces.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Traces {
     /// OTLP over HTTP, for example `http://collector:4318`; nothing is sent without it.
     pub endpoint: Option<String>,
-    /// Share of requests that is traced, 0 to 1.
+    /// The fraction of requests that are traced, from 0 to 1.
     pub ratio: f64,
 }
 
-/// How the process ends.
+/// `[stop]`: the timing of a graceful shutdown.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Stop {
-    /// Between "not ready" and the closing of the listeners, so that load balancers notice first.
+    /// The delay between failing the readiness probe and closing the listeners, so that load balancers can
+    /// react.
     pub notice: Millis,
-    /// From the signal to the end at the latest.
+    /// The longest time from the signal to the exit.
     pub deadline: Millis,
 }
 
 /// The cluster that this node belongs to.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Cluster {
-    /// Name of the cluster; nodes of another one are refused.
+    /// The cluster's name. Nodes with another name are rejected.
     pub name: String,
-    /// File that holds the secret which nodes prove to each other.
+    /// The file with the secret by which nodes authenticate each other.
     pub secret_file: Option<PathBuf>,
-    /// File that holds the secret which edges and nodes prove to each other.
+    /// The file with the secret by which edges and nodes authenticate each other.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edge_secret_file: Option<PathBuf>,
-    /// Nodes to join by; without any a new node founds a cluster.
+    /// The seed addresses. Without any, a new node bootstraps a cluster.
     #[serde(default, skip_serializing_if = "AddressList::is_empty")]
     pub join: AddressList<7083>,
-    /// Who founds a cluster.
+    /// Which node may bootstrap a cluster.
     #[serde(default)]
     pub found: Found,
-    /// How other nodes reach the peer listener, where that is not its own address.
+    /// The address at which other nodes reach the peer listener, if it differs from the listen address.
     pub advertise: Option<String>,
-    /// Where the host of that address is for as long as this process runs.
+    /// The IP address of the advertised host, which must not change while this process runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ip: Option<IpAddr>,
-    /// How many nodes vote, once there are so many.
+    /// The number of Raft voters, once the cluster has that many nodes.
     pub voters: usize,
-    /// Names of the nodes that vote when they are up; others only in their place.
+    /// The names of the preferred voters. Other nodes vote only in place of one that is down.
     #[serde(default, deserialize_with = "addresses::string_list", skip_serializing_if = "Vec::is_empty")]
     pub electorate: Vec<String>,
-    /// Whether each node is a pod of Kubernetes, whose API server is told of those that are deposed.
+    /// Whether the nodes are Kubernetes pods. The pod of an evicted node is then marked as not ready.
     #[serde(default)]
     pub pods: bool,
     /// The longest round-trip time between two sites. If it is set, each zone is a site.
@@ -323,14 +322,14 @@ pub struct Cluster {
     pub round_trip: Option<Millis>,
 }
 
-/// Which nodes with an empty directory found a cluster.
+/// Which node with an empty directory may bootstrap a cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Found {
-    /// One that has nobody to join by, each time.
+    /// A node without seed addresses, whenever its directory is empty.
     #[default]
     Alone,
-    /// The first of all, whoever that is, once in the incarnation of the store.
+    /// Whichever node is first, and only once in the lifetime of the store.
     Once,
 }
 

@@ -1,5 +1,5 @@
-//! What a process is, and what of a node's configuration an edge must not have. Whoever gives an edge the key of a store has
-//! mistaken it for a node, or will lose that key with the edge. Never changes a value.
+//! A process's role, and the settings that an edge must not have. A node's credentials on an edge are either
+//! a mistake, or would be exposed if the edge were compromised.
 
 use std::net::IpAddr;
 
@@ -10,21 +10,21 @@ use super::Settings;
 use super::addresses::is_host_port;
 use super::validate::Problem;
 
-/// What a process is.
+/// The role of a process.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
-    /// One of the nodes, which are all the same.
+    /// A full member of the cluster.
     #[default]
     Node,
-    /// The public door alone.
+    /// A process that serves only the public listener.
     Edge,
 }
 
-/// Why an edge must not have a key, if so.
+/// The error for a setting that an edge must not have; `None` if it is allowed.
 pub(super) fn forbidden(key: &str) -> Option<&'static str> {
     match key {
-        // It holds `addresses.json` and nothing else.
+        // An edge keeps only `addresses.json` there.
         "store.directory" => None,
         "cluster.secret_file" => {
             Some("is not allowed on an edge, which could then act as a node; set cluster.edge_secret_file")
@@ -51,7 +51,7 @@ pub(super) fn forbidden(key: &str) -> Option<&'static str> {
     }
 }
 
-/// What is wrong about the role.
+/// Validates the settings that concern edges.
 pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     let secret = settings.edge_secret.as_ref().map(|secret| secret.expose_secret());
     if secret.is_some_and(|secret| secret.chars().count() < 32) {
@@ -62,10 +62,10 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
             .push((SECRET, "must differ from the cluster secret, or an edge could act as a node".to_owned()));
     }
     if settings.node.role == Role::Edge {
-        edge(settings, problems);
+        check_edge(settings, problems);
     }
-    let has_to_do_with_edges = secret.is_some() || settings.node.role == Role::Edge;
-    if has_to_do_with_edges && settings.listen.peer_tls().is_none() && !stays_here(settings) {
+    let uses_edges = secret.is_some() || settings.node.role == Role::Edge;
+    if uses_edges && settings.listen.peer_tls().is_none() && !is_loopback_only(settings) {
         let why = "is missing: nodes send keys to edges, so TLS is required except on loopback";
         problems.push(("listen.peer.tls_certificate", why.to_owned()));
     }
@@ -73,7 +73,7 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
 
 const SECRET: &str = "cluster.edge_secret_file";
 
-fn edge(settings: &Settings, problems: &mut Vec<Problem>) {
+fn check_edge(settings: &Settings, problems: &mut Vec<Problem>) {
     if settings.edge_secret.is_none() {
         problems.push((SECRET, "is missing, and HOLDFAST_CLUSTER__EDGE_SECRET is not set".to_owned()));
     }
@@ -83,19 +83,19 @@ fn edge(settings: &Settings, problems: &mut Vec<Problem>) {
     }
 }
 
-/// Whether nothing that passes between nodes and edges leaves this machine.
-fn stays_here(settings: &Settings) -> bool {
-    let is_here = |point: &str| {
+/// Whether all traffic between nodes and edges stays on the loopback interface.
+fn is_loopback_only(settings: &Settings) -> bool {
+    let is_local = |point: &str| {
         let host = point.rsplit_once(':').map_or(point, |(host, _)| host);
         let host = host.trim_start_matches('[').trim_end_matches(']');
         host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
     };
     let cluster = &settings.cluster;
     match settings.node.role {
-        Role::Edge => cluster.join.0.iter().filter(|point| is_host_port(point)).all(|point| is_here(point)),
+        Role::Edge => cluster.join.0.iter().filter(|point| is_host_port(point)).all(|point| is_local(point)),
         Role::Node => {
             settings.listen.peer.address.ip().is_loopback()
-                && cluster.advertise.as_deref().is_none_or(is_here)
+                && cluster.advertise.as_deref().is_none_or(is_local)
         }
     }
 }

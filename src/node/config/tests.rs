@@ -1,4 +1,4 @@
-//! The process configuration from files, environment and flags; and what a wrong one is told.
+//! Tests loading the process configuration from a file, the environment and flags, and its error messages.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ struct Given {
     flags: &'static [(&'static str, &'static str)],
 }
 
-/// Loads what is given and answers the settings, or the findings with the directory taken out.
+/// Loads the settings, or returns the errors without the temporary directory's path.
 fn load_given(given: &Given) -> Result<Settings, Vec<String>> {
     let directory = tempfile::tempdir().expect("a directory");
     let file = directory.path().join("holdfast.toml");
@@ -90,7 +90,7 @@ fn names_file_line_key_and_allowed_values() {
 }
 
 #[test]
-fn unknown_keys_are_refused_with_the_nearest() {
+fn an_unknown_key_is_rejected_with_a_suggestion() {
     assert_eq!(
         wrong("[store]\ndirectry = \"x\"\n"),
         ["holdfast.toml:2: store.directry: unknown key; did you mean store.directory?"]
@@ -104,7 +104,7 @@ fn unknown_keys_are_refused_with_the_nearest() {
 }
 
 #[test]
-fn values_are_taken_as_people_and_their_tools_write_them() {
+fn case_quotes_and_whitespace_in_values_are_tolerated() {
     let text = "[store]\nkind = \"Embedded\"\n[node]\ndrills = \"No\"\nthreads = \"3\"\n[stop]\ndeadline = \"1 minute\"\n";
     let environment = &[
         ("HOLDFAST_LOG__FORMAT", "\"Text\""),
@@ -125,7 +125,7 @@ fn every_syntax_error_has_a_line() {
 }
 
 #[test]
-fn a_variable_that_is_wrong_is_named() {
+fn an_error_names_the_invalid_variable() {
     let environment = &[("HOLDFAST_STOP__DEADLINE", "soon")];
     let findings = load_given(&Given { text: "", environment, flags: &[] }).expect_err("wrong");
     assert!(findings[0].starts_with("environment HOLDFAST_STOP__DEADLINE: stop.deadline: "), "{findings:?}");
@@ -139,7 +139,7 @@ fn values_out_of_range_are_found_together() {
 }
 
 #[test]
-fn two_listeners_on_one_address_are_refused() {
+fn two_listeners_on_one_address_are_rejected() {
     let findings = wrong("[listen.staff]\naddress = \"127.0.0.1:7080\"\n");
     assert!(findings[0].contains("already used by the public listener"), "{findings:?}");
 }
@@ -164,9 +164,9 @@ fn secrets_stay_secret() {
 }
 
 #[test]
-fn the_table_of_keys_is_the_structure() {
+fn the_table_of_keys_matches_the_default_settings() {
     let mut defaults = toml::Table::try_from(Settings::default()).expect("it serializes");
-    // A section in which no key has a default.
+    // Drop the sections in which no key has a default.
     defaults.retain(|_, section| section.as_table().is_none_or(|keys| !keys.is_empty()));
     let text = toml::to_string(&defaults).expect("it prints");
     let lines = Lines::of(&text).expect("it parses");
@@ -181,7 +181,7 @@ fn the_table_of_keys_is_the_structure() {
 }
 
 #[test]
-fn durations_and_sizes_come_back_as_written() {
+fn durations_and_sizes_round_trip() {
     for text in ["500ms", "30s", "5m", "24h", "2d"] {
         let parsed: Millis = text.parse().expect("a duration");
         assert!(parsed.to_string() == text || text == "24h", "{text} became {parsed}");
@@ -195,7 +195,7 @@ fn durations_and_sizes_come_back_as_written() {
 }
 
 #[test]
-fn cassandra_is_reached_by_a_list_or_by_a_variable() {
+fn contact_points_are_a_list_or_a_comma_separated_variable() {
     let text = "store.kind = \"cassandra\"\n[store.cassandra]\ncontact_points = [\"a\", \"10.0.0.1:9043\", \"[::1]\", \"::1\"]\ndatacenter = \"dc1\"\n";
     let found = load_given(&Given { text, environment: &[], flags: &[] }).expect_err("one is wrong");
     assert_eq!(found.len(), 1, "{found:?}");
@@ -216,7 +216,7 @@ fn cassandra_is_reached_by_a_list_or_by_a_variable() {
 }
 
 #[test]
-fn what_cassandra_needs_is_asked_for() {
+fn missing_and_invalid_cassandra_settings_are_reported() {
     let found = wrong(
         "store.kind = \"cassandra\"\n[store.cassandra]\nkeyspace = \"system_x\"\nusername = \"hf\"\ntimeout_ms = 1\ntls_key = \"/nowhere\"\n",
     );
@@ -246,7 +246,7 @@ fn the_password_comes_from_a_variable_or_a_file_only() {
 }
 
 #[test]
-fn nodes_speak_tls_with_certificate_key_and_authorities_or_not_at_all() {
+fn peer_tls_requires_a_certificate_a_key_and_a_ca() {
     let found = wrong("[listen.peer]\ntls_ca = \"/nowhere\"\n");
     assert!(found[0].contains("tls_certificate: is missing, but tls_ca is set"), "{found:?}");
     let found = wrong("[listen.peer]\ntls_name = \"peer.holdfast\"\n");
@@ -259,7 +259,7 @@ fn nodes_speak_tls_with_certificate_key_and_authorities_or_not_at_all() {
 
 const EDGE_SECRET: (&str, &str) = ("HOLDFAST_CLUSTER__EDGE_SECRET", "of edges, with at least 32 characters");
 
-/// An edge that is told what stands in `flags` besides.
+/// Loads the settings of an edge, with these variables and flags.
 fn edge(
     environment: &'static [(&'static str, &'static str)],
     flags: &'static [(&'static str, &'static str)],
@@ -268,7 +268,7 @@ fn edge(
 }
 
 #[test]
-fn an_edge_needs_its_secret_somebody_to_ask_and_tls_but_on_one_machine() {
+fn an_edge_requires_its_secret_a_seed_and_tls_except_on_loopback() {
     let settings = edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,[::1]:7083")]).expect("it is right");
     assert_eq!(settings.node.role, Role::Edge);
     assert!(settings.edge_secret.is_some() && !format!("{settings:?}").contains(EDGE_SECRET.1));
@@ -288,7 +288,7 @@ fn an_edge_needs_its_secret_somebody_to_ask_and_tls_but_on_one_machine() {
 }
 
 #[test]
-fn an_edge_is_given_nothing_of_a_node() {
+fn an_edge_rejects_the_settings_of_a_node() {
     let environment = &[
         EDGE_SECRET,
         ("HOLDFAST_CLUSTER__SECRET", "the secret of nodes, 32 characters long"),
@@ -325,7 +325,7 @@ fn an_edge_is_given_nothing_of_a_node() {
 }
 
 #[test]
-fn nodes_that_found_together_know_of_each_other() {
+fn bootstrapping_once_requires_seed_addresses() {
     let found =
         wrong("store.kind = \"cassandra\"\nstore.cassandra.datacenter = \"dc1\"\ncluster.found = \"once\"\n");
     assert!(
@@ -336,7 +336,7 @@ fn nodes_that_found_together_know_of_each_other() {
 }
 
 #[test]
-fn the_secret_of_edges_is_another_one() {
+fn the_edge_secret_must_differ_from_the_cluster_secret() {
     let same = "one secret for both, 32 characters long";
     let environment = &[("HOLDFAST_CLUSTER__SECRET", "one secret for both, 32 characters long"), EDGE_SECRET];
     assert!(load_given(&Given { text: "", environment, flags: &[] }).is_ok());

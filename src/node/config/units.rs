@@ -1,4 +1,5 @@
-//! Durations and sizes as people write them: `30s`, `10 min`, `256MiB`, `256 mb`. Never accepts a bare number, whose unit nobody remembers.
+//! Durations and sizes in settings: `30s`, `10 min`, `256MiB`, `256 mb`. A number without a unit is rejected
+//! as ambiguous.
 
 use std::fmt;
 use std::str::FromStr;
@@ -17,7 +18,7 @@ pub struct Millis(pub u64);
 pub struct ByteSize(pub u64);
 
 impl Millis {
-    /// The same, for the standard library.
+    /// Converts it to a [`Duration`].
     #[must_use]
     pub const fn duration(self) -> Duration {
         Duration::from_millis(self.0)
@@ -28,8 +29,8 @@ impl FromStr for Millis {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let wants = "write a number and ms, s, m, h or d, for example \"30s\"";
-        read_duration(text).map(Self).ok_or_else(|| format!("not a duration: {text:?}; {wants}"))
+        let hint = "write a number and ms, s, m, h or d, for example \"30s\"";
+        read_duration(text).map(Self).ok_or_else(|| format!("not a duration: {text:?}; {hint}"))
     }
 }
 
@@ -37,8 +38,8 @@ impl FromStr for ByteSize {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        let wants = "write a number and B, KiB, MiB, GiB or TiB, for example \"256MiB\"";
-        read_size(text).map(Self).ok_or_else(|| format!("not a size: {text:?}; {wants}"))
+        let hint = "write a number and B, KiB, MiB, GiB or TiB, for example \"256MiB\"";
+        read_size(text).map(Self).ok_or_else(|| format!("not a size: {text:?}; {hint}"))
     }
 }
 
