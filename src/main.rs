@@ -1,4 +1,4 @@
-//! The `holdfast` binary: reads the command line and hands over. Never holds logic.
+//! The `holdfast` binary: process-wide setup, and then the command line.
 
 #[cfg(all(target_os = "linux", target_env = "gnu"))]
 mod resolver;
@@ -8,7 +8,7 @@ use std::process::ExitCode;
 use clap::Parser as _;
 use holdfast::node::cli::{self, Cli};
 
-/// Fewer bytes for each idle connection than the system's.
+/// It needs less memory per idle connection than the system allocator.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -19,11 +19,11 @@ fn main() -> ExitCode {
     }
     let installed = rustls::crypto::aws_lc_rs::default_provider().install_default();
     debug_assert!(installed.is_ok(), "nothing can have installed a provider before main");
-    // A panic's own words may hold what people wrote: the place is enough to find it.
+    // A panic's message may quote customer text, so only its location is logged.
     std::panic::set_hook(Box::new(|panic| {
-        let place = panic.location().map_or_else(String::new, ToString::to_string);
-        eprintln!("holdfast: panic at {place}");
-        tracing::error!(error = %place, "a task panicked");
+        let location = panic.location().map_or_else(String::new, ToString::to_string);
+        eprintln!("holdfast: panic at {location}");
+        tracing::error!(error = %location, "a task panicked");
     }));
     cli::run(Cli::parse().command, holdfast::node::backend::build)
 }

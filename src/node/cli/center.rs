@@ -1,5 +1,5 @@
-//! `apply`, `diff` and `export`: files of the contact center's configuration and a running node. Never changes a node
-//! whose configuration is not the one that was compared.
+//! `holdfast apply`, `diff` and `export`, for the contact center configuration of a running node. An apply
+//! names its base version, so it fails instead of overwriting a concurrent change.
 
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
@@ -14,8 +14,8 @@ use crate::center::{self, Center, Origin, Parsed, Problem, Source};
 use crate::limits;
 use crate::text::encoding;
 
-/// Reads files as one configuration and prints its warnings: the value and its text in one piece, or one line
-/// for each error.
+/// Reads files as one configuration, and prints its warnings. Returns the configuration and its combined
+/// text, or one line per error.
 pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     read_for_store(files, || false)
 }
@@ -93,7 +93,7 @@ fn parse(texts: &[(String, String)], origin: Origin) -> Read {
     let sources: Vec<Source<'_>> = texts.iter().map(|(name, text)| Source { name, text }).collect();
     let Parsed { center, texts: mut plain, warnings, .. } = center::read(&sources, origin)
         .map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<String>>())?;
-    // Text that stands alone keeps its comments; several files become one in the canonical form.
+    // A single file keeps its comments. Several files are combined in the canonical form.
     let text = plain.pop().filter(|_| plain.is_empty()).unwrap_or_else(|| center::export(&center));
     Ok((center, text, warnings))
 }

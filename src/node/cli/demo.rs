@@ -1,4 +1,5 @@
-//! The demo contact center and what is printed about it. Its passwords are known to everybody: never for real customers.
+//! The demo contact center, and the greeting that `serve --demo` prints. Its passwords are public, so it must
+//! not serve real customers.
 
 use clap::Args;
 pub use holdfast_sample::DEMO_CENTER as CENTER;
@@ -48,7 +49,7 @@ pub fn sample_greeting(addresses: &Addresses) -> String {
     format!("To see the sample data, sign in as sue at {0}/reports or {0}/history\n", addresses.staff)
 }
 
-/// Where to chat, and as whom.
+/// The demo's URLs and accounts.
 #[must_use]
 pub fn greeting(addresses: &Addresses) -> String {
     format!(

@@ -1,4 +1,4 @@
-//! `holdfast flow test`: conversations that were written down are played against the configuration, before it is used. Starts no server.
+//! `holdfast flow test`: runs scripted conversations (*scenes*) against a configuration, without a server.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -40,16 +40,18 @@ Write the actions and let --write add the expected events. See docs/guides/flows
     },
 }
 
-/// Does what was asked.
+/// Runs the scenes, and prints their differences and the steps that none of them reached.
 ///
 /// # Errors
-/// What cannot be read, with its line.
+/// A file cannot be read or is invalid. The error names the line.
 pub fn run(command: Flow) -> anyhow::Result<Exit> {
     let Flow::Test { files, scenes, write } = command;
     let (mut center, _) = super::center::read(&files).map_err(|findings| Wrong(findings.join("\n")))?;
     center.level = crate::center::level::NEWEST;
-    let (mut reached, mut differ, mut played) = (BTreeSet::new(), 0, 0);
-    for file in found(&scenes)? {
+    let mut reached = BTreeSet::new();
+    let mut differ = 0;
+    let mut played = 0;
+    for file in scene_files(&scenes)? {
         let bytes = std::fs::read(&file).with_context(|| file.display().to_string())?;
         let text = encoding::text(&bytes)
             .map_err(|why| Wrong(format!("{}:{}: {}", file.display(), why.line, why.problem)))?;
@@ -80,8 +82,8 @@ pub fn run(command: Flow) -> anyhow::Result<Exit> {
     Ok(if differ == 0 { Exit::Stopped } else { Exit::Failed })
 }
 
-/// The files of scenes, directories opened.
-fn found(paths: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
+/// The scene files among these paths, with each directory replaced by its `*.scene` files.
+fn scene_files(paths: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for path in paths {
         if !path.is_dir() {
@@ -110,28 +112,29 @@ fn missed(center: &Center, reached: &BTreeSet<(String, String)>) -> Vec<(String,
     steps.filter(|step| !reached.contains(step)).collect()
 }
 
-/// The first line at which a scene and what happened part, in words.
-fn difference(scene: &Scene, is: &[Line]) -> Option<String> {
-    let (mut at, mut times) = (0, Vec::new());
+/// Describes the first line at which the actual events differ from the scene.
+fn difference(scene: &Scene, actual: &[Line]) -> Option<String> {
+    let mut at = 0;
+    let mut times = Vec::new();
     for line in &scene.lines {
         at = line.at.unwrap_or(at);
         times.push(at);
     }
     let wanted = scene.lines.iter().zip(times);
-    let mut found = is.iter();
+    let mut found = actual.iter();
     for (line, at) in wanted {
         let next = found.next();
         let same = next.is_some_and(|next| next.what == line.what && next.at == Some(at));
         if !same {
-            let is = next.map_or_else(|| "nothing more".to_owned(), shown);
-            let wants = shown(&Line { at: Some(at), ..line.clone() });
-            return Some(format!("  line {}: expected {wants}\n  but got {is}", line.number));
+            let actual = next.map_or_else(|| "nothing more".to_owned(), format_line);
+            let expected = format_line(&Line { at: Some(at), ..line.clone() });
+            return Some(format!("  line {}: expected {expected}\n  but got {actual}", line.number));
         }
     }
-    found.next().map(|more| format!("  unexpected after the last line: {}", shown(more)))
+    found.next().map(|more| format!("  unexpected after the last line: {}", format_line(more)))
 }
 
-fn shown(line: &Line) -> String {
+fn format_line(line: &Line) -> String {
     let seconds = line.at.unwrap_or_default() / 1_000;
     let (sign, what) = match &line.what {
         What::Given(what) => ("", what),

@@ -1,4 +1,4 @@
-//! `mask test`: shows what would be stored of each line of a file. Needs no node and changes nothing.
+//! `holdfast mask test`: prints each line of a file as it would be stored after masking. It needs no node.
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
@@ -55,10 +55,11 @@ pub struct Test {
     expect: Option<PathBuf>,
 }
 
-/// Runs it.
+/// Runs `mask test`.
 pub fn run(Mask::Test(options): &Mask) -> anyhow::Result<Exit> {
     let masks = masks(options)?;
-    let (text, expected) = (read(&options.file)?, options.expect.as_deref().map(read).transpose()?);
+    let text = read(&options.file)?;
+    let expected = options.expect.as_deref().map(read).transpose()?;
     let clock = Real::start();
     let began = clock.monotonic();
     let shown: Vec<Masked<'_>> = text.lines().map(|line| masks.hide(line)).collect();
@@ -73,7 +74,7 @@ pub fn run(Mask::Test(options): &Mask) -> anyhow::Result<Exit> {
         return Ok(if differences(lines, &expected) == 0 { Exit::Stopped } else { Exit::Failed });
     }
     let mut out = std::io::BufWriter::new(std::io::stdout().lock());
-    // Whoever reads only the first lines, as `head` does, has seen enough.
+    // Ignore write errors, because a reader such as `head` may close the pipe early.
     let _ = lines.into_iter().try_for_each(|line| writeln!(out, "{line}")).and_then(|()| out.flush());
     Ok(Exit::Stopped)
 }
@@ -99,13 +100,13 @@ fn masks(options: &Test) -> anyhow::Result<Masks> {
 
 fn service<'a>(center: &'a Center, named: Option<&str>) -> Result<&'a Service, Wrong> {
     let known: Vec<&str> = center.services.keys().map(String::as_str).collect();
-    let there = format!("services: {}", known.join(", "));
+    let available = format!("services: {}", known.join(", "));
     match (named, &known[..]) {
         (Some(name), _) => meant(&center.services, name).map(|(_, service)| service).ok_or_else(|| {
-            Wrong(format!("unknown service `{name}`{} ({there})", hint(name, known.iter().copied())))
+            Wrong(format!("unknown service `{name}`{} ({available})", hint(name, known.iter().copied())))
         }),
         (None, [only]) => Ok(&center.services[*only]),
-        (None, _) => Err(Wrong(format!("--service is required ({there})"))),
+        (None, _) => Err(Wrong(format!("--service is required ({available})"))),
     }
 }
 
@@ -120,22 +121,24 @@ fn summary(masks: &Masks, shown: &[Masked<'_>], nanos: u64) -> String {
     format!("{} lines: {found}; {each:.1} µs per line", shown.len())
 }
 
-/// Prints what is not as expected; gives how many lines those are.
-fn differences<'a>(lines: impl Iterator<Item = &'a str>, expected: &str) -> usize {
-    let (mut lines, mut expected) = (lines, expected.lines());
-    let (mut at, mut wrong) = (0, 0);
+/// Prints the lines that differ from the expected ones, and returns their number.
+fn differences<'a>(mut lines: impl Iterator<Item = &'a str>, expected: &str) -> usize {
+    let mut expected = expected.lines();
+    let mut at = 0;
+    let mut wrong = 0;
     loop {
-        let (is, wanted) = (lines.next(), expected.next());
-        if is.is_none() && wanted.is_none() {
+        let actual = lines.next();
+        let wanted = expected.next();
+        if actual.is_none() && wanted.is_none() {
             return wrong;
         }
         at += 1;
-        if is != wanted {
+        if actual != wanted {
             wrong += 1;
             println!(
                 "line {at}\n  expected: {}\n  actual:   {}",
                 wanted.unwrap_or("(none)"),
-                is.unwrap_or("(none)")
+                actual.unwrap_or("(none)")
             );
         }
     }

@@ -1,4 +1,4 @@
-//! The command line: what can be asked of `holdfast`, with help that teaches. Parses and hands over; never holds logic.
+//! The command line of `holdfast`: defines the commands and their help, and dispatches to their modules.
 
 mod admin;
 mod center;
@@ -39,7 +39,7 @@ use holdfast_tools::load::LoadArgs;
 #[derive(Debug, Parser)]
 #[command(name = "holdfast", version, about, after_help = EXIT_CODES, arg_required_else_help = true)]
 pub struct Cli {
-    /// What to do.
+    /// The subcommand.
     #[command(subcommand)]
     pub command: Command,
 }
@@ -61,7 +61,7 @@ Exit codes:
   75  the shutdown deadline passed with work in flight
  130  immediate shutdown after a second signal";
 
-/// What can be asked.
+/// The subcommands of `holdfast`.
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Create the files of a new contact center, with its first admin.
@@ -315,7 +315,7 @@ pub struct Remote {
     pub key_file: Option<PathBuf>,
 }
 
-/// Does what was asked. `build` makes the inside of a process for `serve`.
+/// Runs a command, and returns its exit code. `build` supplies the backend for `serve`.
 #[must_use]
 pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>) -> ExitCode {
     let done = match command {
@@ -347,8 +347,9 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::HashPassword => secrets::hash_password(),
         Command::HashKey => secrets::hash_key(),
         Command::Version => process::version(),
-        Command::Hold { node, for_ms } => return held(node, for_ms),
-        // The tools say themselves how they ended; what they cannot begin is a wrong command line.
+        Command::Hold { node, for_ms } => return freeze(node, for_ms),
+        // The tools return their own exit codes. An error means that one could not start, which counts as a
+        // usage error.
         Command::Load(options) => {
             return options.main().unwrap_or_else(|error| end(&Wrong(format!("{error:#}")).into()));
         }
@@ -373,20 +374,20 @@ fn canaries(options: &DrillArgs) -> anyhow::Result<Exit> {
     Ok(Exit::Stopped)
 }
 
-/// The node hears why it is not held; nobody else does.
-fn held(node: i32, for_ms: u64) -> ExitCode {
+/// Runs the helper that freezes a node. It reports errors to the node on stdout, so nothing is printed here.
+fn freeze(node: i32, for_ms: u64) -> ExitCode {
     let held = hold(node, Duration::from_millis(for_ms));
     held.map_or_else(|_| Exit::Failed.into(), |()| Exit::Stopped.into())
 }
 
-/// Says why, and answers the exit code.
+/// Prints an error, and returns its exit code.
 fn end(error: &anyhow::Error) -> ExitCode {
     eprintln!("holdfast: {error:#}");
     let is_usage = error.is::<Wrong>() || matches!(error.downcast_ref(), Some(KeyError::Settings(_)));
     ExitCode::from(if is_usage { Exit::Usage } else { Exit::Failed })
 }
 
-/// A command line or configuration that is wrong: exit code 2.
+/// An invalid command line or configuration, which exits with code 2.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
 pub struct Wrong(pub String);
@@ -398,7 +399,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_command_teaches() {
+    fn every_command_and_argument_has_help() {
         let mut cli = Cli::command();
         cli.build();
         for command in cli.get_subcommands() {
@@ -416,14 +417,14 @@ mod tests {
     }
 
     #[test]
-    fn the_exit_codes_in_the_help_are_the_table() {
+    fn the_help_lists_every_exit_code() {
         for (_, code, words) in Exit::ALL {
             assert!(EXIT_CODES.contains(&format!("{code:>4}  {words}")), "{code} {words}");
         }
     }
 
     #[test]
-    fn apply_wants_files_or_a_version() {
+    fn apply_requires_either_files_or_a_version() {
         assert!(Cli::try_parse_from(["holdfast", "apply"]).is_err());
         assert!(Cli::try_parse_from(["holdfast", "apply", "--version", "3"]).is_ok());
         assert!(Cli::try_parse_from(["holdfast", "apply", "a.toml", "b.toml"]).is_ok());
@@ -441,7 +442,7 @@ mod tests {
     }
 
     #[test]
-    fn the_demo_center_holds_together() {
+    fn the_demo_parses_and_its_greeting_names_every_agent() {
         let sources = [crate::center::Source { name: "demo.toml", text: demo::CENTER }];
         let center = crate::center::parse(&sources).expect("it parses");
         assert!(center.services.contains_key("support") && center.services.contains_key("sales"));
@@ -457,11 +458,11 @@ mod tests {
         }
     }
 
-    /// The scenes of the examples show what happens, and reach every step.
     #[test]
-    fn the_examples_do_what_their_scenes_say() {
+    fn the_example_flows_match_their_scenes() {
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("config");
-        let (files, scenes) = (vec![root.join("flows.example.toml")], vec![root.join("scenes")]);
+        let files = vec![root.join("flows.example.toml")];
+        let scenes = vec![root.join("scenes")];
         let tried = super::flow::Flow::Test { files, scenes, write: false };
         assert!(matches!(super::flow::run(tried).expect("they can be played"), Exit::Stopped));
     }

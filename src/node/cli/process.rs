@@ -1,4 +1,4 @@
-//! The `config` commands and `version`. Prints; never starts or changes anything.
+//! `holdfast config` and `holdfast version`. These commands only print.
 
 use std::io::{ErrorKind, Write as _};
 use std::path::{Path, PathBuf};

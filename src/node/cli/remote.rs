@@ -1,4 +1,4 @@
-//! A running node as the command line sees it: its ops listener over HTTP. Never prints the key that it sends.
+//! The HTTP client with which commands call a running node's ops listener. It never prints the API key.
 
 use std::path::Path;
 use std::time::Duration;
@@ -11,12 +11,12 @@ use serde::{Deserialize, Serialize};
 
 use super::Remote;
 
-/// The contact center's configuration on a node.
+/// The path of the contact center configuration.
 pub const CONFIG: &str = "/v1/config";
-/// The standard responses on a node.
+/// The path of the standard responses.
 pub const RESPONSES: &str = "/v1/responses";
 
-/// A node and the right to ask it.
+/// An authenticated client of one node.
 pub struct Node {
     client: reqwest::Client,
     url: String,
@@ -87,7 +87,7 @@ impl Node {
         Ok(Self { client, url, key: SecretString::from(key.trim().to_owned()) })
     }
 
-    /// One version of a text, the one in force for `None`, with its number.
+    /// The number and text of a version; `None` selects the active one.
     pub async fn fetch(&self, path: &str, version: Option<u64>) -> anyhow::Result<(u64, String)> {
         let path = version.map_or_else(|| path.to_owned(), |version| format!("{path}/{version}"));
         let response = self.send(self.client.get(format!("{}{path}", self.url))).await?;
@@ -117,7 +117,7 @@ impl Node {
         Ok(self.send(self.client.post(format!("{}{path}", self.url)).body(text)).await?.json().await?)
     }
 
-    /// Applies a text that was made from `base`; answers the new version.
+    /// Applies a text that is based on the version `base`, and returns the new version.
     pub async fn apply(&self, path: &str, base: u64, text: String) -> anyhow::Result<u64> {
         let request = self.client.put(format!("{}{path}", self.url)).header("if-match", base).body(text);
         Ok(self.send(request).await?.json::<Applied>().await?.version)
@@ -128,12 +128,13 @@ impl Node {
         self.send(self.client.post(format!("{}/v1/response-files", self.url)).body(bytes)).await.map(drop)
     }
 
-    /// How the cluster stands, as the node answers it.
+    /// The cluster report as JSON text.
     pub async fn cluster(&self) -> anyhow::Result<String> {
         Ok(self.send(self.client.get(format!("{}/cluster.json", self.url))).await?.text().await?)
     }
 
-    /// Does something to a node of the cluster; whether that changed anything.
+    /// Requests an operation such as `drain` on a node of the cluster, and returns whether it changed
+    /// anything.
     pub async fn act(&self, what: &str, node: &str) -> anyhow::Result<bool> {
         let request = self.client.post(format!("{}/cluster/{what}", self.url));
         let request = request.json(&serde_json::json!({ "node": node }));
@@ -167,7 +168,7 @@ impl Node {
     }
 }
 
-/// Runs one request to its end.
-pub fn block_on<T>(asking: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T> {
-    tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(asking)
+/// Runs a command's requests to completion on a new single-threaded runtime.
+pub fn block_on<T>(future: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T> {
+    tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(future)
 }

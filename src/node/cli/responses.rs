@@ -1,4 +1,5 @@
-//! `responses`: the file of standard responses and a running node. They have versions of their own; the contact center keeps its.
+//! `holdfast responses`: applies, shows, compares and validates the standard responses. They are versioned
+//! separately from the contact center configuration.
 
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
@@ -68,14 +69,14 @@ pub struct Diff {
     node: Remote,
 }
 
-/// Does what was asked.
+/// Runs a subcommand of `responses`.
 pub fn run(command: &Command) -> anyhow::Result<Exit> {
     match command {
         Command::Apply(options) => apply(options),
         Command::Show(options) => show(options),
         Command::Diff(options) => diff(options),
         Command::Check { file } => {
-            let responses = file_of(file)?.responses;
+            let responses = read_local(file)?.responses;
             if responses.is_empty() {
                 eprintln!("warning: the file has no responses; applying it removes all existing responses");
             }
@@ -85,7 +86,7 @@ pub fn run(command: &Command) -> anyhow::Result<Exit> {
     }
 }
 
-/// A file of responses with the files that it names, which lie beside it.
+/// A local file of responses, with the paths of its attachments.
 struct Local {
     responses: Responses,
     /// The text to store.
@@ -93,7 +94,7 @@ struct Local {
     files: BTreeSet<PathBuf>,
 }
 
-fn file_of(file: &Path) -> anyhow::Result<Local> {
+fn read_local(file: &Path) -> anyhow::Result<Local> {
     let name = file.display().to_string();
     let bytes = std::fs::read(file).map_err(|error| Wrong(format!("{name}: cannot be read: {error}")))?;
     let text =
@@ -101,12 +102,12 @@ fn file_of(file: &Path) -> anyhow::Result<Local> {
     let mut files = BTreeSet::new();
     let find = |path: &str, stored: Option<LibraryId>| {
         let path = PathBuf::from(path.replace('\\', "/"));
-        // Supervisors write into this text, too: they must not name what else lies on an admin's machine.
+        // Supervisors can edit this text too, so a path must not reach other files on the admin's machine.
         if !path.components().all(|part| matches!(part, Component::Normal(_) | Component::CurDir)) {
             return Err(format!("must be in the directory of {name} or below it"));
         }
         let path = file.with_file_name(path);
-        // What `show` has printed can be applied where the files are not.
+        // The output of `show` can be applied again without local copies of its attachments.
         if let Some(stored) = stored.filter(|_| !path.exists()) {
             return Ok(stored);
         }
@@ -132,7 +133,7 @@ fn attachment(path: &Path) -> Result<Vec<u8>, String> {
 
 fn apply(options: &Apply) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
-    let local = options.file.as_deref().map(file_of).transpose()?;
+    let local = options.file.as_deref().map(read_local).transpose()?;
     block_on(async {
         let (current, old) = node.fetch(RESPONSES, None).await?;
         for path in local.iter().flat_map(|local| &local.files) {
@@ -163,7 +164,7 @@ fn show(options: &Show) -> anyhow::Result<Exit> {
 
 fn diff(options: &Diff) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
-    let new = file_of(&options.file)?.responses;
+    let new = read_local(&options.file)?.responses;
     let (version, text) = block_on(node.fetch(RESPONSES, None))?;
     let old = read_stored(&text).map_err(|findings| anyhow::anyhow!(findings.join("\n")))?;
     let gone = old.keys().filter(|name| !new.contains_key(*name)).map(|name| format!("- response.{name}"));

@@ -1,5 +1,4 @@
-//! `schema apply|status|check|accept`: the tables of Apache Cassandra from the command line. Prints and hands over; never
-//! changes how a keyspace is replicated.
+//! `holdfast schema`: applies and inspects the Cassandra schema. It never alters a keyspace's replication.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -68,7 +67,7 @@ Use this after changing the replication factor or the datacenter. First stop all
 complete a full repair on every server. Without the repair, reads can miss acknowledged messages. See
 docs/runbook/cassandra.md#replication";
 
-/// Which cluster, and who this is.
+/// The options that select a Cassandra cluster and keyspace.
 #[derive(Clone, Debug, Default, Args)]
 pub struct At {
     /// Process configuration [default: holdfast.toml, if it exists]
@@ -97,7 +96,7 @@ impl At {
         given.into_iter().filter_map(|(key, value)| Some((key, value.clone()?))).collect()
     }
 
-    /// The settings, of a node on Cassandra whatever they say otherwise.
+    /// Loads the settings, with `store.kind` forced to `cassandra`.
     pub(super) fn settings(&self) -> anyhow::Result<Settings> {
         let mut flags = self.flags();
         flags.insert("store.kind", "cassandra".to_owned());
@@ -106,7 +105,7 @@ impl At {
     }
 }
 
-/// Does what was asked.
+/// Runs a subcommand of `schema`.
 pub fn run(command: Schema) -> anyhow::Result<Exit> {
     match command {
         Schema::Apply { replication, at } => block_on(apply(at.settings()?, replication)),
@@ -120,7 +119,7 @@ async fn session(settings: &Settings) -> anyhow::Result<Session> {
     Ok(connect::upkeep(&options(settings)).await?)
 }
 
-/// The rows of a cluster that answers.
+/// Opens the store, and waits until Cassandra is reachable.
 pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
     let runtime: Arc<dyn Runtime> = Real::start();
     let store = Cassandra::open(runtime, options(settings), unchecked());
@@ -128,7 +127,7 @@ pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
     encryption::open(&settings.encryption, store).await
 }
 
-/// For people who ask who is at work.
+/// The host and process of this run, which other runs show while they wait for its lease.
 pub(super) fn owner(settings: &Settings) -> String {
     let host = std::fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default();
     let host = if host.trim().is_empty() { settings.node.name.as_str() } else { host.trim() };
@@ -139,13 +138,13 @@ async fn apply(settings: Settings, replication: Option<Replication>) -> anyhow::
     let session = session(&settings).await?;
     let config = MigrationConfig::new(&settings.store.cassandra.keyspace, replication, &owner(&settings));
     let runner = Runner::new(&session, Real::start(), config);
-    let did = runner.run(&mut |progress| eprintln!("{}", shown(&progress))).await?;
+    let applied = runner.run(&mut |progress| eprintln!("{}", format_progress(&progress))).await?;
     let state = Book::of(&session, &settings.store.cassandra.keyspace).read().await?;
-    println!("{}; statements applied: {did}", status_of(&state.notes, STEPS));
+    println!("{}; statements applied: {applied}", status_of(&state.notes, STEPS));
     Ok(Exit::Stopped)
 }
 
-fn shown(progress: &Progress) -> String {
+fn format_progress(progress: &Progress) -> String {
     match progress {
         Progress::Made(keyspace) => format!("created keyspace {keyspace}"),
         Progress::Waits { owner, seconds } => {
@@ -173,7 +172,7 @@ async fn status(settings: Settings) -> anyhow::Result<Exit> {
     Ok(Exit::Stopped)
 }
 
-/// One line for each step that is known here or there, and one for the lease.
+/// One line for each step that this binary or the keyspace knows, and one for the lease.
 fn lines(state: &State) -> Vec<String> {
     let known = STEPS.iter().map(|step| (step.number, step.name.to_owned()));
     let mut names: std::collections::BTreeMap<u32, String> = known.collect();
@@ -217,7 +216,7 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
     let options = options(&settings);
     let session = session(&settings).await?;
     let found = keyspace::read(&session, &options.keyspace).await?;
-    // What is not so cannot be accepted.
+    // Fails unless the keyspace really has this replication.
     keyspace::decide(&options.keyspace, found.as_ref(), Some(&replication))?;
     let noted = format!("{}:{}", options.datacenter, replication.factor(&options.datacenter));
     let store = store(&settings).await?.rows;
@@ -229,9 +228,9 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
     Ok(Exit::Stopped)
 }
 
-/// Lets the nodes found another cluster in the place of one that is lost.
+/// Abandons a lost generation, so that the nodes may bootstrap a new cluster.
 pub(super) async fn refound(settings: Settings, lost: u32) -> anyhow::Result<Exit> {
-    // Says why, if nobody answers.
+    // Connect first to fail with a reason if Cassandra is unreachable, because `store` would wait forever.
     session(&settings).await?;
     let store = store(&settings).await?.rows;
     let Some(row) = generation::abandon(store.as_ref(), lost).await? else {

@@ -1,4 +1,4 @@
-//! `hash-password` and `hash-key`: secrets in, hashes out. A password is read without echo and never printed.
+//! `holdfast hash-password` and `hash-key`. A password is read without echo, and never printed.
 
 use std::io::{BufRead as _, IsTerminal as _};
 
@@ -10,7 +10,7 @@ use crate::edge::auth::password;
 use crate::node::cli::Wrong;
 use crate::node::exit::Exit;
 
-/// Shortest password that is hashed, characters.
+/// The minimum length of a password, in characters.
 const SHORTEST: usize = password::MIN_CHARS;
 
 /// Reads a password and prints its hash.
@@ -27,7 +27,7 @@ pub fn hash_new(password: &str) -> anyhow::Result<String> {
     hash(password)
 }
 
-/// The hash of a password as the contact center's configuration holds it: argon2id in PHC form.
+/// A password's hash in the form that the configuration uses: Argon2id as a PHC string.
 pub fn hash(password: &str) -> anyhow::Result<String> {
     password::hash(password).map_err(|error| anyhow::anyhow!("cannot hash the password: {error}"))
 }
@@ -47,7 +47,7 @@ pub(super) fn random_hex() -> anyhow::Result<String> {
     Ok(hex(&random))
 }
 
-/// Makes a key, prints it and its hash.
+/// Generates an API key, and prints it with its hash.
 pub fn hash_key() -> anyhow::Result<Exit> {
     let (key, hash) = new_key()?;
     eprintln!("API key (shown only once; give it to the client program):");

@@ -1,5 +1,5 @@
-//! `cluster`: how the cluster stands, and what an operator does to its nodes, asked of any node that runs. Prints and asks;
-//! every decision is the node's.
+//! `holdfast cluster`: shows the cluster's status, and promotes, drains and removes nodes. Any running node
+//! accepts these requests, and decides whether a change is allowed.
 
 mod alerts;
 mod table;
@@ -66,7 +66,7 @@ pub struct Status {
     pub node: Remote,
 }
 
-/// A node by its name.
+/// Options of a subcommand that changes one node.
 #[derive(Debug, Args)]
 pub struct Whom {
     /// Name of the node [node.name]
@@ -91,7 +91,7 @@ pub struct Drain {
     pub whom: Whom,
 }
 
-/// Does what was asked.
+/// Runs a subcommand of `cluster`.
 pub fn run(command: &Cluster) -> anyhow::Result<Exit> {
     match command {
         Cluster::Status(options) => status(options),
@@ -135,10 +135,10 @@ fn is_served(report: &Report) -> bool {
         && report.store.as_ref().is_none_or(|store| store.error.is_none())
 }
 
-fn act(word: &str, whom: &Whom, then: &str) -> anyhow::Result<Exit> {
+fn act(action: &str, whom: &Whom, result: &str) -> anyhow::Result<Exit> {
     let node = Node::of(&whom.node)?;
-    let changed = block_on(node.act(word, &whom.name))?;
-    println!("{} {then}{}", whom.name, if changed { "" } else { " (unchanged)" });
+    let changed = block_on(node.act(action, &whom.name))?;
+    println!("{} {result}{}", whom.name, if changed { "" } else { " (unchanged)" });
     Ok(Exit::Stopped)
 }
 
@@ -152,7 +152,7 @@ fn drain(options: &Drain) -> anyhow::Result<Exit> {
             return Ok(Exit::Stopped);
         }
         let within = Duration::from_secs(options.within);
-        match tokio::time::timeout(within, emptied(&node, name)).await {
+        match tokio::time::timeout(within, wait_until_drained(&node, name)).await {
             Ok(done) => done?,
             Err(_) => {
                 bail!("{name} still has shards after {} s; the drain continues", options.within)
@@ -163,21 +163,21 @@ fn drain(options: &Drain) -> anyhow::Result<Exit> {
     })
 }
 
-/// Ends when a node owns nothing; says how many shards it still has.
-async fn emptied(node: &Node, name: &str) -> anyhow::Result<()> {
-    let mut fence_checks = tokio::time::interval(limits::DRAIN_GLANCE);
-    let mut said = usize::MAX;
+/// Polls until a node has no shards, and prints the number that are left.
+async fn wait_until_drained(node: &Node, name: &str) -> anyhow::Result<()> {
+    let mut ticks = tokio::time::interval(limits::DRAIN_GLANCE);
+    let mut last_printed = usize::MAX;
     loop {
-        fence_checks.tick().await;
+        ticks.tick().await;
         let report = read(&node.cluster().await?)?;
         let found = report.nodes.iter().find(|found| found.name == name);
         let left = found.with_context(|| format!("{name} is no longer a member"))?.shards;
         if left == 0 {
             return Ok(());
         }
-        if left != said {
+        if left != last_printed {
             eprintln!("{name} has {left} shards left to hand over");
-            said = left;
+            last_printed = left;
         }
     }
 }

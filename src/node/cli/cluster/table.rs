@@ -1,14 +1,14 @@
-//! The status of a cluster as people read it at a terminal. Pure text; asks nobody.
+//! Formats a cluster report for the terminal.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use super::super::super::ops::cluster::{Node, Report, Takeover};
 
-/// Takeovers that are shown; the newest.
-const SHOWN: usize = 8;
+/// The number of recent takeovers that are shown.
+const TAKEOVERS_SHOWN: usize = 8;
 
-/// Everything, ending with a line break.
+/// The whole report, ending with a line break.
 pub(super) fn render(report: &Report) -> String {
     let mut text = head(report);
     text.push('\n');
@@ -23,7 +23,7 @@ pub(super) fn render(report: &Report) -> String {
             "\nrecent takeovers (failovers) and handovers seen by {}, newest first",
             report.node
         );
-        let newest = report.takeovers.iter().rev().take(SHOWN);
+        let newest = report.takeovers.iter().rev().take(TAKEOVERS_SHOWN);
         newest.for_each(|takeover| text.push_str(&line(report.at, takeover)));
     }
     text
@@ -50,7 +50,8 @@ fn head(report: &Report) -> String {
         let _ = write!(text, "\nRAFT HAS FAILED ON {}, RESTART THE NODE: {failed}", report.node);
     }
     if let Some(store) = &report.store {
-        let (keyspace, replication) = (&store.keyspace, store.replication.as_deref().unwrap_or("unknown"));
+        let keyspace = &store.keyspace;
+        let replication = store.replication.as_deref().unwrap_or("unknown");
         let _ = match &store.error {
             Some(error) => write!(text, "\nstore: UNAVAILABLE TO {}: {error}", report.node),
             None => write!(text, "\nstore: available; keyspace {keyspace}, replication {replication}"),
@@ -90,7 +91,7 @@ fn row(report: &Report, node: &Node) -> [String; 9] {
     ]
 }
 
-/// Columns as wide as they must be; numbers to the right.
+/// Aligns rows under their titles. Numeric columns are right-aligned.
 fn columns<const N: usize>(titles: [&str; N], rows: &[[String; N]]) -> String {
     let width = |at: usize| {
         let cells = rows.iter().map(|row| row[at].chars().count());
@@ -107,7 +108,8 @@ fn columns<const N: usize>(titles: [&str; N], rows: &[[String; N]]) -> String {
     for row in std::iter::once(&titled).chain(rows) {
         let mut line = String::new();
         for (at, cell) in row.iter().enumerate() {
-            let (wide, gap) = (widths[at], if at == 0 { "" } else { "  " });
+            let wide = widths[at];
+            let gap = if at == 0 { "" } else { "  " };
             let _ = match numbers[at] {
                 true => write!(line, "{gap}{cell:>wide$}"),
                 false => write!(line, "{gap}{cell:<wide$}"),
@@ -125,7 +127,7 @@ fn shards(report: &Report) -> String {
     if orphans > 0 {
         let _ = write!(text, ", {orphans} WITHOUT AN OWNER");
     }
-    // Epochs of one generation are numbers behind the point.
+    // An epoch is written `generation.counter`.
     let counter = |epoch: &str| epoch.split('.').nth(1).and_then(|text| text.parse::<u64>().ok());
     let epochs: Vec<u64> = report.shards.iter().filter_map(|shard| counter(&shard.epoch)).collect();
     if let (Some(least), Some(most)) = (epochs.iter().min(), epochs.iter().max()) {
@@ -137,7 +139,7 @@ fn shards(report: &Report) -> String {
 }
 
 fn line(now: u64, takeover: &Takeover) -> String {
-    let mut text = format!("{:>9}  {}\n", ago(now, takeover.at), what(takeover));
+    let mut text = format!("{:>9}  {}\n", ago(now, takeover.at), describe(takeover));
     let phases: Vec<String> =
         takeover.phases.iter().map(|phase| format!("{} {} ms", phase.phase, phase.ms)).collect();
     if !phases.is_empty() {
@@ -146,7 +148,7 @@ fn line(now: u64, takeover: &Takeover) -> String {
     text
 }
 
-fn what(takeover: &Takeover) -> String {
+fn describe(takeover: &Takeover) -> String {
     let Takeover { node, shards, gained, sessions, .. } = takeover;
     if takeover.what == "hand_over" {
         return format!("{node} handed over {gained} shards to this node, with {sessions} sessions");

@@ -1,4 +1,4 @@
-//! The table that people read, by an example.
+//! Tests the output and the health check of `cluster status` with a sample report.
 
 use super::super::super::ops::cluster::{Node, Phase, Raft, Report, Shard, Store, Takeover};
 use super::*;
@@ -60,7 +60,7 @@ fn report() -> Report {
 }
 
 #[test]
-fn the_table_says_what_is_so() {
+fn a_report_is_rendered_as_a_table() {
     assert_eq!(
         table::render(&report()),
         "\
@@ -81,7 +81,7 @@ recent takeovers (failovers) and handovers seen by n1, newest first
 }
 
 #[test]
-fn what_needs_somebody_stands_out() {
+fn problems_are_highlighted_and_fail_the_status() {
     let mut report = report();
     assert!(is_served(&report));
     report.shards[0].owner = None;
@@ -95,7 +95,7 @@ fn what_needs_somebody_stands_out() {
 }
 
 #[test]
-fn what_a_node_answers_is_read_back() {
+fn a_report_round_trips_through_json() {
     let text = serde_json::to_string(&report()).expect("JSON");
     assert_eq!(read(&text).expect("read"), report());
     assert!(read("{}").is_err());
