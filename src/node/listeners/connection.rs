@@ -1,5 +1,5 @@
-//! One connection: handshake, requests, end. Holds its place in the listener's bound until its last byte, also after it
-//! became a WebSocket. Never knows what the routes do.
+//! Serves one connection: the TLS handshake, its requests and its shutdown. It occupies a slot of the
+//! listener's connection limit until it is closed, even after an upgrade to a WebSocket.
 
 use std::convert::Infallible;
 use std::io;
@@ -31,26 +31,26 @@ use crate::limits;
 use crate::metrics;
 use crate::runtime::Runtime;
 
-/// The header that carries a request's id, in and out.
+/// The header with a request's id, in both the request and its response.
 pub(in crate::node) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
-/// A place in the listener's bound, and its mark in the metrics.
+/// A slot of the listener's connection limit. The gauge of open connections counts it until it is dropped.
 #[derive(Debug)]
 pub struct Counted {
-    /// Without it the connection is only told that there is no place.
+    /// The listener's name; `None` for a connection that is being rejected, which is not counted.
     name: Option<&'static str>,
-    place: OwnedSemaphorePermit,
+    slot: OwnedSemaphorePermit,
 }
 
 impl Counted {
-    pub(super) fn new(name: &'static str, place: OwnedSemaphorePermit) -> Self {
+    pub(super) fn new(name: &'static str, slot: OwnedSemaphorePermit) -> Self {
         metrics::listeners().open.with_label_values(&[name]).inc();
-        Self { name: Some(name), place }
+        Self { name: Some(name), slot }
     }
 
-    /// The place of somebody who is turned away.
-    pub(super) const fn away(place: OwnedSemaphorePermit) -> Self {
-        Self { name: None, place }
+    /// The slot of a connection that is being rejected.
+    pub(super) const fn rejected(slot: OwnedSemaphorePermit) -> Self {
+        Self { name: None, slot }
     }
 }
 
@@ -62,7 +62,7 @@ impl Drop for Counted {
     }
 }
 
-/// The bytes of one connection, plain or through TLS.
+/// The byte stream of one connection, with or without TLS.
 #[derive(Debug)]
 pub struct Io {
     stream: Stream,
@@ -83,13 +83,13 @@ pub(super) struct Connection {
     pub peer: SocketAddr,
     pub tls: Option<TlsAcceptor>,
     pub counted: Counted,
-    /// Below so many free places idle connections are not kept for long.
-    pub few: usize,
+    /// With fewer free slots than this, the shorter idle timeout applies.
+    pub min_free_slots: usize,
     pub closing: Closing,
 }
 
-/// What a connection past the bound is told.
-pub(super) fn full() -> String {
+/// The response to a connection over the limit.
+pub(super) fn rejection() -> String {
     const BODY: &str = "{\"type\":\"/problems/connections\",\"title\":\"Too many connections\",\"status\":503,\
         \"code\":\"connections\",\"detail\":\"This node has reached its connection limit. Retry, or use another node.\"}";
     format!(
@@ -100,9 +100,10 @@ pub(super) fn full() -> String {
 }
 
 impl Connection {
-    /// Serves it to its end.
+    /// Serves the connection until it is closed.
     pub async fn run(self, app: App, runtime: Arc<dyn Runtime>) {
-        let (name, peer, closing, few) = (self.name, self.peer, self.closing.clone(), self.few);
+        let Self { name, peer, min_free_slots, .. } = self;
+        let closing = self.closing.clone();
         if matches!(app, App::Http(_)) {
             response::limit_unsent(&self.stream);
         }
@@ -116,7 +117,7 @@ impl Connection {
                     Arc::new(Requests { name, peer, router, runtime, pace: Arc::clone(&io.pace), closing });
                 let account = Account::default();
                 tokio::select! {
-                    () = account.clone().scope(http(io, requests, few)) => {}
+                    () = account.clone().scope(http(io, requests, min_free_slots)) => {}
                     () = account.evicted() => {}
                 }
             }
@@ -129,33 +130,34 @@ impl Connection {
         }
     }
 
-    /// Says why it is closed, and waits until that was heard: a close with words unread would take it back.
-    pub async fn turn_away(self, runtime: Arc<dyn Runtime>) {
-        let late = runtime.sleep(Duration::from_millis(limits::TURNED_AWAY_MS));
-        let tell = async {
+    /// Sends the rejection, and reads until the client closes. Closing a socket with unread data would reset
+    /// it, and the client might never see the response.
+    pub async fn reject(self, runtime: Arc<dyn Runtime>) {
+        let timeout = runtime.sleep(Duration::from_millis(limits::TURNED_AWAY_MS));
+        let send_rejection = async {
             let mut io = self.open(&runtime).await?;
-            io.write_all(full().as_bytes()).await.ok()?;
+            io.write_all(rejection().as_bytes()).await.ok()?;
             io.shutdown().await.ok()?;
             let mut unread = [0; 1024];
             while io.read(&mut unread).await.ok()? > 0 {}
             Some(())
         };
         tokio::select! {
-            _ = tell => {}
-            () = late => {}
+            _ = send_rejection => {}
+            () = timeout => {}
         }
     }
 
     async fn open(self, runtime: &Arc<dyn Runtime>) -> Option<Io> {
-        // A chat message is small and somebody waits for it.
+        // Chat messages are small and sensitive to latency, so disable Nagle's algorithm.
         self.stream.set_nodelay(true).ok()?;
         let stream = match self.tls {
             None => Stream::Plain(self.stream),
             Some(acceptor) => {
-                let late = runtime.sleep(Duration::from_millis(limits::TLS_HANDSHAKE_MS));
+                let timeout = runtime.sleep(Duration::from_millis(limits::TLS_HANDSHAKE_MS));
                 let done = tokio::select! {
                     done = acceptor.accept(self.stream) => done.ok(),
-                    () = late => None,
+                    () = timeout => None,
                     () = self.closing.gently.cancelled() => None,
                 };
                 Stream::Tls(Box::new(done?))
@@ -165,7 +167,7 @@ impl Connection {
     }
 }
 
-/// What every request of one connection meets.
+/// The state that the requests of one connection share.
 struct Requests {
     name: &'static str,
     peer: SocketAddr,
@@ -176,7 +178,7 @@ struct Requests {
 }
 
 impl Requests {
-    /// Gives the request its id and its span, so that whatever is logged while it is served can be found by the id.
+    /// Serves a request in a span with its id, so that every log line about it can be found by that id.
     async fn answer(self: Arc<Self>, mut request: hyper::Request<Incoming>) -> Result<Response, Infallible> {
         self.pace.asked();
         let id = self.id(&request);
@@ -195,14 +197,14 @@ impl Requests {
             self.pace.answered(response.status() == StatusCode::SWITCHING_PROTOCOLS);
             span.record("status", response.status().as_u16());
             if self.closing.gently.is_cancelled() && response.status() != StatusCode::SWITCHING_PROTOCOLS {
-                // The client asks its next request elsewhere, rather than on a connection that is about to end.
+                // This connection is about to close, so make the client use a new one for its next request.
                 response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
             }
         }
         answered.map(response::metered)
     }
 
-    /// The id that the client gave, if it is one, or a fresh one.
+    /// The client's request id if it is valid, or else a random one.
     fn id(&self, request: &hyper::Request<Incoming>) -> HeaderValue {
         let plain = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
         let fits =
@@ -213,30 +215,33 @@ impl Requests {
     }
 }
 
-async fn http(io: Io, requests: Arc<Requests>, few: usize) {
-    let (closing, runtime) = (requests.closing.clone(), Arc::clone(&requests.runtime));
-    let (pace, places) = (Arc::clone(&io.pace), Arc::clone(io.counted.place.semaphore()));
-    let exceeded = pace.exceeded(|| places.available_permits() < few);
-    // Boxed, so that a connection that waits for its next request holds no room for an answer.
+async fn http(io: Io, requests: Arc<Requests>, min_free_slots: usize) {
+    let closing = requests.closing.clone();
+    let runtime = Arc::clone(&requests.runtime);
+    let pace = Arc::clone(&io.pace);
+    let slots = Arc::clone(io.counted.slot.semaphore());
+    let exceeded = pace.exceeded(|| slots.available_permits() < min_free_slots);
+    // Boxed, so that an idle connection does not hold the memory of a response future.
     let service = hyper::service::service_fn(move |request| Box::pin(Arc::clone(&requests).answer(request)));
     let connection = http1::Builder::new()
-        // Its one time-out would be for slow heads and idle connections alike.
+        // Hyper's timeout does not distinguish a slow head from an idle connection; `Pace` does.
         .header_read_timeout(None)
         .max_buf_size(limits::REQUEST_HEAD_BYTES)
         .serve_connection(TokioIo::new(io), service)
         .with_upgrades();
     let mut connection = pin!(connection);
-    // What goes wrong on one connection is the client's affair; its requests have been answered or are asked again.
+    // A connection error affects only its client, which retries any unanswered request.
     let ended = tokio::select! {
         ended = connection.as_mut() => ended,
         () = exceeded => Ok(()),
         () = closing.gently.cancelled() => {
-            let patience = runtime.sleep(Duration::from_millis(limits::GOODBYE_WITHIN));
+            let grace_period = runtime.sleep(Duration::from_millis(limits::GOODBYE_WITHIN));
             tokio::select! {
                 ended = connection.as_mut() => ended,
                 () = closing.now.cancelled() => Ok(()),
-                // A request may be on its way on a connection that looks idle: it is answered before the end.
-                () = patience => {
+                // A request may be in transit on a connection that looks idle, so shut down only after a
+                // grace period.
+                () = grace_period => {
                     connection.as_mut().graceful_shutdown();
                     tokio::select! {
                         ended = connection.as_mut() => ended,
@@ -253,7 +258,8 @@ async fn http(io: Io, requests: Arc<Requests>, few: usize) {
 
 impl AsyncRead for Io {
     fn poll_read(self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
-        let (io, before) = (self.get_mut(), buf.filled().len());
+        let io = self.get_mut();
+        let before = buf.filled().len();
         let done = match &mut io.stream {
             Stream::Plain(stream) => Pin::new(stream).poll_read(cx, buf),
             Stream::Tls(stream) => Pin::new(stream).poll_read(cx, buf),

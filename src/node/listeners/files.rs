@@ -1,5 +1,6 @@
-//! How many files this process may have open: every connection is one. The limit is raised as far as the system allows, and where that is
-//! not enough, fewer connections are taken, so that operators and the store always find a file. Never goes beyond what the settings need.
+//! Fits the connection limits to the process's open-file limit, because each connection takes a file
+//! descriptor. It raises the open-file limit to what the settings need. If the system does not allow that, it
+//! lowers the connection limits, so that descriptors remain for the store and for operators.
 
 use std::fmt;
 
@@ -7,48 +8,49 @@ use rustix::process::{Resource, getrlimit, setrlimit};
 
 use super::super::config::{Role, Settings};
 
-/// Files that are no client's: the store, other nodes, libraries.
-const OTHERS: u64 = 512;
+/// File descriptors that are reserved for the store, peer links and libraries.
+const RESERVED: u64 = 512;
 
-/// What may be open, and what the settings need.
+/// The open-file limit, and the number of descriptors that the settings need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::node) struct Files {
-    /// Without it any number.
-    may: Option<u64>,
+    /// `None` means unlimited.
+    max_open: Option<u64>,
     needed: u64,
 }
 
 impl Files {
-    /// As a process with these settings will find it once it has raised its own limit.
+    /// The highest limit that a process could get, without changing anything.
     pub(in crate::node) fn of(settings: &Settings) -> Self {
-        Self { may: getrlimit(Resource::Nofile).maximum, needed: needed(settings) }
+        Self { max_open: getrlimit(Resource::Nofile).maximum, needed: needed(settings) }
     }
 
-    /// Raises the limit of this process to what the settings need, or as far as the system allows. Where that is not enough, the settings
-    /// take fewer clients.
+    /// Raises this process's limit to what the settings need, or as far as the system allows. If that is not
+    /// enough, it lowers the connection limits in `settings`.
     pub(in crate::node) fn raise(settings: &mut Settings) -> Self {
         let mut limit = getrlimit(Resource::Nofile);
         let needed = needed(settings);
         if limit.current.is_some_and(|current| current < needed) {
             limit.current = Some(limit.maximum.map_or(needed, |most| most.min(needed)));
-            // Whether it was done is seen below.
+            // The effective limit is read back below, so a failure needs no handling.
             let _ = setrlimit(Resource::Nofile, limit);
         }
-        let files = Self { may: getrlimit(Resource::Nofile).current, needed };
+        let files = Self { max_open: getrlimit(Resource::Nofile).current, needed };
         files.fit(settings);
         files
     }
 
-    /// Whether there are enough of them.
+    /// Whether the limit covers what the settings need.
     pub(in crate::node) fn suffice(&self) -> bool {
-        self.may.is_none_or(|may| may >= self.needed)
+        self.max_open.is_none_or(|max_open| max_open >= self.needed)
     }
 
-    /// Shares what there is among the clients, as the settings would; a quarter at least is left for everything else.
+    /// Divides the available descriptors among the listeners, in proportion to their configured limits. It
+    /// first reserves [`RESERVED`], or a quarter if that is less.
     fn fit(&self, settings: &mut Settings) {
-        let Some(may) = self.may.filter(|_| !self.suffice()) else { return };
-        let ops = (settings.listen.ops.connections as u64).min(may / 8);
-        let left = may - OTHERS.min(may / 4) - ops;
+        let Some(max_open) = self.max_open.filter(|_| !self.suffice()) else { return };
+        let ops = (settings.listen.ops.connections as u64).min(max_open / 8);
+        let left = max_open - RESERVED.min(max_open / 4) - ops;
         settings.listen.ops.connections = ops.max(1) as usize;
         let listeners = if settings.node.role == Role::Node {
             vec![&mut settings.listen.public, &mut settings.listen.staff]
@@ -67,14 +69,14 @@ fn needed(settings: &Settings) -> u64 {
     let listen = &settings.listen;
     let staff = if settings.node.role == Role::Node { listen.staff.connections } else { 0 };
     let clients = [listen.public.connections, staff, listen.ops.connections];
-    clients.into_iter().fold(OTHERS, |sum, listener| sum.saturating_add(listener as u64))
+    clients.into_iter().fold(RESERVED, |sum, listener| sum.saturating_add(listener as u64))
 }
 
 impl fmt::Display for Files {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.may {
+        match self.max_open {
             None => f.write_str("there is no limit on open files")?,
-            Some(may) => write!(f, "the open-file limit is {may}")?,
+            Some(max_open) => write!(f, "the open-file limit is {max_open}")?,
         }
         write!(f, "; {} are needed at full load", self.needed)?;
         if !self.suffice() {
@@ -89,9 +91,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn too_few_files_are_shared_and_some_are_kept() {
+    fn a_low_open_file_limit_scales_the_connection_limits_down() {
         let mut settings = Settings::default();
-        let few = Files { may: Some(1_024), needed: needed(&settings) };
+        let few = Files { max_open: Some(1_024), needed: needed(&settings) };
         few.fit(&mut settings);
         let listen = &settings.listen;
         let [public, staff, ops] =
@@ -101,15 +103,15 @@ mod tests {
             few.to_string(),
             "the open-file limit is 1024; 25712 are needed at full load: accepting fewer connections"
         );
-        Files { may: Some(3), needed: 1 << 40 }.fit(&mut settings);
+        Files { max_open: Some(3), needed: 1 << 40 }.fit(&mut settings);
         assert!(settings.listen.all().iter().all(|(_, listener)| listener.connections >= 1));
     }
 
     #[test]
-    fn enough_files_change_nothing() {
+    fn a_sufficient_open_file_limit_changes_nothing() {
         let mut settings = Settings::default();
-        for may in [None, Some(needed(&settings))] {
-            let files = Files { may, needed: needed(&settings) };
+        for max_open in [None, Some(needed(&settings))] {
+            let files = Files { max_open, needed: needed(&settings) };
             files.fit(&mut settings);
             assert!(files.suffice());
             assert_eq!(settings.listen.public.connections, 20_000);

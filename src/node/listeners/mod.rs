@@ -1,5 +1,5 @@
-//! A listener: one address, one set of routes, its own TLS and its own bound on connections. Accepts, serves and drains;
-//! never knows what the routes do.
+//! A listener accepts connections on one address, with its own routes, TLS and connection limit, and drains
+//! them at shutdown.
 
 mod body;
 mod connection;
@@ -33,61 +33,58 @@ pub(super) use connection::REQUEST_ID;
 use connection::{Connection, Counted};
 pub(super) use files::Files;
 
-/// What answers on a listener.
+/// What serves a listener's connections.
 #[derive(Clone)]
 pub enum App {
     /// HTTP routes.
     Http(Router),
-    /// A protocol of its own on the bare connection.
+    /// A handler for a custom protocol on the raw connection.
     Raw(Arc<dyn Fn(Io, SocketAddr) -> crate::shard::api::Wait<()> + Send + Sync>),
 }
 
-/// How a listener is told to end.
+/// The shutdown signals of a listener.
 #[derive(Clone, Debug, Default)]
 pub struct Closing {
-    /// Accept nothing new; finish what is asked.
+    /// Stops accepting connections, and lets pending requests finish.
     pub gently: CancellationToken,
-    /// Cut what is left.
+    /// Closes the remaining connections.
     pub now: CancellationToken,
 }
 
-/// Why a listener cannot open.
+/// Why a listener cannot be bound.
 #[derive(Debug, thiserror::Error)]
 pub enum ListenError {
-    /// The address is taken, or not ours.
+    /// The address is in use, or does not belong to this machine.
     #[error("listen.{name}.address: cannot listen on {address}: {error}")]
     Bind {
-        /// Which listener.
+        /// The listener's name.
         name: &'static str,
-        /// Where.
         address: SocketAddr,
-        /// What the system said.
         error: std::io::Error,
     },
-    /// Certificate or key cannot be used.
+    /// The certificate or key is unusable.
     #[error("listen.{name}.tls_certificate, listen.{name}.tls_key: {error}")]
     Tls {
-        /// Which listener.
+        /// The listener's name.
         name: &'static str,
-        /// What is wrong.
         error: TlsError,
     },
 }
 
-/// One open listener.
+/// A bound listener.
 pub struct Listener {
     name: &'static str,
     socket: TcpListener,
     address: SocketAddr,
     tls: Option<Arc<Tls>>,
     limit: u32,
-    places: Arc<Semaphore>,
-    /// Places of those who are told that there is no place.
-    away: Arc<Semaphore>,
+    slots: Arc<Semaphore>,
+    /// Slots for connections over the limit, which they hold while they are being rejected.
+    rejection_slots: Arc<Semaphore>,
 }
 
 impl Listener {
-    /// Opens the address; connections wait until [`Listener::serve`].
+    /// Binds the address. Connections wait in the backlog until [`Listener::serve`] runs.
     pub fn bind(name: &'static str, config: &ListenerConfig) -> Result<Self, ListenError> {
         let tls = match (&config.tls_certificate, &config.tls_key) {
             (Some(certificate), Some(key)) => {
@@ -104,40 +101,40 @@ impl Listener {
         let (address, socket) =
             bind().map_err(|error| ListenError::Bind { name, address: config.address, error })?;
         let limit = u32::try_from(config.connections).unwrap_or(u32::MAX);
-        let [places, away] =
-            [limit as usize, limits::TURNED_AWAY].map(|count| Arc::new(Semaphore::new(count)));
-        Ok(Self { name, socket, address, tls, limit, places, away })
+        let slots = Arc::new(Semaphore::new(limit as usize));
+        let rejection_slots = Arc::new(Semaphore::new(limits::TURNED_AWAY));
+        Ok(Self { name, socket, address, tls, limit, slots, rejection_slots })
     }
 
-    /// The bare socket, for whoever serves it in another way.
+    /// The raw socket, for a caller that serves it itself.
     #[must_use]
     pub fn into_socket(self) -> TcpListener {
         self.socket
     }
 
-    /// Where it listens, with the port that the system chose.
+    /// The bound address, with the port that the system chose if the configured one was 0.
     #[must_use]
     pub const fn address(&self) -> SocketAddr {
         self.address
     }
 
-    /// The same as a URL.
+    /// The bound address as a URL.
     #[must_use]
     pub fn url(&self) -> String {
-        // Whoever reads it is on this machine, where nothing needs to be reachable by IPv6.
-        let everywhere = self.address.ip() == IpAddr::from(Ipv6Addr::UNSPECIFIED);
-        let host = if everywhere { Ipv4Addr::LOCALHOST.into() } else { self.address.ip() };
+        // The URL is for clients on this machine, which may have no IPv6, so `[::]` becomes 127.0.0.1.
+        let is_wildcard = self.address.ip() == IpAddr::from(Ipv6Addr::UNSPECIFIED);
+        let host = if is_wildcard { Ipv4Addr::LOCALHOST.into() } else { self.address.ip() };
         let scheme = if self.tls.is_some() { "https" } else { "http" };
         format!("{scheme}://{}", SocketAddr::new(host, self.address.port()))
     }
 
-    /// Its TLS, to read the files again.
+    /// Its TLS configuration, for reloading the certificate.
     #[must_use]
     pub fn tls(&self) -> Option<Arc<Tls>> {
         self.tls.clone()
     }
 
-    /// Accepts and serves until told to close, then waits for the open connections, WebSockets included.
+    /// Accepts and serves connections until shutdown, and then waits for the open ones, including WebSockets.
     pub async fn serve(self, app: App, runtime: Arc<dyn Runtime>, closing: Closing) {
         loop {
             let accepted = tokio::select! {
@@ -146,7 +143,7 @@ impl Listener {
                 accepted = self.socket.accept() => accepted,
             };
             match accepted {
-                Ok(accepted) => self.admit(accepted, &app, &runtime, &closing),
+                Ok((stream, peer)) => self.admit(stream, peer, &app, &runtime, &closing),
                 Err(error) => {
                     tracing::warn!(listener = self.name, %error, "failed to accept a connection");
                     runtime.sleep(Duration::from_millis(limits::ACCEPT_PAUSE_MS)).await;
@@ -155,55 +152,57 @@ impl Listener {
         }
         drop(self.socket);
         tokio::select! {
-            _all = self.places.acquire_many(self.limit) => {}
+            _all = self.slots.acquire_many(self.limit) => {}
             () = closing.now.cancelled() => {}
         }
     }
 
     fn admit(
         &self,
-        (stream, peer): (TcpStream, SocketAddr),
+        stream: TcpStream,
+        peer: SocketAddr,
         app: &App,
         runtime: &Arc<dyn Runtime>,
         closing: &Closing,
     ) {
-        let place = Arc::clone(&self.places).try_acquire_owned().ok();
-        let is_full = place.is_none();
-        let counted = match place.or_else(|| Arc::clone(&self.away).try_acquire_owned().ok()) {
-            Some(place) if is_full => Counted::away(place),
-            Some(place) => Counted::new(self.name, place),
+        let slot = Arc::clone(&self.slots).try_acquire_owned().ok();
+        let is_full = slot.is_none();
+        let counted = match slot.or_else(|| Arc::clone(&self.rejection_slots).try_acquire_owned().ok()) {
+            Some(slot) if is_full => Counted::rejected(slot),
+            Some(slot) => Counted::new(self.name, slot),
             None => {
                 metrics::shed("connections");
-                // Whoever speaks TLS could not read it.
-                let told = self.tls.is_none().then(|| stream.try_write(connection::full().as_bytes()));
-                return drop(told);
+                // A TLS client could not read a plain-text response.
+                let written =
+                    self.tls.is_none().then(|| stream.try_write(connection::rejection().as_bytes()));
+                return drop(written);
             }
         };
         let connection = Connection {
             name: self.name,
             stream,
-            // A socket for both kinds of addresses shows the old ones in new clothes.
+            // A dual-stack socket reports IPv4 peers as IPv4-mapped IPv6 addresses.
             peer: SocketAddr::new(peer.ip().to_canonical(), peer.port()),
             tls: self.tls.as_ref().map(|tls| tls.acceptor()),
             counted,
-            few: self.limit as usize / limits::KEEP_ALIVE_FREE,
+            min_free_slots: self.limit as usize / limits::KEEP_ALIVE_FREE,
             closing: closing.clone(),
         };
         if is_full {
             metrics::shed("connections");
-            return runtime.spawn(Box::pin(connection.turn_away(Arc::clone(runtime))));
+            return runtime.spawn(Box::pin(connection.reject(Arc::clone(runtime))));
         }
         metrics::listeners().accepted.with_label_values(&[self.name]).inc();
         runtime.spawn(Box::pin(connection.run(app.clone(), Arc::clone(runtime))));
     }
 }
 
-/// Listens at an address. That of every IPv6 address is for IPv4, too, and for IPv4 alone on a machine without the other.
+/// Binds a listening socket. `[::]` accepts IPv4 too, and falls back to `0.0.0.0` on a machine without IPv6.
 pub(super) fn open(address: SocketAddr) -> std::io::Result<std::net::TcpListener> {
-    let everywhere = address.ip() == IpAddr::from(Ipv6Addr::UNSPECIFIED);
+    let is_wildcard = address.ip() == IpAddr::from(Ipv6Addr::UNSPECIFIED);
     let listen = |address: SocketAddr| -> std::io::Result<std::net::TcpListener> {
         let socket = Socket::new(Domain::for_address(address), Type::STREAM, Some(Protocol::TCP))?;
-        if everywhere && address.is_ipv6() {
+        if is_wildcard && address.is_ipv6() {
             socket.set_only_v6(false)?;
         }
         socket.set_reuse_address(true)?;
@@ -213,7 +212,7 @@ pub(super) fn open(address: SocketAddr) -> std::io::Result<std::net::TcpListener
         Ok(socket.into())
     };
     match listen(address) {
-        Err(error) if everywhere && error.kind() != std::io::ErrorKind::AddrInUse => {
+        Err(error) if is_wildcard && error.kind() != std::io::ErrorKind::AddrInUse => {
             listen((Ipv4Addr::UNSPECIFIED, address.port()).into()).map_err(|_| error)
         }
         opened => opened,

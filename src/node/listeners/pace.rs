@@ -1,5 +1,7 @@
-//! What one connection is doing, and how long it may: reading the head of a request, or nothing. A proxy keeps connections for its next
-//! requests, and loses one that it sends just as this side gives up, so this side waits longer than proxies do, as long as there is room.
+//! The request head timeout and the idle timeout of a connection.
+//!
+//! A proxy reuses connections, and loses a request that it sends just as the server closes one. The idle
+//! timeout is therefore longer than those of common proxies, unless the listener is nearly full.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -11,24 +13,25 @@ use crate::runtime::Runtime;
 /// What a connection is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
-    /// The head of a request is awaited or under way.
+    /// It is waiting for a request head, or receiving one.
     Head = 0,
-    /// A request is being answered.
+    /// A request is being served.
     Busy = 1,
-    /// The last request was answered.
+    /// The last request has its response.
     Idle = 2,
-    /// It speaks another protocol, which has time-outs of its own.
+    /// It was upgraded to another protocol, which has its own timeouts.
     Upgraded = 3,
 }
 
-/// The phase with the time when it began, in one word: both halves of a connection look at it.
+/// A connection's phase and the time at which it began. They are packed into one atomic, because the I/O
+/// stream and the request handler both update them.
 pub(super) struct Pace {
     word: AtomicU64,
     runtime: Arc<dyn Runtime>,
 }
 
 impl Pace {
-    /// A new connection, whose first head is awaited.
+    /// Starts tracking a new connection, which waits for its first request head.
     pub(super) fn begin(runtime: Arc<dyn Runtime>) -> Arc<Self> {
         let pace = Self { word: AtomicU64::new(0), runtime };
         pace.enter(Phase::Head);
@@ -39,7 +42,7 @@ impl Pace {
         self.word.store(self.now() << 2 | phase as u64, Ordering::Relaxed);
     }
 
-    /// Milliseconds.
+    /// The monotonic time in milliseconds.
     fn now(&self) -> u64 {
         self.runtime.monotonic() / 1_000_000
     }
@@ -55,45 +58,46 @@ impl Pace {
         (phase, word >> 2)
     }
 
-    /// Bytes came.
+    /// Records that bytes were received.
     pub(super) fn read(&self) {
         if self.phase().0 == Phase::Idle {
             self.enter(Phase::Head);
         }
     }
 
-    /// Bytes went: an answer that is long or slow is no idleness.
+    /// Records that bytes were sent. This restarts the idle timer, so that a long or slow response is not cut
+    /// off.
     pub(super) fn wrote(&self) {
         if self.phase().0 == Phase::Idle {
             self.enter(Phase::Idle);
         }
     }
 
-    /// A whole head was read.
+    /// Records that a complete request head was received.
     pub(super) fn asked(&self) {
         self.enter(Phase::Busy);
     }
 
-    /// The answer begins.
+    /// Records that the response has started.
     pub(super) fn answered(&self, upgraded: bool) {
         self.enter(if upgraded { Phase::Upgraded } else { Phase::Idle });
     }
 
-    /// Ends when the connection has taken too long; sooner where few places are left.
+    /// Completes when the current phase has timed out. `crowded` tells whether the listener is nearly full.
     pub(super) async fn exceeded(&self, crowded: impl Fn() -> bool) {
         loop {
             let (phase, since) = self.phase();
-            let lasts = self.now().saturating_sub(since);
-            let most = match phase {
+            let elapsed = self.now().saturating_sub(since);
+            let timeout = match phase {
                 Phase::Head => limits::REQUEST_HEAD_MS,
                 Phase::Idle if crowded() => limits::REQUEST_HEAD_MS,
                 Phase::Idle => limits::KEEP_ALIVE_MS,
                 Phase::Busy | Phase::Upgraded => u64::MAX,
             };
-            if lasts >= most {
+            if elapsed >= timeout {
                 return;
             }
-            let wait = (most - lasts).min(limits::KEEP_ALIVE_LOOK_MS);
+            let wait = (timeout - elapsed).min(limits::KEEP_ALIVE_LOOK_MS);
             self.runtime.sleep(Duration::from_millis(wait)).await;
         }
     }

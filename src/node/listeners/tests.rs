@@ -1,4 +1,4 @@
-//! A listener over real sockets: its bound, its answer past it, and its drain.
+//! Tests a listener over real sockets: its connection limit, its shutdown and the reloading of certificates.
 
 use std::io;
 
@@ -18,7 +18,8 @@ fn open(connections: usize) -> Listener {
 }
 
 fn serve(listener: Listener) -> (SocketAddr, Closing, tokio::sync::oneshot::Receiver<()>) {
-    let (address, closing) = (listener.address(), Closing::default());
+    let address = listener.address();
+    let closing = Closing::default();
     let runtime = Real::start();
     let app = App::Http(Router::new().route("/", get(|| async { "hello" })));
     let (ended, end) = tokio::sync::oneshot::channel();
@@ -30,7 +31,7 @@ fn serve(listener: Listener) -> (SocketAddr, Closing, tokio::sync::oneshot::Rece
     (address, closing, end)
 }
 
-/// Asks for the page and answers the first line; an error when the connection is cut.
+/// Requests `/`, and returns the status line.
 async fn ask(stream: &mut TcpStream) -> io::Result<String> {
     stream.write_all(b"GET / HTTP/1.1\r\nhost: test\r\n\r\n").await?;
     let mut buffer = vec![0; 4096];
@@ -40,7 +41,7 @@ async fn ask(stream: &mut TcpStream) -> io::Result<String> {
 }
 
 #[tokio::test]
-async fn past_its_bound_a_connection_is_told_so_and_a_place_comes_back() {
+async fn a_connection_over_the_limit_is_rejected_until_a_slot_is_free() {
     let (address, closing, end) = serve(open(1));
     let mut first = TcpStream::connect(address).await.expect("connected");
     assert_eq!(ask(&mut first).await.expect("answered"), "HTTP/1.1 200 OK");
@@ -51,7 +52,7 @@ async fn past_its_bound_a_connection_is_told_so_and_a_place_comes_back() {
     let (head, body) = answer.split_once("\r\n\r\n").expect("a body");
     assert!(head.contains(&format!("content-length: {}", body.len())), "{answer}");
     drop(first);
-    // The place is free once the server has seen the end of the first connection.
+    // The slot is free once the server has noticed that the first connection closed.
     loop {
         let mut third = TcpStream::connect(address).await.expect("connected");
         if ask(&mut third).await.is_ok_and(|line| line == "HTTP/1.1 200 OK") {
@@ -63,7 +64,7 @@ async fn past_its_bound_a_connection_is_told_so_and_a_place_comes_back() {
 }
 
 #[tokio::test]
-async fn a_gentle_close_ends_idle_connections_and_frees_the_address() {
+async fn a_graceful_shutdown_closes_idle_connections_and_frees_the_address() {
     let (address, closing, end) = serve(open(10));
     let mut idle = TcpStream::connect(address).await.expect("connected");
     assert_eq!(ask(&mut idle).await.expect("answered"), "HTTP/1.1 200 OK");
@@ -75,7 +76,7 @@ async fn a_gentle_close_ends_idle_connections_and_frees_the_address() {
 }
 
 #[tokio::test]
-async fn a_taken_address_is_named() {
+async fn a_bind_error_names_the_setting_and_the_address() {
     let first = open(1);
     let mut config = Listen::default().public;
     config.address = first.address();
@@ -83,7 +84,7 @@ async fn a_taken_address_is_named() {
     assert!(error.starts_with("listen.public.address: cannot listen on 127.0.0.1:"), "{error}");
 }
 
-/// Writes a fresh self-signed pair over the two files and answers the certificate.
+/// Writes a new self-signed certificate and its key, and returns the certificate.
 fn certify(directory: &std::path::Path) -> rustls::pki_types::CertificateDer<'static> {
     let made = rcgen::generate_simple_self_signed(vec!["localhost".to_owned()]).expect("a certificate");
     std::fs::write(directory.join("chain.pem"), made.cert.pem()).expect("written");
@@ -91,7 +92,7 @@ fn certify(directory: &std::path::Path) -> rustls::pki_types::CertificateDer<'st
     made.cert.der().clone()
 }
 
-/// Whether a client that trusts only this certificate gets an answer.
+/// Whether a client that trusts only this certificate gets a response.
 async fn trusts(address: SocketAddr, certificate: &rustls::pki_types::CertificateDer<'static>) -> bool {
     let mut roots = rustls::RootCertStore::empty();
     roots.add(certificate.clone()).expect("a root");
@@ -108,7 +109,7 @@ async fn trusts(address: SocketAddr, certificate: &rustls::pki_types::Certificat
 }
 
 #[tokio::test]
-async fn a_certificate_is_swapped_while_running_and_a_bad_one_is_not() {
+async fn a_reload_activates_a_valid_certificate_and_rejects_an_invalid_one() {
     let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
     let directory = tempfile::tempdir().expect("a directory");
     let first = certify(directory.path());
@@ -122,7 +123,7 @@ async fn a_certificate_is_swapped_while_running_and_a_bad_one_is_not() {
     assert!(trusts(address, &first).await);
     assert!(!tls.reload().expect("nothing changed"));
     let scraped = String::from_utf8(crate::metrics::scrape()).expect("text");
-    // The end of what nobody has limited: January of the year 4096.
+    // The test certificate has rcgen's default expiry, in January 4096.
     let ends = "holdfast_certificate_ends_timestamp_seconds{listener=\"staff\"} 67090118400";
     assert!(scraped.contains(ends), "{scraped}");
 

@@ -1,4 +1,4 @@
-//! One HTTP request through a tunnel from an edge to a node, and each side of it. Never knows what the routes do.
+//! Both ends of a tunnel, which carries one HTTP request from an edge to a node.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use super::body;
 use crate::limits;
 use crate::runtime::Runtime;
 
-/// Answers the request.
+/// Serves the tunnel's request on the node.
 pub async fn serve(tunnel: impl AsyncRead + AsyncWrite + Unpin, router: Router, runtime: Arc<dyn Runtime>) {
     let service = hyper::service::service_fn(move |request: Request<Incoming>| {
         router.clone().oneshot(body::timed(request, &runtime))
@@ -30,7 +30,8 @@ pub async fn serve(tunnel: impl AsyncRead + AsyncWrite + Unpin, router: Router, 
     }
 }
 
-/// Sends the request; without an answer its outcome is unknown. Both bodies flow as they are read, and break off when `lost` ends.
+/// Sends a request from the edge. `None` means that no response arrived, so the outcome is unknown. Both
+/// bodies are streamed, and are aborted when `lost` completes.
 pub async fn send(
     tunnel: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
     request: Request,

@@ -1,5 +1,5 @@
-//! Certificates that can be swapped while running: the files are read again when they change, and a pair that does not
-//! work leaves the old one in force. [`Tls`] is that of a listener, [`Mutual`] that between nodes. Never prints a key.
+//! TLS certificates that are reloaded when their files change. If the new files are invalid, the old
+//! certificate stays active. [`Tls`] serves a listener, and [`Mutual`] the links between nodes.
 
 mod mutual;
 
@@ -19,32 +19,27 @@ pub use mutual::Mutual;
 /// Why a certificate cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum TlsError {
-    /// A file cannot be read or holds no PEM.
+    /// A file cannot be read, or is not valid PEM.
     #[error("{file}: {problem}")]
-    File {
-        /// Which.
-        file: PathBuf,
-        /// What is wrong.
-        problem: String,
-    },
-    /// The two do not fit together.
+    File { file: PathBuf, problem: String },
+    /// The certificate and the key do not match.
     #[error("the certificate and key cannot be used together: {0}")]
     Pair(#[from] rustls::Error),
-    /// What certificates of nodes shall be issued for is no name.
+    /// `tls_name` is not a valid server name.
     #[error("tls_name: {0}")]
     Name(String),
 }
 
-/// What is read from files again when they change.
+/// A TLS configuration that can be reloaded from its files.
 pub trait Renew: Send + Sync {
-    /// Reads the files again if they changed; `true` when what is new is in force.
+    /// Reloads the files if they have changed, and returns whether a new configuration is now active.
     fn reload(&self) -> Result<bool, TlsError>;
 }
 
-/// When the two files were changed last.
+/// The modification times of the certificate and the key.
 type Changed = (Option<SystemTime>, Option<SystemTime>);
 
-/// TLS of one listener.
+/// The TLS configuration of one listener.
 #[derive(Debug)]
 pub struct Tls {
     listener: &'static str,
@@ -55,14 +50,14 @@ pub struct Tls {
 }
 
 impl Tls {
-    /// Reads both files.
+    /// Loads the certificate and the key.
     pub fn open(listener: &'static str, certificate: &Path, key: &Path) -> Result<Self, TlsError> {
         let seen = Mutex::new(changed(certificate, key));
-        let config = ArcSwap::from(read(listener, (certificate, key))?);
+        let config = ArcSwap::from(read(listener, certificate, key)?);
         Ok(Self { listener, certificate: certificate.into(), key: key.into(), config, seen })
     }
 
-    /// For the next connection.
+    /// An acceptor with the current certificate.
     pub(super) fn acceptor(&self) -> TlsAcceptor {
         TlsAcceptor::from(self.config.load_full())
     }
@@ -74,7 +69,7 @@ impl Renew for Tls {
         if *self.seen.lock() == now {
             return Ok(false);
         }
-        self.config.store(read(self.listener, (&self.certificate, &self.key))?);
+        self.config.store(read(self.listener, &self.certificate, &self.key)?);
         *self.seen.lock() = now;
         Ok(true)
     }
@@ -88,8 +83,8 @@ fn changed_at(path: &Path) -> Option<SystemTime> {
     std::fs::metadata(path).and_then(|metadata| metadata.modified()).ok()
 }
 
-fn read(listener: &'static str, files: (&Path, &Path)) -> Result<Arc<ServerConfig>, TlsError> {
-    let (chain, private) = pair(files.0, files.1)?;
+fn read(listener: &'static str, certificate: &Path, key: &Path) -> Result<Arc<ServerConfig>, TlsError> {
+    let (chain, private) = pair(certificate, key)?;
     let ends = ends(&chain);
     let mut config = ServerConfig::builder().with_no_client_auth().with_single_cert(chain, private)?;
     tell_end(listener, ends);
@@ -97,13 +92,13 @@ fn read(listener: &'static str, files: (&Path, &Path)) -> Result<Arc<ServerConfi
     Ok(Arc::new(config))
 }
 
-/// When the first certificate of a chain ends, unix time.
+/// The earliest expiry among the certificates of a chain, in Unix seconds.
 fn ends(chain: &[CertificateDer<'_>]) -> Option<i64> {
     let read = chain.iter().filter_map(|one| x509_parser::parse_x509_certificate(one).ok());
     read.map(|(_, one)| one.validity().not_after.timestamp()).min()
 }
 
-/// Tells of the certificate that is in force from now on.
+/// Exports the expiry of the active certificate as a metric.
 fn tell_end(listener: &'static str, ends: Option<i64>) {
     if let Some(ends) = ends {
         crate::metrics::listeners().certificate_ends.with_label_values(&[listener]).set(ends);

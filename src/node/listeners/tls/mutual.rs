@@ -1,5 +1,5 @@
-//! Mutual TLS between nodes: one certificate for both directions, and the authorities whose certificates the other side must
-//! show. Connections that are there go on when the files change; the next ones use what is new. Never prints a key.
+//! Mutual TLS between nodes: one certificate for both directions, and the CAs for verifying the other side. A
+//! reload affects only new connections.
 
 use std::sync::Arc;
 use std::time::SystemTime;
@@ -13,24 +13,24 @@ use rustls::{ClientConfig, RootCertStore, ServerConfig};
 use super::super::super::config::PeerTls;
 use super::{Renew, TlsError, certificates, changed_at, ends, pair, problem, tell_end};
 
-/// When the files were changed last: certificate, key, authorities.
+/// The modification times of the certificate, the key and the CA file.
 type Changed = [Option<SystemTime>; 3];
 
-/// Both directions of one node.
+/// A node's TLS configuration for inbound and outbound peer connections.
 #[derive(Debug)]
 pub struct Mutual {
     files: PeerTls,
     seen: Mutex<Changed>,
-    /// For whoever connects to this node.
+    /// For inbound connections.
     inward: Mutex<Arc<ServerConfig>>,
-    /// For connections to other nodes.
+    /// For outbound connections.
     outward: Arc<DialerTls>,
-    /// What serves, once something does.
+    /// The peer port, once it is open. A reload updates it.
     port: Mutex<Option<Arc<Port>>>,
 }
 
 impl Mutual {
-    /// Reads the files.
+    /// Loads the files.
     pub fn open(files: PeerTls) -> Result<Self, TlsError> {
         let seen = Mutex::new(changed(&files));
         let (inward, outward) = read(&files)?;
@@ -40,17 +40,17 @@ impl Mutual {
         Ok(Self { files, seen, inward: Mutex::new(inward), outward, port: Mutex::default() })
     }
 
-    /// For a port, as it is now.
+    /// The current configuration for inbound connections.
     pub fn inward(&self) -> Arc<ServerConfig> {
         self.inward.lock().clone()
     }
 
-    /// For a dialer; follows the files.
+    /// The configuration for outbound connections, which every reload updates.
     pub fn outward(&self) -> Arc<DialerTls> {
         self.outward.clone()
     }
 
-    /// The port that follows the files from now on.
+    /// Registers the peer port, so that every reload updates it.
     pub fn serves(&self, port: Arc<Port>) {
         port.replace_tls(self.inward());
         *self.port.lock() = Some(port);
@@ -86,11 +86,12 @@ fn read(files: &PeerTls) -> Result<(Arc<ServerConfig>, Arc<ClientConfig>), TlsEr
     }
     let roots = Arc::new(roots);
     let (chain, key) = pair(&files.certificate, &files.key)?;
-    let theirs = WebPkiClientVerifier::builder_with_provider(roots.clone(), provider.clone());
-    let theirs = theirs.build().map_err(|error| problem(&files.ca, &error))?;
+    let verifier = WebPkiClientVerifier::builder_with_provider(roots.clone(), provider.clone());
+    let verifier = verifier.build().map_err(|error| problem(&files.ca, &error))?;
     let inward =
         ServerConfig::builder_with_provider(provider.clone()).with_safe_default_protocol_versions()?;
-    let inward = inward.with_client_cert_verifier(theirs).with_single_cert(chain.clone(), key.clone_key())?;
+    let inward =
+        inward.with_client_cert_verifier(verifier).with_single_cert(chain.clone(), key.clone_key())?;
     let outward = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
     let ends = ends(&chain);
     let outward = outward.with_root_certificates(roots).with_client_auth_cert(chain, key)?;
