@@ -1,15 +1,14 @@
-//! The names of all log fields, with what they hold. `tracing` wants them written out at each place; this list is what
-//! they are checked against and what `docs/reference/logs.md` shows. Never holds a value.
+//! Declares every log field with its description. `tracing` requires literal field names at each call, so a
+//! test checks those against this list. `docs/reference/logs.md` is generated from it.
 
-/// Target of audit lines: sign-ins, configuration changes, transcript reads, drains.
+/// The log target of audit lines, such as sign-ins, configuration changes, transcript reads and drains.
 pub const AUDIT: &str = "audit";
 
-/// One field.
+/// The declaration of one log field.
 #[derive(Clone, Copy, Debug)]
 pub struct Field {
-    /// Its name.
     pub name: &'static str,
-    /// What it holds.
+    /// Its description on the reference page.
     pub help: &'static str,
 }
 

@@ -1,5 +1,5 @@
-//! Log lines, traces and audit lines: how they look and where they go. Field names are declared in [`fields`]. Never
-//! sees chat text, userdata or a token: nobody hands it any.
+//! Sets up logs, audit lines and traces. Field names are declared in [`fields`]. Callers must never log chat
+//! text, userdata or a token.
 
 pub mod fields;
 mod targets;
@@ -26,9 +26,10 @@ const QUIET: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=w
                      openraft::core::heartbeat=off,openraft::core::raft_core=off,openraft::replication=off,\
                      rlibphonenumber=off";
 
-/// Logs as the settings say, from now to the end of the process. Keep the answer until the end: it sends what is left.
+/// Starts logging for the rest of the process. Keep the result until shutdown, and then call
+/// [`Traces::finish`].
 pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
-    let filter = heard(&settings.log.level);
+    let filter = log_filter(&settings.log.level);
     let lines = tracing_subscriber::fmt::layer()
         .with_writer(targets::Released(std::io::stderr))
         .with_ansi(std::io::stderr().is_terminal());
@@ -38,25 +39,25 @@ pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
     };
     let (traces, spans) = Traces::start(settings)?;
     let layers: Registry = tracing_subscriber::registry();
-    // A second subscriber in one process is a test that starts two nodes: the first one goes on.
+    // This fails if a test starts two nodes in one process. The first subscriber then stays active.
     let _ = layers.with(spans).with(lines.with_filter(filter)).try_init();
     Ok(traces)
 }
 
-/// What is written of all that is said. Without a hint on either filter every line of every library, down to the last `trace`,
-/// would be made ready for them to refuse.
-fn heard<S>(level: &str) -> impl Filter<S> + use<S> {
+/// The filter for log lines. Both parts need a maximum level hint; otherwise every `trace` call of every
+/// library would be evaluated just to be rejected.
+fn log_filter<S>(level: &str) -> impl Filter<S> + use<S> {
     let filter = EnvFilter::new(format!("{QUIET},{}", targets::expand(level)));
-    filter.and(filter_fn(keeps_secrets).with_max_level_hint(LevelFilter::TRACE))
+    filter.and(filter_fn(is_safe_to_log).with_max_level_hint(LevelFilter::TRACE))
 }
 
-/// Whether a line can be trusted to hold no content. Libraries know no chat: below `info` some print the frames and headers
-/// that pass through them, so there they are not heard, whatever the operator asked for.
-fn keeps_secrets(line: &Metadata<'_>) -> bool {
+/// Whether a line is safe to log. At `debug` and `trace`, some libraries print the frames and headers that
+/// they handle, so those levels are suppressed for libraries regardless of `log.level`.
+fn is_safe_to_log(line: &Metadata<'_>) -> bool {
     *line.level() <= Level::INFO || line.target().starts_with("holdfast") || line.target() == fields::AUDIT
 }
 
-/// Writes one audit line: who did what to whom. Never text of a chat.
+/// Logs an audit line with the actor, the action, its object and the outcome. None may contain chat text.
 pub fn audit(who: &str, what: &'static str, whom: &str, outcome: &'static str) {
     tracing::info!(target: fields::AUDIT, who, what, whom, outcome, "audit");
 }
@@ -66,8 +67,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_nobody_hears_is_not_even_asked_about() {
-        let hint = |level| Filter::<Registry>::max_level_hint(&heard(level));
+    fn the_filter_reports_its_maximum_level() {
+        let hint = |level| Filter::<Registry>::max_level_hint(&log_filter(level));
         assert_eq!(hint("info"), Some(LevelFilter::INFO));
         assert_eq!(hint("warn,holdfast=debug"), Some(LevelFilter::DEBUG));
     }
@@ -75,7 +76,8 @@ mod tests {
     #[test]
     fn failed_raft_requests_are_logged_only_when_their_module_is_named() {
         let logged = |level| {
-            let lines = tracing_subscriber::fmt::layer().with_writer(std::io::sink).with_filter(heard(level));
+            let lines =
+                tracing_subscriber::fmt::layer().with_writer(std::io::sink).with_filter(log_filter(level));
             tracing::subscriber::with_default(Registry::default().with(lines), || {
                 [
                     tracing::enabled!(target: "openraft::core::heartbeat::worker", Level::WARN),
@@ -91,10 +93,10 @@ mod tests {
     }
 
     #[test]
-    fn a_room_is_heard_by_its_name_in_the_map() {
+    fn released_targets_select_the_modules_of_other_crates() {
         assert!(std::any::type_name::<crate::shard::fence::CheckPace>().starts_with("holdfast_shard::"));
         let lines = tracing_subscriber::fmt::layer().with_writer(std::io::sink);
-        let lines = lines.with_filter(heard("info,holdfast::shard=debug,holdfast::edge=debug"));
+        let lines = lines.with_filter(log_filter("info,holdfast::shard=debug,holdfast::edge=debug"));
         tracing::subscriber::with_default(Registry::default().with(lines), || {
             assert!(tracing::enabled!(target: "holdfast_shard::membership", Level::DEBUG));
             assert!(tracing::enabled!(target: "holdfast_api::live", Level::DEBUG));

@@ -1,5 +1,5 @@
-//! Spans to an OTLP collector, when an endpoint is set. The exporter has a thread and a blocking client of its own;
-//! never runs on the async runtime, and never holds up a request.
+//! Exports spans to an OTLP collector, if an endpoint is set. The exporter has its own thread and a blocking
+//! client, so it never delays the async runtime or a request.
 
 use opentelemetry::trace::TracerProvider as _;
 use opentelemetry_otlp::{WithExportConfig as _, WithHttpConfig as _};
@@ -54,7 +54,7 @@ impl Traces {
         Ok((Self(Some(provider)), Some(layer)))
     }
 
-    /// Sends what is left; call from outside the async runtime.
+    /// Flushes the remaining spans. It must be called outside the async runtime.
     pub fn finish(self) {
         if let Some(Err(error)) = self.0.map(|provider| provider.shutdown()) {
             tracing::warn!(%error, "the last traces could not be sent");

@@ -1,11 +1,12 @@
-//! Who may use the routes of admins. Never tells why a token is wrong.
+//! Authorizes requests to the admin routes. An error never reveals why a token is invalid.
 
 use axum::http::{HeaderMap, StatusCode, header};
 
 use super::super::logs::audit;
 use super::{Inside, Ops, Person, Problem};
 
-/// The inside of the node, for an admin; `what` they wanted goes into the audit line of a refusal.
+/// Requires an admin, and returns the node's backend and the caller. `what` is the action in the audit line
+/// of a rejection.
 pub(super) fn admin<'a>(
     ops: &'a Ops,
     headers: &HeaderMap,

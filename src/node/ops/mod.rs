@@ -1,5 +1,5 @@
-//! The ops listener's routes: metrics, probes, and for admins the contact center's configuration and the cluster. Never
-//! answers a route of customers or agents.
+//! The routes of the ops listener: metrics, probes, and the admin routes for the configuration and the
+//! cluster. It serves no route of customers or agents.
 
 mod admin;
 mod body;
@@ -47,18 +47,18 @@ use crate::shard::api::StaffRouter;
 pub use cluster::ClusterAdmin;
 pub use problem::Problem;
 
-/// Who asks, as the edge's tokens and keys say.
+/// An authenticated caller.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Person {
     /// For the audit line: a sign-in name or the name of a key.
     pub name: String,
-    /// Whether the role admin is among theirs.
+    /// Whether the caller has the admin role.
     pub admin: bool,
 }
 
-/// Verifies what stands after `Authorization: Bearer`.
+/// Authenticates the bearer token of a request.
 pub trait Admit: Send + Sync + 'static {
-    /// The person, or `None` for a token or key that is wrong or expired.
+    /// The caller, or `None` if the token or key is invalid or expired.
     fn admit(&self, bearer: &str) -> Option<Person>;
 
     /// Where a request came from, for audit entries.
@@ -67,22 +67,22 @@ pub trait Admit: Send + Sync + 'static {
     }
 }
 
-/// Whether the node can do its work, beyond its phase: `Err` says why not.
+/// A readiness check in addition to the lifecycle phase. The error says why the node is not ready.
 pub type Check = Arc<dyn Fn() -> Result<(), String> + Send + Sync>;
 
-/// What admin routes reach; set once the store is open.
+/// The backend of the admin routes, which is available once the store is open.
 pub struct Inside {
-    /// The door to the configuration.
+    /// Reads and applies the configuration.
     pub router: Arc<dyn StaffRouter>,
     /// The file store, if there is one.
     pub files: Option<Files>,
     /// The messaging channels.
     pub channels: Option<Arc<Channels>>,
-    /// Verifies admins.
+    /// Authenticates callers.
     pub admit: Arc<dyn Admit>,
-    /// The cluster that this node is a member of, if it is.
+    /// `None` on a single node.
     pub cluster: Option<Arc<dyn ClusterAdmin>>,
-    /// Whether admins may drill this node.
+    /// Whether drills are enabled.
     pub drills: bool,
     /// The routes under `/v1/admin`.
     pub admin_api: Router,
@@ -90,31 +90,30 @@ pub struct Inside {
     pub audit_log: Option<AuditLog>,
 }
 
-/// What the ops routes share.
+/// The shared state of the ops routes.
 #[derive(Clone)]
 pub struct Ops {
     life: Lifecycle,
     runtime: Arc<dyn Runtime>,
     inside: Arc<OnceLock<Inside>>,
-    /// Asked by `/readyz`.
+    /// The additional check of `/readyz`.
     check: Arc<OnceLock<Check>>,
     drill: drill::Held,
 }
 
 impl Ops {
-    /// The ops routes of a node that has not started yet.
+    /// The state of a node that has not started yet.
     #[must_use]
     pub fn new(life: Lifecycle, runtime: Arc<dyn Runtime>) -> Self {
-        let (inside, check, drill) = Default::default();
-        Self { life, runtime, inside, check, drill }
+        Self { life, runtime, inside: Arc::default(), check: Arc::default(), drill: drill::Held::default() }
     }
 
-    /// From now on `/readyz` asks this.
+    /// Sets the additional check of `/readyz`.
     pub fn checks(&self, check: Check) {
         let _ = self.check.set(check);
     }
 
-    /// From now on admin routes answer.
+    /// Enables the admin routes.
     pub fn open(&self, inside: Inside) {
         let router = Arc::clone(&inside.router);
         metrics::before_scrape(move || {
@@ -124,7 +123,7 @@ impl Ops {
         let _ = self.inside.set(inside);
     }
 
-    /// The routes; of an edge those that tell of itself.
+    /// The routes for this role. An edge has only metrics and probes.
     pub fn router(&self, role: Role) -> Router {
         let probes = Router::new()
             .route("/metrics", get(metrics_page))
@@ -199,7 +198,7 @@ async fn metrics_page() -> ([(&'static str, &'static str); 1], Vec<u8>) {
     ([("content-type", "text/plain; version=0.0.4; charset=utf-8")], metrics::scrape())
 }
 
-/// Counts each request by how it ended, and gives its id back.
+/// Counts each request by its outcome, and copies its id to the response.
 async fn count(State(ops): State<Ops>, request: Request, next: Next) -> Response {
     let began = ops.runtime.monotonic();
     let id = request.headers().get(REQUEST_ID).cloned();

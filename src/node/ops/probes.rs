@@ -1,5 +1,4 @@
-//! The two probes. Live means that the process answers; ready means that it takes traffic. Neither needs a token, and
-//! neither says more than that.
+//! The liveness and readiness probes. They need no authentication, so they reveal only the process's state.
 
 use axum::Json;
 use axum::extract::State;
@@ -9,7 +8,7 @@ use serde::Serialize;
 use super::super::lifecycle::Phase;
 use super::Ops;
 
-/// What a probe is told.
+/// The response of `/readyz`.
 #[derive(Debug, Serialize)]
 pub(super) struct Answer {
     ready: bool,
@@ -18,12 +17,12 @@ pub(super) struct Answer {
     reason: Option<String>,
 }
 
-/// The process answers.
+/// Succeeds whenever the process responds.
 pub(super) async fn live() -> &'static str {
     "live\n"
 }
 
-/// The node takes traffic, or why not.
+/// Reports whether the node accepts traffic, with the reason if it does not.
 pub(super) async fn ready(State(ops): State<Ops>) -> (StatusCode, Json<Answer>) {
     let phase = ops.life.phase();
     let check = ops.check.get().map_or(Ok(()), |check| check());

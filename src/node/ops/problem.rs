@@ -1,11 +1,12 @@
-//! A refusal of the ops listener as problem+json, in the shape that all surfaces use. Never decides a refusal.
+//! The errors of the ops listener, as `application/problem+json` in the same shape as those of the other
+//! APIs.
 
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// A refusal; boxed, because it is the rare half of many results.
+/// An error response. It is boxed to keep the `Result`s that contain it small.
 #[derive(Clone, Debug)]
 pub struct Problem(Box<Body>);
 
@@ -29,7 +30,7 @@ pub(super) struct Body {
 }
 
 impl Problem {
-    /// A refusal with its code and what to do.
+    /// An error with its status, its code and a message that says what to do.
     pub fn new(status: StatusCode, code: &'static str, detail: impl Into<String>) -> Self {
         Self(Box::new(Body {
             kind: format!("/problems/{code}"),
@@ -43,14 +44,14 @@ impl Problem {
         }))
     }
 
-    /// With one line for each thing that is wrong.
+    /// Adds one line per validation error.
     #[must_use]
     pub fn findings(mut self, findings: Vec<String>) -> Self {
         self.0.findings = findings;
         self
     }
 
-    /// With the version of the configuration that is in force.
+    /// Adds the active version of the configuration.
     #[must_use]
     pub fn version(mut self, version: u64) -> Self {
         self.0.version = Some(version);
@@ -61,7 +62,7 @@ impl Problem {
         self.0.status >= 500
     }
 
-    /// With the seconds after which to ask again.
+    /// Adds a `Retry-After` header.
     #[must_use]
     pub fn retry(mut self, seconds: u32) -> Self {
         self.0.retry = Some(seconds);

@@ -1,4 +1,4 @@
-//! The ops routes before the store is open: probes and metrics answer, admin routes say "starting".
+//! Tests the ops routes before the store is open: probes and metrics respond, and admin routes return 503.
 
 use axum::body::{Body, to_bytes};
 use axum::http::Request;
@@ -45,7 +45,7 @@ async fn probes_follow_the_phase() {
 }
 
 #[tokio::test]
-async fn what_is_not_there_is_a_problem() {
+async fn unknown_and_unavailable_routes_return_problems() {
     let router = Ops::new(Lifecycle::default(), Real::start()).router(Role::Node);
     let (status, body) = get_from(&router, "/v1/sessions").await;
     assert_eq!(status, StatusCode::NOT_FOUND);
@@ -64,7 +64,7 @@ async fn requests_of_the_ops_listener_are_counted() {
 }
 
 #[tokio::test]
-async fn an_edge_tells_of_itself_and_has_no_route_for_admins() {
+async fn an_edge_serves_probes_and_metrics_but_no_admin_routes() {
     let router = Ops::new(Lifecycle::default(), Real::start()).router(Role::Edge);
     assert_eq!(get_from(&router, "/livez").await.0, StatusCode::OK);
     assert_eq!(get_from(&router, "/metrics").await.0, StatusCode::OK);

@@ -1,5 +1,5 @@
-//! The cluster over HTTP, for admins: how it stands, and what an operator may do to it. Each change writes an audit line.
-//! Never decides whether a change may be: [`ClusterAdmin`] does.
+//! The admin routes that report the cluster's status and change its nodes. Each change is audited.
+//! [`ClusterAdmin`] decides whether a change is allowed.
 
 mod page;
 mod report;
@@ -23,9 +23,9 @@ use crate::shard::api::Wait;
 
 pub use report::{Node, Phase, Raft, Report, Shard, Store, Takeover};
 
-/// The cluster as operators reach it.
+/// The operations on a cluster that are available to admins.
 pub trait ClusterAdmin: Send + Sync + 'static {
-    /// How it stands, as this node sees it.
+    /// The cluster's status, as this node sees it.
     fn report(&self) -> Report;
 
     /// The report after a test read, which finds a store outage before the circuit breaker does.
@@ -33,25 +33,25 @@ pub trait ClusterAdmin: Send + Sync + 'static {
         Box::pin(std::future::ready(self.report()))
     }
 
-    /// Does something to a node of it; whether that changed anything.
+    /// Performs an operation on a node, and returns whether it changed anything.
     fn act(&self, act: Act, node: &str) -> Wait<Result<bool, Unable>>;
 }
 
-/// What an operator may do to a node.
+/// An operation on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Act {
-    /// Let it vote on the map.
+    /// Makes it a Raft voter.
     Promote,
-    /// Let it give its shards away and take none.
+    /// Makes it hand over its shards and accept no new ones.
     Drain,
-    /// Let it take shards again, in a new life.
+    /// Lets it accept shards again, as a new incarnation.
     Undrain,
-    /// Drop a node that is gone for good.
+    /// Removes a permanently stopped node.
     Remove,
 }
 
 impl Act {
-    /// The word of its route and command.
+    /// Its name in the route and on the command line.
     #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
@@ -62,8 +62,8 @@ impl Act {
         }
     }
 
-    /// For the audit line.
-    const fn deed(self) -> &'static str {
+    /// The action in the audit line.
+    const fn audit_action(self) -> &'static str {
         match self {
             Self::Promote => "promote a node",
             Self::Drain => "drain a node",
@@ -73,42 +73,40 @@ impl Act {
     }
 }
 
-/// Why something was not done to a node.
+/// Why an operation on a node failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unable {
-    /// Nobody of this name is known.
     #[error("no node has this name")]
     NoSuchNode,
-    /// It would do harm, or makes no sense now.
+    /// The operation is unsafe or pointless in the cluster's current state.
     #[error("{0}")]
     NotNow(String),
-    /// It may have been done.
+    /// The outcome is unknown.
     #[error("{0}; the change may still take effect: check the status, then retry")]
     Unknown(String),
 }
 
-/// Which node.
+/// The request body of an operation.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Whom {
     node: String,
 }
 
-/// What an act came to.
+/// The response to an operation.
 #[derive(Debug, Serialize)]
 struct Acted {
     node: String,
-    /// `done`, or `unchanged` when it was so before.
+    /// `done`, or `unchanged` if the node was already in that state.
     outcome: &'static str,
 }
 
-/// The routes.
 pub(super) fn routes() -> Router<Ops> {
     let all = [Act::Promote, Act::Drain, Act::Undrain, Act::Remove];
     let router = page::routes().route("/cluster.json", get(status));
     all.into_iter().fold(router, |router, what| {
-        let asked = move |ops, trail, headers, body| act(what, (ops, trail, headers, body));
-        router.route(&format!("/cluster/{}", what.word()), post(asked))
+        let handler = move |ops, trail, headers, body| act(what, ops, trail, headers, body);
+        router.route(&format!("/cluster/{}", what.word()), post(handler))
     })
 }
 
@@ -121,9 +119,12 @@ async fn status(State(ops): State<Ops>, uri: Uri, headers: HeaderMap) -> Result<
 
 async fn act(
     what: Act,
-    (State(ops), trail, headers, body): (State<Ops>, Trail, HeaderMap, String),
+    State(ops): State<Ops>,
+    trail: Trail,
+    headers: HeaderMap,
+    body: String,
 ) -> Result<Json<Acted>, Problem> {
-    let (inside, person) = admin(&ops, &headers, what.deed())?;
+    let (inside, person) = admin(&ops, &headers, what.audit_action())?;
     let cluster = cluster_admin(inside)?;
     let whom: Whom = serde_json::from_str(&body).map_err(|error| {
         let detail = format!("the body must name a node, such as {{\"node\":\"n1\"}}: {error}");
@@ -135,7 +136,7 @@ async fn act(
         Err(Unable::Unknown(_)) => "unknown",
         Err(_) => "refused",
     };
-    audit(&person.name, what.deed(), &whom.node, outcome);
+    audit(&person.name, what.audit_action(), &whom.node, outcome);
     let done = done.map_err(|error| problem(&error));
     let event =
         trail.event(&person, "cluster_change").object(format!("node:{}", whom.node)).detail(what.word());

@@ -1,5 +1,5 @@
-//! The page of the cluster: files of `web/`, compiled in, under a policy that lets them load nothing from elsewhere. It
-//! holds no figure: what it shows it asks `/cluster.json` for, with the token of whoever looks at it.
+//! Serves the cluster status page from files that are compiled in. The files hold no data: the page fetches
+//! `/cluster.json` with the viewer's token.
 
 use axum::Router;
 use axum::http::{HeaderValue, header};
@@ -8,7 +8,7 @@ use axum::routing::get;
 
 use super::super::Ops;
 
-/// One file: its path, its kind, its text.
+/// A file's path, content type and content.
 type File = (&'static str, &'static str, &'static str);
 
 const FILES: [File; 4] = [
@@ -18,11 +18,12 @@ const FILES: [File; 4] = [
     ("/assets/style.css", "text/css; charset=utf-8", include_str!("../../../../web/ops/style.css")),
 ];
 
-/// Nobody may frame a page into which a token is typed.
+/// The content security policy. It forbids other origins, and also framing, because a token is typed into the
+/// page.
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; \
                       form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-/// The page and its files.
+/// The routes of the page and its assets.
 pub(super) fn routes() -> Router<Ops> {
     let route =
         |router: Router<Ops>, file: File| router.route(file.0, get(move || async move { answer(file) }));

@@ -1,31 +1,30 @@
-//! The cluster as `/cluster.json` tells it and the command line reads it. Additions are optional fields, so that command
-//! lines of other releases understand it. Never holds anything of a conversation.
+//! The cluster report that `/cluster.json` returns and the command line reads. New fields must be optional,
+//! so that commands and nodes of different releases work together. It contains no conversation data.
 
 use serde::{Deserialize, Serialize};
 
 /// The cluster as one node sees it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Report {
-    /// The node that was asked.
+    /// The name of the reporting node.
     pub node: String,
     /// Its release.
     pub release: String,
-    /// Its clock, milliseconds since 1970.
+    /// Its current time, in Unix milliseconds.
     pub at: u64,
-    /// The life of the Raft log.
+    /// The cluster's generation, which changes with each bootstrap.
     pub generation: u32,
-    /// The level of stored and spoken things that all nodes understand.
+    /// The cluster's storage level, which all nodes support.
     pub level: u32,
-    /// The agreement on the map.
     pub raft: Raft,
-    /// All nodes that the map or the members know, by name.
+    /// All nodes in the ownership map or the Raft membership, sorted by name.
     pub nodes: Vec<Node>,
-    /// All shards, by number.
+    /// All shards, sorted by number.
     pub shards: Vec<Shard>,
     /// Edges that are connected to this node.
     #[serde(default)]
     pub edges: usize,
-    /// Takeovers and hand-overs that this node saw, oldest first.
+    /// The takeovers and handovers that this node saw, oldest first.
     pub takeovers: Vec<Takeover>,
     /// The cluster's name.
     #[serde(default)]
@@ -45,60 +44,58 @@ pub struct Store {
     pub error: Option<String>,
 }
 
-/// How the agreement on the map stands, as the node sees it.
+/// The state of Raft on the reporting node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Raft {
-    /// The term.
     pub term: u64,
-    /// Who leads.
+    /// The leader's name.
     pub leader: Option<String>,
-    /// Whether who votes is being changed: until that is over, a majority of those who voted before is needed, too.
+    /// Whether a membership change is in progress. Until it ends, a majority of the old voters is needed too.
     #[serde(default)]
     pub changing: bool,
-    /// The last entry of the node's log.
+    /// The index of the last entry in the node's log.
     pub last_log: u64,
-    /// The last one that it knows to be committed.
+    /// The index of the last entry that it knows to be committed.
     pub committed: u64,
-    /// The one that its map stands at.
+    /// The index of the last entry that was applied to its ownership map.
     pub applied: u64,
-    /// The one that its snapshot stands at.
+    /// The index of the last entry in its snapshot.
     pub snapshot: u64,
-    /// Milliseconds since a majority last answered; the leader knows it.
+    /// Milliseconds since a quorum last responded. Only the leader reports it.
     pub quorum_silent_ms: Option<u64>,
-    /// Why the node has left the agreement by itself: it must be started again.
+    /// The fatal error that stopped Raft on this node, which must then be restarted.
     pub failed: Option<String>,
 }
 
 /// One node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Node {
-    /// Its name.
     pub name: String,
-    /// Its newest life; 0 for a member that has not joined the map yet.
+    /// Its latest incarnation; 0 for a Raft member that is not in the ownership map yet.
     pub incarnation: u64,
     /// `up`, `draining`, `deposed`, `gone`, or `joining`.
     pub state: String,
-    /// Why that life ended.
+    /// Why that incarnation ended.
     pub ended: Option<String>,
     /// Its failure domain.
     pub zone: String,
-    /// Where other nodes reach it.
+    /// Its advertised peer address.
     pub peer: String,
-    /// Its other doors, each as `name=address`.
+    /// Its other listeners, each as `name=address`.
     pub doors: Vec<String>,
-    /// Whether it votes on the map.
+    /// Whether it is a Raft voter.
     pub votes: bool,
-    /// Whether it receives the map without a vote.
+    /// Whether it is a Raft learner, which receives the log but does not vote.
     pub learns: bool,
-    /// Whether it leads, as far as the asked node knows.
+    /// Whether the reporting node regards it as the leader.
     pub leads: bool,
-    /// Shards that it owns.
+    /// The number of shards that it owns.
     pub shards: usize,
-    /// The highest level that its release understands.
+    /// The highest storage level that its release supports.
     pub level: u32,
-    /// Raft entries that it lacks; the leader knows it.
+    /// The number of Raft entries that it lacks. Only the leader reports it.
     pub lag: Option<u64>,
-    /// How the asked node's link to it fares; none for that node itself, and where no link is kept.
+    /// The state of the reporting node's link to it; `None` for that node itself, or if there is no link.
     pub link: Option<String>,
 }
 
@@ -107,42 +104,42 @@ pub struct Node {
 pub struct Shard {
     /// Its number.
     pub shard: u16,
-    /// Its owner; none while nobody is up.
+    /// Its owner; `None` while no node is up.
     pub owner: Option<String>,
-    /// Since which epoch, `generation.counter`.
+    /// The owner's epoch, as `generation.counter`.
     pub epoch: String,
 }
 
-/// One takeover or hand-over.
+/// One takeover or handover.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Takeover {
     /// `takeover` or `hand_over`.
     pub what: String,
     /// The node that lost the shards.
     pub node: String,
-    /// Its life that did.
+    /// The incarnation that lost them.
     pub incarnation: u64,
-    /// Why that life ended.
+    /// Why that incarnation ended.
     pub why: Option<String>,
-    /// Whether the asked node itself found that it was gone.
+    /// Whether the reporting node detected the failure itself.
     pub found_here: bool,
-    /// When it began, milliseconds since 1970.
+    /// When it began, in Unix milliseconds.
     pub at: u64,
-    /// Shards that changed their owner.
+    /// The number of shards that changed their owner.
     pub shards: usize,
-    /// Those that came to the asked node.
+    /// How many of those the reporting node received.
     pub gained: usize,
-    /// Sessions in those.
+    /// The number of sessions in the received shards.
     pub sessions: usize,
-    /// Phases that are over, in order.
+    /// The completed phases, in order.
     pub phases: Vec<Phase>,
 }
 
-/// A phase that is over.
+/// A completed phase of a takeover.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Phase {
     /// `deposed`, `fenced`, `read`, `acknowledged`.
     pub phase: String,
-    /// When it was over, milliseconds since the beginning.
+    /// Milliseconds from the start of the takeover to the end of the phase.
     pub ms: f64,
 }

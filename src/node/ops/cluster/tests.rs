@@ -12,7 +12,7 @@ use super::*;
 use crate::runtime::Real;
 use crate::shard::api::StaffRouter;
 
-/// Knows `n1`; `n2` is asked at the wrong moment, and of `n3` nothing is certain.
+/// Operations succeed for `n1`, are rejected for `n2`, and have an unknown outcome for `n3`.
 #[derive(Default)]
 struct Recorder(Mutex<Vec<(Act, String)>>);
 
@@ -46,10 +46,10 @@ impl ClusterAdmin for Recorder {
     }
 }
 
-/// `admin` is one, `ann` is known, nobody else is.
-struct Known;
+/// Accepts the tokens `admin`, which has the admin role, and `ann`, which does not.
+struct TestTokens;
 
-impl Admit for Known {
+impl Admit for TestTokens {
     fn admit(&self, bearer: &str) -> Option<Person> {
         let admin = bearer == "admin";
         (admin || bearer == "ann").then(|| Person { name: bearer.to_owned(), admin })
@@ -61,7 +61,7 @@ async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
     let ops = Ops::new(Lifecycle::default(), runtime.clone());
     ops.open(Inside {
         router: router().await,
-        admit: Arc::new(Known),
+        admit: Arc::new(TestTokens),
         cluster,
         files: None,
         channels: None,
@@ -72,7 +72,7 @@ async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
     ops.router(Role::Node)
 }
 
-/// The way to the conversations of a node that is never asked anything here.
+/// A router that `Inside` requires, and that these tests never call.
 async fn router() -> Arc<dyn StaffRouter> {
     crate::shard::start(Real::start(), crate::node::temporary_store::store(), 1)
         .await
@@ -104,7 +104,7 @@ const ROUTES: [(&str, &str); 5] = [
 ];
 
 #[tokio::test]
-async fn nobody_but_an_admin_sees_or_changes_the_cluster() {
+async fn only_an_admin_can_read_or_change_the_cluster() {
     let recorder = Arc::<Recorder>::default();
     let router = ops(Some(recorder.clone())).await;
     for route in ROUTES {
@@ -121,7 +121,7 @@ async fn nobody_but_an_admin_sees_or_changes_the_cluster() {
 }
 
 #[tokio::test]
-async fn what_is_not_done_says_why() {
+async fn each_outcome_of_an_operation_has_its_status_and_code() {
     let router = ops(Some(Arc::<Recorder>::default())).await;
     let drain = ("POST", "/cluster/drain");
     for (body, status, code) in [
@@ -140,7 +140,7 @@ async fn what_is_not_done_says_why() {
 }
 
 #[tokio::test]
-async fn a_node_without_a_cluster_says_so() {
+async fn a_single_node_rejects_the_cluster_routes() {
     let router = ops(None).await;
     for route in ROUTES {
         let (status, text) = ask(&router, route, "admin", r#"{"node":"n1"}"#).await;
@@ -150,7 +150,7 @@ async fn a_node_without_a_cluster_says_so() {
 }
 
 #[tokio::test]
-async fn the_page_finds_its_files_and_holds_nothing_in_itself() {
+async fn the_page_has_its_assets_and_no_inline_code() {
     let router = ops(None).await;
     let (status, page) = ask(&router, ("GET", "/cluster"), "", "").await;
     assert_eq!(status, StatusCode::OK);

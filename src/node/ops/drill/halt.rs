@@ -1,6 +1,6 @@
-//! Makes this process stand still for a while, as a machine does that is out of breath: a second process of the same program takes
-//! hold of all of its threads, as a debugger would. The kernel lets go of them when that one ends, however it ends, so that no
-//! drill leaves a node standing still. SIGSTOP would need somebody to end it, and the first process of a container does not heed it.
+//! Freezes this process temporarily, to simulate a hung machine. A helper process of the same binary stops
+//! all threads with ptrace. The kernel resumes them when the helper exits for any reason, so a drill cannot
+//! leave a node frozen. SIGSTOP would need someone to send SIGCONT, and PID 1 of a container ignores it.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -16,27 +16,28 @@ use rustix::process::{PTracer, set_ptracer};
 use crate::limits::DRILL_SOON_MS;
 use crate::runtime::{Runtime, oneshot};
 
-/// What the second process says when it may take hold.
+/// The line that the helper prints once it has attached.
 const READY: &str = "ready";
-/// How often, and with which pause, it tries to: this process has to allow it first.
-const TRIES: (u32, Duration) = (50, Duration::from_millis(20));
+/// The helper retries attaching, because the node may not have allowed it yet.
+const ATTACH_RETRIES: u32 = 50;
+const ATTACH_PAUSE: Duration = Duration::from_millis(20);
 
-/// Ends when it is certain that this process is about to stand still, or with the reason why it will not.
+/// Starts the helper. Returns once the freeze is certain to follow, or with the reason why it failed.
 pub(super) async fn begin(runtime: &Arc<dyn Runtime>, within: Duration) -> Result<(), String> {
-    let (said, hears) = oneshot::channel();
+    let (sender, receiver) = oneshot::channel();
     runtime.beside(Box::new(move || {
         let mut helper = match helper(within) {
             Ok(helper) => helper,
-            // Whoever asked may be gone by now.
-            Err(why) => return drop(said.send(Err(why))),
+            // The caller may have been canceled.
+            Err(why) => return drop(sender.send(Err(why))),
         };
-        let _ = said.send(Ok(()));
+        let _ = sender.send(Ok(()));
         let _ = helper.wait();
     }));
-    hears.await.unwrap_or_else(|_| Err("the node is shutting down".to_owned()))
+    receiver.await.unwrap_or_else(|_| Err("the node is shutting down".to_owned()))
 }
 
-/// The second process, once it is ready.
+/// Spawns the helper, and waits until it has attached.
 fn helper(within: Duration) -> Result<Child, String> {
     let mut helper = Command::new("/proc/self/exe")
         .args(["hold", &std::process::id().to_string(), &within.as_millis().to_string()])
@@ -46,34 +47,36 @@ fn helper(within: Duration) -> Result<Child, String> {
         .stderr(Stdio::null())
         .spawn()
         .map_err(|error| format!("cannot start the helper process: {error}"))?;
-    // Where only a parent may take hold of a process, this one is allowed to by name; elsewhere that is not needed.
+    // Yama may allow only ancestors to trace a process, so permit the helper explicitly. Without Yama, this
+    // call fails harmlessly.
     let _ = set_ptracer(PTracer::ProcessID(rustix::process::Pid::from_child(&helper)));
-    let mut said = String::new();
+    let mut line = String::new();
     if let Some(out) = helper.stdout.take() {
-        let _ = BufReader::new(out).read_line(&mut said);
+        let _ = BufReader::new(out).read_line(&mut line);
     }
-    if said.trim() == READY {
+    if line.trim() == READY {
         return Ok(helper);
     }
     let _ = helper.wait();
-    Err(format!("the system does not allow another process to freeze this one: {}", said.trim()))
+    Err(format!("the system does not allow another process to freeze this one: {}", line.trim()))
 }
 
-/// The second process: holds every thread of `node` for a while and ends, which sets them free.
+/// The helper's main function: stops every thread of `node` for the duration `within`. They resume when the
+/// helper exits.
 ///
 /// # Errors
-/// If the system does not let it.
+/// The system does not allow tracing the node.
 #[expect(clippy::disallowed_methods, reason = "a process of its own, which does nothing but wait")]
 pub fn hold(node: i32, within: Duration) -> Result<(), Errno> {
     let node = Pid::from_raw(node);
     let mut held = BTreeSet::new();
-    let mut tries = 0..TRIES.0;
+    let mut tries = 0..ATTACH_RETRIES;
     while let Err(error) = ptrace::seize(node, ptrace::Options::empty()) {
         if error != Errno::EPERM || tries.next().is_none() {
             println!("{error}");
             return Err(error);
         }
-        std::thread::sleep(TRIES.1);
+        std::thread::sleep(ATTACH_PAUSE);
     }
     println!("{READY}");
     let _ = std::io::stdout().flush();
@@ -81,19 +84,19 @@ pub fn hold(node: i32, within: Duration) -> Result<(), Errno> {
     let began = Instant::now();
     ptrace::interrupt(node)?;
     held.insert(node.as_raw());
-    // Threads that still run may start others.
+    // Threads that are still running may spawn new ones.
     while hold_more(node, &mut held) {}
     std::thread::sleep(within.saturating_sub(began.elapsed()));
     Ok(())
 }
 
-/// Takes hold of threads that are not held yet; whether there were any.
+/// Stops the threads that are not in `held` yet, and returns whether there were any.
 fn hold_more(node: Pid, held: &mut BTreeSet<i32>) -> bool {
     let threads = std::fs::read_dir(format!("/proc/{node}/task")).into_iter().flatten().flatten();
     let threads = threads.filter_map(|entry| entry.file_name().to_str()?.parse::<i32>().ok());
     let new: Vec<i32> = threads.filter(|thread| held.insert(*thread)).collect();
     for thread in new.iter().copied().map(Pid::from_raw) {
-        // One that has ended meanwhile stands still, too.
+        // The thread may have exited meanwhile.
         let _ = ptrace::seize(thread, ptrace::Options::empty()).and_then(|()| ptrace::interrupt(thread));
     }
     !new.is_empty()

@@ -29,36 +29,36 @@ use crate::limits::DRILL_MS;
 use fault::Fault;
 pub use halt::hold;
 
-/// For the audit line.
+/// The action in audit lines.
 const WHAT: &str = "drill";
 
-/// What a drill asks for.
+/// The request body of `POST /v1/drill`.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Asked {
-    /// Names the drill; while one is at work, others are refused.
+    /// Identifies the drill. While one is running, others are rejected.
     drill: String,
     #[serde(rename = "harm")]
     fault: Fault,
-    /// For how long, milliseconds.
+    /// The fault's duration.
     for_ms: u64,
 }
 
-/// The drill at work.
+/// The drill that holds this node's lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Holder {
     drill: String,
     by: String,
-    /// Nanoseconds of the runtime until which others are kept away.
+    /// When the lock expires, in monotonic nanoseconds.
     until: u64,
 }
 
-/// Who drills this node now.
+/// The lock that allows only one drill at a time on this node.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Held(Arc<Mutex<Option<Holder>>>);
 
 impl Held {
-    /// Keeps others away until then, or says who is here already.
+    /// Acquires or extends the lock. Fails with the holder if another drill has it.
     fn take(&self, now: u64, new: Holder) -> Result<(), Holder> {
         let mut held = self.0.lock();
         match held.as_mut().filter(|other| now < other.until) {
@@ -86,19 +86,18 @@ impl Held {
 /// The response of `GET /v1/drill`.
 #[derive(Debug, Serialize)]
 struct DrillStatus {
-    /// Whether it lets itself be drilled (`node.drills`).
+    /// Whether drills are enabled (`node.drills`).
     allowed: bool,
-    /// The drill at work, if one is.
+    /// The running drill, if any.
     drill: Option<String>,
-    /// Whose that is.
+    /// The admin who started it.
     by: Option<String>,
-    /// What starts this process again when it has ended, as far as it can know.
+    /// The supervisor that would restart this process, if one is detected.
     restarted_by: Option<&'static str>,
 }
 
-/// The routes.
 pub(super) fn routes() -> Router<Ops> {
-    Router::new().route("/v1/drill", get(status).post(asked).delete(healed))
+    Router::new().route("/v1/drill", get(status).post(inject_fault).delete(clear_faults))
 }
 
 async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<DrillStatus>, Problem> {
@@ -108,56 +107,60 @@ async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Drill
     Ok(Json(DrillStatus { allowed: inside.drills, drill, by, restarted_by: supervisor() }))
 }
 
-/// What is known to start processes again tells them that it is there.
+/// Detects a process supervisor by the environment variable that it sets.
 fn supervisor() -> Option<&'static str> {
     let known = [("KUBERNETES_SERVICE_HOST", "Kubernetes"), ("INVOCATION_ID", "systemd")];
     known.into_iter().find(|(variable, _)| std::env::var_os(variable).is_some()).map(|(_, name)| name)
 }
 
-async fn asked(
+async fn inject_fault(
     State(ops): State<Ops>,
     trail: Trail,
     headers: HeaderMap,
     body: String,
 ) -> Result<StatusCode, Problem> {
     let (inside, person) = admin(&ops, &headers, WHAT)?;
-    let asked: Asked = serde_json::from_str(&body)
+    let request: Asked = serde_json::from_str(&body)
         .map_err(|error| Problem::new(StatusCode::BAD_REQUEST, "bad_request", error.to_string()))?;
-    let done = match refusal(&ops, inside.drills, &asked, &person) {
-        Some(refusal) => Err(refusal),
-        None => fault::inject(&ops, inside, &asked.fault, Duration::from_millis(asked.for_ms)).await,
+    let done = match rejection(&ops, inside.drills, &request, &person) {
+        Some(rejection) => Err(rejection),
+        None => fault::inject(&ops, inside, &request.fault, Duration::from_millis(request.for_ms)).await,
     };
     let outcome = if done.is_ok() { "done" } else { "refused" };
-    let fault = format!("{:?} for {} ms", asked.fault, asked.for_ms);
+    let fault = format!("{:?} for {} ms", request.fault, request.for_ms);
     audit(&person.name, WHAT, &fault, outcome);
     trail.record(Class::Change, &trail.event(&person, "drill").detail(fault), trail::outcome(&done));
     done.map(|()| StatusCode::NO_CONTENT)
 }
 
-/// Why nothing is done; else the drill is at work here from now on.
-fn refusal(ops: &Ops, drills: bool, asked: &Asked, person: &Person) -> Option<Problem> {
+/// Validates a request and acquires the lock. Returns the error if either fails.
+fn rejection(ops: &Ops, drills: bool, request: &Asked, person: &Person) -> Option<Problem> {
     if !drills {
         let detail = "drills are disabled on this node: node.drills is false";
         return Some(Problem::new(StatusCode::FORBIDDEN, "no_drills", detail));
     }
     let out_of_range =
         |detail: String| Some(Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "out_of_range", detail));
-    if asked.for_ms > DRILL_MS {
+    if request.for_ms > DRILL_MS {
         return out_of_range(format!("for_ms must be at most {DRILL_MS}"));
     }
-    if let Some(detail) = asked.fault.out_of_range() {
+    if let Some(detail) = request.fault.out_of_range() {
         return out_of_range(detail);
     }
     let now = ops.runtime.monotonic();
-    let until = now.saturating_add(asked.for_ms.saturating_mul(1_000_000));
-    let new = Holder { drill: asked.drill.clone(), by: person.name.clone(), until };
+    let until = now.saturating_add(request.for_ms.saturating_mul(1_000_000));
+    let new = Holder { drill: request.drill.clone(), by: person.name.clone(), until };
     let other = ops.drill.take(now, new).err()?;
     let detail = format!("drill {} by {} is already running on this node", other.drill, other.by);
     Some(Problem::new(StatusCode::CONFLICT, "drilled", detail).retry(5))
 }
 
-/// Ends whatever a drill has done here that is not over by itself yet.
-async fn healed(State(ops): State<Ops>, trail: Trail, headers: HeaderMap) -> Result<StatusCode, Problem> {
+/// Clears the active faults, and releases the lock.
+async fn clear_faults(
+    State(ops): State<Ops>,
+    trail: Trail,
+    headers: HeaderMap,
+) -> Result<StatusCode, Problem> {
     let (_, person) = admin(&ops, &headers, WHAT)?;
     fault::clear_all(&ops);
     ops.drill.release();

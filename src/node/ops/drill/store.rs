@@ -1,5 +1,5 @@
-//! The store as a node sees it during a drill: slow, silent or full. Between drills every request goes through as it is. Never
-//! changes what is asked of the store, nor what it answers.
+//! A store wrapper through which a drill makes the store slow, unresponsive or full. Without an active fault,
+//! it forwards every request unchanged.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -14,36 +14,38 @@ use crate::store::rows::{
     Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
 };
 
-/// What is wrong with it.
+/// A simulated fault of the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
-    /// Every request begins so much later.
+    /// Every request is delayed by this duration.
     Slow(Duration),
-    /// Nothing is answered; what is asked meanwhile does not arrive.
+    /// Requests time out without reaching the store.
     Silent,
-    /// Nothing new is taken.
+    /// New input is rejected as if the disk were full.
     Full,
 }
 
-/// What is wrong now, and until when by the runtime's ticks. One process has one store.
-static TROUBLE: (Mutex<Trouble>, AtomicU64) = (Mutex::new(Trouble::Silent), AtomicU64::new(0));
+/// The latest fault. It is global, because a process has only one store.
+static FAULT: Mutex<Trouble> = Mutex::new(Trouble::Silent);
+/// When that fault expires, in monotonic nanoseconds.
+static FAULT_EXPIRES: AtomicU64 = AtomicU64::new(0);
 
-/// What a request is told that was not answered.
+/// The error of a request that timed out.
 const SILENT: &str = "timeout: a drill is blocking the store";
 
-/// Something is wrong with the store from now on, for a while.
+/// Activates a fault for the duration `within`.
 pub fn trouble(runtime: &dyn Runtime, trouble: Trouble, within: Duration) {
-    *TROUBLE.0.lock() = trouble;
+    *FAULT.lock() = trouble;
     let within = u64::try_from(within.as_nanos()).unwrap_or(u64::MAX);
-    TROUBLE.1.store(runtime.monotonic().saturating_add(within), Ordering::Release);
+    FAULT_EXPIRES.store(runtime.monotonic().saturating_add(within), Ordering::Release);
 }
 
-/// All is well again.
+/// Clears the fault.
 pub fn end() {
-    TROUBLE.1.store(0, Ordering::Release);
+    FAULT_EXPIRES.store(0, Ordering::Release);
 }
 
-/// A store that drills can trouble.
+/// A store into which drills can inject faults.
 pub struct FaultyStore {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
@@ -56,22 +58,23 @@ impl FaultyStore {
         if drills { Arc::new(Self { rows, runtime }) } else { rows }
     }
 
-    fn now(&self) -> Option<Trouble> {
-        let is_over = self.runtime.monotonic() >= TROUBLE.1.load(Ordering::Acquire);
-        if is_over { None } else { Some(*TROUBLE.0.lock()) }
+    fn active_fault(&self) -> Option<Trouble> {
+        let is_over = self.runtime.monotonic() >= FAULT_EXPIRES.load(Ordering::Acquire);
+        if is_over { None } else { Some(*FAULT.lock()) }
     }
 
-    fn ask<T: Send + 'static, E: From<Silence> + Send + 'static>(
+    fn forward<T: Send + 'static, E: From<Silence> + Send + 'static>(
         &self,
-        ask: impl FnOnce(&dyn Rows) -> Pending<Result<T, E>> + Send + 'static,
+        request: impl FnOnce(&dyn Rows) -> Pending<Result<T, E>> + Send + 'static,
     ) -> Pending<Result<T, E>> {
-        match self.now() {
-            None | Some(Trouble::Full) => ask(self.rows.as_ref()),
+        match self.active_fault() {
+            None | Some(Trouble::Full) => request(self.rows.as_ref()),
             Some(Trouble::Slow(by)) => {
-                let (rows, slowly) = (self.rows.clone(), self.runtime.sleep(by));
+                let rows = self.rows.clone();
+                let delay = self.runtime.sleep(by);
                 Box::pin(async move {
-                    slowly.await;
-                    ask(rows.as_ref()).await
+                    delay.await;
+                    request(rows.as_ref()).await
                 })
             }
             Some(Trouble::Silent) => {
@@ -85,7 +88,7 @@ impl FaultyStore {
     }
 }
 
-/// No answer came.
+/// A simulated timeout.
 struct Silence;
 
 impl From<Silence> for WriteError {
@@ -106,34 +109,34 @@ impl Rows for FaultyStore {
     }
 
     fn admits(&self) -> Option<Refused> {
-        match self.now() {
+        match self.active_fault() {
             Some(Trouble::Full) => Some(Refused::Full),
             _ => self.rows.admits(),
         }
     }
 
     fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
-        self.ask(|rows| rows.write(batch))
+        self.forward(|rows| rows.write(batch))
     }
 
     fn read(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
-        self.ask(|rows| rows.read(slice))
+        self.forward(|rows| rows.read(slice))
     }
 
     fn read_all_replicas(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
-        self.ask(|rows| rows.read_all_replicas(slice))
+        self.forward(|rows| rows.read_all_replicas(slice))
     }
 
     fn read_committed(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
-        self.ask(|rows| rows.read_committed(slice))
+        self.forward(|rows| rows.read_committed(slice))
     }
 
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
-        self.ask(move |rows| rows.check_fence(of))
+        self.forward(move |rows| rows.check_fence(of))
     }
 
     fn fence(&self, of: FenceKey) -> Pending<Result<(), WriteError>> {
-        self.ask(move |rows| rows.fence(of))
+        self.forward(move |rows| rows.fence(of))
     }
 
     fn compare_and_set(
@@ -143,6 +146,6 @@ impl Rows for FaultyStore {
         expected: Option<Bytes>,
         value: Bytes,
     ) -> Pending<Result<Swap, WriteError>> {
-        self.ask(move |rows| rows.compare_and_set(table, key, expected, value))
+        self.forward(move |rows| rows.compare_and_set(table, key, expected, value))
     }
 }

@@ -1,4 +1,4 @@
-//! One drill at a time, and the store between and during drills.
+//! Tests the drill lock, and the faults of the store and the clock.
 
 use super::store::{FaultyStore, Trouble, end, trouble};
 use super::*;
@@ -10,11 +10,11 @@ fn holder(drill: &str, until: u64) -> Holder {
 }
 
 #[test]
-fn one_drill_keeps_others_away_until_it_is_over() {
+fn a_drill_locks_out_others_until_its_lock_expires() {
     let held = Held::default();
     assert_eq!(held.take(0, holder("a", 10)), Ok(()));
     assert_eq!(held.take(5, holder("b", 20)), Err(holder("a", 10)));
-    // What ends sooner does not end the drill.
+    // A shorter fault does not shorten the lock.
     assert_eq!(held.take(5, holder("a", 7)), Ok(()));
     assert_eq!(held.take(9, holder("b", 20)), Err(holder("a", 10)));
     assert_eq!(held.take(10, holder("b", 20)), Ok(()));
@@ -24,7 +24,7 @@ fn one_drill_keeps_others_away_until_it_is_over() {
 }
 
 #[test]
-fn what_may_be_asked_is_bounded() {
+fn unknown_and_out_of_range_faults_are_rejected() {
     let read = |text| serde_json::from_str::<Asked>(text).map(|asked| asked.fault);
     let clock = r#"{"drill":"d","harm":{"clock":{"ahead_ms":60001}},"for_ms":1}"#;
     assert!(read(clock).expect("a fault").out_of_range().is_some());
@@ -34,7 +34,7 @@ fn what_may_be_asked_is_bounded() {
 }
 
 #[tokio::test]
-async fn a_store_is_troubled_until_it_is_over_and_no_longer() {
+async fn a_store_fault_applies_until_it_is_cleared() {
     let runtime = Real::start();
     let rows = FaultyStore::around(crate::node::temporary_store::store(), runtime.clone(), true);
     let batch = || Batch { mutations: Vec::new() };
