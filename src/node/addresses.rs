@@ -1,5 +1,5 @@
-//! `addresses.json` in the store's directory: where a running node listens, ports that the system chose included. There
-//! only while the node takes traffic. Never holds a secret.
+//! The file `addresses.json` in the store's directory, which lists the addresses of a running node, including
+//! ports that the system chose. It exists only while the node accepts traffic, and holds no secret.
 
 use std::io;
 use std::path::Path;
@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 /// The file's name.
 pub const FILE: &str = "addresses.json";
 
-/// Where a node listens.
+/// The addresses of a node's listeners.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Addresses {
     /// URL of the public listener.
@@ -19,30 +19,30 @@ pub struct Addresses {
     pub staff: String,
     /// URL of the ops listener.
     pub ops: String,
-    /// Address of the peer listener, which speaks no HTTP; an edge has none.
+    /// Address of the peer listener, which does not use HTTP; an edge has none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub peer: String,
-    /// The process.
+    /// The node's process id.
     pub pid: u32,
 }
 
-/// Writes the file in one step, so that a reader never sees half of it.
+/// Writes the file atomically, so that a reader never sees a part of it.
 pub fn write(directory: &Path, addresses: &Addresses) -> io::Result<()> {
     let text = serde_json::to_vec_pretty(addresses)?;
-    let fresh = directory.join(format!("{FILE}.new"));
-    std::fs::write(&fresh, text)?;
-    super::file_modes::share(&fresh)?;
-    std::fs::rename(fresh, directory.join(FILE))
+    let temporary = directory.join(format!("{FILE}.new"));
+    std::fs::write(&temporary, text)?;
+    super::file_modes::share(&temporary)?;
+    std::fs::rename(temporary, directory.join(FILE))
 }
 
-/// Reads the file; `None` while no node is ready there.
+/// Reads the file; `None` if no node is ready in this directory.
 #[must_use]
 pub fn read(directory: &Path) -> Option<Addresses> {
     let text = std::fs::read(directory.join(FILE)).ok()?;
     serde_json::from_slice(&text).ok()
 }
 
-/// Takes the file away.
+/// Deletes the file.
 pub fn remove(directory: &Path) {
     let _ = std::fs::remove_file(directory.join(FILE));
 }

@@ -1,11 +1,12 @@
-//! An empty embedded store for tests of this module. Leaves nothing behind when it is dropped.
+//! An empty embedded store for tests.
 
 use std::sync::Arc;
 
 use crate::store::rows::Rows;
 use crate::store::rows::embedded::{Options, open};
 
-/// A store in a directory of its own, which goes when the store does: whoever would be told of its death holds it.
+/// A store in a temporary directory. The store's fatal error handler owns the directory, so it is deleted
+/// when the store is dropped.
 pub fn store() -> Arc<dyn Rows> {
     let directory = tempfile::tempdir().expect("a directory");
     let options = Options { reserve_bytes: 0, cache_bytes: 1 << 20, ..Options::new(directory.path()) };

@@ -49,9 +49,9 @@ async fn connected(shared: &Arc<Shared>) -> bool {
         Err(error) => {
             shared.stats.connect_failures.fetch_add(1, Relaxed);
             let error = error.to_string();
-            let told = shared.trouble.lock().replace(error.clone());
+            let last_error = shared.trouble.lock().replace(error.clone());
             // Warn only when the error changes.
-            if told.as_deref() == Some(&error) {
+            if last_error.as_deref() == Some(&error) {
                 tracing::debug!(error, "cannot connect to Cassandra; retrying with backoff");
             } else {
                 tracing::warn!(error, "cannot connect to Cassandra; retrying with backoff");

@@ -139,15 +139,15 @@ impl<'a> Runner<'a> {
     async fn take(&self, say: &mut (dyn FnMut(Progress) + Send)) -> Result<(), SchemaError> {
         let mut waited = Duration::ZERO;
         let pause = Duration::from_millis(limits::SCHEMA_PAUSE_MS);
-        let mut told = None;
+        let mut reported_run = None;
         loop {
             if self.book.take(&self.lease).await? || self.book.keep(&self.lease).await? {
                 return Ok(());
             }
             let Some(other) = self.book.read().await?.lease else { continue };
-            if told.as_ref() != Some(&other.run) {
+            if reported_run.as_ref() != Some(&other.run) {
                 say(Progress::Waits { owner: other.owner.clone(), seconds: other.seconds });
-                told = Some(other.run);
+                reported_run = Some(other.run);
             }
             if waited >= self.config.patience {
                 return Err(SchemaError::Busy(other.owner));

@@ -51,8 +51,8 @@ impl Step {
     /// The minimum schema version (a step number) that a release must support after this step is applied.
     #[must_use]
     pub fn needs(&self) -> u32 {
-        let said = self.text.lines().find_map(|line| line.strip_prefix("-- needs:"));
-        said.and_then(|number| number.trim().parse().ok()).unwrap_or(0)
+        let header = self.text.lines().find_map(|line| line.strip_prefix("-- needs:"));
+        header.and_then(|number| number.trim().parse().ok()).unwrap_or(0)
     }
 
     /// A hash of the statements that ignores comments and whitespace.

@@ -90,7 +90,7 @@ pub(super) async fn start(
     let store = Cassandra::open(runtime.clone(), options(settings), check);
     let stats = store.stats();
     metrics::before_scrape(move || figures::cassandra(&stats));
-    let starting = Starting { settings, runtime, store: &store, told: LastFindings::default() };
+    let starting = Starting { settings, runtime, store: &store, last_findings: LastFindings::default() };
     // The first round of checks runs before any write. The checks of an encrypted cluster row need the key,
     // so they run later.
     let mut facts = starting.wait_until_checked(&refusal, life, None).await?;
@@ -117,7 +117,7 @@ pub(super) async fn start(
         runtime.clone(),
         facts.config,
         placement(settings),
-        starting.told,
+        starting.last_findings,
     );
     runtime.spawn(Box::pin(watching));
     let cluster::Member { router, outside, admin, stop, relay, isolated } = member;
@@ -140,7 +140,7 @@ struct Starting<'a> {
     settings: &'a Settings,
     runtime: &'a Arc<dyn Runtime>,
     store: &'a Arc<Cassandra>,
-    told: LastFindings,
+    last_findings: LastFindings,
 }
 
 impl Starting<'_> {
@@ -190,7 +190,7 @@ impl Starting<'_> {
             preflight::check_with(&session, self.runtime, cluster_config(self.settings), cipher).await;
         let (facts, mut findings) = checked.map_err(|error| PreflightError::Again(error.to_string()))?;
         findings.push(placement(self.settings).check(&session, &facts));
-        watch::tell(&self.told, &findings);
+        watch::tell(&self.last_findings, &findings);
         let refused = findings.iter().filter(|finding| finding.severity == Severity::Refuse);
         // A lost quorum may recover by itself. Every other failure needs an operator.
         let refused: Vec<String> =

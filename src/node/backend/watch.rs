@@ -26,11 +26,11 @@ pub(super) struct LastFindings(Mutex<BTreeMap<&'static str, (Severity, String)>>
 impl LastFindings {
     /// The findings to log: new or changed problems, and resolved ones.
     pub(super) fn news<'f>(&self, findings: &'f [Finding]) -> Vec<&'f Finding> {
-        let mut told = self.0.lock();
+        let mut last_findings = self.0.lock();
         let mut news = Vec::new();
         for finding in findings {
             let now = (finding.severity, finding.message.clone());
-            let before = told.insert(finding.code, now.clone());
+            let before = last_findings.insert(finding.code, now.clone());
             let was_bad = before.as_ref().is_some_and(|(severity, _)| *severity > Severity::Ok);
             let is_bad = finding.severity > Severity::Ok;
             if (is_bad && before.as_ref() != Some(&now)) || (was_bad && !is_bad) {
@@ -42,11 +42,11 @@ impl LastFindings {
 }
 
 /// Logs what is new and sets the metric.
-pub(super) fn tell(told: &LastFindings, findings: &[Finding]) {
+pub(super) fn tell(last_findings: &LastFindings, findings: &[Finding]) {
     for finding in findings {
         metrics::cassandra().assumption(finding.code, finding.severity.metric_value());
     }
-    for finding in told.news(findings) {
+    for finding in last_findings.news(findings) {
         let (code, runbook) = (finding.code, finding.runbook());
         match finding.severity {
             Severity::Ok => {
@@ -69,7 +69,7 @@ pub(super) async fn keep(
     runtime: Arc<dyn Runtime>,
     cluster_config: ClusterConfig,
     placement: Placement,
-    told: LastFindings,
+    last_findings: LastFindings,
 ) {
     loop {
         runtime.sleep(INTERVAL).await;
@@ -78,7 +78,7 @@ pub(super) async fn keep(
         match preflight::check_with(&session, &runtime, cluster_config.clone(), cipher.as_ref()).await {
             Ok((facts, mut findings)) => {
                 findings.push(placement.check(&session, &facts));
-                tell(&told, &findings);
+                tell(&last_findings, &findings);
                 if worst(&findings) < Severity::Refuse {
                     note(&*Encrypted::around(store, cipher.clone()), &facts).await;
                 }
@@ -102,13 +102,13 @@ mod tests {
 
     #[test]
     fn unchanged_findings_are_not_logged_again() {
-        let told = LastFindings::default();
+        let last_findings = LastFindings::default();
         let (bad, worse, good) =
             (Finding::warn("ttl", "a"), Finding::refuse("ttl", "a"), Finding::ok("ttl", "b"));
         let other = Finding::ok("shards", "c");
         let news = |findings: &[&Finding]| {
             let findings: Vec<Finding> = findings.iter().map(|finding| (*finding).clone()).collect();
-            told.news(&findings).len()
+            last_findings.news(&findings).len()
         };
         assert_eq!(news(&[&bad, &other]), 1);
         assert_eq!(news(&[&bad, &other]), 0);

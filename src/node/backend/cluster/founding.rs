@@ -211,9 +211,10 @@ impl Founding<'_> {
     /// Whether `generation` is current in the store. Also marks a newly bootstrapped generation as finished.
     async fn is_in_force(&self, generation: u32, stored: &mut Stored) -> anyhow::Result<bool> {
         let is_in = loop {
-            if let Some(said) = self.retryable(generation::is_in_force(&*self.rows, generation).await).await?
+            if let Some(is_current) =
+                self.retryable(generation::is_in_force(&*self.rows, generation).await).await?
             {
-                break said;
+                break is_current;
             }
         };
         if is_in {
@@ -309,14 +310,14 @@ impl Founding<'_> {
     }
 
     /// Turns a store error into a pause and `None`, so that the caller retries.
-    async fn retryable<T>(&self, said: Result<T, GenerationError>) -> anyhow::Result<Option<T>> {
-        match said {
+    async fn retryable<T>(&self, result: Result<T, GenerationError>) -> anyhow::Result<Option<T>> {
+        match result {
             Err(error @ GenerationError::Store(_)) => {
                 self.wait_for(error.to_string());
                 self.pause().await;
                 Ok(None)
             }
-            said => Ok(Some(said?)),
+            result => Ok(Some(result?)),
         }
     }
 

@@ -203,11 +203,11 @@ async fn a_bootstrap_waits_for_the_decision_log_of_its_store() {
 #[tokio::test(flavor = "multi_thread")]
 async fn node_outside_the_electorate_waits_for_bootstrap() {
     let (rows, seats) = (store(), seats());
-    let told = &seats[..2];
-    let mut nodes = vec![seats[2].start(&rows, told, LONG_TIMEOUT).await];
+    let seed_nodes = &seats[..2];
+    let mut nodes = vec![seats[2].start(&rows, seed_nodes, LONG_TIMEOUT).await];
     until("the node waits", || nodes[0].what.waits_for("waiting for another node to bootstrap")).await;
-    for seat in told {
-        nodes.push(seat.start(&rows, told, LONG_TIMEOUT).await);
+    for seat in seed_nodes {
+        nodes.push(seat.start(&rows, seed_nodes, LONG_TIMEOUT).await);
     }
     assert_eq!(one(&nodes, &rows).await, 1);
 }

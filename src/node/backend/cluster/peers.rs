@@ -168,7 +168,7 @@ impl Relay for LinkedRelay {
 pub(in crate::node::backend) fn listen(
     open: impl FnOnce(u16, Bytes) -> Result<Subscription, NotSent>,
 ) -> Option<BoxStream<'static, Bytes>> {
-    open(FEED, Bytes::new()).ok().map(|told| told.into_stream().boxed())
+    open(FEED, Bytes::new()).ok().map(|feed| feed.into_stream().boxed())
 }
 
 /// Sends an edge's heartbeats to a node until the future is dropped.

@@ -21,7 +21,7 @@ use crate::shard::router::edge::EdgeView;
 pub(super) struct Subscriptions {
     runtime: Arc<dyn Runtime>,
     life: Lifecycle,
-    heard: Arc<EdgeView>,
+    view: Arc<EdgeView>,
     dialer: Dialer,
     links: Arc<Links>,
     /// Nodes that have a subscription task, connected or not.
@@ -33,11 +33,11 @@ pub(super) struct Subscriptions {
 impl Subscriptions {
     pub(super) fn new(
         (runtime, life): (Arc<dyn Runtime>, Lifecycle),
-        heard: Arc<EdgeView>,
+        view: Arc<EdgeView>,
         (dialer, links): (Dialer, Arc<Links>),
     ) -> Arc<Self> {
         let (followed, linked) = (Mutex::default(), watch::channel(0).0);
-        Arc::new(Self { runtime, life, heard, dialer, links, followed, linked })
+        Arc::new(Self { runtime, life, view, dialer, links, followed, linked })
     }
 
     pub(super) fn start(self: &Arc<Self>, addresses: Vec<String>) {
@@ -48,10 +48,10 @@ impl Subscriptions {
 
     /// Maintains a link to every active node.
     async fn follow_map(self: Arc<Self>) {
-        let mut charts = self.heard.owner_changes();
+        let mut charts = self.view.owner_changes();
         while charts.changed().await.is_ok() {
             charts.mark_unchanged();
-            let nodes = &self.heard.owner_table().nodes;
+            let nodes = &self.view.owner_table().nodes;
             let peers: Vec<Peer> = nodes.iter().map(|(name, address)| Peer::new(name, 0, address)).collect();
             self.links.set_peers(&peers);
             nodes.iter().for_each(|(name, _)| self.begin_to_follow(name));
@@ -69,11 +69,11 @@ impl Subscriptions {
     async fn follow(&self, node: &str) {
         loop {
             if self.links.connected(node).await
-                && let Some(told) = listen(|stream, body| self.links.open(node, stream, body))
+                && let Some(feed) = listen(|stream, body| self.links.open(node, stream, body))
             {
                 self.linked.send_modify(|count| *count += 1);
                 let here = Box::pin(send_heartbeats(&self.links, node, &*self.runtime));
-                select(Box::pin(self.heard.listen(node, told)), here).await;
+                select(Box::pin(self.view.listen(node, feed)), here).await;
                 self.linked.send_modify(|count| *count -= 1);
             }
             {
@@ -96,8 +96,8 @@ impl Subscriptions {
             // Cannot fail, because `self` owns the sender.
             let _ = linked.wait_for(|count| *count == 0).await;
             match self.subscribe_to_seed(address).await {
-                Ok((node, told)) => {
-                    let listening = Box::pin(self.heard.listen(&node, told));
+                Ok((node, feed)) => {
+                    let listening = Box::pin(self.view.listen(&node, feed));
                     let relieved = Box::pin(async { drop(linked.wait_for(|count| *count > 0).await) });
                     if let Either::Right(((), listening)) = select(listening, relieved).await {
                         // Keep the seed's feed briefly, so that clients are not disconnected before the new
@@ -117,8 +117,8 @@ impl Subscriptions {
         let connection = dialed.map_err(|error| error.to_string())?;
         let node = connection.peer().name.to_string();
         let calls = Calls::start(connection, self.dialer.counters()).map_err(|error| error.to_string())?;
-        let told = listen(|stream, body| calls.open(stream, body)).ok_or("the node has no free stream")?;
-        Ok((node, told))
+        let feed = listen(|stream, body| calls.open(stream, body)).ok_or("the node has no free stream")?;
+        Ok((node, feed))
     }
 
     async fn pause(&self) {

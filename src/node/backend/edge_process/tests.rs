@@ -259,8 +259,9 @@ impl Customer {
         let (status, page) = answered(router, ("GET", &path), &self.token, None).await;
         assert_eq!(status, StatusCode::OK, "{page}");
         let events = page["events"].as_array().expect("`events` should be an array").clone();
-        let said = events.iter().filter(|event| event["id"].as_str().is_some_and(|id| id.starts_with('m')));
-        let texts = said.filter_map(|event| event["text"].as_str().map(ToOwned::to_owned)).collect();
+        let received =
+            events.iter().filter(|event| event["id"].as_str().is_some_and(|id| id.starts_with('m')));
+        let texts = received.filter_map(|event| event["text"].as_str().map(ToOwned::to_owned)).collect();
         (texts, page["next"].as_u64().expect("the seq should be a number"))
     }
 
@@ -339,9 +340,9 @@ async fn edge_without_nodes_fails_fast_and_recovers() {
         (StatusCode::SERVICE_UNAVAILABLE, Some("cut_off")),
         "{problem}"
     );
-    let said = tokio::time::timeout(Duration::from_secs(5), cleo.listen(&edge.what.public)).await;
-    let said = said.expect("a new stream should also end promptly");
-    assert!(said.contains(r#""resume":true"#), "{said}");
+    let received = tokio::time::timeout(Duration::from_secs(5), cleo.listen(&edge.what.public)).await;
+    let received = received.expect("a new stream should also end promptly");
+    assert!(received.contains(r#""resume":true"#), "{received}");
 
     // A new node starts a new generation at the same address, and recovers the conversation from the store.
     // The edge accepts that node.

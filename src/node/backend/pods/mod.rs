@@ -62,8 +62,8 @@ impl Pods {
     /// Uses the in-cluster configuration.
     fn here() -> anyhow::Result<Self> {
         let of = |name: &str| {
-            let said = std::env::var(name).ok().filter(|said| !said.is_empty());
-            said.with_context(|| {
+            let value = std::env::var(name).ok().filter(|value| !value.is_empty());
+            value.with_context(|| {
                 format!("cluster.pods is set, but this is not a Kubernetes pod: {name} is missing")
             })
         };
@@ -112,17 +112,17 @@ impl Pods {
     /// Reports evicted nodes after each map change.
     async fn watch_nodes(self: Arc<Self>, (runtime, cluster): (Arc<dyn Runtime>, Cluster)) {
         let mut changed = cluster.changed();
-        let (mut told, mut rest) = (BTreeSet::new(), limits::REST);
+        let (mut reported, mut rest) = (BTreeSet::new(), limits::REST);
         loop {
             changed.mark_unchanged();
             let map = cluster.map();
-            let mut due = if self.is_responsible(&cluster) { due(&map.map, &told) } else { Vec::new() };
+            let mut due = if self.is_responsible(&cluster) { due(&map.map, &reported) } else { Vec::new() };
             due.retain(|(name, _)| self.site.as_ref().is_none_or(|site| map.map.nodes()[name].zone == *site));
-            told.retain(|life| map.map.state(*life).is_some());
+            reported.retain(|life| map.map.state(*life).is_some());
             let mut is_done = true;
             for (node, life) in due {
                 if self.remove_from_services(&node.0, DEPOSED, runtime.now().0).await {
-                    told.insert(life);
+                    reported.insert(life);
                 } else {
                     is_done = false;
                 }
@@ -168,10 +168,10 @@ impl Pods {
 
     /// Removes a pod from its Services, and returns whether that succeeded.
     async fn remove_from_services(&self, pod: &str, why: Why, now: u64) -> bool {
-        let said = self.unready(pod, why, now).await;
-        let outcome = if said.is_ok() { "told" } else { "failed" };
+        let result = self.unready(pod, why, now).await;
+        let outcome = if result.is_ok() { "told" } else { "failed" };
         metrics::cluster().pods_unready.with_label_values(&[outcome]).inc();
-        if let Err(error) = &said {
+        if let Err(error) = &result {
             let error = format!("{error:#}");
             tracing::warn!(
                 peer = pod,
@@ -179,7 +179,7 @@ impl Pods {
                 "could not remove the pod of a failed process from the Services"
             );
         }
-        said.is_ok()
+        result.is_ok()
     }
 
     /// Marks a pod as not ready. A deleted pod counts as success.
@@ -220,9 +220,9 @@ fn oldest_in<'a>(map: &'a Map, site: &str) -> Option<&'a NodeName> {
 }
 
 /// Inactive nodes that have neither rejoined nor been reported.
-fn due(map: &Map, told: &BTreeSet<Incarnation>) -> Vec<(NodeName, Incarnation)> {
+fn due(map: &Map, reported: &BTreeSet<Incarnation>) -> Vec<(NodeName, Incarnation)> {
     let gone = map.nodes().iter().filter(|(_, node)| {
-        !told.contains(&node.incarnation) && !map.state(node.incarnation).is_some_and(State::owns)
+        !reported.contains(&node.incarnation) && !map.state(node.incarnation).is_some_and(State::owns)
     });
     gone.map(|(name, node)| (name.clone(), node.incarnation)).collect()
 }
@@ -268,15 +268,15 @@ mod tests {
         for (file, text) in [("ca.crt", ""), ("namespace", "chat\n"), ("token", "secret\n")] {
             std::fs::write(folder.path().join(file), text).expect("the file should be writable");
         }
-        let heard = Arc::<Mutex<Vec<(String, HeaderMap, String)>>>::default();
-        let ear = heard.clone();
+        let requests = Arc::<Mutex<Vec<(String, HeaderMap, String)>>>::default();
+        let recorded = requests.clone();
         let serve = axum::routing::any(async move |uri: Uri, headers: HeaderMap, body: String| {
             let status = match uri.path().split('/').nth_back(1) {
                 Some("gone") => StatusCode::NOT_FOUND,
                 Some("denied") => StatusCode::FORBIDDEN,
                 _ => StatusCode::OK,
             };
-            ear.lock().push((uri.to_string(), headers, body));
+            recorded.lock().push((uri.to_string(), headers, body));
             status
         });
         let socket = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port should be free");
@@ -284,7 +284,7 @@ mod tests {
         tokio::spawn(async move { axum::serve(socket, axum::Router::new().fallback(serve)).await });
         let pods = Pods::at(&server, folder.path().into()).expect("the account files should be valid");
         pods.unready("holdfast-1", DEPOSED, 1_000).await.expect("the pod is marked as not ready");
-        let (uri, headers, body) = heard.lock().pop().expect("a request was received");
+        let (uri, headers, body) = requests.lock().pop().expect("a request was received");
         assert_eq!(uri, "/api/v1/namespaces/chat/pods/holdfast-1/status");
         assert_eq!(headers["authorization"], "Bearer secret");
         assert!(body.contains("\"lastTransitionTime\":\"1970-01-01T00:00:01Z\""), "{body}");
