@@ -1,5 +1,5 @@
-//! Style is a test: what clippy cannot see about the shape of the repository. Each rule is one file with the rule, a test
-//! that the repository keeps it and a test that it can fail. Never changes a file, unless asked to bless the documents.
+//! Checks the repository rules that Clippy cannot. Each module has one rule, a test that the repository
+//! follows it, and a test that a violation is detected. No file is changed unless `HOLDFAST_BLESS` is set.
 
 mod tidy {
     mod acts;

@@ -1,8 +1,9 @@
-//! Words that a module may not contain: what would make a pure room impure, and libraries that belong to one place.
+//! Pure modules must not use I/O, clocks or randomness, and some libraries may be used only in certain
+//! modules.
 
 use super::tree::{File, Tree, expect_none};
 
-/// Rooms whose whole behaviour is their input.
+/// The modules whose results depend only on their input.
 const PURE: [&str; 7] = [
     "crates/api/src/policy/rules/",
     "crates/conversation/src/session/",
@@ -13,7 +14,7 @@ const PURE: [&str; 7] = [
     "crates/store/src/store/journal/",
 ];
 
-/// What would let time, chance, order of a map or the world into them.
+/// Names that indicate I/O, a clock, randomness or an unordered map.
 const IMPURE: [&str; 13] = [
     "HashMap",
     "HashSet",
@@ -50,21 +51,25 @@ const OWNED: [(&str, &[&str]); 7] = [
     ("figment::", &["src/node/config/"]),
 ];
 
-/// Whether `word` stands in `line` as a whole, so that `Instant` is not found in `Instantly`.
-fn names(line: &str, word: &str) -> bool {
+/// Whether `line` contains `word` as a whole word, so that `Instant` does not match `Instantly`.
+fn contains_word(line: &str, word: &str) -> bool {
     let part = |c: char| c.is_ascii_alphanumeric() || c == '_';
     line.match_indices(word).any(|(at, _)| {
-        let (before, after) = (&line[..at], &line[at + word.len()..]);
+        let before = &line[..at];
+        let after = &line[at + word.len()..];
         !before.ends_with(part) && (word.ends_with("::") || !after.starts_with(part))
     })
 }
 
 fn banned(file: &File, line: &str) -> Option<&'static str> {
     let pure = PURE.iter().any(|module| file.path.starts_with(module));
-    let impure = IMPURE.iter().find(|word| pure && names(line, word)).copied();
+    let impure = IMPURE.iter().find(|word| pure && contains_word(line, word)).copied();
     let elsewhere = |homes: &[&str]| !homes.iter().any(|home| file.path.starts_with(home));
     impure.or_else(|| {
-        OWNED.iter().find(|(word, homes)| elsewhere(homes) && names(line, word)).map(|(word, _)| *word)
+        OWNED
+            .iter()
+            .find(|(word, homes)| elsewhere(homes) && contains_word(line, word))
+            .map(|(word, _)| *word)
     })
 }
 
@@ -81,7 +86,7 @@ fn check(tree: &Tree) -> Vec<String> {
 }
 
 #[test]
-fn rooms_keep_to_their_words() {
+fn no_module_uses_a_banned_name() {
     expect_none(&check(Tree::repository()));
 }
 

@@ -1,19 +1,22 @@
-//! Every Rust file is reached by a `mod` of the file above it: what the compiler never reads would rot. And every metric that
-//! is declared is counted by somebody: a graph that is always flat tells a lie.
+//! Finds dead code that the compiler cannot: Rust files that no `mod` declares, and metrics that nothing
+//! updates.
 
 use super::tree::{Tree, expect_none};
 
-/// Files that begin a crate.
-fn root(path: &str) -> bool {
-    let begins = ["lib.rs", "main.rs", "api/build.rs"].iter().any(|name| path.ends_with(&format!("/{name}")));
-    let alone = |folder: &str| {
+/// Whether the file is a crate root.
+fn is_crate_root(path: &str) -> bool {
+    let has_root_name =
+        ["lib.rs", "main.rs", "api/build.rs"].iter().any(|name| path.ends_with(&format!("/{name}")));
+    let is_directly_in = |folder: &str| {
         path.split_once(folder).is_some_and(|(before, rest)| before.is_empty() && !rest.contains('/'))
     };
-    begins
-        || ["tests/", "benches/", "crates/routing/benches/", "src/bin/", "examples/"].into_iter().any(alone)
+    has_root_name
+        || ["tests/", "benches/", "crates/routing/benches/", "src/bin/", "examples/"]
+            .into_iter()
+            .any(is_directly_in)
 }
 
-/// The files that may declare this one, and the name they would use.
+/// The files that may declare this one as a module, and the module's name.
 fn parents(path: &str) -> (Vec<String>, String) {
     let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
     let stem = file.strip_suffix(".rs").unwrap_or(file);
@@ -35,7 +38,7 @@ fn declares(text: &str, name: &str) -> bool {
 
 fn check(tree: &Tree) -> Vec<String> {
     let mut findings = Vec::new();
-    for file in tree.ending(".rs").filter(|file| !root(&file.path)) {
+    for file in tree.ending(".rs").filter(|file| !is_crate_root(&file.path)) {
         let (parents, name) = parents(&file.path);
         let mut above = tree.0.iter().filter(|other| parents.contains(&other.path));
         if !above.any(|parent| declares(&parent.text, &name)) {
@@ -45,7 +48,7 @@ fn check(tree: &Tree) -> Vec<String> {
     findings
 }
 
-/// Handles of metrics that nobody outside of their module uses.
+/// The metric handles that are not used outside the metrics module.
 fn uncounted(tree: &Tree) -> Vec<String> {
     let sources = tree.ending(".rs").filter(|file| !file.is_test());
     let (metrics, others): (Vec<_>, Vec<_>) =

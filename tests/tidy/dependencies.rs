@@ -1,10 +1,12 @@
-//! Every dependency says above its line why it is there. An inherited one is explained in the workspace.
+//! Every dependency has a comment above it that states its purpose. An inherited one has it in the workspace
+//! manifest.
 
 use super::tree::{File, Tree, expect_none};
 
 fn unexplained(file: &File) -> Vec<String> {
     let mut findings = Vec::new();
-    let (mut inside, mut above) = (false, "");
+    let mut inside = false;
+    let mut above = "";
     for (at, line) in file.text.lines().enumerate() {
         let entry = line.contains('=') && line.starts_with(|c: char| c.is_ascii_alphabetic());
         if line.starts_with('[') {

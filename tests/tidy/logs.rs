@@ -1,4 +1,4 @@
-//! Log fields come from one table, `src/node/logs/fields.rs`: whoever searches logs finds every name there.
+//! Every log field is declared in `src/node/logs/fields.rs`, so that the reference page lists all of them.
 
 use holdfast::node::logs::fields::FIELDS;
 
@@ -17,7 +17,9 @@ const MACROS: [&str; 8] = [
 
 /// The text between a macro's parentheses.
 fn inside(text: &str) -> &str {
-    let (mut depth, mut quoted, mut escaped) = (1, false, false);
+    let mut depth = 1;
+    let mut quoted = false;
+    let mut escaped = false;
     for (at, c) in text.char_indices() {
         match c {
             _ if escaped => escaped = false,

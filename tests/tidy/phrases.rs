@@ -1,8 +1,9 @@
-//! Phrases that stand nowhere: suppressions without a reason, and paths of somebody's machine.
+//! Bans `allow` attributes and machine-specific paths from all files, and limits the number of `expect`
+//! calls.
 
 use super::tree::{File, Tree, expect_none};
 
-/// What may stand nowhere, put together here so that this file does not contain it itself.
+/// The banned phrases with their messages. They are assembled from parts, so that this file passes the check.
 fn phrases() -> [(String, &'static str); 5] {
     let allow = "allow(";
     [
@@ -14,7 +15,7 @@ fn phrases() -> [(String, &'static str); 5] {
     ]
 }
 
-/// `expect(` in the server for each thousand lines; each says why it cannot fail.
+/// The most `expect` calls per thousand lines of the server.
 const EXPECTS_PER_THOUSAND: f64 = 1.5;
 
 fn check(tree: &Tree) -> Vec<String> {
@@ -23,7 +24,7 @@ fn check(tree: &Tree) -> Vec<String> {
         let found = phrases.iter().find(|(phrase, _)| line.contains(phrase.as_str()));
         found.map(|(phrase, why)| format!("{}:{}: `{phrase}`: {why}", file.path, at + 1))
     };
-    // Lock files name what was fetched, not what we wrote.
+    // Lock files are generated.
     let ours = tree.0.iter().filter(|file| !file.path.ends_with("lock") && !file.path.ends_with("lock.json"));
     ours.flat_map(|file| {
         file.text.lines().enumerate().filter_map(|(at, line)| find(file, line, at)).collect::<Vec<_>>()
@@ -32,7 +33,7 @@ fn check(tree: &Tree) -> Vec<String> {
 }
 
 fn expects(tree: &Tree) -> Vec<String> {
-    // A contract is a test, which other tests run.
+    // The contract modules are test code, although they are outside the test folders.
     let server = || tree.server().filter(|file| !file.path.contains("/contract/"));
     let lines: usize = server().map(|file| file.text.lines().count()).sum();
     let count: usize = server().map(|file| file.text.matches(".expect(\"").count()).sum();
@@ -44,7 +45,7 @@ fn expects(tree: &Tree) -> Vec<String> {
 }
 
 #[test]
-fn no_phrase_stands_anywhere() {
+fn no_file_contains_a_banned_phrase() {
     expect_none(&check(Tree::repository()));
 }
 

@@ -2,9 +2,9 @@
 
 use super::tree::{Tree, expect_none};
 
-/// Longest file, lines.
+/// The most lines of a Rust file.
 const LONGEST: usize = 500;
-/// Longest source of a page, lines.
+/// The most lines of a file in `web/src`.
 const LONGEST_PAGE: usize = 300;
 
 fn long_files(tree: &Tree) -> Vec<String> {

@@ -1,4 +1,5 @@
-//! The repository as rules see it: paths and texts, without what is built or fetched. Never follows a link.
+//! The repository's files as paths and texts, without build output and dependencies. Symbolic links are
+//! ignored.
 
 use std::fs;
 use std::path::Path;
@@ -6,9 +7,9 @@ use std::sync::LazyLock;
 
 /// One file.
 pub struct File {
-    /// From the root, with `/`.
+    /// Relative to the repository's root, with `/` as the separator.
     pub path: String,
-    /// Its text; empty for what is not text.
+    /// Its content; empty if it is not UTF-8.
     pub text: String,
 }
 
@@ -19,7 +20,7 @@ pub struct Tree(pub Vec<File>);
 pub const LAYERS: [&str; 10] =
     ["base", "config", "conversation", "routing", "store", "shard-api", "outbound", "api", "shard", "core"];
 
-/// Folders that hold nothing of ours.
+/// Folders that are skipped, because they hold generated or downloaded files.
 const FOREIGN: [&str; 5] = ["target", "node_modules", ".git", "holdfast-data", "holdfast-decisions"];
 
 static REPOSITORY: LazyLock<Tree> = LazyLock::new(|| {
@@ -49,18 +50,18 @@ impl Tree {
         &REPOSITORY
     }
 
-    /// A made-up one, for the tests that rules can fail.
+    /// A synthetic tree, for testing that a rule detects violations.
     pub fn of(files: &[(&str, &str)]) -> Self {
         let file = |(path, text): &(&str, &str)| File { path: (*path).into(), text: (*text).into() };
         Self(files.iter().map(file).collect())
     }
 
-    /// Files with this ending.
+    /// The files whose path ends with this suffix.
     pub fn ending(&self, end: &'static str) -> impl Iterator<Item = &File> {
         self.0.iter().filter(move |file| file.path.ends_with(end))
     }
 
-    /// Rust files of the server, tests apart.
+    /// The Rust files of the server, without tests.
     pub fn server(&self) -> impl Iterator<Item = &File> {
         self.ending(".rs").filter(|file| file.is_server() && !file.is_test())
     }
@@ -85,7 +86,7 @@ impl Tree {
             .collect()
     }
 
-    /// Whether a path is there, as a file or a folder.
+    /// Whether a file or folder with this path exists.
     pub fn holds(&self, path: &str) -> bool {
         let folder = format!("{path}/");
         self.0.iter().any(|file| file.path == path || file.path.starts_with(&folder))
@@ -93,13 +94,13 @@ impl Tree {
 }
 
 impl File {
-    /// Whether it holds tests only.
+    /// Whether it contains only tests.
     pub fn is_test(&self) -> bool {
         let name = self.path.rsplit('/').next().unwrap_or_default();
         self.path.starts_with("tests/") || self.path.contains("/tests/") || name.ends_with("tests.rs")
     }
 
-    /// Lines of code with their numbers: comment lines left out.
+    /// The lines that are not comments, with their numbers.
     pub fn code(&self) -> impl Iterator<Item = (usize, &str)> {
         let lines = self.text.lines().enumerate().map(|(at, line)| (at + 1, line));
         lines.filter(|(_, line)| !line.trim_start().starts_with("//"))

@@ -1,4 +1,5 @@
-//! Every variable `HOLDFAST_…` that stands in the repository is a setting or in the table of others: `config check` names what is neither.
+//! Every `HOLDFAST_…` variable in the repository is a setting or is listed in `OTHERS`, because `config
+//! check` warns of any other.
 
 use holdfast::node::config::{KEYS, OTHERS};
 
@@ -6,8 +7,8 @@ use super::tree::{Tree, expect_none};
 
 const PREFIX: &str = "HOLDFAST_";
 
-/// Files that hold names which are wrong on purpose, or which Kubernetes makes.
-const WRONG: [&str; 7] = [
+/// Paths that may contain unknown names: deliberate misspellings, or variables that Kubernetes injects.
+const EXEMPT: [&str; 7] = [
     "src/node/config/",
     "tests/it/typed/config.rs",
     "tests/it/encryption/keys.rs",
@@ -17,8 +18,8 @@ const WRONG: [&str; 7] = [
     "web/",
 ];
 
-/// The names of one text, as far as they are whole.
-fn named(text: &str) -> impl Iterator<Item = &str> {
+/// The variable names in a text.
+fn variable_names(text: &str) -> impl Iterator<Item = &str> {
     text.match_indices(PREFIX).map(|(at, _)| {
         let rest = &text[at..];
         let end = rest.find(|c: char| !c.is_ascii_uppercase() && !c.is_ascii_digit() && c != '_');
@@ -39,10 +40,10 @@ fn check(tree: &Tree) -> Vec<String> {
             )
             || KEYS.iter().any(|key| key.variable() == name)
     };
-    let files = tree.0.iter().filter(|file| !WRONG.iter().any(|path| file.path.starts_with(path)));
-    let strange = files.flat_map(|file| named(&file.text).map(move |name| (file, name)));
-    let strange = strange.filter(|(_, name)| !known(name));
-    strange.map(|(file, name)| format!("{}: {name} is in no table of src/node/config", file.path)).collect()
+    let files = tree.0.iter().filter(|file| !EXEMPT.iter().any(|path| file.path.starts_with(path)));
+    let unknown = files.flat_map(|file| variable_names(&file.text).map(move |name| (file, name)));
+    let unknown = unknown.filter(|(_, name)| !known(name));
+    unknown.map(|(file, name)| format!("{}: {name} is in no table of src/node/config", file.path)).collect()
 }
 
 #[test]
@@ -51,7 +52,7 @@ fn every_variable_is_known() {
 }
 
 #[test]
-fn a_strange_variable_is_found() {
+fn an_unknown_variable_is_found() {
     let tree = Tree::of(&[("xtask/src/a.rs", "var(\"HOLDFAST_KEY\") var(\"HOLDFAST_STRANGE\")")]);
     assert_eq!(check(&tree).len(), 1);
 }

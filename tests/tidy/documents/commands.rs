@@ -1,4 +1,4 @@
-//! Commands in the documents and in the examples of `--help` are ones that the program takes. Never runs them.
+//! Every `holdfast` command in the documentation and in `--help` examples parses. The commands are not run.
 
 use clap::CommandFactory as _;
 use holdfast::node::cli::Cli;
@@ -13,17 +13,17 @@ fn check(tree: &Tree) -> Vec<String> {
 }
 
 #[test]
-fn every_command_in_the_documents_is_taken() {
+fn every_command_in_the_documents_parses() {
     expect_none(&check(Tree::repository()));
 }
 
 #[test]
-fn every_example_of_a_help_is_taken() {
+fn every_help_example_parses() {
     expect_none(&examples::<Cli>(&PROGRAM, &Cli::command()));
 }
 
 #[test]
-fn an_option_that_there_is_not_is_found() {
+fn an_unknown_option_is_found() {
     let text = "\n```\nholdfast serve --data x\nholdfast serve --dota x\n```\n";
     assert_eq!(check(&Tree::of(&[("docs/a.md", text)])).len(), 1);
 }

@@ -1,20 +1,20 @@
-//! Documents that are made from the code say what the code says. `HOLDFAST_BLESS=1 cargo test --test tidy` writes them.
+//! The generated reference pages are up to date. `HOLDFAST_BLESS=1 cargo test --test tidy` rewrites them.
 
 use std::fmt::Write as _;
 use std::path::Path;
 
 use holdfast::node::logs::fields::FIELDS;
 
-/// Compares a document with what the code says, or writes it when asked to.
+/// Asserts that a file has the generated content. With `HOLDFAST_BLESS`, it first writes that content.
 #[track_caller]
 pub fn current(path: &str, page: &str) {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
     if std::env::var_os("HOLDFAST_BLESS").is_some() {
         std::fs::write(&file, page).expect("the document can be written");
     }
-    let stands = std::fs::read_to_string(&file).unwrap_or_default();
-    let differs = stands.lines().zip(page.lines()).find(|(is, should)| is != should);
-    assert!(stands == page, "{path} is out of date (HOLDFAST_BLESS=1 cargo test --test tidy): {differs:?}");
+    let on_disk = std::fs::read_to_string(&file).unwrap_or_default();
+    let differs = on_disk.lines().zip(page.lines()).find(|(actual, expected)| actual != expected);
+    assert!(on_disk == page, "{path} is out of date (HOLDFAST_BLESS=1 cargo test --test tidy): {differs:?}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Rules for what people read.
+//! Checks of the documentation.
 
 mod cited_tests;
 mod commands;

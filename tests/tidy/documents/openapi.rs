@@ -11,10 +11,10 @@ use serde_json::Value;
 use super::generated::current;
 use crate::tidy::tree::expect_none;
 
-/// What people read in a document, and no program: it may be put into better words.
-const WORDS: [&str; 6] = ["description", "summary", "tags", "example", "examples", "info"];
+/// Keys that only document the API, and may therefore change.
+const DOCUMENTATION_KEYS: [&str; 6] = ["description", "summary", "tags", "example", "examples", "info"];
 
-/// Compares two documents; knows where it is, for the findings.
+/// Compares two OpenAPI documents, and collects the breaking changes with their locations.
 struct Comparison<'a> {
     old: &'a Value,
     new: &'a Value,
@@ -22,34 +22,40 @@ struct Comparison<'a> {
 }
 
 impl Comparison<'_> {
-    /// What a client of the old document would miss in the new one.
+    /// The changes that would break a client of the old document.
     fn of(old: &Value, new: &Value) -> Vec<String> {
         let mut all = Comparison { old, new, findings: Vec::new() };
         all.value(&old["paths"], &new["paths"], "", false);
         all.findings
     }
 
-    /// `asked`: it is part of what a client sends, which may not have to hold more than before.
-    fn value(&mut self, old: &Value, new: &Value, at: &str, asked: bool) {
-        let (old, new) = (behind(self.old, old), behind(self.new, new));
+    /// `in_request` means that the value describes what a client sends, where nothing new may become
+    /// required.
+    fn value(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
+        let old = resolve(self.old, old);
+        let new = resolve(self.new, new);
         match (old, new) {
             (Value::Object(olds), Value::Object(news)) => {
                 // Below `properties` a key is a field's name.
-                let word = |key: &str| WORDS.contains(&key) && !at.ends_with(" properties");
-                for (key, old) in olds.iter().filter(|(key, _)| !word(key)) {
+                let is_documentation =
+                    |key: &str| DOCUMENTATION_KEYS.contains(&key) && !at.ends_with(" properties");
+                for (key, old) in olds.iter().filter(|(key, _)| !is_documentation(key)) {
                     let at = format!("{at} {key}");
-                    let asked = asked || ["requestBody", "parameters"].contains(&key.as_str());
+                    let in_request = in_request || ["requestBody", "parameters"].contains(&key.as_str());
                     match news.get(key) {
-                        Some(new) if key == "required" && asked => self.value(new, old, &at, asked),
-                        Some(new) => self.value(old, new, &at, asked),
-                        None if key == "required" && asked => {}
+                        Some(new) if key == "required" && in_request => self.value(new, old, &at, in_request),
+                        Some(new) => self.value(old, new, &at, in_request),
+                        None if key == "required" && in_request => {}
                         // An object may be composed of others.
                         None if key == "type" && old == "object" && news.contains_key("allOf") => {}
                         None => self.findings.push(format!("{at}: is gone")),
                     }
                 }
-                let demanded = |value: &Value| *value == Value::Bool(true) || value.is_array();
-                if asked && !olds.contains_key("required") && news.get("required").is_some_and(demanded) {
+                let is_required = |value: &Value| *value == Value::Bool(true) || value.is_array();
+                if in_request
+                    && !olds.contains_key("required")
+                    && news.get("required").is_some_and(is_required)
+                {
                     self.findings.push(format!("{at}: demands {}", news["required"]));
                 }
             }
@@ -57,37 +63,40 @@ impl Comparison<'_> {
                 for old in olds {
                     let same = |new: &&Value| match old.get("name") {
                         Some(name) => new.get("name") == Some(name) && new.get("in") == old.get("in"),
-                        None => Comparison { findings: Vec::new(), ..*self }.keeps(old, new, asked),
+                        None => {
+                            Comparison { findings: Vec::new(), ..*self }.is_compatible(old, new, in_request)
+                        }
                     };
                     match news.iter().find(same) {
-                        Some(new) => self.value(old, new, &format!("{at} {}", old["name"]), asked),
+                        Some(new) => self.value(old, new, &format!("{at} {}", old["name"]), in_request),
                         None => self.findings.push(format!("{at}: {old} is gone")),
                     }
                 }
-                let demanded = |new: &&Value| new["required"] == Value::Bool(true) && new["in"].is_string();
-                for new in news.iter().filter(demanded) {
+                let is_required =
+                    |new: &&Value| new["required"] == Value::Bool(true) && new["in"].is_string();
+                for new in news.iter().filter(is_required) {
                     if !olds.iter().any(|old| old["name"] == new["name"]) {
                         self.findings.push(format!("{at}: demands {}", new["name"]));
                     }
                 }
             }
-            // What had to be sent may be left out.
-            (Value::Bool(false), Value::Bool(true)) if asked && at.ends_with(" required") => {}
-            // A response may promise more: a field that was nullable need not be.
-            (Value::Array(olds), _) if !asked && at.ends_with(" type") && olds.contains(new) => {}
+            // A parameter or body that was required may become optional.
+            (Value::Bool(false), Value::Bool(true)) if in_request && at.ends_with(" required") => {}
+            // A response may become stricter: a nullable field may stop being nullable.
+            (Value::Array(olds), _) if !in_request && at.ends_with(" type") && olds.contains(new) => {}
             _ if old == new => {}
             _ => self.findings.push(format!("{at}: {old} became {new}")),
         }
     }
 
-    fn keeps(mut self, old: &Value, new: &Value, asked: bool) -> bool {
-        self.value(old, new, "", asked);
+    fn is_compatible(mut self, old: &Value, new: &Value, in_request: bool) -> bool {
+        self.value(old, new, "", in_request);
         self.findings.is_empty()
     }
 }
 
-/// What a reference leads to: a schema may get another name, or its first one.
-fn behind<'a>(document: &'a Value, value: &'a Value) -> &'a Value {
+/// Resolves a `$ref`, so that renaming or extracting a schema is not reported as a change.
+fn resolve<'a>(document: &'a Value, value: &'a Value) -> &'a Value {
     let name = value.get("$ref").and_then(|path| path.as_str()?.strip_prefix("#/components/schemas/"));
     name.map_or(value, |name| &document["components"]["schemas"][name])
 }
@@ -116,7 +125,7 @@ fn the_api_keeps_what_the_first_release_offered() {
 }
 
 #[test]
-fn what_breaks_a_client_is_found() {
+fn breaking_changes_are_found() {
     let old: Value = serde_json::from_str(include_str!("../../golden/openapi_public.json")).expect("JSON");
     assert!(Comparison::of(&old, &old).is_empty());
     let after = |path: &str, value: Option<Value>| {
@@ -129,7 +138,8 @@ fn what_breaks_a_client_is_found() {
         }
         Comparison::of(&old, &new).len()
     };
-    let (send, schemas) = ("paths>/v1/sessions/{session}/messages>post", "components>schemas");
+    let send = "paths>/v1/sessions/{session}/messages>post";
+    let schemas = "components>schemas";
     for (path, value) in [
         ("paths>/v1/sessions".to_owned(), None),
         (format!("{send}>operationId"), Some("other".into())),

@@ -1,4 +1,4 @@
-//! The code cites rules and traces of `docs/protocol.md`: each that is cited stands there.
+//! Every rule and trace that the code or the documentation cites exists in `docs/protocol.md`.
 
 use std::collections::BTreeSet;
 
@@ -6,8 +6,9 @@ use crate::tidy::tree::{File, Tree, expect_none};
 
 const PROTOCOL: &str = "docs/protocol.md";
 
-/// What can be cited: `4` for the rule that begins with `4. **`, `F7` for the trace that begins with `- **F7**`.
-fn standing(tree: &Tree) -> BTreeSet<&str> {
+/// The ids that the protocol defines: `4` for the rule that begins with `4. **`, `F7` for the trace that
+/// begins with `- **F7**`.
+fn defined(tree: &Tree) -> BTreeSet<&str> {
     let lines = tree.0.iter().filter(|file| file.path == PROTOCOL).flat_map(|file| file.text.lines());
     lines
         .filter_map(|line| {
@@ -22,7 +23,7 @@ fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// What a line cites: `rule 4`, `rules 3, 4 and 13`, `rules 5 to 8`, `trace F7`.
+/// The ids that a line cites, as in `rule 4`, `rules 3, 4 and 13`, `rules 5 to 8` or `trace F7`.
 fn cited(line: &str) -> Vec<&str> {
     let mut found = Vec::new();
     let mut citing = None;
@@ -45,12 +46,12 @@ fn cited(line: &str) -> Vec<&str> {
 }
 
 fn check(tree: &Tree) -> Vec<String> {
-    let standing = standing(tree);
+    let defined = defined(tree);
     let citing = |file: &&File| file.path.ends_with(".rs") || file.path.ends_with(".md");
     let mut findings = Vec::new();
     for file in tree.0.iter().filter(citing).filter(|file| !file.path.starts_with("tests/tidy/")) {
         for (at, line) in file.text.lines().enumerate() {
-            for cited in cited(line).into_iter().filter(|cited| !standing.contains(cited)) {
+            for cited in cited(line).into_iter().filter(|cited| !defined.contains(cited)) {
                 findings.push(format!("{}:{}: {PROTOCOL} has no {cited}", file.path, at + 1));
             }
         }
@@ -60,13 +61,13 @@ fn check(tree: &Tree) -> Vec<String> {
 
 #[test]
 fn each_rule_and_trace_that_is_cited_exists() {
-    let standing = standing(Tree::repository());
-    assert!(standing.contains("20") && standing.contains("F15"), "{standing:?}");
+    let defined = defined(Tree::repository());
+    assert!(defined.contains("20") && defined.contains("F15"), "{defined:?}");
     expect_none(&check(Tree::repository()));
 }
 
 #[test]
-fn a_rule_that_nobody_wrote_is_found() {
+fn a_citation_of_a_missing_rule_is_found() {
     let rules = "1. **One.** Text\n2. **Two.** Text\n\n- **F1** x\n";
     let code = "//! Rules 1, 2 and 3 (rule 4), rules 1 to 2, trace F2: `rule 1`.\n// Traces F1 and F3. A rule of 5 words.\n";
     let found = check(&Tree::of(&[(PROTOCOL, rules), ("crates/core/src/a.rs", code)]));

@@ -1,9 +1,9 @@
-//! Calls of a program in what people read: code blocks of documents, examples of a help. Says which the program would not take, and
-//! never runs one.
+//! Extracts a program's command lines from code blocks and help examples, and reports those that its argument
+//! parser rejects. Nothing is run.
 
 use clap::{Command, Parser};
 
-/// What ends a command.
+/// The shell operators that end a command.
 const ENDS: [&str; 6] = [";", "&&", "||", "|", "&", ">"];
 
 /// The code blocks of a document.
@@ -12,25 +12,26 @@ pub fn code(text: &str) -> String {
     blocks.map(|block| block.split_once('\n').map_or("", |(_, code)| code)).collect::<Vec<_>>().join("\n")
 }
 
-/// What a program says of the calls in a text that it does not take. Its own name is the last of `program`.
+/// The parser's error for each call in `text` that it rejects. `program` is the words that start a call, the
+/// last of which is the parser's own name.
 pub fn refused<P: Parser>(program: &[&str], (place, text): (&str, &str)) -> Vec<String> {
-    let refusal = |call: Vec<String>| {
+    let parse_error = |call: Vec<String>| {
         let error = P::try_parse_from(&call[program.len() - 1..]).err().filter(clap::Error::use_stderr)?;
         Some(format!("{place}: `{}`: {}", call.join(" "), error.to_string().lines().next()?))
     };
-    // What a variable holds is the reader's.
-    let is_whole = |call: &Vec<String>| !call.iter().any(|word| word.starts_with('$'));
-    calls(text, program).into_iter().filter(is_whole).filter_map(refusal).collect()
+    // Skip calls with shell variables, whose values are unknown.
+    let is_literal = |call: &Vec<String>| !call.iter().any(|word| word.starts_with('$'));
+    calls(text, program).into_iter().filter(is_literal).filter_map(parse_error).collect()
 }
 
-/// The same of the examples in the help of a command, and of all below it.
+/// Like [`refused`], for the help examples of a command and of all its subcommands.
 pub fn examples<P: Parser>(program: &[&str], command: &Command) -> Vec<String> {
     let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
     let own = refused::<P>(program, (&format!("{} --help", command.get_name()), &help));
     own.into_iter().chain(command.get_subcommands().flat_map(|below| examples::<P>(program, below))).collect()
 }
 
-/// Each call of a program, with its arguments, as a shell would give them.
+/// Each call of a program, split into words as a shell would do it.
 fn calls(text: &str, program: &[&str]) -> Vec<Vec<String>> {
     text.replace("\\\n", " ").lines().flat_map(|line| in_line(line, program)).collect()
 }
@@ -40,7 +41,7 @@ fn in_line(line: &str, program: &[&str]) -> Vec<Vec<String>> {
     let within = words.iter().filter_map(|word| word.strip_prefix("$(")?.strip_suffix(')'));
     let mut calls: Vec<_> = within.flat_map(|line| in_line(line, program)).collect();
     for command in words.split(|word| ENDS.contains(&word.as_str())) {
-        // Settings of the environment may stand before it.
+        // Skip leading variable assignments.
         let call: Vec<String> = command.iter().skip_while(|word| word.contains('=')).cloned().collect();
         if call.len() >= program.len() && call.iter().zip(program).all(|(word, name)| word == name) {
             calls.push(call);

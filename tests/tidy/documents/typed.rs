@@ -1,9 +1,10 @@
-//! What the documents tell people to type is typed by a test, or the document says why not. A block marked `sh` or `bash` is run by
-//! the test that has the document in it; before any other block of commands stands `<!-- not run: WHY -->`.
+//! Every command in the documentation is run by a test, or the page says why not. A page with a block marked
+//! `sh` or `bash` must be included by a test. Any other block of commands must follow `<!-- not run: WHY
+//! -->`.
 
 use crate::tidy::tree::{Tree, expect_none};
 
-/// What begins a line that people type.
+/// The prefixes by which a line is recognized as a command.
 const PROGRAMS: [&str; 14] = [
     "holdfast ",
     "cargo ",
@@ -20,17 +21,18 @@ const PROGRAMS: [&str; 14] = [
     "eval ",
     "INSERT ",
 ];
-/// What stands before a block that no test runs.
+/// The comment that exempts the following block.
 const MARK: &str = "<!-- not run: ";
 
-/// Blocks that nobody runs and nobody excuses.
+/// Finds the blocks of commands that are neither tested nor exempt.
 fn check(tree: &Tree) -> Vec<String> {
     let mut found = Vec::new();
     for file in tree.ending(".md").filter(|file| file.path.starts_with("docs/")) {
         let is_in_a_test = tree
             .ending(".rs")
             .any(|test| test.path.starts_with("tests/") && test.text.contains(&format!("{}\")", file.path)));
-        let (mut before, mut kind) = ("", None);
+        let mut before = "";
+        let mut kind = None;
         for line in file.text.lines() {
             match (kind, line.strip_prefix("```")) {
                 (None, Some(language)) => {
@@ -56,12 +58,12 @@ fn check(tree: &Tree) -> Vec<String> {
 }
 
 #[test]
-fn what_people_are_told_to_type_is_typed_by_a_test() {
+fn documented_commands_are_run_by_a_test() {
     expect_none(&check(Tree::repository()));
 }
 
 #[test]
-fn commands_that_nobody_runs_are_found() {
+fn untested_commands_are_found() {
     let text = "```\nholdfast a\nholdfast b\n```\n<!-- not run: x -->\n```\nholdfast c\n```\n```\nholdfast: d\n```\n```sh\ncurl e\n```\n";
     assert_eq!(check(&Tree::of(&[("docs/a.md", text)])).len(), 2);
     let test = "include_str!(\"../../docs/a.md\")";
