@@ -1,4 +1,5 @@
-//! A command that gets the processor only while other tests wait for servers, browsers and timers. Never for one that a clock can fail.
+//! Runs a command at the lowest priority, so that it uses the CPU time that other tests leave while they
+//! wait. It is unsuitable for tests with timeouts.
 
 use std::fs::File;
 use std::path::PathBuf;
@@ -8,7 +9,7 @@ use anyhow::{Context as _, ensure};
 
 use crate::step;
 
-/// It runs until it is waited for, or dropped.
+/// A running command. Dropping it kills the process.
 pub struct Background {
     name: &'static str,
     child: Child,
@@ -38,7 +39,7 @@ impl Background {
 
 impl Drop for Background {
     fn drop(&mut self) {
-        // It may have ended by itself.
+        // It may have exited already.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }

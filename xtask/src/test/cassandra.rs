@@ -1,5 +1,5 @@
-//! The tests on real Cassandra: clusters of their own, one after the other, each with a time limit, so that no server that
-//! hangs can hang the run. Never uses a cluster of somebody else unless it is named.
+//! Runs the tests on real Cassandra. It starts one cluster after another, each with a time limit so that a
+//! hung server cannot hang the run. An external cluster is used only if `HOLDFAST_CASSANDRA` names it.
 
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -12,20 +12,20 @@ use super::browser;
 use super::summary::Summary;
 use crate::step;
 
-/// How long the tests may take that write for many minutes.
+/// The time limit of the long-running tests.
 const LONG: Duration = Duration::from_secs(3600);
 
-/// Set by the gate: a machine that cannot start servers fails.
+/// CI sets this, so that a machine that cannot start servers fails instead of skipping the tests.
 const REQUIRED: &str = "HOLDFAST_REQUIRE_CASSANDRA";
 
-/// The last number of the first address that these tests use; a cluster that a person started has others.
+/// The last octet of the first server's address. It differs from those of clusters that are started by hand.
 const FIRST: u8 = 101;
 
 /// One cluster and the tests that run on it.
 struct On {
     name: &'static str,
     settings: Settings,
-    /// Parts of names of tests; all when empty.
+    /// Substrings of test names; empty selects all tests.
     tests: Vec<&'static str>,
     limit: Duration,
     /// The option that enables it; a filter also does.
@@ -55,10 +55,10 @@ impl Needs {
 const SLOW: [&str; 3] =
     ["suites::backup::a_backup_under_traffic_", "suites::compose::the_nodes_", "suites::documents::"];
 
-/// What another version of Cassandra may answer differently.
+/// The tests whose results may differ on an older Cassandra version.
 const OLDER: [&str; 4] = ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
 
-/// What several servers may do that one cannot; a fault on the way to a server is the same for each.
+/// The tests that need several servers. Network faults between a node and a server are covered with one.
 const SEVERAL: [&str; 9] = [
     "faults::node::",
     "faults::pressure::one_frozen_",
@@ -71,7 +71,7 @@ const SEVERAL: [&str; 9] = [
     "suites::shards::",
 ];
 
-/// What has passed on one server, and is tried on several again by `--long`.
+/// Single-server tests that `--long` repeats on three servers.
 const SEVERAL_AGAIN: [&str; 5] =
     ["faults::pressure::", "::contract", "suites::doctor::", "suites::node::", "schema::two_runners_"];
 
@@ -140,7 +140,7 @@ pub fn run(filter: &[&str], extras: Extras, summary: &mut Summary) -> anyhow::Re
             eprintln!("--- {}: skipped; enable with {option}", on.name);
             continue;
         }
-        let filter = both(&on.tests, filter);
+        let filter = intersect(&on.tests, filter);
         if binary.list(&filter)? == 0 {
             continue;
         }
@@ -161,12 +161,14 @@ fn is_required() -> bool {
     std::env::var(REQUIRED).is_ok_and(|value| value == "1")
 }
 
-/// Names that the cluster's tests and the person's filter have in common. The test harness runs what matches any.
-fn both<'a>(tests: &[&'a str], filter: &[&'a str]) -> Vec<&'a str> {
+/// The intersection of a cluster's tests and the user's filter. The test harness runs every test that matches
+/// any entry.
+fn intersect<'a>(tests: &[&'a str], filter: &[&'a str]) -> Vec<&'a str> {
     match (tests, filter) {
         ([], filter) => filter.to_vec(),
         (tests, []) => tests.to_vec(),
-        // A filter within the cluster's own tests; else what it names does not run there.
+        // Keep the filters that select some of this cluster's tests. The dummy entry keeps the list from
+        // being empty, which would select all tests.
         (tests, filter) => {
             let within = |name: &&&str| tests.iter().any(|test| name.contains(test));
             filter.iter().filter(within).copied().chain(["no test has this name"]).collect()
@@ -187,7 +189,8 @@ impl On {
         let mut tests = binary.command(filter)?;
         tests.envs(cluster.variables()?);
         if self.settings.nodes > 1 {
-            // A test that breaks a server must not break it for another. The proxy's own tests want one server.
+            // Run serially, so that one test's fault does not affect another. The proxy's tests need a single
+            // server.
             tests.args(["--test-threads=1", "--skip", "proxy::tests::"]);
         }
         if filter.is_empty() && !extras.cluster {
@@ -200,7 +203,7 @@ impl On {
         ran?;
         let is_plain = self.tests.is_empty();
         if is_plain && extras.long {
-            // Once is enough, and beside nothing else.
+            // The long tests run only on this cluster, and one at a time.
             let mut long = binary.command(filter)?;
             long.envs(cluster.variables()?).args([
                 "--ignored",
@@ -223,11 +226,12 @@ impl On {
     }
 }
 
-/// The first drill of an operator; `cargo xtask prove --short` runs all of them.
+/// The basic operator drill. `cargo xtask prove --short` runs all of them.
 const DRILLED: [&str; 4] = ["drill", "shipped", "--scenario=kill", "--window=3"];
 
 impl On {
-    /// `holdfast drill` on nodes of the debug build: it must come to its end and find every message. How quick they are says nothing.
+    /// Runs `holdfast drill` on debug builds. It must finish and lose no message; its pauses are not
+    /// meaningful.
     fn drills(&self, cluster: &Cluster) -> anyhow::Result<()> {
         let mut drills = Command::new(std::env::current_exe()?);
         drills.args(DRILLED).args(["--most=60000", "--binary"]).arg(step::target().join("debug/holdfast"));
@@ -235,14 +239,15 @@ impl On {
         step::run_within("drills as shipped", &mut drills, self.limit).map(drop)
     }
 
-    /// Other makers' clients and bots, behind a balancer in front of three nodes that are killed.
+    /// Tests third-party clients and bots behind a load balancer, while the three nodes are killed.
     fn clients(&self, summary: &mut Summary) -> anyhow::Result<()> {
         if let Some(reason) = super::web::missing() {
             summary.skip(format!("clients and bots on a cluster: {reason}"));
             return Ok(());
         }
         browser::install()?;
-        // Every test leaves a keyspace, which keeps 10 to 25 MB of the server's small heap.
+        // Start new clusters, because every test leaves a keyspace that takes 10 to 25 MB of the server's
+        // small heap.
         let start = || Cluster::ours(ClusterLayout { first: FIRST }, self.settings.clone());
         let cluster = start()?;
         let mut comet = browser::playwright();
@@ -257,7 +262,7 @@ impl On {
     }
 }
 
-/// The tests, built: run without cargo between, so that a time limit ends them and not only cargo.
+/// The compiled test binary. It is run directly, because a timeout would otherwise kill only Cargo.
 struct Binary(PathBuf);
 
 fn binary() -> anyhow::Result<Binary> {
@@ -269,10 +274,10 @@ fn binary() -> anyhow::Result<Binary> {
         "--no-run",
         "--message-format=json-render-diagnostics",
     ]);
-    let said = build.stderr(Stdio::inherit()).output().context("cargo cannot be run")?;
-    ensure!(said.status.success(), "the tests on Cassandra do not build");
-    let said = String::from_utf8(said.stdout)?;
-    let messages = said.lines().filter_map(|line| serde_json::from_str::<serde_json::Value>(line).ok());
+    let built = build.stderr(Stdio::inherit()).output().context("cargo cannot be run")?;
+    ensure!(built.status.success(), "the tests on Cassandra do not build");
+    let built = String::from_utf8(built.stdout)?;
+    let messages = built.lines().filter_map(|line| serde_json::from_str::<serde_json::Value>(line).ok());
     let ours = |message: &serde_json::Value| {
         let target = &message["target"];
         let path = message["executable"].as_str().filter(|_| target["name"] == "cassandra");
@@ -292,10 +297,10 @@ impl Binary {
 
     /// How many tests match.
     fn list(&self, filter: &[&str]) -> anyhow::Result<usize> {
-        let said = self.command(filter)?.arg("--list").stdin(Stdio::null()).output()?;
-        if !said.status.success() {
+        let listed = self.command(filter)?.arg("--list").stdin(Stdio::null()).output()?;
+        if !listed.status.success() {
             bail!("the tests on Cassandra cannot be listed");
         }
-        Ok(String::from_utf8(said.stdout)?.lines().filter(|line| line.ends_with(": test")).count())
+        Ok(String::from_utf8(listed.stdout)?.lines().filter(|line| line.ends_with(": test")).count())
     }
 }

@@ -1,5 +1,5 @@
-//! `cargo xtask drill shipped`: `holdfast drill` as operators run it, on a cluster of its own whose dead nodes are started again, as a
-//! supervisor of processes does. Never judges: the drill does.
+//! `cargo xtask drill shipped`: runs `holdfast drill` as an operator would. It starts a cluster for the
+//! drill, and restarts dead nodes as a process supervisor does.
 
 use std::path::Path;
 use std::process::Command;
@@ -18,13 +18,13 @@ use crate::drill::stage;
 use crate::load::center::PASSWORD;
 use crate::step;
 
-/// What is drilled when nothing is named: everything that three nodes bear.
+/// The default scenarios: all that a cluster of three nodes can survive.
 const ALL: &str =
     "noop,kill,kill-leader,freeze,cut-peers,cut-store,slow-store,full-store,clock,drain,rolling,flood,custom";
-/// Until a dead node is started again.
-const RESTARTED: Duration = Duration::from_millis(500);
+/// The interval at which dead nodes are restarted.
+const RESTART_INTERVAL: Duration = Duration::from_millis(500);
 
-/// `holdfast drill`, on a cluster of its own whose dead nodes are started again.
+/// Run `holdfast drill` on a temporary cluster whose dead nodes are restarted.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Scenarios for `holdfast drill`
@@ -46,7 +46,7 @@ pub struct Args {
     program: Program,
 }
 
-/// Does it; fails when the drill does.
+/// Runs the drill, and fails if it does.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let binary = args.program.get()?;
     let home = step::target().join("drill/shipped");
@@ -57,12 +57,13 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let center = home.join("center.toml");
     std::fs::write(&center, canaries(&binary)?)?;
     let (guard, key) = stage::settle(plan, &center)?;
-    let _keeper = Keeper::start(guard.0.clone());
+    let _supervisor = Supervisor::start(guard.0.clone());
     let slot = guard.0.plan.nodes.first().context("a cluster has a node")?;
     let mut drill = Command::new(&binary);
     drill.arg("drill").args(&args.scenario).args(["--yes", "--ops", &format!("http://{}", slot.ops())]);
     drill.args(["--rounds", &args.rounds.to_string(), "--window", &args.window.to_string()]);
-    let (broken, report) = (home.join("broken"), home.join("report"));
+    let broken = home.join("broken");
+    let report = home.join("report");
     drill.args(["--break", &format!("touch {}", broken.display())]);
     drill.args(["--mend", &format!("rm {}", broken.display())]).arg("--report").arg(&report);
     drill.args(args.most.map(|most| format!("--most={most}")));
@@ -100,38 +101,38 @@ fn is_counted(cluster: &Cluster, name: &str, label: &str) -> anyhow::Result<()> 
     })
 }
 
-/// What the drill asks of a contact center.
+/// The contact center configuration that the drill's canaries need.
 pub fn canaries(binary: &Path) -> anyhow::Result<String> {
-    let asked =
+    let printed =
         Command::new(binary).args(["drill", "--canaries"]).env("HOLDFAST_DRILL_PASSWORD", PASSWORD).output();
-    let asked = asked.context("holdfast drill cannot be run")?;
-    ensure!(asked.status.success(), "{}", String::from_utf8_lossy(&asked.stderr));
-    Ok(String::from_utf8(asked.stdout)?)
+    let printed = printed.context("holdfast drill cannot be run")?;
+    ensure!(printed.status.success(), "{}", String::from_utf8_lossy(&printed.stderr));
+    Ok(String::from_utf8(printed.stdout)?)
 }
 
-/// Starts nodes again that have ended; those die with it.
-struct Keeper {
-    ends: Arc<AtomicBool>,
-    keeps: Option<JoinHandle<()>>,
+/// A thread that restarts dead nodes. The nodes that it started are killed when it ends.
+struct Supervisor {
+    should_stop: Arc<AtomicBool>,
+    handle: Option<JoinHandle<()>>,
 }
 
-impl Keeper {
+impl Supervisor {
     #[expect(clippy::disallowed_methods, reason = "it ends with this value, and no simulation runs it")]
     fn start(cluster: Cluster) -> Self {
-        let ends = Arc::<AtomicBool>::default();
-        let end = ends.clone();
-        let keeps = std::thread::spawn(move || {
-            while !end.load(Ordering::Relaxed) {
-                pause(RESTARTED);
-                raise(&cluster);
+        let should_stop = Arc::<AtomicBool>::default();
+        let stop = should_stop.clone();
+        let handle = std::thread::spawn(move || {
+            while !stop.load(Ordering::Relaxed) {
+                pause(RESTART_INTERVAL);
+                restart_dead_nodes(&cluster);
             }
         });
-        Self { ends, keeps: Some(keeps) }
+        Self { should_stop, handle: Some(handle) }
     }
 }
 
-/// Starts what has ended.
-fn raise(cluster: &Cluster) {
+/// Restarts every node that has exited.
+fn restart_dead_nodes(cluster: &Cluster) {
     for node in cluster.nodes().filter(|node| node.state() == State::Gone) {
         if let Err(error) = cluster.start(node.slot.number) {
             eprintln!("    cannot restart node {}: {error:#}", node.slot.number);
@@ -139,12 +140,12 @@ fn raise(cluster: &Cluster) {
     }
 }
 
-impl Drop for Keeper {
+impl Drop for Supervisor {
     fn drop(&mut self) {
-        self.ends.store(true, Ordering::Relaxed);
-        if let Some(keeps) = self.keeps.take() {
-            // It panics nowhere; and if it did, nothing more is kept.
-            let _ = keeps.join();
+        self.should_stop.store(true, Ordering::Relaxed);
+        if let Some(handle) = self.handle.take() {
+            // A panic in the thread would only have ended the restarts.
+            let _ = handle.join();
         }
     }
 }

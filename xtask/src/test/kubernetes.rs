@@ -1,11 +1,11 @@
-//! The chart on a real Kubernetes, as far as it fits between other tests: `cargo xtask k8s test` does everything. A machine that
-//! can have no cluster leaves it out, and says so.
+//! Runs a short test of the chart on a real Kubernetes cluster; `cargo xtask k8s test` is the full one. It is
+//! skipped with a notice on a machine that cannot start a cluster.
 
 use super::summary::Summary;
 use crate::{k8s, step};
 
-/// What happens to the release. Its program is not optimised, so no pause is judged, and half as much is said: with all of it two cores
-/// are busy to the brim, and whatever starts a process makes requests time out.
+/// The test's command. It uses a debug build, so pauses are not checked and the message rate is halved: the
+/// full rate would saturate two cores, and starting any process would then make requests time out.
 const TEST: &str = "xtask k8s test --debug --rate 25 --step upgrade,rollback,scale-up,scale-down,delete-pod,kill-leader,kill-edge,freeze,cut,\
                     power-off,drain,lose-first";
 
@@ -13,16 +13,16 @@ const TEST: &str = "xtask k8s test --debug --rate 25 --step upgrade,rollback,sca
 pub fn test(summary: &mut Summary) -> anyhow::Result<()> {
     let run =
         |name, arguments: &str| step::run(name, &mut step::cargo(&arguments.split(' ').collect::<Vec<_>>()));
-    let was_there = k8s::is_there();
-    let begun = run("start Kubernetes", "xtask k8s up");
-    let tested = begun.is_ok().then(|| run("on Kubernetes", TEST));
-    if !was_there {
-        // Half a cluster is in the way of the next one, too.
+    let was_running = k8s::is_there();
+    let started = run("start Kubernetes", "xtask k8s up");
+    let tested = started.is_ok().then(|| run("on Kubernetes", TEST));
+    if !was_running {
+        // Also after a failed start, whose remains would block the next one.
         run("stop Kubernetes", "xtask k8s down")?;
     }
-    if let Err(trouble) = &begun {
-        // What a kernel lacks is not the fault of a change.
-        summary.skip(format!("tests on Kubernetes: no cluster can be started here: {trouble:#}"));
+    if let Err(error) = &started {
+        // A missing kernel feature is not a test failure.
+        summary.skip(format!("tests on Kubernetes: no cluster can be started here: {error:#}"));
     }
     tested.transpose().map(drop)
 }
@@ -32,7 +32,7 @@ mod tests {
     use clap::Parser as _;
 
     #[test]
-    fn the_test_is_a_task() {
+    fn the_test_command_parses() {
         assert!(crate::Task::try_parse_from(super::TEST.split(' ')).is_ok());
     }
 }

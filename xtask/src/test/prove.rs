@@ -1,5 +1,5 @@
-//! `cargo xtask prove`: everything that tries to break a promise, one after the other, for as long as asked. Never stops at what
-//! fails: all is told at the end.
+//! `cargo xtask prove`: runs every test of the guarantees in sequence. It continues after a failure, and
+//! prints all results at the end.
 
 use std::time::Duration;
 
@@ -7,7 +7,7 @@ use anyhow::ensure;
 
 use crate::step;
 
-/// Try to break every promise with everything that there is, for hours.
+/// Test every guarantee with all available tools, for hours.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Runs in order: the protocol model, the cluster simulation, its mutation tests, every fuzz target, the tests on
@@ -28,7 +28,7 @@ pub struct Args {
     short: bool,
 }
 
-/// What is run, each with what cargo is told.
+/// The name and the Cargo arguments of each step.
 fn parts(args: &Args) -> Vec<(&'static str, String)> {
     let model = ("protocol model", "test --release -p holdfast-core --test model".to_owned());
     if args.short {
@@ -39,12 +39,12 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
             ("reports and search", "xtask drill reports".to_owned()),
             ("erasure on Cassandra", "xtask drill erasure".to_owned()),
             ("erasure on the embedded store", "xtask drill erasure --embedded".to_owned()),
-            // The same row of faults each time: what fails now and then is not believed.
+            // A fixed seed, so that a failure is reproducible.
             ("random fault injection", "xtask nemesis --minutes 3 --seed 1 --cassandra 3".to_owned()),
         ];
     }
     let minutes = args.minutes;
-    // Readers are many, and what a fuzzer finds it finds soon.
+    // Each fuzz target gets a sixth of the time, because there are many and most findings come early.
     let seconds = minutes * 10;
     vec![
         model,
@@ -58,20 +58,20 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
     ]
 }
 
-/// Runs them all; fails when any did.
+/// Runs all steps, and fails if any did.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let mut told = Vec::new();
+    let mut results = Vec::new();
     for (name, arguments) in parts(args) {
         let ran = step::run(name, &mut step::cargo(&arguments.split(' ').collect::<Vec<_>>()));
-        told.push((name, arguments, ran));
+        results.push((name, arguments, ran));
     }
     println!();
-    for (name, arguments, ran) in &told {
+    for (name, arguments, ran) in &results {
         let minutes = |spent: &Duration| format!("ok, {:.0} min", spent.as_secs_f64() / 60.0);
         let word = ran.as_ref().map_or_else(|_| "FAILED".to_owned(), minutes);
         println!("{name:<34} {word:<14} cargo {arguments}");
     }
-    ensure!(told.iter().all(|(_, _, ran)| ran.is_ok()), "some steps failed");
+    ensure!(results.iter().all(|(_, _, ran)| ran.is_ok()), "some steps failed");
     println!("verdict: ok");
     Ok(())
 }
@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_part_is_a_task() {
+    fn every_xtask_step_parses() {
         let parts = [false, true].map(|short| parts(&Args { minutes: 3, short }));
         for (name, arguments) in
             parts.iter().flatten().filter(|(_, arguments)| arguments.starts_with("xtask"))

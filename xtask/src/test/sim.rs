@@ -1,9 +1,8 @@
-//! `cargo xtask sim`: plays whole clusters, each from one seed, with everything that can go wrong. Never judges: the simulation's
-//! own tests do.
+//! `cargo xtask sim`: runs the deterministic cluster simulation, with one run of random faults per seed.
 
 use crate::step;
 
-/// Play whole clusters, each from one seed: nodes die, writes get lost, people go on talking, and every promise must hold.
+/// Simulate clusters with node failures and lost writes, one per seed, and check every guarantee.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "The same seed gives the same run, event for event. Coverage of the expected situations is counted at the end, and
@@ -35,7 +34,7 @@ pub struct Args {
     broken: Option<String>,
 }
 
-/// Builds the simulation and runs the test that does what was asked for.
+/// Builds the simulation, and runs the tests that the options select.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let (tests, settings) = args.tests();
     let mut cargo = step::cargo(&[
@@ -59,7 +58,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 impl Args {
-    /// The tests and their settings.
+    /// The names of the selected tests, and their environment variables.
     fn tests(&self) -> (&'static [&'static str], Vec<(&'static str, u64)>) {
         if let Some(seed) = self.seed {
             return (&["one_seed_can_be_looked_at"], vec![("HOLDFAST_SIM_SEED", seed)]);

@@ -1,4 +1,5 @@
-//! `cargo xtask web`: builds the pages into `web/dist`, which the server carries. Whoever changes no page needs no Node.
+//! `cargo xtask web`: builds the pages into `web/dist`, which the server embeds. That folder is committed, so
+//! only changing a page requires Node.js.
 
 use std::process::Command;
 
@@ -18,10 +19,10 @@ pub struct Args {
     check: bool,
 }
 
-/// The first Node that Vite runs on.
+/// The oldest Node.js version that Vite supports.
 const NODE: (u32, u32) = (20, 19);
 
-/// Builds, and with `--check` compares.
+/// Builds the pages. With `--check`, it fails if they differ from the committed ones.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     if let Some(missing) = missing() {
         if args.check {
@@ -52,13 +53,13 @@ fn npm(arguments: &[&str]) -> Command {
     command
 }
 
-/// What the build needs and this machine lacks.
+/// Why this machine cannot build the pages, if it cannot.
 pub(super) fn missing() -> Option<String> {
     if !step::installed("node") || !step::installed("npm") {
         return Some("node or npm is missing".to_owned());
     }
-    let said = Command::new("node").arg("--version").output().ok()?;
-    let version = String::from_utf8_lossy(&said.stdout).trim().trim_start_matches('v').to_owned();
+    let printed = Command::new("node").arg("--version").output().ok()?;
+    let version = String::from_utf8_lossy(&printed.stdout).trim().trim_start_matches('v').to_owned();
     let mut parts = version.split('.').map_while(|part| part.parse().ok());
     let found = (parts.next()?, parts.next()?);
     (found < NODE).then(|| format!("Node {version} is too old; {}.{} or later is required", NODE.0, NODE.1))

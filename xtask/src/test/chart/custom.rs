@@ -1,5 +1,5 @@
-//! Strict schemas of the custom resources that the chart makes, from the definitions that their projects publish as Go modules.
-//! Never installs one.
+//! Builds strict JSON schemas for the custom resources in the chart, from the CRDs that their projects
+//! publish in Go modules.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use anyhow::Context as _;
 use serde_json::Value;
 
-/// Modules, and the definitions in them.
+/// The Go modules, and the CRD files in each.
 const DEFINITIONS: [(&str, &[&str]); 3] = [
     (
         "github.com/prometheus-operator/prometheus-operator@v0.85.0",
@@ -36,15 +36,16 @@ pub fn schemas(into: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Where Go has put a module, fetched if need be.
+/// A module's folder in Go's cache. Downloads it if necessary.
 fn module_folder(module: &str) -> anyhow::Result<PathBuf> {
     eprintln!("--- fetch {module}");
-    // Outside of any module of ours.
+    // Run outside any Go module, so that no `go.mod` is changed.
     let mut go = Command::new("go");
     go.args(["mod", "download", "-json", module]).current_dir(std::env::temp_dir()).stderr(Stdio::inherit());
-    let said: Value = serde_json::from_slice(&go.output().context("go cannot be run")?.stdout)?;
-    let folder =
-        said["Dir"].as_str().with_context(|| format!("{module} cannot be fetched: {}", said["Error"]))?;
+    let download: Value = serde_json::from_slice(&go.output().context("go cannot be run")?.stdout)?;
+    let folder = download["Dir"]
+        .as_str()
+        .with_context(|| format!("{module} cannot be fetched: {}", download["Error"]))?;
     Ok(PathBuf::from(folder))
 }
 
@@ -55,20 +56,20 @@ fn write(definition: &Value, into: &Path) -> anyhow::Result<()> {
     std::fs::create_dir_all(&folder)?;
     for version in spec["versions"].as_array().context("a definition without versions")? {
         let mut schema = version["schema"]["openAPIV3Schema"].clone();
-        close(&mut schema);
+        forbid_unknown_fields(&mut schema);
         let name = format!("{}_{}.json", text(&spec["names"]["kind"]).to_lowercase(), text(&version["name"]));
         std::fs::write(folder.join(name), serde_json::to_vec(&schema)?)?;
     }
     Ok(())
 }
 
-/// Where fields are named, others are none: the API server would drop them without a word.
-fn close(schema: &mut Value) {
+/// Forbids unknown fields wherever a schema lists its properties. The API server would drop them silently.
+fn forbid_unknown_fields(schema: &mut Value) {
     let Some(object) = schema.as_object_mut() else {
-        schema.as_array_mut().into_iter().flatten().for_each(close);
+        schema.as_array_mut().into_iter().flatten().for_each(forbid_unknown_fields);
         return;
     };
-    object.values_mut().for_each(close);
+    object.values_mut().for_each(forbid_unknown_fields);
     let open = ["additionalProperties", "x-kubernetes-preserve-unknown-fields"];
     let names_fields =
         object.get("type").is_some_and(|kind| kind == "object") && object.contains_key("properties");

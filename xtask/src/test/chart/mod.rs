@@ -1,4 +1,5 @@
-//! `cargo xtask chart`: the tests of the Helm chart, with the tools that they need. Never talks to a Kubernetes.
+//! `cargo xtask chart`: runs the tests of the Helm chart, and downloads their tools. It needs no Kubernetes
+//! cluster.
 
 mod custom;
 mod own;
@@ -8,10 +9,10 @@ use std::time::Duration;
 
 use crate::step;
 
-/// What tests/chart looks at.
+/// The variable that tells `tests/chart` where the tools are.
 const VARIABLE: &str = "HOLDFAST_CHART_TOOLS";
 
-/// Render the Helm chart in every shape, by Helm 3 and 4, and look at what comes out.
+/// Render the Helm chart in every configuration with Helm 3 and 4, and validate the output.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "The first run downloads Helm, kubeconform and the Kubernetes schemas (100 MB, about a minute). Needs Python and Go.
@@ -29,7 +30,7 @@ pub struct Args {
     filter: Vec<String>,
 }
 
-/// Fetches what is missing, then runs the tests.
+/// Downloads the missing tools, and then runs the tests.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let folder = tools()?;
     if args.tools {
@@ -40,17 +41,17 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     test(&filter).map(drop)
 }
 
-/// The folder of both Helms, fetched if they are not there.
+/// The folder with both Helm versions. Downloads them if necessary.
 pub fn tools() -> anyhow::Result<std::path::PathBuf> {
     tools::ensure()
 }
 
-/// What the tests need and this machine lacks.
+/// A program that the tests need and this machine lacks.
 pub fn missing() -> Option<&'static str> {
     tools::missing()
 }
 
-/// Runs the tests; answers how long they took.
+/// Runs the tests, and returns how long they took.
 pub fn test(filter: &[&str]) -> anyhow::Result<Duration> {
     let folder = tools::ensure()?;
     let mut tests = step::cargo(&[&["test", "--workspace", "--test", "chart", "--"], filter].concat());

@@ -1,5 +1,5 @@
-//! Schemas of the objects that a Kubernetes knows by itself, each with all that it refers to: kubeconform follows no reference
-//! into another file. Never changes what a schema allows.
+//! Builds a self-contained schema for each built-in Kubernetes kind, because kubeconform does not follow
+//! references into other files.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::path::Path;
@@ -7,7 +7,7 @@ use std::path::Path;
 use anyhow::Context as _;
 use serde_json::{Map, Value};
 
-/// Where the definitions of all objects stand.
+/// The file with the shared definitions.
 const DEFINITIONS: &str = "_definitions.json";
 
 /// Writes the schema of every kind in the folder `from` to the folder `into`.
@@ -17,11 +17,11 @@ pub fn schemas(from: &Path, into: &Path) -> anyhow::Result<()> {
     for entry in std::fs::read_dir(from)? {
         let file = entry?.path();
         let mut schema = read(&file)?;
-        // Parts of objects have files, too.
+        // Skip the schemas of nested types, which have no `kind`.
         if schema["properties"]["kind"]["enum"].is_null() {
             continue;
         }
-        let within = reached(&mut schema, &definitions["$defs"])?;
+        let within = referenced_definitions(&mut schema, &definitions["$defs"])?;
         schema["definitions"] = Value::Object(within);
         std::fs::write(into.join(file.file_name().context("a name")?), serde_json::to_vec(&schema)?)?;
     }
@@ -33,23 +33,23 @@ fn read(file: &Path) -> anyhow::Result<Value> {
     serde_json::from_slice(&text).with_context(|| format!("{} is not a schema", file.display()))
 }
 
-/// The definitions that a schema comes to by its references, which lead into itself afterwards.
-fn reached(schema: &mut Value, all: &Value) -> anyhow::Result<Map<String, Value>> {
+/// The definitions that a schema refers to, directly or indirectly. It also makes all those references local.
+fn referenced_definitions(schema: &mut Value, all: &Value) -> anyhow::Result<Map<String, Value>> {
     let mut found = Map::new();
-    let mut next: VecDeque<String> = turn(schema).into();
+    let mut next: VecDeque<String> = localize_references(schema).into();
     while let Some(name) = next.pop_front() {
         if found.contains_key(&name) {
             continue;
         }
         let mut definition = all.get(&name).with_context(|| format!("{name} is not defined"))?.clone();
-        next.extend(turn(&mut definition));
+        next.extend(localize_references(&mut definition));
         found.insert(name, definition);
     }
     Ok(found)
 }
 
-/// Turns references to definitions inward, and answers their names.
-fn turn(schema: &mut Value) -> Vec<String> {
+/// Rewrites a schema's references to point to `#/definitions`, and returns their names.
+fn localize_references(schema: &mut Value) -> Vec<String> {
     let mut names = BTreeSet::new();
     let mut parts = vec![schema];
     while let Some(part) = parts.pop() {

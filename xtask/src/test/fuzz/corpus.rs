@@ -1,5 +1,5 @@
-//! What fuzzers begin with and leave behind: rows as lines of hexadecimal digits beside the tests, files in the build folder. Never
-//! runs a reader by itself.
+//! The inputs of the fuzz targets. Committed ones are lines of hexadecimal digits in `tests/fuzz`, and the
+//! fuzzer's working copies are files in the target folder.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -9,20 +9,22 @@ use anyhow::{Context as _, ensure};
 use super::folder;
 use crate::step;
 
-/// Bytes of all inputs of one reader that are kept, the shortest first: a clone is not to grow by what helps nobody but a fuzzer.
-const KEPT: usize = 16 * 1024;
+/// The most bytes of committed inputs per target, which keeps the repository small.
+const COMMITTED_BYTES: usize = 16 * 1024;
 
-/// Beside the tests.
-fn place(folder: &str, name: &str) -> PathBuf {
+/// The path of a target's committed inputs.
+fn committed_path(folder: &str, name: &str) -> PathBuf {
     step::root().join("tests/fuzz").join(folder).join(format!("{name}.hex"))
 }
 
-/// The stored rows of every release as files, and each file's rows as one.
+/// Writes each golden row as a seed file, plus one seed with all rows of each golden file. Returns their
+/// folder.
 pub fn seeds() -> anyhow::Result<PathBuf> {
     let seeds = folder().join("seeds");
     std::fs::create_dir_all(&seeds)?;
     for file in std::fs::read_dir(step::root().join("tests/golden"))? {
-        let (path, mut all) = (file?.path(), Vec::new());
+        let path = file?.path();
+        let mut all = Vec::new();
         if path.extension().is_none_or(|extension| extension != "hex") {
             continue;
         }
@@ -38,24 +40,26 @@ pub fn seeds() -> anyhow::Result<PathBuf> {
     Ok(seeds)
 }
 
-/// The folder in which a reader's inputs grow, with those that were kept.
+/// Fills a target's working corpus with its committed inputs, and returns the folder.
 pub fn begin(name: &str) -> anyhow::Result<PathBuf> {
     let corpus = folder().join("corpus").join(name);
     std::fs::create_dir_all(&corpus)?;
     for folder in ["corpus", "kept"] {
-        let rows = std::fs::read_to_string(place(folder, name)).unwrap_or_default();
+        let rows = std::fs::read_to_string(committed_path(folder, name)).unwrap_or_default();
         for (at, row) in rows.lines().enumerate() {
             std::fs::write(corpus.join(format!("{folder}-{at}")), unhex(row).context("a row is no number")?)?;
         }
     }
-    let seeds = std::fs::read_to_string(place("seeds", name).with_extension("txt")).unwrap_or_default();
+    let seeds =
+        std::fs::read_to_string(committed_path("seeds", name).with_extension("txt")).unwrap_or_default();
     for (at, seed) in seeds.lines().enumerate() {
         std::fs::write(corpus.join(format!("seed-{at}")), seed)?;
     }
     Ok(corpus)
 }
 
-/// Keeps what still reaches every branch that was met, as far as there is room.
+/// Minimizes a target's corpus without losing coverage, and writes as much of it as fits to
+/// `tests/fuzz/corpus`.
 pub fn distil(engine: &Path, name: &str) -> anyhow::Result<()> {
     let distilled = folder().join("distilled").join(name);
     if distilled.exists() {
@@ -71,26 +75,26 @@ pub fn distil(engine: &Path, name: &str) -> anyhow::Result<()> {
     let count = inputs.len();
     shorten(&mut inputs);
     let rows: String = inputs.iter().map(|input| hex(input) + "\n").collect();
-    let place = place("corpus", name);
-    std::fs::create_dir_all(place.parent().context("a folder")?)?;
-    std::fs::write(place, rows)?;
+    let committed_path = committed_path("corpus", name);
+    std::fs::create_dir_all(committed_path.parent().context("a folder")?)?;
+    std::fs::write(committed_path, rows)?;
     println!("{name:<16} {} of {count} inputs are kept", inputs.len());
     Ok(())
 }
 
-/// The shortest, in an order that does not change when nothing is new.
+/// Keeps the shortest inputs up to the limit, in a deterministic order.
 fn shorten(inputs: &mut Vec<Vec<u8>>) {
     inputs.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
     let mut bytes = 0;
     inputs.retain(|input| {
         bytes += input.len();
-        bytes <= KEPT && !input.is_empty()
+        bytes <= COMMITTED_BYTES && !input.is_empty()
     });
 }
 
-/// Keeps what broke a reader.
+/// Saves an input that crashed a target, as a regression test.
 pub fn keep(name: &str, input: &[u8]) -> anyhow::Result<()> {
-    let path = place("kept", name);
+    let path = committed_path("kept", name);
     std::fs::create_dir_all(path.parent().context("a folder")?)?;
     let before = std::fs::read_to_string(&path).unwrap_or_default();
     std::fs::write(&path, format!("{before}{}\n", hex(input)))?;
@@ -111,14 +115,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rows_are_read_as_they_were_written() {
+    fn hexadecimal_rows_round_trip() {
         assert_eq!(unhex(&hex(&[0, 255, 1])), Some(vec![0, 255, 1]));
         assert_eq!(unhex("xy"), None);
     }
 
     #[test]
     fn the_shortest_inputs_are_kept() {
-        let mut inputs = vec![vec![2; KEPT - 2], vec![1; 3], vec![0; 2], Vec::new()];
+        let mut inputs = vec![vec![2; COMMITTED_BYTES - 2], vec![1; 3], vec![0; 2], Vec::new()];
         shorten(&mut inputs);
         assert_eq!(inputs.iter().map(Vec::len).collect::<Vec<_>>(), [2, 3]);
     }

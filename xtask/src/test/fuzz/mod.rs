@@ -1,5 +1,5 @@
-//! `cargo xtask fuzz`: LLVM's fuzzer on everything that reads bytes which others wrote. What it finds is kept beside the tests,
-//! which fail until it is mended. Never looks inside a reader.
+//! `cargo xtask fuzz`: runs libFuzzer on every parser of external input. A crashing input is saved as a test
+//! case, which fails until the bug is fixed.
 
 mod corpus;
 
@@ -11,17 +11,17 @@ use anyhow::{Context as _, bail, ensure};
 
 use crate::step;
 
-/// Memory of one fuzzer, MB, and the longest that one input may take, seconds.
+/// The memory limit of one fuzzer, and the timeout of one input in seconds.
 const BOUNDS: [&str; 2] = ["-rss_limit_mb=2048", "-timeout=5"];
-/// The longest input: larger than any frame that a small mistake needs.
+/// The maximum input length, which is enough to trigger typical parsing bugs.
 const INPUT: &str = "-max_len=16384";
-/// What makes the compiler count branches and remember what was compared, without any sanitizer: our code has none of the
-/// mistakes that those find.
-const WATCHED: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
+/// The compiler flags for branch coverage and comparison tracing. No sanitizer is enabled, because safe Rust
+/// has none of the memory errors that they detect.
+const COVERAGE_FLAGS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
                        -Cllvm-args=-sanitizer-coverage-inline-8bit-counters -Cllvm-args=-sanitizer-coverage-pc-table \
                        -Cllvm-args=-sanitizer-coverage-trace-compares -Ccodegen-units=1 --cfg fuzzing";
 
-/// Let a fuzzer try to break everything that reads bytes: rows, frames, bodies, configuration.
+/// Fuzz every parser of external input: rows, frames, bodies and configuration.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Each target runs on one core, seeded with the stored rows of every release and the corpus in target/fuzz. A
@@ -45,12 +45,12 @@ pub struct Args {
     keep: bool,
 }
 
-/// Where the fuzzer's own things are.
+/// The fuzzer's build and working folder.
 fn folder() -> PathBuf {
     step::target().join("fuzz")
 }
 
-/// Builds the fuzzer and lets it try each reader.
+/// Builds the fuzzer, and runs it on each selected target.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let engine = build()?;
     let known = readers(&engine)?;
@@ -61,13 +61,14 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let seeds = corpus::seeds()?;
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     eprintln!("--- {} targets, {} s each, {cores} in parallel", wanted.len(), args.seconds);
-    let (next, broken) = (Mutex::new(wanted.iter()), Mutex::new(Vec::new()));
+    let next = Mutex::new(wanted.iter());
+    let broken = Mutex::new(Vec::new());
     println!("{:<16} {:>12} {:>9} {:>8}", "reader", "tried", "branches", "inputs");
     std::thread::scope(|scope| {
         for _ in 0..cores {
             scope.spawn(|| {
                 while let Some(name) = take(&next) {
-                    match tried(&engine, name, (&seeds, args.seconds)) {
+                    match fuzz_target(&engine, name, &seeds, args.seconds) {
                         Ok(line) => println!("{name:<16} {line}"),
                         Err(error) => add(&broken, format!("{name}: {error:#}")),
                     }
@@ -93,7 +94,7 @@ fn add(broken: &Mutex<Vec<String>>, what: String) {
 
 fn build() -> anyhow::Result<PathBuf> {
     let engine = step::root().join("tests/fuzz/engine");
-    // The same versions as everywhere; cargo adds the fuzzer's own.
+    // Use the workspace's dependency versions. Cargo adds those of the fuzzer.
     std::fs::copy(step::root().join("Cargo.lock"), engine.join("Cargo.lock"))?;
     let version = Command::new("rustc").arg("-vV").output().context("cannot run rustc")?;
     let version = String::from_utf8_lossy(&version.stdout).into_owned();
@@ -101,29 +102,30 @@ fn build() -> anyhow::Result<PathBuf> {
         .lines()
         .find_map(|line| line.strip_prefix("host: "))
         .context("rustc did not report its host")?;
-    // Named, so that what runs while building is not watched: nothing would take its counts.
+    // With an explicit `--target`, build scripts are not instrumented. They would lack the fuzzer's runtime.
     let mut cargo = step::cargo(&["build", "--release", "--target", host, "--manifest-path"]);
-    cargo.arg(engine.join("Cargo.toml")).arg("--target-dir").arg(folder()).env("RUSTFLAGS", WATCHED);
+    cargo.arg(engine.join("Cargo.toml")).arg("--target-dir").arg(folder()).env("RUSTFLAGS", COVERAGE_FLAGS);
     step::run("build the fuzzer", &mut cargo)?;
     Ok(folder().join(host).join("release/holdfast-fuzz"))
 }
 
-/// The names that the engine knows: it lists them when it is given none.
+/// The names of the fuzz targets, which the engine lists when it is given none.
 fn readers(engine: &Path) -> anyhow::Result<Vec<String>> {
-    // It ends by a panic, of which the fuzzer keeps a file where it runs.
+    // The engine panics with the list, and libFuzzer then writes a crash file into the working directory.
     let mut engine = Command::new(std::path::absolute(engine)?);
-    let said = engine.arg("-runs=1").env("HOLDFAST_FUZZ", "").current_dir(folder()).output()?;
-    let said = String::from_utf8_lossy(&said.stderr).into_owned();
-    let names = said
+    let printed = engine.arg("-runs=1").env("HOLDFAST_FUZZ", "").current_dir(folder()).output()?;
+    let printed = String::from_utf8_lossy(&printed.stderr).into_owned();
+    let names = printed
         .lines()
         .find_map(|line| line.split_once("names one of: "))
         .context("the fuzzer did not list its targets")?;
     Ok(names.1.split_whitespace().map(str::to_owned).collect())
 }
 
-/// Lets one reader be tried; the last words of the fuzzer, shortened.
-fn tried(engine: &Path, name: &str, (seeds, seconds): (&Path, u32)) -> anyhow::Result<String> {
-    let (corpus, found) = (corpus::begin(name)?, folder().join("found"));
+/// Fuzzes one target, and returns a line of statistics.
+fn fuzz_target(engine: &Path, name: &str, seeds: &Path, seconds: u32) -> anyhow::Result<String> {
+    let corpus = corpus::begin(name)?;
+    let found = folder().join("found");
     std::fs::create_dir_all(&found)?;
     let log = folder().join(format!("{name}.log"));
     let mut fuzzer = Command::new(engine);
@@ -132,22 +134,25 @@ fn tried(engine: &Path, name: &str, (seeds, seconds): (&Path, u32)) -> anyhow::R
     fuzzer.arg(format!("-artifact_prefix={}", artifact.display())).arg(&corpus).arg(seeds);
     let status =
         fuzzer.stdin(Stdio::null()).stdout(Stdio::null()).stderr(std::fs::File::create(&log)?).status()?;
-    let said = std::fs::read_to_string(&log)?;
+    let printed = std::fs::read_to_string(&log)?;
     if status.success() {
-        return Ok(told(&said));
+        return Ok(statistics(&printed));
     }
-    let input =
-        said.lines().find_map(|line| line.split_once("Test unit written to ")).map(|(_, path)| path.trim());
+    let input = printed
+        .lines()
+        .find_map(|line| line.split_once("Test unit written to "))
+        .map(|(_, path)| path.trim());
     let Some(input) = input else { bail!("the fuzzer ended with {status}, see {}", log.display()) };
     corpus::keep(name, &std::fs::read(input)?)?;
-    let why = said.lines().find(|line| line.contains("panicked at") || line.contains("ERROR: libFuzzer"));
+    let why = printed.lines().find(|line| line.contains("panicked at") || line.contains("ERROR: libFuzzer"));
     bail!("{}; kept in tests/fuzz/kept/{name}.hex, see {}", why.unwrap_or("it crashed"), log.display())
 }
 
-/// What was tried, which branches were met, and how many inputs that took: from a line such as
-/// `#1048576 DONE   cov: 912 ft: 3021 corp: 402/31Kb …`.
-fn told(said: &str) -> String {
-    let last = said.lines().rfind(|line| line.starts_with('#') && line.contains("cov: ")).unwrap_or_default();
+/// The numbers of runs, covered branches and corpus entries, from libFuzzer's last status line, such as
+/// `#1048576 DONE cov: 912 ft: 3021 corp: 402/31Kb`.
+fn statistics(printed: &str) -> String {
+    let last =
+        printed.lines().rfind(|line| line.starts_with('#') && line.contains("cov: ")).unwrap_or_default();
     let after =
         |word: &str| last.split_once(word).and_then(|(_, rest)| rest.split(['/', ' ']).next()).unwrap_or("-");
     format!(
@@ -179,8 +184,8 @@ mod tests {
     }
 
     #[test]
-    fn the_last_words_of_a_fuzzer_are_a_line() {
-        let said = "INFO: a\n#2\tINITED cov: 5 ft: 6 corp: 1/1b\n#1048576\tDONE   cov: 912 ft: 3021 corp: 402/31Kb lim: 4096\nDone";
-        assert_eq!(told(said).split_whitespace().collect::<Vec<_>>(), ["1048576", "912", "402"]);
+    fn statistics_come_from_the_last_status_line() {
+        let printed = "INFO: a\n#2\tINITED cov: 5 ft: 6 corp: 1/1b\n#1048576\tDONE   cov: 912 ft: 3021 corp: 402/31Kb lim: 4096\nDone";
+        assert_eq!(statistics(printed).split_whitespace().collect::<Vec<_>>(), ["1048576", "912", "402"]);
     }
 }
