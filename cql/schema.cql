@@ -1,20 +1,22 @@
--- The tables of Holdfast, whole. `${keyspace}` is the keyspace that the operator chose; its replication is the operator's
--- too: NetworkTopologyStrategy, three copies in one data centre.
+-- The complete schema of Holdfast. The operator chooses the keyspace, `${keyspace}`, and its replication:
+-- NetworkTopologyStrategy with three replicas in one datacenter.
 --
--- Every table is a partition key, a clustering key and a body, all bytes: the order of the keys as bytes is the order of what
--- they mean, and bodies describe themselves. No collections, no counters, no static columns, no TTL: a row is written whole
--- and read whole, for read repair brings back only the columns that were read.
+-- Every table has a partition key, a clustering key and a body, all of them blobs. Keys are encoded so that
+-- their byte order is their logical order, and bodies are self-describing. There are no collections,
+-- counters, static columns or TTLs. A row is always written and read whole, because read repair restores only
+-- the columns that were read.
 --
--- Common to all:
---   read_repair BLOCKING        the default, said aloud: what one quorum read saw, later ones see.
---   speculative_retry           a read that waits for a slow replica asks the third one after 20 ms at the latest; a
---                               paused replica must not hold up the looks that acknowledgements wait for.
---                               The looks themselves ask after 40 ms: in a busy store most take longer than 20, and each
---                               third replica that is asked makes it busier.
---   SizeTieredCompactionStrategy  works alike in 4.1 and 5.0. Never time windows: deletes of journals carry the wall clock
---                               and their rows small numbers, which windows would never bring together.
+-- Options of all tables:
+--   read_repair: BLOCKING is the default, but the protocol depends on it. Whatever one quorum read has seen,
+--     all later ones see too.
+--   speculative_retry: a read that waits for a slow replica queries the third one within 20 ms, so that a
+--     paused replica does not stall it. Fence checks wait up to 40 ms, because on a busy store most take
+--     longer than 20 ms and each extra read adds load.
+--   compaction: SizeTieredCompactionStrategy behaves the same in 4.1 and 5.0. Never use time windows. A
+--     journal's rows have small timestamps and its delete has a wall-clock one, so they would never be
+--     compacted together.
 
--- The one row of the cluster: generation, shard count, secrets. Changed by compare and set only.
+-- The cluster row: generation, shard count and secrets. It is changed only by compare-and-set.
 CREATE TABLE IF NOT EXISTS ${keyspace}.cluster (
     scope blob,
     item blob,
@@ -27,9 +29,10 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.cluster (
   AND default_time_to_live = 0
   AND comment = 'generation and constants of the cluster, changed by compare and set';
 
--- Who was deposed. Read by every node before it acknowledges anything, written once per node's life, never deleted: a fence
--- that vanishes revives a zombie. The partitions are tiny and live in the memtable and the page cache; that most
--- looks find no partition at all is answered by the bloom filter, whose errors would cost a disk read each.
+-- The evicted incarnations. A node reads this table before every acknowledgement. A fence is written once and
+-- never deleted, because an evicted node could otherwise acknowledge writes again. The partitions are tiny,
+-- and stay in the memtable and the page cache. Most fence checks find no partition, so the Bloom filter is
+-- precise: each false positive would cost a disk read.
 CREATE TABLE IF NOT EXISTS ${keyspace}.fences (
     bucket blob,
     incarnation blob,
@@ -43,9 +46,9 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.fences (
   AND default_time_to_live = 0
   AND comment = 'deposed incarnations, never deleted';
 
--- Cuts by epoch, and the checkpoint under the empty epoch. A checkpoint is written again and again, so versions of it lie in
--- many files until they are compacted: two files of a size are enough to begin.
--- gc_grace_seconds: only garbage and erasure hang on deletes here; ten days is what repairs are planned for.
+-- Each journal's epoch starts, and its checkpoint under the empty epoch. A checkpoint is rewritten often, so
+-- compaction starts at two SSTables of similar size to merge its versions soon. gc_grace_seconds is ten days,
+-- the interval within which repairs must run. Only disk usage and erasure depend on the deletes here.
 CREATE TABLE IF NOT EXISTS ${keyspace}.heads (
     journal blob,
     epoch blob,
@@ -60,9 +63,10 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.heads (
   AND default_time_to_live = 0
   AND comment = 'cuts and checkpoints of open journals';
 
--- The events, in segments of 1,024, so that no partition grows past 100 MB. Written once, read when a session is opened,
--- deleted by whole partitions when the record is stored: few tombstones, which cover their rows once both meet
--- in a compaction; unchecked_tombstone_compaction lets a file with many of them be cleaned alone.
+-- The events, in segments of 1,024 so that no partition exceeds 100 MB. They are written once, read when a
+-- session is opened, and deleted by whole partitions once the record is stored. That leaves few tombstones,
+-- and a compaction drops the rows that they cover. unchecked_tombstone_compaction lets an SSTable with many
+-- tombstones be compacted by itself.
 CREATE TABLE IF NOT EXISTS ${keyspace}.journal (
     segment blob,
     position blob,
@@ -77,11 +81,12 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.journal (
   AND default_time_to_live = 0
   AND comment = 'events of open journals';
 
--- What a new owner opens. Rows come and go with every session, one by one, so that a partition collects tombstones, and a
--- takeover reads them all: at 100,000 the read is refused. Hence
---   gc_grace_seconds ten minutes: a row that comes back from the dead is harmless, the record decides; hints live no longer;
---   memtable_flush_period_in_ms five minutes: tombstones leave a node only from files, so files there must be;
---   compaction of any two small files, and of a single one with one tombstone in a hundred rows after ten minutes.
+-- The journals that a new owner must open. Every session adds and deletes a row, so a partition collects
+-- tombstones, and Cassandra rejects a read that scans 100,000 of them. These options purge them quickly:
+--   gc_grace_seconds is ten minutes, which also limits hints. A deleted row that reappears is harmless,
+--     because the record takes precedence.
+--   The memtable is flushed every five minutes, because tombstones are purged only from SSTables.
+--   Any two small SSTables are compacted, and after ten minutes so is a single one with 1% of tombstones.
 CREATE TABLE IF NOT EXISTS ${keyspace}.active_sessions (
     shard blob,
     journal blob,
@@ -99,7 +104,8 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.active_sessions (
   AND default_time_to_live = 0
   AND comment = 'open sessions by shard';
 
--- When to wake what sleeps; the same coming and going as active_sessions, and the same reasons.
+-- The wake-up times of dormant journals. Rows are added and deleted as in active_sessions, so the options are
+-- the same.
 CREATE TABLE IF NOT EXISTS ${keyspace}.wakeups (
     shard blob,
     due blob,
@@ -117,7 +123,7 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.wakeups (
   AND default_time_to_live = 0
   AND comment = 'sleeping sessions by the time they wake';
 
--- The head of each record, written again as a session goes on: versions meet soon with two files of a size.
+-- The head of each record. It is rewritten during a session, so its versions should be compacted soon.
 CREATE TABLE IF NOT EXISTS ${keyspace}.record_heads (
     journal blob,
     item blob,
@@ -131,8 +137,9 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.record_heads (
   AND default_time_to_live = 0
   AND comment = 'heads of records';
 
--- The sealed records in parts of up to 1 MiB; part 0 proves a record. Written once, kept long, read seldom: long chunks
--- compress better. Erasure deletes whole partitions.
+-- The archived records, in parts of up to 1 MiB. Part 0 marks a record as complete. They are written once,
+-- kept long and rarely read, so large chunks are used for better compression. Erasure deletes whole
+-- partitions.
 CREATE TABLE IF NOT EXISTS ${keyspace}.records (
     journal blob,
     part blob,
@@ -148,7 +155,7 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.records (
   AND default_time_to_live = 0
   AND comment = 'sealed records';
 
--- Lists of records by what they are looked for, newest first by their keys. Read in slices.
+-- The lists of records, one per search term. Their keys sort newest first, and they are read in slices.
 CREATE TABLE IF NOT EXISTS ${keyspace}.record_index (
     list blob,
     position blob,
@@ -163,7 +170,7 @@ CREATE TABLE IF NOT EXISTS ${keyspace}.record_index (
   AND default_time_to_live = 0
   AND comment = 'lists of records';
 
--- Versions of the contact center's configuration. Changed by compare and set only.
+-- Versions of the contact center's configuration. They are changed only by compare-and-set.
 CREATE TABLE IF NOT EXISTS ${keyspace}.config (
     kind blob,
     version blob,

@@ -1,5 +1,7 @@
-{{/* Failover drills, on a calendar or by hand. Nodes break themselves when an admin's key asks them to, so that this pod needs no right
-at Kubernetes. */}}
+{{/*
+Runs failover drills, on a schedule or on demand. The nodes inject the faults themselves when an admin's key
+requests it, so this pod needs no Kubernetes permissions.
+*/}}
 {{- if .Values.drill.enabled }}
 {{- $name := include "holdfast.name" . }}
 {{- $pod := dict "root" . "pool" "jobs" "component" "drill" }}
@@ -14,10 +16,10 @@ metadata:
   {{- include "holdfast.annotations" (list $) }}
 spec:
   schedule: {{ .Values.drill.schedule | default "0 0 1 1 *" | quote }}
-  # Without a schedule it waits for somebody who starts it.
+  # Without a schedule, it runs only when it is started by hand.
   suspend: {{ empty .Values.drill.schedule }}
   concurrencyPolicy: Forbid
-  # One that was missed is not made up for at another hour.
+  # A missed run is skipped, so that a drill never starts at an unexpected time.
   startingDeadlineSeconds: 60
   jobTemplate:
     {{- with .Values.commonLabels }}
@@ -25,7 +27,7 @@ spec:
       labels: {{- toYaml . | nindent 8 }}
     {{- end }}
     spec:
-      # What was missed is looked at, not tried again.
+      # A failed drill needs investigation, not a retry.
       backoffLimit: 0
       template:
         metadata: {{- include "holdfast.podMetadata" $pod | nindent 10 }}

@@ -142,13 +142,13 @@
 {{- toYaml $found -}}
 {{- end }}
 
-{{/* Whether somebody from outside of the Kubernetes cluster gets in by this release's own objects: "true" or nothing. */}}
+{{/* Whether this release exposes a listener outside the Kubernetes cluster: "true" or nothing. */}}
 {{- define "holdfast.exposed" -}}
 {{- $types := list .Values.services.public.type .Values.services.staff.type .Values.services.ops.type -}}
 {{- if or .Values.gateway.enabled .Values.ingress.enabled (has "NodePort" $types) (has "LoadBalancer" $types) }}true{{ end -}}
 {{- end }}
 
-{{/* What is wrong with TLS, and with objects that this Kubernetes does not know, as a YAML list. */}}
+{{/* Errors in the TLS values, and resource kinds that the cluster lacks, as a YAML list. */}}
 {{- define "holdfast.checks.tls" -}}
 {{- $found := list -}}
 {{- $peer := .Values.tls.peer -}}
@@ -176,7 +176,7 @@
 {{- if and .Values.gateway.enabled (not .Values.gateway.parentRefs) -}}
 {{- $found = append $found "gateway.parentRefs is missing: name the Gateway, for example [{name: web, namespace: gateways}]." -}}
 {{- end -}}
-{{- /* Only a Kubernetes that was asked names kinds; `helm template` knows of groups alone. */ -}}
+{{- /* Kinds are known only with a live cluster; `helm template` lists only API groups. */ -}}
 {{- if .Capabilities.APIVersions.Has "v1/Pod" -}}
 {{- $needs := dict
   "cert-manager.io/v1/Certificate" (list (or $made (and (include "holdfast.mutual" .) (eq $peer.from "certManager"))) "cert-manager is not installed. Install it, or set tls.peer.from to secret (or to none on a trusted network)")

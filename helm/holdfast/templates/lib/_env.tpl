@@ -1,4 +1,4 @@
-{{/* What a process is told, as environment variables: a change of one restarts the pods that it concerns, and no others. */}}
+{{/* The process settings, as environment variables, so that a change restarts only the affected pods. */}}
 
 {{/* One variable. */}}
 {{- define "holdfast.env" -}}
@@ -6,7 +6,10 @@
   value: {{ index . 1 | toString | quote }}
 {{ end }}
 
-{{/* `settings`, a table in a table, as variables. Whole numbers reach Helm as floats, and would be written as 1e+06. */}}
+{{/*
+Flattens the nested map `settings` into variables. Helm reads integers as floats, and would print them as
+1e+06.
+*/}}
 {{- define "holdfast.settings" -}}
 {{- $path := .path -}}
 {{- range $key, $value := .table -}}
@@ -20,7 +23,7 @@
 {{- end -}}
 {{- end }}
 
-{{/* Of nodes and edges alike. `without` matches settings that this role does not have. */}}
+{{/* The variables of both nodes and edges. `without` matches settings that this role does not have. */}}
 {{- define "holdfast.env.common" -}}
 {{- $root := .root -}}
 - name: HOLDFAST_NODE__NAME
@@ -55,7 +58,7 @@
 {{- include "holdfast.settings" (dict "path" "" "table" $root.Values.settings "without" .without) -}}
 {{- end }}
 
-{{/* How Apache Cassandra is reached. `secretName` has the user and the password. */}}
+{{/* The connection to Apache Cassandra. The Secret `secretName` has the user and the password. */}}
 {{- define "holdfast.env.cassandra" -}}
 {{- $cassandra := .root.Values.cassandra -}}
 {{- include "holdfast.env" (list "store.cassandra.contact_points" (join "," $cassandra.contactPoints)) -}}
@@ -76,8 +79,10 @@
 {{- end -}}
 {{- end }}
 
-{{/* Of a member of a cluster. The first pods are named whether they are there or not, so that scaling changes nothing here. One of
-them founds the cluster, once. */}}
+{{/*
+The cluster settings of a node. The first pods are listed whether or not they exist, so that scaling changes
+no variable. One of them bootstraps the cluster, once.
+*/}}
 {{- define "holdfast.env.member" -}}
 {{- $peers := include "holdfast.peers" . -}}
 {{- with (.Values.site).name }}{{ $peers = get $.Values.site.peers . }}{{ end -}}

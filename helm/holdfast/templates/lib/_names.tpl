@@ -1,6 +1,8 @@
-{{/* Names, labels, addresses and the image. Nothing here depends on how many pods there are, nor on the chart's version. */}}
+{{/*
+Names, labels, addresses and the image. No name depends on the number of pods or on the chart's version.
+*/}}
 
-{{/* 40 characters leave room for what is added to it in names of pods and in labels. */}}
+{{/* The limit of 40 characters leaves room for the suffixes in pod names and labels. */}}
 {{- define "holdfast.name" -}}
 {{- $chart := .Values.nameOverride | default .Chart.Name -}}
 {{- $name := .Values.fullnameOverride | default (contains $chart .Release.Name | ternary .Release.Name (printf "%s-%s" .Release.Name $chart)) -}}
@@ -13,7 +15,7 @@ app.kubernetes.io/name: {{ .Values.nameOverride | default .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 
-{{/* For every object but pods, which would be restarted by each new version of the chart. */}}
+{{/* The labels of every object except pods, which each new chart version would otherwise restart. */}}
 {{- define "holdfast.labels" -}}
 {{- include "holdfast.labelsWith" (list . dict) -}}
 {{- end }}
@@ -57,7 +59,7 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end -}}
 {{- end }}
 
-{{/* The name that leads to every node of this release, ready or not. */}}
+{{/* The DNS name that resolves to every node of this release, ready or not. */}}
 {{- define "holdfast.peers" -}}
 {{ include "holdfast.name" . }}-peers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
@@ -67,20 +69,20 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- if kindIs "invalid" $given }}{{ eq .Values.store "cassandra" | ternary (empty (.Values.site).name | ternary 3 2) 1 }}{{ else }}{{ int $given }}{{ end -}}
 {{- end }}
 
-{{/* Whether the node begins with the demo contact center: "true" or nothing. */}}
+{{/* Whether the node starts with the demo contact center: "true" or nothing. */}}
 {{- define "holdfast.demo" -}}
 {{- $demo := .Values.center.demo -}}
 {{- if kindIs "invalid" $demo }}{{ $demo = and (eq .Values.store "embedded") (not .Values.center.secretName) }}{{ end -}}
 {{- if $demo }}true{{ end -}}
 {{- end }}
 
-{{/* The Secret of a door's certificate, or nothing: the door speaks plain HTTP then. */}}
+{{/* The Secret with a listener's certificate, or nothing if the listener uses plain HTTP. */}}
 {{- define "holdfast.doorSecret" -}}
 {{- $tls := index .root.Values.tls .door -}}
 {{- if $tls.secretName }}{{ $tls.secretName }}{{ else if $tls.names }}{{ include "holdfast.name" .root }}-{{ .door }}-tls{{ end -}}
 {{- end }}
 
-{{/* Whether nodes show each other certificates: "true" or nothing. */}}
+{{/* Whether nodes use mutual TLS: "true" or nothing. */}}
 {{- define "holdfast.mutual" -}}
 {{- if and (eq .Values.store "cassandra") (ne .Values.tls.peer.from "none") }}true{{ end -}}
 {{- end }}

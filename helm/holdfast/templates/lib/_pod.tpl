@@ -1,4 +1,4 @@
-{{/* The parts that all pods share. They keep the Pod Security standard "restricted". */}}
+{{/* The parts that all pods share. They meet the Pod Security standard "restricted". */}}
 
 {{/* The defaults of values.yaml, which `helm upgrade --reuse-values` from 0.4.0 or earlier does not read. */}}
 {{- define "holdfast.podSecurity.default" -}}
@@ -20,10 +20,10 @@ seccompProfile: {type: RuntimeDefault}
 
 {{- define "holdfast.pod" -}}
 automountServiceAccountToken: false
-# Else Kubernetes adds variables for each Service, which begin like settings.
+# Kubernetes would otherwise add variables for each Service, whose names can look like settings.
 enableServiceLinks: false
 securityContext: {{- include "holdfast.podSecurity" . | nindent 2 }}
-# Names of this cluster are asked for as they are, not with each search domain first.
+# Resolves the cluster's qualified names directly, instead of trying each search domain first.
 dnsConfig: {options: [{name: ndots, value: "2"}]}
 {{- $secrets := list }}
 {{- $shared := (.Values.global).imagePullSecrets }}
@@ -80,7 +80,10 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- with $fields }}{{ toYaml . }}{{ end -}}
 {{- end }}
 
-{{/* Evenly over machines, and over zones if possible. With Honor, a tainted machine does not count as empty. */}}
+{{/*
+Spreads pods evenly over machines, and over zones if possible. With Honor, a tainted machine does not count as
+empty.
+*/}}
 {{- define "holdfast.spread" -}}
 topologySpreadConstraints:
   - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor}
@@ -88,8 +91,9 @@ topologySpreadConstraints:
 {{- end }}
 
 {{/*
-Three questions. Started: does the process answer? It does while it waits for its store or for other nodes, for as long as that takes.
-Live: does it still? Ready: can it take customers? None of them depends on Cassandra, whose loss no restart would mend.
+The startup and liveness probes pass whenever the process responds, even while it waits for its store or for
+other nodes. The readiness probe passes when it can serve customers. A running node's probes do not depend on
+Cassandra, because a restart would not fix an outage.
 */}}
 {{- define "holdfast.probes" -}}
 {{- $scheme := empty (include "holdfast.doorSecret" (dict "root" . "door" "ops")) | ternary "HTTP" "HTTPS" -}}
@@ -110,7 +114,7 @@ readinessProbe:
   successThreshold: {{ eq .Values.store "cassandra" | ternary 3 1 }}
 {{- end }}
 
-{{/* Files from Secrets, by the folder under /etc/holdfast that they lie in. `folders` is a map of folder and Secret. */}}
+{{/* Mounts Secrets in folders under /etc/holdfast. `folders` maps each folder to its Secret. */}}
 {{- define "holdfast.mounts" -}}
 {{- range $folder, $secret := . -}}
 - {name: {{ $folder }}, mountPath: /etc/holdfast/{{ $folder }}, readOnly: true}
@@ -124,7 +128,7 @@ readinessProbe:
 {{ end -}}
 {{- end }}
 
-{{/* The folders of a process with these doors, as YAML. */}}
+{{/* The Secret folders of a process with these listeners, as YAML. */}}
 {{- define "holdfast.folders" -}}
 {{- $root := .root -}}
 {{- range $door, $port := .doors -}}
@@ -151,7 +155,7 @@ edge: {{ $root.Values.edges.secretName }}
 {{- end -}}
 {{- end }}
 
-{{/* The folders of whoever speaks to Cassandra. */}}
+{{/* The Secret folders of a process that connects to Cassandra. */}}
 {{- define "holdfast.folders.cassandra" -}}
 {{- with .secretName }}
 cassandra: {{ . }}

@@ -2,7 +2,7 @@
 {{- $name := include "holdfast.name" . }}
 {{- $monitor := .Values.monitoring.serviceMonitor }}
 {{- $tls := include "holdfast.doorSecret" (dict "root" . "door" "ops") }}
-# Leads to every pod, ready or not: the one that is not is the one to look at.
+# Includes pods that are not ready, whose metrics matter most.
 apiVersion: v1
 kind: Service
 metadata:
@@ -51,7 +51,7 @@ spec:
       {{- end }}
       {{- if $tls }}
       scheme: https
-      # The certificate names the door, not the pod.
+      # The certificate has the listener's public name, not the pod's address.
       tlsConfig: {insecureSkipVerify: true}
       {{- end }}
 {{- end }}

@@ -1,5 +1,7 @@
-{{/* One pod of a pool at a time: then a majority votes even if another one is lost meanwhile. A pod alone is given no budget: it would
-keep its machine from being emptied for ever. */}}
+{{/*
+Allows one pod of a pool to be evicted at a time, so that voluntary disruptions never cost the Raft quorum. A
+pool with a single pod gets no budget, which would block the drain of its machine forever.
+*/}}
 {{- $pools := dict }}
 {{- if gt (int (include "holdfast.replicas" .)) 1 }}{{ $_ := set $pools "nodes" "" }}{{ end }}
 {{- if .Values.learners.enabled }}{{ $_ := set $pools "learners" "-learner" }}{{ end }}
@@ -15,7 +17,7 @@ metadata:
   {{- include "holdfast.annotations" (list $) }}
 spec:
   maxUnavailable: 1
-  # A pod that does not get ready keeps no machine from being emptied.
+  # A pod that is not ready must not block the drain of its machine.
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:

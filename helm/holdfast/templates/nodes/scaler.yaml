@@ -1,4 +1,4 @@
-{{/* Pools that may follow the load. Nodes that vote do not: each of them is asked before ownership changes. */}}
+{{/* Autoscales learners and edges. Voters are never autoscaled, because they form the Raft quorum. */}}
 {{- range $pool, $is := dict "learners" (list "StatefulSet" "-learner") "edges" (list "Deployment" "-edge") }}
 {{- $values := index $.Values $pool }}
 {{- if and $values.enabled $values.autoscaling.enabled }}
@@ -19,7 +19,7 @@ spec:
     - type: Resource
       resource: {name: cpu, target: {type: Utilization, averageUtilization: {{ $values.autoscaling.cpu }}}}
   behavior:
-    # Each pod that goes sends its clients elsewhere: rarely, and one at a time.
+    # Removing a pod makes its clients reconnect, so scale down slowly and one pod at a time.
     scaleDown:
       stabilizationWindowSeconds: 600
       policies: [{type: Pods, value: 1, periodSeconds: 120}]

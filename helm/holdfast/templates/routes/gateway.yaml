@@ -1,5 +1,5 @@
 {{- if .Values.gateway.enabled }}
-{{- /* A stream of events is one request that does not end. */}}
+{{- /* An event stream is one long request, so the default is no request timeout. */}}
 {{- $timeouts := hasKey .Values.gateway "timeouts" | ternary (.Values.gateway.timeouts | default dict) (dict "request" "0s") }}
 {{- range $door, $port := dict "public" 7080 "staff" 7081 }}
 {{- with (index $.Values.gateway $door).hostnames }}

@@ -1,4 +1,7 @@
-{{/* Makes and upgrades the tables while nodes of the release before still serve. It rests on nothing that this release makes. */}}
+{{/*
+Creates and upgrades the tables while nodes of the previous release still serve. It depends on no other object
+of this release.
+*/}}
 {{- if and (eq .Values.store "cassandra") .Values.schema.enabled }}
 {{- $secret := .Values.schema.secretName | default .Values.cassandra.secretName }}
 {{- $folders := include "holdfast.folders.cassandra" (dict "root" . "secretName" $secret) | fromYaml }}
@@ -17,7 +20,7 @@
 apiVersion: batch/v1
 kind: Job
 metadata:
-  # A Job cannot be changed: one that does something else has another name.
+  # Jobs are immutable, so the name changes with the Job's content.
   name: {{ include "holdfast.name" . }}-schema{{ if not .Values.schema.hook }}-{{ $does | sha256sum | trunc 8 }}{{ end }}
   namespace: {{ .Release.Namespace }}
   labels: {{- include "holdfast.labels" . | nindent 4 }}

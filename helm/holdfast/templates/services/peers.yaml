@@ -1,4 +1,4 @@
-{{/* Names of pods, for each other. Nodes must meet before they are ready. */}}
+{{/* The DNS names by which nodes find each other. They must resolve before the nodes are ready. */}}
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,4 +1,6 @@
-{{/* Customers and agents talk through the Services; the Pod fails if anything was lost, doubled or out of order. */}}
+{{/*
+Runs conversations through the Services. The Pod fails if a message was lost, duplicated or reordered.
+*/}}
 {{- $demo := eq (include "holdfast.demo" .) "true" }}
 {{- $tls := or (include "holdfast.doorSecret" (dict "root" . "door" "public")) (include "holdfast.doorSecret" (dict "root" . "door" "staff")) }}
 {{- if and .Values.tests.enabled (or $demo .Values.tests.agentsSecretName) (not $tls) }}

@@ -1,4 +1,4 @@
-{{/* Certificates of doors that have names and no Secret of yours. */}}
+{{/* Certificates for the listeners that have host names and no existing Secret. */}}
 {{- range $door := list "public" "staff" "ops" }}
 {{- $tls := index $.Values.tls $door }}
 {{- if and $tls.names (not $tls.secretName) }}

@@ -1,4 +1,4 @@
-{{/* An authority that signs for this cluster alone, and the certificates that nodes and edges show each other. */}}
+{{/* A CA for this cluster only, and the certificates for mutual TLS between nodes and edges. */}}
 {{- if and (include "holdfast.mutual" .) (eq .Values.tls.peer.from "certManager") }}
 {{- $name := include "holdfast.name" . }}
 {{- $peers := include "holdfast.peerName" . }}
@@ -26,7 +26,7 @@ spec:
   commonName: {{ $name }}-peer-ca
   secretName: {{ $name }}-peer-ca
   duration: 87600h
-  # With the same key, what it has signed stays good when it is renewed.
+  # Keeping the key keeps the issued certificates valid when the CA is renewed.
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Never}
   issuerRef: {name: {{ $name }}-self}
 {{- end }}
@@ -66,7 +66,7 @@ metadata:
 spec:
   secretName: {{ include "holdfast.edgePeerSecret" . }}
   dnsNames: [edge.{{ $peers }}]
-  # Not that of a server: nobody can pose as a node with it.
+  # Client authentication only, so that an edge's certificate cannot impersonate a node.
   usages: [digital signature, client auth]
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Always}
   issuerRef: {name: {{ $name }}-peer}
