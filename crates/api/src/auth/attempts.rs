@@ -1,6 +1,6 @@
-//! How often a wrong password may be tried. Good sign-ins cost nothing, and wrong ones count for the account and for where they
-//! came from, so that whoever guesses keeps neither others out nor the account's owner, who comes from another address or on a device
-//! that has signed in before. Never remembers more than a bounded number of either.
+//! Rate limits for failed sign-ins. Successful sign-ins are free. Failures are counted by account and by
+//! address, so an attacker cannot lock out other accounts, or an owner who uses another address or a known
+//! device. The number of tracked keys is bounded.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -11,51 +11,51 @@ use crate::http::address::network;
 use crate::json::errors::{Code, Problem};
 use crate::limits::{ATTEMPT_KEYS, FAILURES_OF_ADDRESS, FAILURES_OF_AGENT, FAILURES_OF_SOURCE, Failures};
 
-/// Who tries, as far as that is known before the password is.
+/// What is known about a sign-in before its password is verified.
 #[derive(Clone, Copy, Debug)]
 pub struct Who<'a> {
-    /// The name that was typed.
+    /// The account name, as typed.
     pub agent: &'a str,
-    /// The device that it was typed on, if it gave its name.
+    /// The device name, if the client sent one.
     pub device: Option<&'a str>,
-    /// Where the request came from.
+    /// The client's address.
     pub address: Option<IpAddr>,
 }
 
-/// What wrong passwords are counted for.
+/// A key under which failures are counted.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Of {
-    /// One account, tried on a device that has signed in to it before.
+enum Scope {
+    /// One account, from a device that has signed in to it before.
     Device(String, String),
-    /// One account, tried by strangers at one address.
+    /// One account, from unknown devices at one address.
     Source(String, Option<IpAddr>),
-    /// One account, tried by strangers anywhere.
+    /// One account, from unknown devices at any address.
     Agent(String),
-    /// All accounts, tried by strangers at one address.
+    /// All accounts, from unknown devices at one address.
     Address(IpAddr),
 }
 
-/// What wrong passwords have cost so far.
+/// The failed sign-ins that this node has counted.
 #[derive(Debug, Default)]
 pub struct Attempts {
-    /// When the last failure of each is made up for, nanoseconds of the runtime's ticks.
-    owed: Mutex<BTreeMap<Of, u64>>,
-    /// Devices by account, with the time of their last good sign-in.
+    /// For each key, the monotonic time in nanoseconds at which its full allowance is restored.
+    restored_at: Mutex<BTreeMap<Scope, u64>>,
+    /// The time of the last successful sign-in, by account and device.
     devices: Mutex<BTreeMap<(String, String), u64>>,
 }
 
-/// One attempt whose password is being verified. It counts as wrong until it is known to be good.
+/// An attempt whose password is being verified. It counts as a failure until it succeeds.
 #[derive(Debug)]
 pub struct Attempt<'a> {
     attempts: &'a Attempts,
-    /// Counted in advance, so that a thousand guesses at once are no more than a thousand in a row.
-    counted: Of,
-    /// Counted when the password was wrong: many who sign in at once do not stand in each other's way.
-    later: Vec<Of>,
+    /// Charged in advance, so that concurrent guesses have the same limit as sequential ones.
+    counted: Scope,
+    /// Charged only after a failure, so that many concurrent valid sign-ins do not block each other.
+    later: Vec<Scope>,
 }
 
-impl Of {
-    const fn may(&self) -> Failures {
+impl Scope {
+    const fn allowance(&self) -> Failures {
         match self {
             Self::Device(..) | Self::Source(..) => FAILURES_OF_SOURCE,
             Self::Agent(_) => FAILURES_OF_AGENT,
@@ -65,89 +65,90 @@ impl Of {
 }
 
 impl Attempts {
-    /// Lets somebody try a password, or says when they may.
+    /// Admits an attempt, or rejects it with the time to wait.
     pub fn begin(&self, who: Who<'_>, now: u64) -> Result<Attempt<'_>, Problem> {
         let (counted, later) = self.of(who);
-        let mut owed = self.owed.lock();
-        let wait = later.iter().chain([&counted]).map(|of| wait(&owed, of, now)).max().unwrap_or(0);
+        let mut restored_at = self.restored_at.lock();
+        let wait = later.iter().chain([&counted]).map(|of| wait(&restored_at, of, now)).max().unwrap_or(0);
         if wait > 0 {
             return Err(Problem::retry_after(Code::TooManyAttempts, wait.div_ceil(1_000_000)));
         }
-        add(&mut owed, &counted, now);
+        add(&mut restored_at, &counted, now);
         Ok(Attempt { attempts: self, counted, later })
     }
 
-    /// How many names, devices and addresses are remembered.
+    /// The number of tracked keys and devices.
     #[cfg(test)]
     pub(super) fn remembered(&self) -> usize {
-        self.owed.lock().len() + self.devices.lock().len()
+        self.restored_at.lock().len() + self.devices.lock().len()
     }
 
-    fn of(&self, who: Who<'_>) -> (Of, Vec<Of>) {
-        // Names are cut, so that a long one cannot be used to fill memory.
-        let agent = cut(who.agent);
-        if let Some(device) = who.device.map(cut) {
+    fn of(&self, who: Who<'_>) -> (Scope, Vec<Scope>) {
+        // Names are truncated, so that long ones cannot exhaust memory.
+        let agent = truncate(who.agent);
+        if let Some(device) = who.device.map(truncate) {
             let key = (agent.clone(), device);
             if self.devices.lock().contains_key(&key) {
-                return (Of::Device(key.0, key.1), Vec::new());
+                return (Scope::Device(key.0, key.1), Vec::new());
             }
         }
         let address = who.address.map(network);
-        // On this machine itself is a proxy, or a tool: many people.
-        let of_address = address.filter(|address| !address.is_loopback()).map(Of::Address);
-        let later = std::iter::once(Of::Agent(agent.clone())).chain(of_address).collect();
-        (Of::Source(agent, address), later)
+        // A loopback client is a local proxy or tool, which may serve many users.
+        let of_address = address.filter(|address| !address.is_loopback()).map(Scope::Address);
+        let later = std::iter::once(Scope::Agent(agent.clone())).chain(of_address).collect();
+        (Scope::Source(agent, address), later)
     }
 }
 
 impl Attempt<'_> {
-    /// The password was right: the attempt costs nothing, and the device is known from now on.
+    /// Records a correct password: refunds the attempt and remembers the device.
     pub fn good(self, who: Who<'_>, now: u64) {
         if let Some(device) = who.device {
             let mut devices = self.attempts.devices.lock();
-            devices.insert((cut(who.agent), cut(device)), now);
-            forget(&mut devices, 0);
+            devices.insert((truncate(who.agent), truncate(device)), now);
+            evict(&mut devices, 0);
         }
         self.untried();
     }
 
-    /// The password was wrong.
+    /// Records a wrong password.
     pub fn wrong(self, now: u64) {
-        let mut owed = self.attempts.owed.lock();
-        self.later.iter().for_each(|of| add(&mut owed, of, now));
+        let mut restored_at = self.attempts.restored_at.lock();
+        self.later.iter().for_each(|of| add(&mut restored_at, of, now));
     }
 
-    /// Nobody looked at the password.
+    /// Refunds an attempt whose password was not verified.
     pub fn untried(self) {
-        if let Some(until) = self.attempts.owed.lock().get_mut(&self.counted) {
-            *until = until.saturating_sub(self.counted.may().each_ms * 1_000_000);
+        if let Some(until) = self.attempts.restored_at.lock().get_mut(&self.counted) {
+            *until = until.saturating_sub(self.counted.allowance().each_ms * 1_000_000);
         }
     }
 }
 
-fn cut(name: &str) -> String {
+fn truncate(name: &str) -> String {
     name.chars().take(64).collect()
 }
 
 /// Nanoseconds until one more failure is allowed.
-fn wait(owed: &BTreeMap<Of, u64>, of: &Of, now: u64) -> u64 {
-    let Failures { at_once, each_ms } = of.may();
+fn wait(restored_at: &BTreeMap<Scope, u64>, of: &Scope, now: u64) -> u64 {
+    let Failures { at_once, each_ms } = of.allowance();
     let most = now + (at_once - 1) * each_ms * 1_000_000;
-    owed.get(of).map_or(0, |until| until.saturating_sub(most))
+    restored_at.get(of).map_or(0, |until| until.saturating_sub(most))
 }
 
-fn add(owed: &mut BTreeMap<Of, u64>, of: &Of, now: u64) {
-    let until = owed.entry(of.clone()).or_insert(now);
-    *until = now.max(*until) + of.may().each_ms * 1_000_000;
-    forget(owed, now);
+fn add(restored_at: &mut BTreeMap<Scope, u64>, of: &Scope, now: u64) {
+    let until = restored_at.entry(of.clone()).or_insert(now);
+    *until = now.max(*until) + of.allowance().each_ms * 1_000_000;
+    evict(restored_at, now);
 }
 
-/// Past the bound, forgets what is over, and then the half that matters least.
-fn forget<K: Ord>(known: &mut BTreeMap<K, u64>, over: u64) {
+/// If the map exceeds its limit, removes the expired entries, and then if necessary the half with the
+/// earliest times.
+fn evict<K: Ord>(known: &mut BTreeMap<K, u64>, expired_by: u64) {
     if known.len() <= ATTEMPT_KEYS {
         return;
     }
-    known.retain(|_, at| *at > over);
+    known.retain(|_, at| *at > expired_by);
     if known.len() > ATTEMPT_KEYS {
         let mut all: Vec<u64> = known.values().copied().collect();
         let (_, middle, _) = all.select_nth_unstable(ATTEMPT_KEYS / 2);

@@ -1,4 +1,4 @@
-//! Guesses are slowed down; people are not.
+//! The sign-in limits slow down password guessing without blocking legitimate users.
 
 use super::attempts::{Attempts, Who};
 use crate::json::errors::Code;
@@ -10,18 +10,18 @@ fn who<'a>(agent: &'a str, address: &str, device: Option<&'a str>) -> Who<'a> {
     Who { agent, device, address: Some(address.parse().unwrap()) }
 }
 
-/// How many of so many guesses at once are looked at.
-fn guess(attempts: &Attempts, who: Who<'_>, (count, now): (usize, u64)) -> usize {
+/// Makes `count` concurrent wrong guesses, and returns how many were admitted.
+fn guess(attempts: &Attempts, who: Who<'_>, count: usize, now: u64) -> usize {
     let begun: Vec<_> = (0..count).filter_map(|_| attempts.begin(who, now).ok()).collect();
     begun.into_iter().map(|attempt| attempt.wrong(now)).count()
 }
 
 #[test]
-fn a_thousand_guesses_are_ten_and_keep_nobody_else_waiting() {
+fn only_ten_of_a_thousand_guesses_are_admitted_and_other_users_are_not_blocked() {
     let (attempts, now) = (Attempts::default(), 5 * SECOND);
     let desk = who("ann", "192.0.2.1", Some("desk"));
     attempts.begin(desk, now).unwrap().good(desk, now);
-    assert_eq!(guess(&attempts, who("ann", "192.0.2.1", None), (1_000, now)), 10);
+    assert_eq!(guess(&attempts, who("ann", "192.0.2.1", None), 1_000, now), 10);
     let refused = attempts.begin(who("ann", "192.0.2.1", None), now).unwrap_err();
     assert_eq!((refused.code, refused.retry_ms), (Code::TooManyAttempts, Some(3_000)));
     for free in [
@@ -30,48 +30,44 @@ fn a_thousand_guesses_are_ten_and_keep_nobody_else_waiting() {
         who("ann", "2001:db8::1", Some("new")),
         desk,
     ] {
-        attempts.begin(free, now).unwrap_or_else(|_| panic!("{free:?} is kept out")).good(free, now);
+        attempts.begin(free, now).unwrap_or_else(|_| panic!("{free:?} is blocked")).good(free, now);
     }
-    // One more each three seconds.
-    assert_eq!(guess(&attempts, who("ann", "192.0.2.1", None), (100, now + 7 * SECOND)), 2);
-    assert_eq!(
-        guess(&attempts, desk, (100, now)),
-        10,
-        "a device that is known by its name can be guessed on, too"
-    );
+    // The allowance grows by one attempt every three seconds.
+    assert_eq!(guess(&attempts, who("ann", "192.0.2.1", None), 100, now + 7 * SECOND), 2);
+    assert_eq!(guess(&attempts, desk, 100, now), 10, "guesses from a known device are limited too");
 }
 
 #[test]
-fn good_sign_ins_cost_nothing() {
+fn successful_sign_ins_are_not_limited() {
     let attempts = Attempts::default();
     for _ in 0..1_000 {
         let ann = who("ann", "192.0.2.1", None);
         attempts.begin(ann, SECOND).unwrap().good(ann, SECOND);
         attempts.begin(ann, SECOND).unwrap().untried();
     }
-    // A whole shift at once, whose passwords are still being looked at.
+    // A whole shift signs in at once, and none of the passwords is verified yet.
     let names: Vec<String> = (0..5_000).map(|n| format!("agent{n}")).collect();
     let begun = names.iter().map(|name| attempts.begin(who(name, "192.0.2.1", None), SECOND));
     assert!(begun.collect::<Vec<_>>().iter().all(Result::is_ok));
 }
 
 #[test]
-fn guesses_from_everywhere_and_at_everybody_are_bounded_too() {
+fn distributed_guessing_and_password_spraying_are_limited() {
     let attempts = Attempts::default();
     let spread = |n: usize| format!("198.51.{}.{}", n / 250, n % 250);
-    let looked: usize = (0..100).map(|n| guess(&attempts, who("ann", &spread(n), None), (10, SECOND))).sum();
-    assert_eq!(looked as u64, FAILURES_OF_AGENT.at_once);
+    let admitted: usize = (0..100).map(|n| guess(&attempts, who("ann", &spread(n), None), 10, SECOND)).sum();
+    assert_eq!(admitted as u64, FAILURES_OF_AGENT.at_once);
     let names: Vec<String> = (0..1_000).map(|n| format!("agent{n}")).collect();
     let spray = |address| {
-        let each = names.iter().map(|name| guess(&attempts, who(name, address, None), (1, SECOND)));
+        let each = names.iter().map(|name| guess(&attempts, who(name, address, None), 1, SECOND));
         each.sum::<usize>()
     };
     assert_eq!(spray("192.0.2.1"), 300);
-    assert_eq!(spray("127.0.0.1"), 1_000, "a proxy on this machine is many people");
+    assert_eq!(spray("127.0.0.1"), 1_000, "loopback has no per-address limit");
 }
 
 #[test]
-fn a_million_names_take_no_more_room_than_ten_thousand() {
+fn the_number_of_tracked_keys_is_bounded() {
     let attempts = Attempts::default();
     for n in 0..3 * ATTEMPT_KEYS {
         let name = format!("{n}{}", "x".repeat(1_000));

@@ -1,9 +1,9 @@
-//! Where a token is in a request: the Authorization header, or the offered protocols of a WebSocket, because browsers
-//! cannot set headers there. Never in the URL: URLs are logged.
+//! Extracts a request's token from the `Authorization` header, or from the WebSocket subprotocols, because
+//! browsers cannot set headers on a WebSocket. Tokens are not read from the URL, because URLs are logged.
 
 use axum::http::{HeaderMap, header};
 
-/// The protocol that the server speaks on WebSockets.
+/// The WebSocket subprotocol that the server selects.
 pub const PROTOCOL: &str = "holdfast.v1";
 
 /// The token of a request.

@@ -23,7 +23,7 @@ pub use crate::shard::password_mark;
 use crate::staff::admin;
 use crate::types::{AgentId, PartyId, Seq, SessionId, Time};
 
-/// Life of a token that an identity provider's word gives, milliseconds: then it is renewed, if the person still counts.
+/// The lifetime of a single sign-on token, in milliseconds. It is then renewed if the account is still valid.
 const PROVIDER_TOKEN: u64 = 3_600_000;
 
 /// The only paths that a sign-in with a temporary password may use.
@@ -36,7 +36,7 @@ pub struct Customer {
     pub session: SessionId,
     /// The party.
     pub party: PartyId,
-    /// Until when the token is good.
+    /// When the token expires.
     pub expires: Time,
     /// Whether the token came from a resume link, which opens only this conversation.
     pub is_resumed: bool,
@@ -89,7 +89,7 @@ async fn path(parts: &mut Parts, shared: &Arc<ApiState>, name: &str) -> Option<S
     params.iter().find(|(key, _)| *key == name).map(|(_, value)| value.to_owned())
 }
 
-/// The session that the path names, whoever asks.
+/// The session id in the path, without any check of the caller.
 #[derive(Clone, Copy, Debug)]
 pub struct Session(pub SessionId);
 
@@ -138,9 +138,9 @@ pub struct Staff {
     pub who: Principal,
     /// The device of a signed-in agent; `None` for integrations.
     pub device: Option<String>,
-    /// Until when the token is good; API keys do not expire.
+    /// When the token expires; API keys do not expire.
     pub expires: Option<Time>,
-    /// What the next token rests on; `None` for integrations.
+    /// What is needed to issue the next token; `None` for integrations.
     pub renewal: Option<Renewal>,
     /// For checking later that the caller still has these rights.
     pub grant: Grant,
@@ -186,19 +186,19 @@ impl FromRequestParts<Arc<ApiState>> for Origin {
     }
 }
 
-/// What a token of staff rests on, beside who has it.
+/// The sign-in behind a staff token, which determines whether it can be renewed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Renewal {
-    /// Mark of the password, or of the identity provider.
+    /// A fingerprint of the password or of the identity provider.
     pub mark: u64,
-    /// Until when there are new ones.
+    /// The deadline for renewals.
     pub until: Time,
-    /// Whether each of them is short.
+    /// Whether its tokens are short-lived.
     pub is_short: bool,
 }
 
 impl Renewal {
-    /// By an identity provider.
+    /// A sign-in through an identity provider.
     #[must_use]
     pub fn by_way(name: &str, until: Time) -> Self {
         Self { mark: way_mark(name), until, is_short: true }
@@ -223,7 +223,7 @@ impl Renewal {
         agent.must_change_password() && self.is_by_password(agent)
     }
 
-    /// When a token that is given now ends.
+    /// The expiry of a token that is issued now.
     #[must_use]
     pub fn expires(&self, now: Time) -> Time {
         if self.is_short { self.until.min(now.plus(PROVIDER_TOKEN)) } else { self.until }
@@ -381,7 +381,7 @@ fn identify(token: &str, shared: &ApiState) -> Result<Staff, Code> {
     })
 }
 
-/// A mark of an identity provider, so that taking it out of the configuration ends the tokens that it gave.
+/// A fingerprint of an identity provider, so that removing it from the configuration invalidates its tokens.
 #[must_use]
 pub fn way_mark(name: &str) -> u64 {
     password_mark(&format!("sign_in.{name}"))

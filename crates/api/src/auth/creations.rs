@@ -1,5 +1,5 @@
-//! How many sessions strangers may create on this node, per address and in all, so that one visitor cannot fill the store
-//! and the queues. Never counts who has a verified identity, and never remembers more than a bounded number of addresses.
+//! Rate limits for sessions that anonymous clients create, per address and per node, so that one visitor
+//! cannot fill the store and the queues. Customers with a verified identity are exempt.
 
 use std::net::IpAddr;
 use std::num::NonZeroU32;
@@ -12,16 +12,16 @@ use crate::http::address::network;
 use crate::json::errors::{Code, Problem};
 use crate::limits::ATTEMPT_KEYS;
 
-/// Creations a minute; 0 is no bound.
+/// Session creations per minute; 0 means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bounds {
-    /// From one address. Loopback is not counted: it is a proxy or a tool of this machine.
+    /// The limit for one address. Loopback is exempt, because it is a local proxy or tool.
     pub per_address: u32,
-    /// On this node.
+    /// The limit for this node.
     pub per_node: u32,
 }
 
-/// The buckets.
+/// The rate limiters for session creation.
 pub struct Creations {
     addresses: Option<DefaultKeyedRateLimiter<IpAddr>>,
     all: Option<DefaultDirectRateLimiter>,
@@ -34,7 +34,7 @@ impl std::fmt::Debug for Creations {
 }
 
 impl Creations {
-    /// Buckets of this size.
+    /// Creates rate limiters with these limits.
     #[must_use]
     pub fn new(bounds: Bounds) -> Self {
         let quota = |count| NonZeroU32::new(count).map(Quota::per_minute);
@@ -44,7 +44,7 @@ impl Creations {
         }
     }
 
-    /// Counts one creation, or says when the next may be tried.
+    /// Counts one creation, or rejects it with the time to wait.
     pub fn count(&self, address: Option<IpAddr>) -> Result<(), Problem> {
         let now = DefaultClock::default().now();
         let counted = address.map(network).filter(|address| !address.is_loopback());
@@ -52,16 +52,16 @@ impl Creations {
             if addresses.len() > ATTEMPT_KEYS {
                 addresses.retain_recent();
             }
-            addresses.check_key(&network).map_err(|not| refuse(not.wait_time_from(now)))?;
+            addresses.check_key(&network).map_err(|denied| reject(denied.wait_time_from(now)))?;
         }
         match &self.all {
-            Some(all) => all.check().map_err(|not| refuse(not.wait_time_from(now))),
+            Some(all) => all.check().map_err(|denied| reject(denied.wait_time_from(now))),
             None => Ok(()),
         }
     }
 }
 
-fn refuse(wait: Duration) -> Problem {
+fn reject(wait: Duration) -> Problem {
     crate::http::meter::shed("creations");
     Problem::retry_after(Code::TooManySessions, u64::try_from(wait.as_millis()).unwrap_or(60_000))
 }

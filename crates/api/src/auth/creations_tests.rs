@@ -1,4 +1,4 @@
-//! Bounds on strangers: each address has its own, the node has one, and loopback has none of its own.
+//! Tests of the per-address and per-node limits on anonymous session creation.
 
 use std::net::IpAddr;
 
@@ -23,13 +23,13 @@ fn one_address_cannot_use_up_anothers_share() {
     assert_eq!(
         from(&creations, "::ffff:192.0.2.1"),
         Err(Code::TooManySessions),
-        "the same, written otherwise"
+        "an IPv4-mapped address shares the limit"
     );
     assert_eq!(from(&creations, "192.0.2.2"), Ok(()));
 }
 
 #[test]
-fn the_addresses_of_one_ipv6_network_are_one() {
+fn addresses_of_one_ipv6_network_share_a_limit() {
     let creations = Creations::new(Bounds { per_address: 1, per_node: 0 });
     assert_eq!(from(&creations, "2001:db8:0:1::1"), Ok(()));
     assert_eq!(from(&creations, "2001:db8:0:1:ffff::2"), Err(Code::TooManySessions));
@@ -46,7 +46,7 @@ fn loopback_counts_for_the_node_only() {
 }
 
 #[test]
-fn zero_is_no_bound() {
+fn zero_means_unlimited() {
     let creations = Creations::new(Bounds::default());
     assert!((0..10_000).all(|_| from(&creations, "192.0.2.1").is_ok() && creations.count(None).is_ok()));
 }

@@ -1,5 +1,5 @@
-//! Signed identities of customers: a JWT that the company's own site signs with the service's key. The algorithm is what
-//! the key is for, never what the token says.
+//! Verifies signed customer identities: JWTs that the company's website signs with the service's key. The key
+//! determines the algorithm, so a token cannot choose a weaker one.
 
 use std::collections::BTreeMap;
 
@@ -58,26 +58,26 @@ pub fn verify(service: &Service, jwt: &str, now: Time) -> Result<String, Problem
 
 /// Verifies an identity.
 pub fn read(service: &Service, jwt: &str, now: Time) -> Result<Identity, Problem> {
-    let refuse = |detail: &'static str| Problem::field(Code::IdentityInvalid, "identity", detail);
+    let reject = |detail: &'static str| Problem::field(Code::IdentityInvalid, "identity", detail);
     let key = service
         .identity_key
         .as_deref()
-        .ok_or_else(|| refuse("this service does not accept signed identities"))?;
+        .ok_or_else(|| reject("this service does not accept signed identities"))?;
     let (algorithm, key) = if key.contains("-----BEGIN") {
         let key = DecodingKey::from_ec_pem(key.as_bytes())
-            .map_err(|_| refuse("the service's identity key is invalid"))?;
+            .map_err(|_| reject("the service's identity key is invalid"))?;
         (Algorithm::ES256, key)
     } else {
         (Algorithm::HS256, DecodingKey::from_secret(key.as_bytes()))
     };
     let mut validation = Validation::new(algorithm);
-    // The times are compared below, with the runtime's clock; the audience is the company's own business.
+    // Times are checked below, against the runtime's clock. The audience is not checked.
     validation.validate_exp = false;
     validation.validate_aud = false;
     validation.set_required_spec_claims(&["exp", "sub"]);
     let claims = decode::<Claims>(jwt, &key, &validation)
         .map_err(|_| {
-            refuse("the identity must be a JWT with `exp` and a string `sub`, signed with the service's key")
+            reject("the identity must be a JWT with `exp` and a string `sub`, signed with the service's key")
         })?
         .claims;
     let now = now.0 as f64 / 1_000.0;
@@ -92,7 +92,7 @@ pub fn read(service: &Service, jwt: &str, now: Time) -> Result<Identity, Problem
         return Err(by_clock("is not valid for another", nbf - now));
     }
     if claims.sub.is_empty() || claims.sub.len() > 256 {
-        return Err(refuse("`sub` must have 1 to 256 bytes"));
+        return Err(reject("`sub` must have 1 to 256 bytes"));
     }
     Ok(Identity { identifiers: claims.identifiers(), subject: claims.sub })
 }

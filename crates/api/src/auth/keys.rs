@@ -1,13 +1,13 @@
-//! API keys of integrations. Only their SHA-256 is stored; the comparison does not tell how much was right.
+//! API keys of integrations. Only their SHA-256 hashes are stored, and they are compared in constant time.
 
 use aws_lc_rs::{constant_time, digest};
 
 use crate::center::{ApiKey, Center};
 
-/// What every key begins with.
+/// The prefix of every API key.
 pub const PREFIX: &str = holdfast_mail::credentials::API_KEY_PREFIX;
 
-/// The name and rights of the key, if it is one of ours.
+/// The name and rights of the key, if it is configured.
 #[must_use]
 pub fn find<'a>(center: &'a Center, key: &str) -> Option<(&'a str, &'a ApiKey)> {
     let hash = hex(digest::digest(&digest::SHA256, key.as_bytes()).as_ref());

@@ -1,5 +1,5 @@
-//! Who is it? Tokens that any node verifies, API keys by their hash, passwords, signed identities. Never keeps a session
-//! or an agent; what an agent may do is read from the configuration at every request, so that a change counts at once.
+//! Authentication: tokens that any node can verify, API keys, passwords and signed identities. An agent's
+//! rights are read from the configuration on every request, so changes apply immediately.
 
 pub mod access;
 pub(crate) mod app_secret;

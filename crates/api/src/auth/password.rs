@@ -1,5 +1,5 @@
-//! Passwords of agents: argon2id, on threads that may block, a few at a time, because each takes 19 MiB. An unknown
-//! agent costs the same time as a known one.
+//! Hashes and verifies agents' passwords with Argon2id. Hashes run on blocking threads, a few at a time,
+//! because each takes 19 MiB. Verification takes as long for an unknown agent as for a known one.
 
 use argon2::password_hash::phc::PasswordHash;
 use argon2::password_hash::{Error as HashError, PasswordHasher as _, PasswordVerifier};
@@ -11,8 +11,8 @@ use crate::json::errors::{Code, Problem};
 use crate::limits::{PASSWORDS_AT_ONCE, PASSWORDS_WAITING};
 use crate::text::normalize::composed;
 
-/// The hash of no password, with the parameters of `holdfast hash-password`.
-const NOBODY: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$\
+/// A hash that matches no password, with the parameters of `holdfast hash-password`.
+const DUMMY_HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$\
                       1QYpT5NC3VV7Zc0gn8TyV0FTm2Y3GbmNBUwjYXh7b5E";
 
 /// The shortest password that is accepted, in characters.
@@ -80,13 +80,13 @@ impl Default for Passwords {
 }
 
 impl Passwords {
-    /// Whether the password is the one that was hashed; `None` is an unknown agent, for whom it never is.
+    /// Whether the password matches the hash. `None` stands for an unknown agent, and never matches.
     pub async fn verify(&self, hash: Option<String>, password: String) -> Result<bool, Problem> {
         self.run(move || {
             let is_match = hash.as_deref().is_some_and(|hash| matches(hash, &password));
             // Otherwise the response time would reveal unknown names and accounts with a temporary password.
             if hash.as_deref().is_none_or(is_temporary) {
-                std::hint::black_box(matches(NOBODY, &password));
+                std::hint::black_box(matches(DUMMY_HASH, &password));
             }
             is_match
         })
@@ -118,7 +118,7 @@ fn is_temporary(hash: &str) -> bool {
 fn matches(hash: &str, password: &str) -> bool {
     let Ok(hash) = PasswordHash::new(hash) else { return false };
     let verify = |password: &str| Argon2::default().verify_password(password.as_bytes(), &hash).is_ok();
-    // Keyboards differ in how they put an accent on a letter.
+    // Keyboards produce accented characters in either composed or decomposed form.
     let composed = composed(password);
     verify(password) || (composed != password && verify(&composed))
 }

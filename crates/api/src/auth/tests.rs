@@ -1,4 +1,4 @@
-//! Tokens, keys, identities, attempts: what is good, and everything that is not.
+//! Tests of tokens, API keys, signed identities and passwords.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ fn claims() -> Vec<Claim> {
 }
 
 #[test]
-fn a_token_says_what_was_sealed_until_it_expires() {
+fn a_token_returns_its_claim_until_it_expires() {
     let signer = Signer::new(&[1; 32]);
     for claim in claims() {
         let token = signer.seal(&claim, LATER);
@@ -33,7 +33,7 @@ fn a_token_says_what_was_sealed_until_it_expires() {
 }
 
 #[test]
-fn a_changed_foreign_or_cut_token_is_refused() {
+fn a_modified_foreign_or_truncated_token_is_rejected() {
     let signer = Signer::new(&[1; 32]);
     let token = signer.seal(&claims()[0], LATER);
     assert_eq!(Signer::new(&[2; 32]).open(&token, Time(0)), Err(Code::TokenInvalid));
@@ -51,7 +51,7 @@ fn a_changed_foreign_or_cut_token_is_refused() {
 }
 
 #[test]
-fn whoever_has_the_customers_key_makes_and_believes_customers_tokens_alone() {
+fn the_customer_key_neither_signs_nor_verifies_staff_tokens() {
     let node = Signer::new(&[1; 32]);
     let edge = Signer::of_customers(&customers_key(&[1; 32]));
     for claim in claims() {
@@ -67,7 +67,7 @@ fn whoever_has_the_customers_key_makes_and_believes_customers_tokens_alone() {
 }
 
 #[test]
-fn debug_of_a_claim_tells_nothing() {
+fn debug_output_of_a_claim_omits_its_fields() {
     for claim in claims() {
         assert!(!format!("{claim:?}").contains(|c: char| c.is_ascii_digit()));
     }
@@ -116,7 +116,7 @@ fn sign(secret: &[u8], claims: &serde_json::Value) -> String {
 }
 
 #[test]
-fn an_identity_is_believed_only_with_the_services_key_and_before_it_expires() {
+fn an_identity_is_accepted_only_with_the_services_key_and_before_it_expires() {
     let good = sign(b"shared", &serde_json::json!({"sub": "customer-7", "exp": 100}));
     let with = service(Some("shared"));
     assert_eq!(identity::verify(&with, &good, Time(99_000)).unwrap(), "customer-7");
@@ -130,24 +130,24 @@ fn an_identity_is_believed_only_with_the_services_key_and_before_it_expires() {
 
 /// RFC 7519: a NumericDate may have a fraction, and clocks may differ by a little.
 #[test]
-fn the_times_of_an_identity_are_read_as_its_standard_says() {
+fn identity_times_allow_fractions_and_clock_skew() {
     let with = service(Some("shared"));
-    let said = |claims: serde_json::Value, now: u64| {
+    let verified = |claims: serde_json::Value, now: u64| {
         identity::verify(&with, &sign(b"shared", &claims), Time(now)).map_err(|problem| problem.detail)
     };
-    let good = |claims, now| assert_eq!(said(claims, now), Ok("c".to_owned()));
+    let good = |claims, now| assert_eq!(verified(claims, now), Ok("c".to_owned()));
     good(serde_json::json!({"sub": "c", "exp": 1_900_000_000.5}), 1_900_000_000_000);
     good(serde_json::json!({"sub": "c", "exp": 1.9e9, "nbf": 1_700_000_000.25}), 1_800_000_000_000);
     good(serde_json::json!({"sub": "c", "exp": 1_000, "nbf": 101}), 100_000);
     good(serde_json::json!({"sub": "c", "exp": 100}), 159_999);
-    let late = said(serde_json::json!({"sub": "c", "exp": 100.5}), 175_500).unwrap_err();
+    let late = verified(serde_json::json!({"sub": "c", "exp": 100.5}), 175_500).unwrap_err();
     assert_eq!(late, "the identity has been expired for 75 seconds by this server's clock");
-    let early = said(serde_json::json!({"sub": "c", "exp": 1_000, "nbf": 200}), 100_000).unwrap_err();
+    let early = verified(serde_json::json!({"sub": "c", "exp": 1_000, "nbf": 200}), 100_000).unwrap_err();
     assert_eq!(early, "the identity is not valid for another 100 seconds by this server's clock");
 }
 
 #[tokio::test]
-async fn a_password_is_verified_and_nobody_has_none() {
+async fn a_password_is_verified_and_never_matches_an_unknown_agent() {
     use argon2::password_hash::PasswordHasher as _;
     let hash = argon2::Argon2::default().hash_password(b"right").unwrap().to_string();
     let passwords = Passwords::default();

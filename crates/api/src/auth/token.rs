@@ -1,6 +1,9 @@
-//! Tokens: opaque to clients, signed with keys derived from the cluster's secret, expiring, so that every node verifies
-//! them without asking anyone. Customers' tokens have one key and staff's another, so that an edge that serves customers alone
-//! can make and believe theirs alone. Form: base64url of `kind, expiry, fields, HMAC-SHA256`. Never logged, never in `Debug`.
+//! Signed, expiring tokens that are opaque to clients. Their keys are derived from the cluster's secret, so
+//! every node verifies them locally. Customers and staff have separate keys, so an edge, which gets only the
+//! customer key, cannot issue or accept staff tokens.
+//!
+//! A token is the base64url encoding of `kind, expiry, fields, HMAC-SHA256`. It must never appear in logs or
+//! `Debug` output.
 
 use std::sync::Arc;
 
@@ -19,37 +22,30 @@ use crate::runtime::Runtime;
 use crate::store::status::{KeyRing, RETIRED_KEYS_KEPT, StatusCell, StoreStatus};
 use crate::types::{AgentId, PartyId, SessionId, Time};
 
-const TAG: usize = 32;
+const TAG_BYTES: usize = 32;
 
-/// What a token says.
+/// What a token authorizes.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Claim {
-    /// A customer's stay in one session.
-    Customer {
-        /// Which session.
-        session: SessionId,
-        /// Which party.
-        party: PartyId,
-    },
+    /// A customer's participation in one session.
+    Customer { session: SessionId, party: PartyId },
     /// A signed-in agent or supervisor.
     Staff {
-        /// Who.
         agent: AgentId,
-        /// On which device.
         device: String,
-        /// Mark of the password that was given: a new password ends older tokens. Or of the way by which they came.
+        /// A fingerprint of the password or other sign-in method, so that changing it invalidates older
+        /// tokens.
         password: u64,
-        /// Until when it may be renewed, where it is shorter than a working day.
+        /// The deadline for renewals, for a token that is shorter than a working day.
         until: Option<Time>,
     },
     /// The right to join one session as its customer.
     Invitation {
-        /// Which session.
         session: SessionId,
         /// The nickname that the inviter gave.
         nick: Option<String>,
     },
-    /// The right to have one file.
+    /// The right to download one file.
     File(SharedFile),
     /// A resume link, which is exchanged for [`Self::Resumed`].
     Resume { session: SessionId, party: PartyId },
@@ -69,12 +65,12 @@ pub enum Purpose {
     Unsubscribe = 2,
 }
 
-/// A file, as a link to it says.
+/// The file that a download link refers to.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SharedFile {
-    /// In whose conversation.
+    /// The conversation in which it was shared.
     pub session: SessionId,
-    /// Which copy.
+    /// The key of the stored file.
     pub key: u128,
     /// Its size.
     pub bytes: u64,
@@ -109,7 +105,7 @@ impl std::fmt::Debug for Claim {
     }
 }
 
-/// Signs and verifies.
+/// Signs and verifies tokens.
 pub struct Signer {
     customers: ArcSwap<hmac::Key>,
     staff: hmac::Key,
@@ -123,15 +119,16 @@ impl std::fmt::Debug for Signer {
 }
 
 impl Signer {
-    /// A signer for a cluster's secret. The keys are derived, so that no other use of the secret can make a token.
+    /// A signer for a cluster's secret. The keys are derived, so that no other use of the secret can produce
+    /// a valid token.
     #[must_use]
     pub fn new(secret: &[u8; 32]) -> Self {
         let customers = ArcSwap::from_pointee(key(&customers_key(secret)));
         Self { customers, staff: key(&derived(secret, b"holdfast staff token v1")), rotation: None }
     }
 
-    /// A signer that has been given the customers' key alone. A token of staff that it made would be good nowhere, and none
-    /// is good here: it draws a key for them that nobody else has.
+    /// A signer that has only the customer key. Its staff key is random, so it accepts no staff token of the
+    /// cluster and cannot issue one.
     #[must_use]
     pub fn of_customers(customers: &[u8; 32]) -> Self {
         Self {
@@ -147,7 +144,7 @@ impl Signer {
         Self { rotation: Some((status, runtime)), ..self }
     }
 
-    /// From now on the customers' key is this one.
+    /// Replaces the customer key.
     pub fn renew(&self, customers: &[u8; 32]) {
         self.customers.store(Arc::new(key(customers)));
     }
@@ -200,7 +197,7 @@ impl Signer {
         }
     }
 
-    /// A token that says `claim` until `expires`.
+    /// Signs a token for `claim` that is valid until `expires`.
     #[must_use]
     pub fn seal(&self, claim: &Claim, expires: Time) -> String {
         let kind = claim.credential();
@@ -223,13 +220,13 @@ impl Signer {
         })
     }
 
-    /// What a token says and until when, if it is ours and still good.
+    /// Verifies a token's signature and expiry, and returns its claim and expiry time.
     pub fn open(&self, token: &str, now: Time) -> Result<(Claim, Time), Code> {
         if token.len() > TOKEN_BYTES {
             return Err(Code::TokenInvalid);
         }
         let bytes = URL_SAFE_NO_PAD.decode(token).map_err(|_| Code::TokenInvalid)?;
-        let cut = bytes.len().checked_sub(TAG).ok_or(Code::TokenInvalid)?;
+        let cut = bytes.len().checked_sub(TAG_BYTES).ok_or(Code::TokenInvalid)?;
         let (body, tag) = bytes.split_at(cut);
         let kind = body.first().copied().and_then(Credential::from_byte).ok_or(Code::TokenInvalid)?;
         // Unsubscribing is harmless, and must work from any old email.
@@ -275,7 +272,7 @@ pub fn random_secret() -> [u8; 32] {
     secret
 }
 
-/// The key of customers' tokens and invitations: what an edge is given of the secret.
+/// The key for customer tokens and invitations. Edges receive this instead of the secret.
 #[must_use]
 pub fn customers_key(secret: &[u8; 32]) -> [u8; 32] {
     derived(secret, b"holdfast token v1")

@@ -19,9 +19,8 @@ use crate::types::{AgentId, Time};
 pub enum Holder {
     /// A signed-in agent.
     Agent {
-        /// Who.
         agent: AgentId,
-        /// On which device.
+        /// The device of the sign-in.
         device: String,
         /// The sign-in that the token belongs to.
         renewal: Renewal,

@@ -1,4 +1,4 @@
-//! Verifies an ID token and reads the user's name and groups from its claims. Never does IO.
+//! Verifies an ID token and reads the user's name and groups from its claims.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use crate::center::SignIn;
 use crate::center::sign_in::{EmailVerified, is_sign_in_name};
 use crate::types::{AgentId, Time};
 
-/// Clocks may differ by so many seconds.
+/// The allowed clock skew, in seconds.
 const LEEWAY: u64 = 60;
 /// Characters of a nickname.
 const NICK_CHARS: usize = 64;
@@ -90,7 +90,7 @@ pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Cla
         }
         AlgorithmParameters::EllipticCurve(_) => matches!(header.alg, Algorithm::ES256 | Algorithm::ES384),
         AlgorithmParameters::OctetKeyPair(_) => header.alg == Algorithm::EdDSA,
-        // A secret would be known to everybody.
+        // A symmetric key in a published key set would let anyone forge tokens.
         _ => false,
     };
     if !fits {

@@ -1,5 +1,5 @@
-//! Which account a provider's user gets. An account belongs to the issuer and subject that first signed in to it,
-//! because an email address can be changed, reused or forged. Never contacts a provider.
+//! Which account a provider's user gets. An account belongs to the issuer and subject that first signed in to
+//! it, because an email address can be changed, reused or forged.
 
 use crate::auth::oidc::{Groups, Identity};
 use crate::center::sign_in::Binding;

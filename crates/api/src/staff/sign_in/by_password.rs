@@ -1,4 +1,4 @@
-//! The way from a password to a token. Only [`sign_in`] and adding a second factor complete it.
+//! Sign-in with a password. Only [`sign_in`] and adding a second factor complete it with a token.
 
 use std::sync::Arc;
 
