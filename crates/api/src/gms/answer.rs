@@ -1,4 +1,5 @@
-//! The one object that every operation answers, with all that real clients insist on; and refusals as they know them.
+//! The response object of every GMS operation, with all fields that real clients require, and the GMS error
+//! codes.
 
 use std::collections::BTreeMap;
 
@@ -10,35 +11,34 @@ use serde::Serialize;
 use super::events::Message;
 use crate::json::errors::{Code, Problem};
 
-/// What comes back.
+/// The response to an operation.
 #[derive(Clone, Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
-    /// 0: done; 1: try again; 2: trying again is useless.
+    /// 0 for success, 1 for a temporary error, and 2 for a permanent error.
     pub status_code: u8,
-    /// Whether the chat is over. Where it is missing, clients take it for over.
+    /// Whether the chat is over. It is always sent, because clients treat a missing value as `true`.
     pub chat_ended: bool,
-    /// The conversation.
+    /// The session id.
     pub chat_id: String,
-    /// Digits that clients send back unread.
+    /// Digits that clients send back without interpreting them.
     pub alias: String,
-    /// The customer's stay in it.
+    /// The id of the customer's party.
     pub user_id: String,
-    /// What proves who asks.
+    /// The customer's token.
     pub secure_key: String,
-    /// The next number that the client has not seen.
+    /// The first transcript position that the client has not seen.
     pub next_position: u64,
     /// Events in order.
     pub messages: Vec<Message>,
-    /// What an upload came to.
+    /// The result of an upload.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub user_data: BTreeMap<&'static str, String>,
-    /// Why not.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub errors: Vec<Fault>,
 }
 
-/// Why something was not done.
+/// An error in a response.
 #[derive(Clone, Debug, Serialize)]
 pub struct Fault {
     code: u16,
@@ -76,7 +76,7 @@ impl Answer {
 
 impl IntoResponse for Answer {
     fn into_response(self) -> Response {
-        // Pages read the codes of an upload from a body that comes with this status only.
+        // Web clients read an upload's error codes only from a response with status 400.
         let is_file = self.errors.iter().any(|fault| (201..=203).contains(&fault.code));
         let status = if is_file { StatusCode::BAD_REQUEST } else { StatusCode::OK };
         (status, Json(self)).into_response()
@@ -87,7 +87,7 @@ fn is_temporary(problem: &Problem) -> bool {
     matches!(problem.code.spec().status, 408 | 429 | 500..) || problem.code == Code::UploadIncomplete
 }
 
-/// The number under which these clients know a refusal.
+/// The GMS error code for a problem.
 fn code(problem: &Problem) -> u16 {
     match (problem.code, problem.field.as_deref()) {
         (Code::TooLarge, Some("text" | "preview" | "body" | "data" | "content")) => 204,
@@ -122,7 +122,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_refusal_says_whether_to_try_again_and_whether_the_chat_is_over() {
+    fn an_error_reports_whether_to_retry_and_whether_the_chat_has_ended() {
         let of = |code: Code| {
             let running = Answer { chat_id: "c".into(), ..Answer::default() };
             let answer = running.refused(&code.into());

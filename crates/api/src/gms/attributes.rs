@@ -1,5 +1,5 @@
-//! `messageType` and `eventAttributes` of a customer's message: they come back as they were sent, and where they name a question, the message
-//! is its answer. Never keeps anything for a plain text.
+//! The `messageType` and `eventAttributes` of a customer's message. They are stored so that clients get them
+//! back unchanged. If they refer to a question, the message is stored as its answer.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ use crate::session::content::{Answer, Rich};
 use crate::session::event::EventKind;
 use crate::shard::api::RequestError;
 
-/// What is kept beside the text of a message.
+/// The structured part to store with a message; `None` for plain text.
 pub async fn kept(shared: &ApiState, chat: &Chat, form: &Form, text: &str) -> Result<Option<Rich>, Problem> {
     let kind = form.get(TYPE).filter(|kind| *kind != TEXT);
     let attributes = form.get(ATTRIBUTES).and_then(|text| serde_json::from_str::<Value>(text).ok());
@@ -31,13 +31,13 @@ pub async fn kept(shared: &ApiState, chat: &Chat, form: &Form, text: &str) -> Re
     Ok((!kept.is_empty()).then_some(Rich::Attributes(kept)))
 }
 
-/// The event that attributes name, if they say nothing else.
+/// The position of the event that the attributes refer to, if they contain nothing else.
 fn related(attributes: &Value) -> Option<u64> {
     let index = attributes["general-properties"]["related-event-id"].as_str()?.parse().ok()?;
     (*attributes == relating_to(index)).then_some(index)
 }
 
-/// What the words choose of the question with this number.
+/// Interprets `text` as an answer to the question at position `index`.
 async fn answer(shared: &ApiState, chat: &Chat, index: u64, text: &str) -> Result<Option<Answer>, Problem> {
     let page = match shared.sessions().page(chat.who(), chat.session, position::seen(index), 1).await {
         Err(RequestError::Refused(_)) => return Ok(None),

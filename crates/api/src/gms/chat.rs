@@ -1,5 +1,5 @@
-//! A conversation as these clients hold it: what proves who asks, and what there is to read from where they stand. The key is the customer's
-//! token, so that every node believes it and nobody has to remember anything.
+//! Authenticates a GMS client, and reads its transcript from a position. The `secureKey` is a customer token,
+//! so any node can verify it without stored state.
 
 use std::sync::Arc;
 
@@ -18,17 +18,16 @@ use crate::session::refusal::Refusal;
 use crate::shard::api::{EventPage, PartyInfo, Principal, RequestError};
 use crate::types::{PartyId, Seq, SessionId};
 
-/// Life of a key, milliseconds (30 days): some clients keep the first one for as long as they talk.
+/// The lifetime of a key, in milliseconds. It is 30 days, because some clients keep their first key for the
+/// whole chat.
 const KEY: u64 = 30 * 24 * 3_600_000;
-/// A key that is so much older is replaced, milliseconds.
+/// The age in milliseconds at which a key is replaced.
 const RENEWED_AFTER: u64 = 24 * 3_600_000;
 
-/// A customer's stay in a conversation, as its key proves it.
+/// An authenticated customer in a conversation.
 #[derive(Clone, Debug)]
 pub struct Chat {
-    /// The conversation.
     pub session: SessionId,
-    /// The stay.
     pub party: PartyId,
     key: Key,
 }
@@ -43,14 +42,14 @@ impl std::fmt::Debug for Key {
 }
 
 impl Chat {
-    /// The stay of somebody who has just begun.
+    /// Issues a new key for this customer.
     pub fn begun(shared: &ApiState, session: SessionId, party: PartyId) -> Self {
         let expires = shared.runtime.now().plus(KEY);
         let key = Key(shared.signer.seal(&Claim::Customer { session, party }, expires));
         Self { session, party, key }
     }
 
-    /// The stay that a key proves.
+    /// Verifies a key, and replaces it if it is old.
     pub fn open(shared: &ApiState, key: Option<&str>) -> Result<Self, Problem> {
         let key = key.ok_or(Code::TokenMissing)?;
         let (claim, expires) = shared.signer.open(key, shared.runtime.patient())?;
@@ -61,12 +60,12 @@ impl Chat {
         Ok(Self { session, party, key: Key(key.to_owned()) })
     }
 
-    /// The customer as the router knows them.
+    /// The customer's identity for the router.
     pub const fn who(&self) -> Principal {
         Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() }
     }
 
-    /// An answer that says nothing yet.
+    /// A successful response without events.
     pub fn answer(&self, next_position: u64) -> Answer {
         Answer {
             chat_id: self.session.to_string(),
@@ -81,7 +80,8 @@ impl Chat {
     /// One page from a position on. The chat counts as ended only on the last page.
     pub async fn read(&self, shared: &Arc<ApiState>, from: u64) -> Result<Answer, Problem> {
         let (mut page, from) = match self.page(shared, position::seen(from)).await {
-            // The conversation was restored to an earlier state: whoever knows more gets all of it again, under the same numbers.
+            // The conversation was restored from a backup, and the client is ahead of it. Send the whole
+            // transcript again, with the same positions.
             Err(RequestError::Refused(Refusal::Rewound)) => (self.page(shared, Seq(0)).await?, 1),
             page => (page?, from),
         };
@@ -95,7 +95,7 @@ impl Chat {
         Ok(Answer { messages, chat_ended, ..self.answer(next) })
     }
 
-    /// The newest event that has a word, alone.
+    /// A response with only the newest event that has a GMS representation.
     pub async fn newest(&self, shared: &Arc<ApiState>) -> Result<Answer, Problem> {
         let last = shared.sessions().summary(self.who(), self.session).await?.seq;
         let mut back = 16;
@@ -120,7 +120,7 @@ impl Chat {
         }
     }
 
-    /// How it stands, without events.
+    /// A response with the chat's current state and no events.
     pub async fn standing(&self, shared: &Arc<ApiState>) -> Result<Answer, Problem> {
         let summary = shared.sessions().summary(self.who(), self.session).await?;
         let chat_ended =
@@ -133,11 +133,11 @@ impl Chat {
         page.phase != Phase::Online || Cast(page.voices.clone()).lacks(self.party)
     }
 
-    /// Events above a seq, with who speaks in them.
+    /// The events after `from`, and their authors.
     pub async fn page(&self, shared: &Arc<ApiState>, from: Seq) -> Result<EventPage, RequestError> {
         let mut page = shared.sessions().page(self.who(), self.session, from, PAGE_EVENTS).await?;
         if page.voices.is_empty() && page.phase == Phase::Online {
-            // A node of the first release names nobody.
+            // A node that runs the first release does not return the authors.
             let parties = shared.sessions().summary(self.who(), self.session).await?.parties;
             page.voices = parties
                 .into_iter()

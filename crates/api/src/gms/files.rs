@@ -1,5 +1,5 @@
-//! Files as these clients send, fetch and delete them, kept as those of the public API are. A file is named by the event that shared it. Never
-//! looks into one.
+//! Uploads, downloads and deletions of files for GMS clients. Files are stored as for the public API. A
+//! file's id is the seq of the event that shared it.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -20,19 +20,16 @@ use crate::json::errors::{Code, Problem};
 use crate::limits::WIRE_BYTES;
 use crate::types::{Audience, Seq};
 
-/// What is asked of files.
+/// A file operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OfFile {
-    /// Share one.
     Upload,
-    /// Give its bytes.
     Download(Seq),
-    /// Delete it.
     Delete(Seq),
 }
 
 impl OfFile {
-    /// Reads an operation: a path names the file, and a form has it in a field.
+    /// Parses an operation. The file's id is in the path or in the field `fileId`.
     pub fn of(operation: &str, form: &Form) -> Option<Self> {
         let named = |id: Option<&str>| Some(Seq(id?.parse().ok()?));
         match operation {
@@ -50,7 +47,7 @@ impl OfFile {
     }
 }
 
-/// What may be uploaded, as an event that stands in no transcript.
+/// The upload limits, as a synthetic event that is not part of the transcript.
 pub async fn limits(shared: &Arc<ApiState>, chat: &Chat) -> Result<Answer, Problem> {
     let limits = files::limits(shared, chat.who(), chat.session).await?;
     let mut answer = chat.standing(shared).await?;
@@ -59,16 +56,18 @@ pub async fn limits(shared: &Arc<ApiState>, chat: &Chat) -> Result<Answer, Probl
     Ok(answer)
 }
 
-/// Does what is asked of a file.
+/// Performs a file operation.
 pub async fn perform(
     shared: &Arc<ApiState>,
     chat: &Chat,
     what: OfFile,
-    (form, key, headers): (&Form, &Key, &HeaderMap),
+    form: &Form,
+    key: &Key,
+    headers: &HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
     match what {
-        OfFile::Upload => upload(shared, chat, (form, key, headers), body).await.map(Answer::into_response),
+        OfFile::Upload => upload(shared, chat, form, key, headers, body).await.map(Answer::into_response),
         OfFile::Download(seq) => {
             let link = files::link(shared, chat.who(), chat.session, seq, None, None).await?;
             let token = link.url.rsplit('/').next().unwrap_or_default();
@@ -86,7 +85,9 @@ pub async fn perform(
 async fn upload(
     shared: &Arc<ApiState>,
     chat: &Chat,
-    (form, key, headers): (&Form, &Key, &HeaderMap),
+    form: &Form,
+    key: &Key,
+    headers: &HeaderMap,
     body: Body,
 ) -> Result<Answer, Problem> {
     let missing = || Problem::field(Code::Malformed, "file", "The form contains no file.");
@@ -111,8 +112,8 @@ async fn upload(
     Ok(answer)
 }
 
-/// Endings of names, and what such files are.
-const ENDINGS: [(&str, &str); 26] = [
+/// File extensions and their media types.
+const EXTENSIONS: [(&str, &str); 26] = [
     ("jpg", "image/jpeg"),
     ("jpeg", "image/jpeg"),
     ("png", "image/png"),
@@ -153,19 +154,20 @@ fn user_data(limits: &FileLimits) -> BTreeMap<&'static str, String> {
         ("upload-max-total-size", of(limits.together)),
         ("used-upload-max-total-size", limits.sent_bytes.to_string()),
         ("upload-need-agent", limits.with_agent.to_string()),
-        ("upload-file-types", endings(&limits.types)),
+        ("upload-file-types", extensions(&limits.types)),
         ("delete-file", "enabled".into()),
     ])
 }
 
-/// The endings of names that pages let choose, for the types that are taken.
-fn endings(types: &[String]) -> String {
+/// The file extensions that a client's file picker should offer for the allowed types.
+fn extensions(types: &[String]) -> String {
     let fits = |mime: &str| {
         types.iter().any(|wanted| match wanted.strip_suffix('*') {
             Some(begin) => mime.starts_with(begin) || begin == "*/",
             None => wanted == mime,
         })
     };
-    let known: Vec<&str> = ENDINGS.iter().filter(|(_, mime)| fits(mime)).map(|(ending, _)| *ending).collect();
+    let known: Vec<&str> =
+        EXTENSIONS.iter().filter(|(_, mime)| fits(mime)).map(|(extension, _)| *extension).collect();
     known.join(":")
 }

@@ -29,13 +29,13 @@ use crate::center::Center;
 use crate::json::errors::{Code, Problem};
 use crate::json::gms::{events, position};
 
-/// What stands after the prefix of that API, for paths below it.
+/// The rest of a path after the configured GMS prefix; `None` for any other path.
 fn below<'a>(center: &Center, path: &'a str) -> Option<&'a str> {
     let gms = center.gms.as_ref()?;
     path.strip_prefix('/')?.strip_prefix(gms.prefix.as_str())?.strip_prefix('/')
 }
 
-/// Answers whatever no other route answers: that API lies where the contact center says.
+/// The router's fallback. The GMS prefix is part of the configuration, so it cannot be a static route.
 pub async fn serve(State(shared): State<Arc<ApiState>>, request: Request) -> Response {
     let center = shared.center();
     let path = request.uri().path().to_owned();
@@ -49,7 +49,7 @@ pub async fn serve(State(shared): State<Arc<ApiState>>, request: Request) -> Res
     rest::answer(&shared, (&center, rest), parts, body).await
 }
 
-/// The same for requests about files alone.
+/// Like [`serve`], but only for file requests.
 pub async fn serve_files(State(shared): State<Arc<ApiState>>, request: Request) -> Response {
     let route = below(&shared.center(), request.uri().path()).map(rest::Route::of);
     if route.is_some_and(|route| route.is_of_files()) {
@@ -58,7 +58,8 @@ pub async fn serve_files(State(shared): State<Arc<ApiState>>, request: Request) 
     Problem::from(Code::NotFound).into_response()
 }
 
-/// Pages of any site may ask, some of them with cookies, which prove nothing here: their own site is named, for `*` would not do.
+/// CORS for the GMS API, which allows any origin. Some clients send cookies, for which browsers do not accept
+/// `*`, so the origin is echoed. Cookies authenticate nothing here.
 pub async fn cross_origin(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     let origin = request.headers().get(header::ORIGIN).cloned();
     let (Some(origin), Some(_)) = (origin, below(&shared.center(), request.uri().path())) else {

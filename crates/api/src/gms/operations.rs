@@ -1,4 +1,4 @@
-//! What these clients can ask for, each as what the public API does. Both ways that they speak, REST and CometD, come here.
+//! Maps GMS operations to those of the public API, for both REST and CometD.
 
 use std::borrow::Cow;
 use std::net::IpAddr;
@@ -27,40 +27,37 @@ use crate::session::refusal::Refusal;
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::types::{Audience, MessageId, PartyId};
 
-/// For how long the same words from the same place are a repeat, milliseconds.
+/// Milliseconds in which the same text from the same transcript position counts as a duplicate.
 const REPEATED_WITHIN: u64 = 120_000;
-/// How many different texts may be said from one place under ids that find them again.
-const FROM_ONE_PLACE: u8 = 8;
+/// The derived ids that are tried for one text and position, before a random id is used.
+const MAX_DERIVED_IDS: u8 = 8;
 
-/// What can be asked of a conversation.
+/// An operation in an existing conversation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Operation {
-    /// Say something.
     Send,
-    /// Read.
+    /// Read new events.
     Refresh,
-    /// Leave.
+    /// Leave the chat.
     Disconnect,
-    /// Show that one types, or that one has stopped.
+    /// Start or stop the typing indicator.
     Typing(bool),
-    /// Show a page.
+    /// Share a URL.
     PushUrl,
-    /// Have another name.
     UpdateNickname,
-    /// Something for programs.
+    /// Send data for programs.
     CustomNotice,
-    /// Change userdata.
     UpdateData,
-    /// Say how far one has read.
     ReadReceipt,
-    /// What may be uploaded.
+    /// Get the upload limits.
     FileLimits,
     /// Upload, fetch or delete a file.
     File,
 }
 
 impl Operation {
-    /// The operation of a path below a conversation, or of the field `operation`; both ways have names of their own for some.
+    /// Parses an operation from a REST path or from the field `operation`. Some have different names in the
+    /// two.
     pub fn of(name: &str) -> Option<Self> {
         Some(match name {
             "send" | "sendMessage" => Self::Send,
@@ -81,12 +78,13 @@ impl Operation {
     }
 }
 
-/// A conversation that begins, and all that there is of it.
+/// Creates a conversation, and returns it with its events so far.
 pub async fn begin(
     shared: &Arc<ApiState>,
     named: &str,
     form: &Form,
-    (address, key): (Option<IpAddr>, Key),
+    address: Option<IpAddr>,
+    key: Key,
 ) -> Result<(Chat, Answer), Problem> {
     let center = shared.center();
     let is_async = form.data().any(|data| data == ("GCTI_Chat_AsyncMode", "true"));
@@ -97,7 +95,7 @@ pub async fn begin(
     check_person(service, form)?;
     let session = key.session(shared, name, &Caller::Anonymous)?;
     shared.creations.count(address)?;
-    let (nick, mut birth) = birth((name, service), center.version, form);
+    let (nick, mut birth) = birth(name, service, center.version, form);
     if center.features(service).ask_rating {
         // The survey follows the close, and GMS clients accept no input after `chatEnded`.
         birth.data.entry(survey::ASK_KEY.to_owned()).or_insert_with(|| "false".to_owned());
@@ -113,17 +111,18 @@ pub async fn begin(
     Ok((chat, answer))
 }
 
-/// What the service's form asks of a person: these clients have codes by which they mark the field.
+/// Checks the required fields of the service's form. Each has a GMS error code, with which clients highlight
+/// it.
 fn check_person(service: &Service, form: &Form) -> Result<(), Problem> {
     let is_required = |name: &str| service.fields.iter().any(|field| field.name == name && field.required);
     if is_required("name") && form.get("nickname").is_none() {
         if form.get("firstName").or(form.get("lastName")).is_none() {
-            wanted(form, "nickname")?;
+            required_field(form, "nickname")?;
         }
-        wanted(form, "firstName")?;
-        wanted(form, "lastName")?;
+        required_field(form, "firstName")?;
+        required_field(form, "lastName")?;
     }
-    if is_required("email") && !wanted(form, "emailAddress")?.trim().trim_matches('@').contains('@') {
+    if is_required("email") && !required_field(form, "emailAddress")?.trim().trim_matches('@').contains('@') {
         return Err(Problem::malformed(
             "emailAddress",
             "`emailAddress` must be an email address, such as ada@example.com.",
@@ -132,8 +131,8 @@ fn check_person(service: &Service, form: &Form) -> Result<(), Problem> {
     Ok(())
 }
 
-/// The customer's name, and what the conversation is born with.
-fn birth((name, service): (&String, &Service), config: u64, form: &Form) -> (String, SessionInit) {
+/// The customer's nickname and the session's initial data.
+fn birth(name: &str, service: &Service, config: u64, form: &Form) -> (String, SessionInit) {
     let names = [form.get("firstName"), form.get("lastName")];
     let full = names.into_iter().flatten().collect::<Vec<_>>().join(" ");
     let known = [("name", full.as_str()), ("email", form.get("emailAddress").unwrap_or_default())];
@@ -143,7 +142,7 @@ fn birth((name, service): (&String, &Service), config: u64, form: &Form) -> (Str
         data.entry("customer.subject".into()).or_insert_with(|| subject.to_owned());
     }
     let birth = SessionInit {
-        service: name.clone(),
+        service: name.to_owned(),
         unit: service.unit.clone(),
         config,
         contact: known.map(|(key, value)| (key.to_owned(), value.to_owned())).collect(),
@@ -158,7 +157,7 @@ fn birth((name, service): (&String, &Service), config: u64, form: &Form) -> (Str
     (nick.to_owned(), birth)
 }
 
-/// The service that a client means.
+/// Resolves a GMS service name to a configured service.
 pub fn service<'a>(center: &'a Center, named: &str, is_async: bool) -> Option<(&'a String, &'a Service)> {
     let gms = center.gms.as_ref()?;
     let later = gms.later.as_deref().filter(|_| is_async);
@@ -166,22 +165,23 @@ pub fn service<'a>(center: &'a Center, named: &str, is_async: bool) -> Option<(&
     meant(&center.services, ours)
 }
 
-/// Does what is asked, and answers what there is from where the client stands.
+/// Performs an operation, and responds with the events from the client's position on.
 pub async fn perform(
     shared: &Arc<ApiState>,
     chat: &Chat,
     operation: Operation,
-    (form, key): (&Form, &Key),
+    form: &Form,
+    key: &Key,
 ) -> Result<Answer, Problem> {
     match operation {
         Operation::Refresh => {
             if let Some(preview) = form.get("message") {
-                type_on(shared, chat, true, Some(preview)).await;
+                send_typing(shared, chat, true, Some(preview)).await;
             }
             return read(shared, chat, Some(form.position().unwrap_or(1))).await;
         }
         Operation::Typing(on) => {
-            type_on(shared, chat, on, form.get("message").filter(|_| on)).await;
+            send_typing(shared, chat, on, form.get("message").filter(|_| on)).await;
             return read(shared, chat, form.position()).await;
         }
         Operation::FileLimits => return files::limits(shared, chat).await,
@@ -192,7 +192,7 @@ pub async fn perform(
     if let Act::Send { text, rich, .. } = &mut act {
         *rich = attributes::kept(shared, chat, form, text).await?.map(Box::new);
     }
-    let receipt = write(shared, chat, act, (form.position(), key)).await?;
+    let receipt = write(shared, chat, act, form.position(), key).await?;
     if operation == Operation::Disconnect {
         let last = read(shared, chat, form.position())
             .await
@@ -205,14 +205,14 @@ pub async fn perform(
     }
 }
 
-/// What changes the conversation.
+/// The act for an operation that changes the conversation.
 fn act(operation: Operation, form: &Form) -> Result<Act, Problem> {
     Ok(match operation {
         Operation::Disconnect => Act::Leave { then: AfterLeave::Keep },
         Operation::UpdateData => Act::Data { set: form.kept_data(), remove: Vec::new() },
-        Operation::Send => Act::say(wanted(form, "message")?, Audience::All),
-        Operation::PushUrl => notice(Notice::Url(wanted(form, "pushUrl")?.to_owned())),
-        Operation::UpdateNickname => notice(Notice::Nick(wanted(form, "nickname")?.to_owned())),
+        Operation::Send => Act::say(required_field(form, "message")?, Audience::All),
+        Operation::PushUrl => notice(Notice::Url(required_field(form, "pushUrl")?.to_owned())),
+        Operation::UpdateNickname => notice(Notice::Nick(required_field(form, "nickname")?.to_owned())),
         Operation::CustomNotice => notice(custom(form)),
         Operation::ReadReceipt => {
             let read = form.position().and_then(|position| u64::try_from(position).ok()).unwrap_or(1);
@@ -235,19 +235,20 @@ fn notice(notice: Notice) -> Act {
     Act::Notice { notice, audience: Audience::All }
 }
 
-fn wanted<'a>(form: &'a Form, name: &'static str) -> Result<&'a str, Problem> {
+fn required_field<'a>(form: &'a Form, name: &'static str) -> Result<&'a str, Problem> {
     form.get(name)
         .ok_or_else(|| Problem::field(Code::Malformed, name, format!("`{name}` is missing or empty")))
 }
 
-/// Text and attributes, so that both come back as they were sent.
+/// Stores both the text and the attributes, so that clients get them back unchanged.
 fn custom(form: &Form) -> Notice {
     let attributes = form.get("eventAttributes").and_then(|text| serde_json::from_str::<Value>(text).ok());
     let data = json!({"message": form.get("message"), "eventAttributes": attributes});
     Notice::Custom { name: CUSTOM.into(), data: data.to_string() }
 }
 
-/// What a client is shown that asks from a number on; -1 asks for the newest, and 0 or none for how it stands.
+/// Reads events from a position on. A negative position asks for the newest event, and 0 or none for the
+/// state alone.
 async fn read(shared: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Result<Answer, Problem> {
     match position.map(u64::try_from) {
         None | Some(Ok(0)) => chat.standing(shared).await,
@@ -256,22 +257,24 @@ async fn read(shared: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Res
     }
 }
 
-/// Typing too fast, or after the end, harms nobody: it is only not shown.
-async fn type_on(shared: &Arc<ApiState>, chat: &Chat, on: bool, preview: Option<&str>) {
+/// Sends a typing indicator. Errors are ignored, because a lost indicator is harmless.
+async fn send_typing(shared: &Arc<ApiState>, chat: &Chat, on: bool, preview: Option<&str>) {
     let act = Act::Typing { on, preview: preview.map(str::to_owned) };
     let ask = ActRequest { by: Actor::Party(chat.party), id: MessageId("typing".into()), after: None, act };
     let _ = shared.sessions().ask(chat.who(), chat.session, ask).await;
 }
 
-/// A change, once: the same from the same place is a repeat for two minutes, whatever node it comes to. Without a place nothing is.
+/// Stores an act once. Without an idempotency key, the same content from the same position counts as a
+/// duplicate for two minutes, on any node. Without a position either, duplicates cannot be detected.
 async fn write(
     shared: &Arc<ApiState>,
     chat: &Chat,
     act: Act,
-    (position, key): (Option<i64>, &Key),
+    position: Option<i64>,
+    key: &Key,
 ) -> Result<Receipt, Problem> {
     let sent = Sent::begin(&shared.runtime);
-    let answer = write_once(shared, chat, act, (position, key)).await;
+    let answer = write_once(shared, chat, act, position, key).await;
     sent.answered(answer.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
     answer
 }
@@ -280,7 +283,8 @@ async fn write_once(
     shared: &Arc<ApiState>,
     chat: &Chat,
     act: Act,
-    (position, key): (Option<i64>, &Key),
+    position: Option<i64>,
+    key: &Key,
 ) -> Result<Receipt, Problem> {
     if key.0.is_some() {
         return Ok(ask(shared, chat, key.id(shared, None)?, &act).await?);
@@ -288,12 +292,12 @@ async fn write_once(
     let guesses = shared.center().gms.as_ref().is_none_or(|gms| gms.repeats == Repeats::Guess);
     let place =
         position.and_then(|position| u64::try_from(position).ok()).filter(|place| *place > 0 && guesses);
-    if let (Some(place), Some(said)) = (place, said(&act)) {
-        for turn in 0..FROM_ONE_PLACE {
-            match ask(shared, chat, guessed(place, &said, turn), &act).await {
-                // Other words had the same mark.
+    if let (Some(place), Some(content)) = (place, content(&act)) {
+        for attempt in 0..MAX_DERIVED_IDS {
+            match ask(shared, chat, derived_id(place, &content, attempt), &act).await {
+                // Another text has the same short hash.
                 Err(RequestError::Refused(Refusal::IdReused)) => {}
-                // Somebody says the same again who always names the same place.
+                // Too old for a retry: this is a new message from a client whose position never advances.
                 Ok(receipt)
                     if receipt.repeated && shared.runtime.now().since(receipt.at) > REPEATED_WITHIN => {}
                 answer => return Ok(answer?),
@@ -308,8 +312,8 @@ async fn ask(shared: &ApiState, chat: &Chat, id: MessageId, act: &Act) -> Result
     shared.sessions().ask(chat.who(), chat.session, ask).await
 }
 
-/// What tells one message from another; nothing for what may be done twice without harm.
-fn said(act: &Act) -> Option<Cow<'_, str>> {
+/// The content that distinguishes one message from another; `None` for acts that are safe to repeat.
+fn content(act: &Act) -> Option<Cow<'_, str>> {
     match act {
         Act::Send { text, .. } | Act::Notice { notice: Notice::Url(text), .. } => Some(text.into()),
         Act::Notice { notice: Notice::Custom { data, .. }, .. } => Some(data.into()),
@@ -317,9 +321,9 @@ fn said(act: &Act) -> Option<Cow<'_, str>> {
     }
 }
 
-/// An id from a place and what was said there. It holds 16 bits of a hash: with all of it a number that was masked could be guessed from
-/// the journal.
-fn guessed(place: u64, said: &str, turn: u8) -> MessageId {
-    let whole = ids::hashed("", said).0;
-    MessageId(format!("gms-{place}-{}{}", &whole[..4], char::from(b'a' + turn)))
+/// Derives a message id from a position and the content. It has only 16 bits of the hash, because the full
+/// hash would let a reader of the journal recover a masked number by brute force.
+fn derived_id(place: u64, content: &str, attempt: u8) -> MessageId {
+    let whole = ids::hashed("", content).0;
+    MessageId(format!("gms-{place}-{}{}", &whole[..4], char::from(b'a' + attempt)))
 }

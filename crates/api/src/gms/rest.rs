@@ -1,4 +1,4 @@
-//! The operations over HTTP: every one is a POST, and answers one object. Never keeps a request longer than these clients wait.
+//! The GMS operations over HTTP. Each is a POST that returns one JSON object, before the client's timeout.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,31 +22,25 @@ use crate::files::relay;
 use crate::http::{Address, Key};
 use crate::json::errors::{Code, Problem};
 
-/// How long an answer may take, milliseconds: pages give up after three seconds, and must not take the silence for the end.
-const WITHIN: u64 = 2_500;
+/// The response deadline in milliseconds. Web clients time out after three seconds, and may then treat the
+/// chat as ended.
+const TIMEOUT_MS: u64 = 2_500;
 
-/// What a path names.
+/// A parsed GMS path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
     /// A new conversation with a service.
     Create(String),
     /// An operation in a conversation.
-    Chat {
-        /// The service.
-        service: String,
-        /// The conversation.
-        chat: String,
-        /// What to do there.
-        operation: String,
-    },
-    /// Operations on files, of clients that speak CometD.
+    Chat { service: String, chat: String, operation: String },
+    /// The file operations of CometD clients.
     Files,
-    /// Something else that the old server may know.
+    /// Another API, which the upstream server may offer.
     Other,
 }
 
 impl Route {
-    /// Reads what stands after the first part of a path; an ending slash says nothing.
+    /// Parses the path after the GMS prefix, ignoring a trailing slash.
     pub fn of(rest: &str) -> Self {
         let rest = rest.trim_end_matches('/');
         if rest == "2/chat-ntf" {
@@ -61,7 +55,7 @@ impl Route {
         }
     }
 
-    /// Whether it is about files.
+    /// Whether it is a file operation.
     pub fn is_of_files(&self) -> bool {
         match self {
             Self::Files => true,
@@ -98,13 +92,13 @@ impl Route {
     }
 }
 
-/// A part of a path as it was meant; a plus is a plus there.
+/// Percent-decodes a path segment. Unlike in a form, `+` is not a space.
 fn decoded(part: &str) -> String {
     let part = part.replace('+', "%2B");
     form_urlencoded::parse(part.as_bytes()).map(|(name, _)| name.into_owned()).next().unwrap_or_default()
 }
 
-/// Answers a request, or has the old server answer it.
+/// Handles a request, or forwards it to the upstream server.
 pub async fn answer(
     shared: &Arc<ApiState>,
     (center, rest): (&Center, &str),
@@ -130,13 +124,13 @@ pub async fn answer(
         && route.is_of_files()
         && Chat::open(shared, form.get("secureKey")).is_ok();
     let forwarded = match (old, payload) {
-        (Some(old), Payload::Buffered(body)) if is_there(shared, old, (&route, &form)) => {
+        (Some(old), Payload::Buffered(body)) if belongs_upstream(shared, old, &route, &form) => {
             upstream::forward(old, rest, &parts, body).await
         }
         (_, payload) if is_relayed => {
             relay::forward(shared, Request::from_parts(parts, payload.into())).await
         }
-        (_, payload) => return answer_here(shared, (&route, &form), parts, payload.into()).await,
+        (_, payload) => return answer_here(shared, &route, &form, parts, payload.into()).await,
     };
     forwarded.unwrap_or_else(|problem| rejected(&route, &form, &problem))
 }
@@ -153,7 +147,8 @@ async fn other_api(
 
 async fn answer_here(
     shared: &Arc<ApiState>,
-    (route, form): (&Route, &Form),
+    route: &Route,
+    form: &Form,
     mut parts: Parts,
     body: Body,
 ) -> Response {
@@ -163,30 +158,31 @@ async fn answer_here(
     };
     let Ok(Address(address)) = Address::from_request_parts(&mut parts, shared).await;
     if let Route::Create(service) = route {
-        let begun = in_time(shared, operations::begin(shared, service, form, (address, key))).await;
+        let begun = in_time(shared, operations::begin(shared, service, form, address, key)).await;
         let answer = begun.map(|(_, answer)| answer);
         return answer.unwrap_or_else(|problem| Answer::default().refused(&problem)).into_response();
     }
-    in_chat(shared, route, (form, &key, &parts.headers), body).await
+    in_chat(shared, route, form, &key, &parts.headers, body).await
 }
 
 /// An error response that repeats what the client sent, because clients store whatever a response says.
 fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
-    let said = |name| form.get(name).unwrap_or_default().to_owned();
+    let field = |name| form.get(name).unwrap_or_default().to_owned();
     let known = Answer {
         chat_id: if let Route::Chat { chat, .. } = route { chat.clone() } else { String::new() },
-        alias: said("alias"),
-        user_id: said("userId"),
-        secure_key: said("secureKey"),
-        next_position: said("transcriptPosition").parse().unwrap_or(1),
+        alias: field("alias"),
+        user_id: field("userId"),
+        secure_key: field("secureKey"),
+        next_position: field("transcriptPosition").parse().unwrap_or(1),
         ..Answer::default()
     };
     let is_new = matches!(route, Route::Create(_));
     if is_new { known.refused(problem) } else { known.refused_in_chat(problem) }.into_response()
 }
 
-/// Whether a request is for the old server: by its dice for a new conversation, by the key for one that is there.
-fn is_there(shared: &ApiState, old: &Upstream, (route, form): (&Route, &Form)) -> bool {
+/// Whether a request belongs to the upstream server. New conversations are assigned at random, and existing
+/// ones by their key.
+fn belongs_upstream(shared: &ApiState, old: &Upstream, route: &Route, form: &Form) -> bool {
     if matches!(route, Route::Create(_)) {
         return upstream::begins_there(shared, old);
     }
@@ -196,25 +192,29 @@ fn is_there(shared: &ApiState, old: &Upstream, (route, form): (&Route, &Form)) -
 async fn in_chat(
     shared: &Arc<ApiState>,
     route: &Route,
-    (form, key, headers): (&Form, &Key, &HeaderMap),
+    form: &Form,
+    key: &Key,
+    headers: &HeaderMap,
     body: Body,
 ) -> Response {
     let chat = match Chat::open(shared, form.get("secureKey")) {
         Ok(chat) => chat,
         Err(problem) => return Answer::default().refused(&problem).into_response(),
     };
-    let done = asked(shared, &chat, route, (form, key, headers), body).await;
+    let done = dispatch(shared, &chat, route, form, key, headers, body).await;
     done.unwrap_or_else(|problem| {
         let from = form.position().and_then(|place| u64::try_from(place).ok()).unwrap_or(1);
         chat.answer(from).refused(&problem).into_response()
     })
 }
 
-async fn asked(
+async fn dispatch(
     shared: &Arc<ApiState>,
     chat: &Chat,
     route: &Route,
-    (form, key, headers): (&Form, &Key, &HeaderMap),
+    form: &Form,
+    key: &Key,
+    headers: &HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
     let operation = route.operation(form);
@@ -222,16 +222,15 @@ async fn asked(
         return Err(Code::WrongSession.into());
     }
     if let Some(what) = OfFile::of(operation, form) {
-        // Bytes take as long as they take.
-        return files::perform(shared, chat, what, (form, key, headers), body).await;
+        // File transfers have no deadline.
+        return files::perform(shared, chat, what, form, key, headers, body).await;
     }
     let operation = Operation::of(operation).ok_or(Code::NotFound)?;
-    in_time(shared, operations::perform(shared, chat, operation, (form, key)))
-        .await
-        .map(Answer::into_response)
+    in_time(shared, operations::perform(shared, chat, operation, form, key)).await.map(Answer::into_response)
 }
 
-/// What is not known in time may be stored or not: the client asks again, and the same is done once.
+/// Applies the response deadline. After a timeout the outcome is unknown; the client retries, and a duplicate
+/// is detected.
 pub async fn in_time<T>(
     shared: &ApiState,
     answer: impl Future<Output = Result<T, Problem>>,
@@ -240,7 +239,7 @@ pub async fn in_time<T>(
         biased;
         answer = answer => answer,
         () = shared.streams.until_isolated() => Err(Code::Partitioned.into()),
-        () = shared.runtime.sleep(Duration::from_millis(WITHIN)) => Err(Code::Unknown.into()),
+        () = shared.runtime.sleep(Duration::from_millis(TIMEOUT_MS)) => Err(Code::Unknown.into()),
     }
 }
 
@@ -249,7 +248,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_are_read_with_and_without_an_ending_slash() {
+    fn paths_are_parsed_with_and_without_a_trailing_slash() {
         let create = Route::Create("Customer Support".into());
         assert_eq!(Route::of("2/chat/Customer%20Support"), create);
         assert_eq!(Route::of("2/chat/Customer%20Support/"), create);

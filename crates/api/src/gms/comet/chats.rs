@@ -1,5 +1,5 @@
-//! Conversations over CometD: what a client publishes is done as over REST, and what happens then comes to it unasked. Never repeats an act
-//! under another id.
+//! Conversations over CometD. Published messages perform the same operations as REST, and the conversation's
+//! events are pushed to the client. Retries reuse the request's id, so an act is never duplicated.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -22,75 +22,68 @@ use crate::live::paging::{self, SMALL_PAGE_BYTES};
 use crate::session::event::{Event, EventKind, LeaveReason};
 use crate::types::Seq;
 
-/// How long something is tried whose outcome is unknown, nanoseconds: these clients do not ask again.
-const INSISTS: u64 = 8_000_000_000;
-/// Between two tries.
-const AGAIN: Duration = Duration::from_millis(250);
+/// How long an operation with an unknown outcome is retried, in nanoseconds. CometD clients do not retry.
+const RETRY_FOR_NANOS: u64 = 8_000_000_000;
+const RETRY_DELAY: Duration = Duration::from_millis(250);
 
-/// A client on a channel.
+/// A client and the Bayeux channel of its chat.
 #[derive(Clone)]
 pub struct Line {
-    /// Who.
     pub client: Arc<Client>,
-    /// Where it hears and speaks.
     pub channel: String,
 }
 
 impl Line {
-    fn say(&self, answer: &Answer) {
+    fn send(&self, answer: &Answer) {
         self.client.say(json!({"channel": self.channel, "data": answer}).to_string());
     }
 }
 
-/// What a client publishes to a service's channel.
+/// Handles a message that a client published to a service's channel.
 pub async fn publish(
     shared: &Arc<ApiState>,
     line: &Line,
-    (service, data): (&str, &Value),
+    service: &str,
+    data: &Value,
     address: Option<IpAddr>,
 ) {
     let form = match Form::of_data(data) {
         Ok(form) => form,
         Err(problem) if data["operation"] == "requestChat" => {
-            return line.say(&Answer::default().refused(&problem));
+            return line.send(&Answer::default().refused(&problem));
         }
-        Err(problem) => return line.say(&Answer::default().refused_in_chat(&problem)),
+        Err(problem) => return line.send(&Answer::default().refused_in_chat(&problem)),
     };
     let operation = form.get("operation").unwrap_or_default().to_owned();
     let key = Key(Some(shared.draw_id().0));
     if operation == "requestChat" {
-        return match begin(shared, service, &form, (address, key)).await {
+        return match begin(shared, service, &form, address, key).await {
             Ok((chat, answer)) => {
-                line.say(&answer);
-                follow(shared, line, chat, (answer.next_position, false));
+                line.send(&answer);
+                follow(shared, line, chat, answer.next_position, false);
             }
-            Err(problem) => line.say(&Answer::default().refused(&problem)),
+            Err(problem) => line.send(&Answer::default().refused(&problem)),
         };
     }
     let chat = match Chat::open(shared, form.get("secureKey")) {
         Ok(chat) => chat,
-        Err(problem) => return line.say(&Answer::default().refused(&problem)),
+        Err(problem) => return line.send(&Answer::default().refused(&problem)),
     };
-    in_chat(shared, line, chat, (&operation, form, key)).await;
+    in_chat(shared, line, chat, &operation, form, key).await;
 }
 
-/// The same in a conversation that is there.
-async fn in_chat(
-    shared: &Arc<ApiState>,
-    line: &Line,
-    chat: Chat,
-    (operation, mut form, key): (&str, Form, Key),
-) {
+/// Handles an operation in an existing conversation.
+async fn in_chat(shared: &Arc<ApiState>, line: &Line, chat: Chat, operation: &str, mut form: Form, key: Key) {
     let from = form.position().and_then(|position| u64::try_from(position).ok());
     if operation == "requestNotifications" {
         if form.data().next().is_some() {
-            // It is the same as at the beginning, or what is new; the client waits for neither.
-            let _ = operations::perform(shared, &chat, Operation::UpdateData, (&form, &key)).await;
+            // Clients repeat or update their userdata here, and expect no response to that.
+            let _ = operations::perform(shared, &chat, Operation::UpdateData, &form, &key).await;
         }
-        return follow(shared, line, chat, (from.unwrap_or(1), true));
+        return follow(shared, line, chat, from.unwrap_or(1), true);
     }
     let Some(operation) = Operation::of(operation) else {
-        return line.say(&chat.answer(from.unwrap_or(1)).refused(&Code::NotFound.into()));
+        return line.send(&chat.answer(from.unwrap_or(1)).refused(&Code::NotFound.into()));
     };
     let reads = matches!(operation, Operation::Refresh | Operation::FileLimits | Operation::File);
     if !reads {
@@ -99,22 +92,22 @@ async fn in_chat(
                 Some(from) => from,
                 None => chat.standing(shared).await.map_or(1, |answer| answer.next_position),
             };
-            follow(shared, line, chat.clone(), (from, false));
+            follow(shared, line, chat.clone(), from, false);
         }
         form.forget_position();
     }
-    match perform(shared, &chat, operation, (&form, &key)).await {
-        Ok(answer) if reads => line.say(&answer),
+    match perform(shared, &chat, operation, &form, &key).await {
+        Ok(answer) if reads => line.send(&answer),
         Ok(answer) if operation == Operation::Disconnect => {
             // A left message stays open, so no event ends the chat for this client.
             if !chat.standing(shared).await.is_ok_and(|now| now.chat_ended) {
                 line.client.cancel_chat(chat.session);
-                line.say(&answer);
+                line.send(&answer);
             }
         }
-        // It comes with everything else.
+        // The client receives the resulting event through its subscription.
         Ok(_) => {}
-        Err(problem) => line.say(&chat.answer(from.unwrap_or(1)).refused(&problem)),
+        Err(problem) => line.send(&chat.answer(from.unwrap_or(1)).refused(&problem)),
     }
 }
 
@@ -122,12 +115,13 @@ async fn begin(
     shared: &Arc<ApiState>,
     service: &str,
     form: &Form,
-    (address, key): (Option<IpAddr>, Key),
+    address: Option<IpAddr>,
+    key: Key,
 ) -> Result<(Chat, Answer), Problem> {
     let began = shared.runtime.monotonic();
     loop {
-        match operations::begin(shared, service, form, (address, key.clone())).await {
-            Err(problem) if is_worth_a_try(shared, &problem, began) => shared.runtime.sleep(AGAIN).await,
+        match operations::begin(shared, service, form, address, key.clone()).await {
+            Err(problem) if should_retry(shared, &problem, began) => shared.runtime.sleep(RETRY_DELAY).await,
             done => return done,
         }
     }
@@ -137,26 +131,28 @@ async fn perform(
     shared: &Arc<ApiState>,
     chat: &Chat,
     operation: Operation,
-    (form, key): (&Form, &Key),
+    form: &Form,
+    key: &Key,
 ) -> Result<Answer, Problem> {
     let began = shared.runtime.monotonic();
     loop {
-        match operations::perform(shared, chat, operation, (form, key)).await {
-            Err(problem) if is_worth_a_try(shared, &problem, began) => shared.runtime.sleep(AGAIN).await,
+        match operations::perform(shared, chat, operation, form, key).await {
+            Err(problem) if should_retry(shared, &problem, began) => shared.runtime.sleep(RETRY_DELAY).await,
             done => return done,
         }
     }
 }
 
-fn is_worth_a_try(shared: &ApiState, problem: &Problem, began: u64) -> bool {
-    let is_late = shared.runtime.monotonic().saturating_sub(began) > INSISTS;
+fn should_retry(shared: &ApiState, problem: &Problem, began: u64) -> bool {
+    let is_late = shared.runtime.monotonic().saturating_sub(began) > RETRY_FOR_NANOS;
     problem.code.spec().status == 503 && !is_late && !shared.streams.has_ended()
 }
 
-/// From now on the client hears of a conversation, beginning with a number; `at_once` also if there is nothing to say.
-fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, (from, at_once): (u64, bool)) {
+/// Pushes a conversation's events to the client, starting at position `from`. With `at_once`, the first
+/// notification is sent even if it has no events.
+fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: bool) {
     let Some(stop) = line.client.begin_chat(chat.session) else {
-        return line.say(&chat.answer(from).refused(&Code::TooMany.into()));
+        return line.send(&chat.answer(from).refused(&Code::TooMany.into()));
     };
     let (shared, line) = (Arc::clone(shared), line.clone());
     let runtime = Arc::clone(&shared.runtime);
@@ -165,9 +161,9 @@ fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, (from, at_once): (u64
         tokio::select! {
             biased;
             () = stop.cancelled() => return,
-            () = line.client.account.clone().scope(tell(&shared, &line, &chat, (from, at_once))) => {}
+            () = line.client.account.clone().scope(push_events(&shared, &line, &chat, from, at_once)) => {}
             () = line.client.falls_silent(&shared) => shared.comet.forget(&line.client),
-            // Another node knows nobody: the client begins anew there.
+            // This node is draining. The client must handshake again at another node.
             () = shared.streams.requests.turn(&*shared.runtime, shared.runtime.random()) => {
                 shared.comet.forget(&line.client);
             }
@@ -176,8 +172,8 @@ fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, (from, at_once): (u64
     }));
 }
 
-/// Tells of a conversation to its end.
-async fn tell(shared: &Arc<ApiState>, line: &Line, chat: &Chat, (mut from, mut at_once): (u64, bool)) {
+/// Sends the stored events page by page, and then the live ones until the chat ends.
+async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from: u64, mut at_once: bool) {
     let mut rest = None;
     loop {
         let read = if let Some(page) = rest.take() {
@@ -192,9 +188,9 @@ async fn tell(shared: &Arc<ApiState>, line: &Line, chat: &Chat, (mut from, mut a
             Err(error) => {
                 let problem = Problem::from(error);
                 if problem.code.spec().status != 503 {
-                    return line.say(&chat.answer(from).refused(&problem));
+                    return line.send(&chat.answer(from).refused(&problem));
                 }
-                shared.runtime.sleep(AGAIN).await;
+                shared.runtime.sleep(RETRY_DELAY).await;
                 continue;
             }
         };
@@ -203,7 +199,7 @@ async fn tell(shared: &Arc<ApiState>, line: &Line, chat: &Chat, (mut from, mut a
         let (messages, next) = events::shown(&page, chat.party, from, shared.runtime.now());
         let chat_ended = !page.more && chat.is_over(&page);
         if at_once || chat_ended || !messages.is_empty() {
-            line.say(&Answer { messages, chat_ended, ..chat.answer(next) });
+            line.send(&Answer { messages, chat_ended, ..chat.answer(next) });
             at_once = false;
         }
         from = next;
@@ -212,22 +208,22 @@ async fn tell(shared: &Arc<ApiState>, line: &Line, chat: &Chat, (mut from, mut a
         }
         if !page.more {
             drop(page.events);
-            let told = Told { cast: Cast(page.voices), from, has_ended: false };
+            let subscription = Subscription { cast: Cast(page.voices), from, has_ended: false };
             let follower = Follower::new(Arc::clone(shared), chat.who(), chat.session, page.next);
-            return told.on(shared, line, chat, follower).await;
+            return subscription.run(shared, line, chat, follower).await;
         }
     }
 }
 
-/// How far a client was told.
-struct Told {
+/// The state of a subscription that has caught up.
+struct Subscription {
     cast: Cast,
     from: u64,
     has_ended: bool,
 }
 
-impl Told {
-    async fn on(mut self, shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut follower: Follower) {
+impl Subscription {
+    async fn run(mut self, shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut follower: Follower) {
         while !self.has_ended {
             let messages = match follower.next().await {
                 Ok(News::Events(events)) => self.events(&events, chat, shared),
@@ -246,14 +242,14 @@ impl Told {
                 Err(error) => {
                     let problem = Problem::from(error);
                     if problem.code.spec().status != 503 {
-                        return line.say(&chat.answer(self.from).refused(&problem));
+                        return line.send(&chat.answer(self.from).refused(&problem));
                     }
-                    shared.runtime.sleep(AGAIN).await;
+                    shared.runtime.sleep(RETRY_DELAY).await;
                     continue;
                 }
             };
             if self.has_ended || !messages.is_empty() {
-                line.say(&Answer { messages, chat_ended: self.has_ended, ..chat.answer(self.from) });
+                line.send(&Answer { messages, chat_ended: self.has_ended, ..chat.answer(self.from) });
             }
         }
     }
@@ -279,7 +275,7 @@ impl Told {
     }
 }
 
-/// Whether the chat is over for this customer with an event.
+/// Whether this event ends the chat for this customer.
 fn ends(event: &Event, chat: &Chat) -> bool {
     match &event.what {
         EventKind::Closed { .. } | EventKind::Stopped { .. } => true,

@@ -1,5 +1,5 @@
-//! Who speaks CometD with this node: what waits for each, and since when nobody has asked for it. All of it may be lost: a client that is not
-//! known here is told so, begins anew, and its conversations go on from where it stands.
+//! This node's CometD clients, with their queued messages and last activity. All of this state may be lost:
+//! an unknown client is told to handshake again, and resumes its conversations from its last position.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, OnceLock, Weak};
@@ -17,24 +17,24 @@ use crate::http::unread::{Account, Charge};
 use crate::runtime::{Runtime, watch};
 use crate::types::SessionId;
 
-/// How long a client may be silent between two polls, nanoseconds.
-const SILENT: u64 = 15_000_000_000;
-/// Messages that wait for one client; past that it begins anew.
-const WAITING: usize = 512;
+/// How long a client may have no open poll or socket before it expires, in nanoseconds.
+const EXPIRY_NANOS: u64 = 15_000_000_000;
+/// The most messages queued for one client. Beyond that, its session ends.
+const MAX_QUEUED: usize = 512;
 /// Bytes that may wait for one client; beyond that its session ends, and it resumes with a new one.
 const CLIENT_BYTES: usize = 8 << 20;
 /// Bytes waiting for one client above which no further page of a transcript is read.
 const BACKLOG_BYTES: usize = 16 * 1024;
-/// Clients of one node.
-const CLIENTS: usize = 100_000;
-/// Conversations of one client.
-const CHATS: usize = 16;
-/// What a client's id begins with, so that those of an old server are told from ours.
-const MARK: &str = "hf";
+/// The most clients on one node.
+const MAX_CLIENTS: usize = 100_000;
+/// The most conversations of one client.
+const MAX_CHATS: usize = 16;
+/// The prefix that distinguishes our client ids from those of an upstream server.
+const ID_PREFIX: &str = "hf";
 
-/// What the ids of a node's clients begin with. Strangers learn no name from it.
+/// The prefix of a node's client ids. It is a hash, so that it does not reveal the node's name.
 pub(super) fn prefix_of(node: &str) -> String {
-    format!("{MARK}{:016x}", xxhash_rust::xxh3::xxh3_64(node.as_bytes()))
+    format!("{ID_PREFIX}{:016x}", xxhash_rust::xxh3::xxh3_64(node.as_bytes()))
 }
 
 /// Text with its share of a budget.
@@ -49,19 +49,19 @@ impl<Share> std::fmt::Debug for Held<Share> {
     }
 }
 
-/// All clients.
+/// The CometD clients of this node.
 #[derive(Default)]
 pub struct Clients {
     all: Mutex<BTreeMap<String, Arc<Client>>>,
-    /// When those who are silent were looked for last.
+    /// The time of the last scan for expired clients.
     swept: Mutex<u64>,
     relay: OnceLock<Box<dyn Relay>>,
 }
 
 impl Clients {
-    /// Lets clients of the other nodes of a cluster be served here.
+    /// Enables relaying, so that this node can serve the clients of other nodes.
     pub fn relay_by(&self, relay: Box<dyn Relay>) {
-        // A process joins one cluster, once.
+        // A process joins only one cluster, so this is set once.
         let _ = self.relay.set(relay);
     }
 
@@ -69,7 +69,7 @@ impl Clients {
         self.relay.get().map(AsRef::as_ref)
     }
 
-    /// A new client; `None` when there are as many as there may be.
+    /// Registers a new client; `None` if the node is at its limit.
     pub fn begin(
         &self,
         runtime: &dyn Runtime,
@@ -83,7 +83,7 @@ impl Clients {
             None => None,
         };
         let mut all = self.all.lock();
-        if all.len() >= CLIENTS {
+        if all.len() >= MAX_CLIENTS {
             return None;
         }
         let prefix = prefix_of(self.relay().map_or("", Relay::me));
@@ -101,26 +101,26 @@ impl Clients {
         Some(client)
     }
 
-    /// A client that is known here.
+    /// Looks up a client of this node.
     pub fn find(&self, id: &str) -> Option<Arc<Client>> {
         self.all.lock().get(id).cloned()
     }
 
-    /// Whether a client would be known here if it were anywhere.
+    /// Whether the id was issued by Holdfast, and not by an upstream server.
     pub fn is_ours(id: &str) -> bool {
-        id.starts_with(MARK)
+        id.starts_with(ID_PREFIX)
     }
 
-    /// Forgets a client; whatever it followed ends.
+    /// Removes a client and ends its subscriptions.
     pub fn forget(&self, client: &Client) {
         self.all.lock().remove(&client.id);
         client.end();
     }
 
-    /// Forgets those who have gone without a word. Who follows a conversation is looked after there.
+    /// Removes expired clients. Those with a subscription are also removed by its task.
     pub(super) fn sweep(&self, now: u64) {
         let mut swept = self.swept.lock();
-        if now.saturating_sub(*swept) < SILENT {
+        if now.saturating_sub(*swept) < EXPIRY_NANOS {
             return;
         }
         *swept = now;
@@ -130,13 +130,13 @@ impl Clients {
     }
 }
 
-/// One client.
+/// One client's Bayeux session.
 #[derive(Debug)]
 pub struct Client {
-    /// Nobody can guess it.
+    /// Unguessable, because it authenticates the client.
     pub id: String,
     waiting: Mutex<Waiting>,
-    /// Counts whatever a poll may wait for.
+    /// Changes whenever a waiting poll should wake up.
     news: watch::Sender<u64>,
     credentials: Option<Held<SemaphorePermit<'static>>>,
     /// Holds the messages that wait for a poll.
@@ -146,18 +146,18 @@ pub struct Client {
 
 #[derive(Debug, Default)]
 struct Waiting {
-    /// Messages as JSON, with the number of the answer that brought them; 0 for those that were in none.
+    /// JSON messages, each with the number of the batch that carried it, or 0 if it is unsent.
     messages: VecDeque<(u64, Held<Charge>)>,
     batch: u64,
-    /// Whether the client says what it has received.
+    /// Whether the client uses the acknowledgement extension.
     acknowledges: bool,
-    /// Whether it has ever let a poll wait.
+    /// Whether it has ever sent a long poll.
     has_waited: bool,
-    /// When it asked last.
+    /// When its last poll or socket closed.
     seen: u64,
-    /// Polls and sockets that are open.
+    /// The number of open polls and sockets.
     open: u32,
-    /// The newest poll: an older one gives way.
+    /// The number of the newest poll, which supersedes older ones.
     poll: u64,
     has_ended: bool,
     chats: BTreeMap<SessionId, CancellationToken>,
@@ -187,7 +187,7 @@ impl Client {
         // Charged before the lock is taken, because this may evict the client itself.
         let message = Held { _share: self.account.charge(message.len()), text: message };
         let mut waiting = self.waiting.lock();
-        let is_open = !waiting.has_ended && waiting.messages.len() < WAITING;
+        let is_open = !waiting.has_ended && waiting.messages.len() < MAX_QUEUED;
         if is_open && waiting.bytes() + message.text.len() <= CLIENT_BYTES {
             waiting.messages.push_back((0, message));
         } else {
@@ -223,30 +223,31 @@ impl Client {
         self.news.send_modify(|count| *count = count.wrapping_add(1));
     }
 
-    /// Sees whatever a poll may wait for.
+    /// A receiver that changes whenever a waiting poll should wake up.
     pub fn news(&self) -> watch::Receiver<u64> {
         self.news.subscribe()
     }
 
-    /// Whether something waits that was in no answer yet.
+    /// Whether there are unsent messages.
     pub fn has_news(&self) -> bool {
         self.waiting.lock().messages.back().is_some_and(|(batch, _)| *batch == 0)
     }
 
-    /// Whether the client says what it has received: then messages come with polls only.
+    /// Whether the client acknowledges batches. If so, messages are sent only in responses to polls.
     pub fn acknowledges(&self) -> bool {
         self.waiting.lock().acknowledges
     }
 
-    /// Notes a poll, and says whether the client may have missed something for good. One that lets polls wait asks for an answer at once only
-    /// after a poll has failed, and without acknowledgements nobody knows what that one took with it.
+    /// Records a poll, and returns whether the client may have lost messages. A long-polling client asks for
+    /// an immediate response only after a failed poll. Without acknowledgements, the messages of that poll
+    /// cannot be resent.
     pub fn may_have_missed(&self, at_once: bool) -> bool {
         let mut waiting = self.waiting.lock();
         waiting.has_waited |= !at_once;
         at_once && waiting.has_waited && !waiting.acknowledges
     }
 
-    /// The client has received everything up to an answer, and nothing of later ones: that is news again.
+    /// Drops the messages up to the acknowledged `batch`, and marks later ones as unsent.
     pub fn received(&self, batch: u64) {
         let mut waiting = self.waiting.lock();
         waiting.messages.retain(|(sent, _)| *sent == 0 || *sent > batch);
@@ -254,7 +255,8 @@ impl Client {
         self.touch();
     }
 
-    /// Takes what waits, and the number of this answer. Who acknowledges is given again what it has not acknowledged.
+    /// Returns the queued messages and their batch number. For a client that acknowledges, they stay queued
+    /// until it does.
     pub fn take(&self) -> (Vec<String>, u64) {
         let mut waiting = self.waiting.lock();
         waiting.batch += 1;
@@ -271,7 +273,8 @@ impl Client {
         (messages.collect(), batch)
     }
 
-    /// A poll or socket opens; while one is open the client is there. Answers its number.
+    /// Records that a poll or socket opened, and returns its number. The client does not expire while one is
+    /// open.
     pub fn opened(&self) -> u64 {
         let mut waiting = self.waiting.lock();
         waiting.open += 1;
@@ -282,7 +285,7 @@ impl Client {
         poll
     }
 
-    /// It ends.
+    /// Records that a poll or socket closed.
     pub fn closed(&self, runtime: &dyn Runtime) {
         let mut waiting = self.waiting.lock();
         waiting.open = waiting.open.saturating_sub(1);
@@ -294,7 +297,7 @@ impl Client {
         self.waiting.lock().poll == poll
     }
 
-    /// Whether it is forgotten.
+    /// Whether the session has ended.
     pub fn has_ended(&self) -> bool {
         self.waiting.lock().has_ended
     }
@@ -307,36 +310,40 @@ impl Client {
         self.touch();
     }
 
-    /// How long the client may still be silent; `None` while a poll is open.
+    /// Nanoseconds until the client expires; `None` while a poll or socket is open.
     fn left(&self, now: u64) -> Option<u64> {
         let waiting = self.waiting.lock();
         if waiting.has_ended {
             return Some(0);
         }
-        (waiting.open == 0).then(|| (waiting.seen + SILENT).saturating_sub(now))
+        (waiting.open == 0).then(|| (waiting.seen + EXPIRY_NANOS).saturating_sub(now))
     }
 
-    /// Ends when the client has been silent for too long.
+    /// Completes when the client expires.
     pub async fn falls_silent(&self, shared: &ApiState) {
         loop {
             match self.left(shared.runtime.monotonic()) {
                 Some(0) => return,
                 left => {
-                    shared.runtime.sleep(Duration::from_nanos(left.unwrap_or(SILENT).max(1_000_000))).await
+                    shared
+                        .runtime
+                        .sleep(Duration::from_nanos(left.unwrap_or(EXPIRY_NANOS).max(1_000_000)))
+                        .await
                 }
             }
         }
     }
 
-    /// Whether the client hears of a conversation.
+    /// Whether the client is subscribed to this conversation.
     pub fn follows(&self, session: SessionId) -> bool {
         self.waiting.lock().chats.contains_key(&session)
     }
 
-    /// The client hears of a conversation from now on, in the place of what it heard before; `None` when there are too many.
+    /// Subscribes the client to a conversation, replacing any earlier subscription to it. `None` if the
+    /// client has too many or its session has ended.
     pub fn begin_chat(&self, session: SessionId) -> Option<CancellationToken> {
         let mut waiting = self.waiting.lock();
-        if waiting.has_ended || (waiting.chats.len() >= CHATS && !waiting.chats.contains_key(&session)) {
+        if waiting.has_ended || (waiting.chats.len() >= MAX_CHATS && !waiting.chats.contains_key(&session)) {
             return None;
         }
         let chat = CancellationToken::new();
@@ -353,9 +360,9 @@ impl Client {
         }
     }
 
-    /// A conversation has ended by itself.
+    /// Removes a subscription whose task has finished.
     pub fn end_chat(&self, session: SessionId, chat: &CancellationToken) {
-        // One that was replaced is another's.
+        // A cancelled subscription may have been replaced, and its replacement must stay.
         if !chat.is_cancelled() {
             self.waiting.lock().chats.remove(&session);
         }
@@ -368,7 +375,7 @@ mod tests {
     use crate::runtime::Real;
 
     #[tokio::test]
-    async fn what_is_not_acknowledged_comes_again() {
+    async fn unacknowledged_messages_are_resent() {
         let (clients, runtime) = (Clients::default(), Real::start());
         let client = clients.begin(&*runtime, true, None).unwrap();
         client.say("one".into());
@@ -378,7 +385,7 @@ mod tests {
         assert_eq!(client.take().0, ["one", "two"]);
         client.received(first);
         let (messages, second) = client.take();
-        assert_eq!(messages, ["one", "two"], "both were in a later answer, too");
+        assert_eq!(messages, ["one", "two"], "both were also in an unacknowledged batch");
         client.received(second);
         assert!(client.take().0.is_empty());
         let other = clients.begin(&*runtime, false, None).unwrap();

@@ -1,5 +1,5 @@
 //! How Bayeux messages travel over HTTP: as a JSON body, a form field or a JSONP query, and the cookie that
-//! goes with a handshake. Never interprets a message.
+//! goes with a handshake.
 
 use axum::body::Bytes;
 use axum::http::request::Parts;

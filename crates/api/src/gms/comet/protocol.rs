@@ -1,5 +1,5 @@
-//! Bayeux 1.0, as far as clients of this API speak it: what each message is answered. Holds no poll open: that is for whoever carries the
-//! messages.
+//! The subset of Bayeux 1.0 that GMS clients use: computes the reply to each message. The transport holds
+//! polls open.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -17,8 +17,8 @@ use crate::http::buffer;
 use crate::json::errors::{Code, Problem};
 use crate::limits::POLL_SECONDS;
 
-/// Messages of one request.
-const MESSAGES: usize = 64;
+/// The most messages in one request.
+const MAX_MESSAGES: usize = 64;
 /// Clients look for exactly this text.
 const UNKNOWN: &str = "402::Unknown client";
 /// How long a client waits after a rejected handshake, in milliseconds.
@@ -27,7 +27,7 @@ const HANDSHAKE_RETRY_MS: u64 = 1_000;
 /// Prefix of the channels of the chat API; the service name follows.
 pub const CHAT_CHANNEL: &str = "/service/chatV2/";
 
-/// Where messages come from.
+/// The request that carried a message.
 #[derive(Clone, Copy)]
 pub struct Caller<'a> {
     /// The client's address.
@@ -44,25 +44,24 @@ pub struct Messages {
     pub _memory: SemaphorePermit<'static>,
 }
 
-/// What a message comes to.
+/// The result of handling a message.
 pub enum Reply {
-    /// An answer.
+    /// An immediate reply.
     Now(Value),
-    /// An answer that may wait until there is news.
+    /// A reply that may wait until there are messages to deliver.
     Poll(Poll),
 }
 
-/// A poll.
+/// A pending `/meta/connect`.
 pub struct Poll {
-    /// Whose.
     pub client: Arc<Client>,
-    /// Whether it wants an answer at once.
+    /// Whether the client asked for an immediate reply.
     pub at_once: bool,
     answer: Map<String, Value>,
 }
 
 impl Poll {
-    /// Its answer, with the number of the answers that the client has had.
+    /// The reply, with the number of the batch that it delivers.
     pub fn answer(mut self, batch: u64) -> Value {
         if self.client.has_ended() {
             return unknown(self.answer);
@@ -85,7 +84,7 @@ pub fn reserve(text: &[u8]) -> Result<SemaphorePermit<'static>, Problem> {
     buffer::reserve(json::check_size("body", text)?)
 }
 
-/// The messages of a request: a list, or one alone.
+/// Parses a request, which is an array of messages or a single message.
 pub fn messages(text: &[u8]) -> Result<Messages, Problem> {
     let memory = reserve(text)?;
     let messages = match serde_json::from_slice(text) {
@@ -93,25 +92,25 @@ pub fn messages(text: &[u8]) -> Result<Messages, Problem> {
         Ok(one) => Some(vec![one]),
         Err(_) => None,
     };
-    let messages = messages.filter(|all| all.len() <= MESSAGES && all.iter().all(Value::is_object));
+    let messages = messages.filter(|all| all.len() <= MAX_MESSAGES && all.iter().all(Value::is_object));
     messages.map(|list| Messages { list, _memory: memory }).ok_or_else(|| {
         let detail =
-            format!("The body must be a Bayeux message or a JSON array of at most {MESSAGES} of them.");
+            format!("The body must be a Bayeux message or a JSON array of at most {MAX_MESSAGES} of them.");
         Problem { detail: detail.into(), ..Code::MalformedJson.into() }
     })
 }
 
-/// The id of whoever sent messages.
+/// The client id of the messages' sender.
 pub fn sender(messages: &[Value]) -> Option<&str> {
     messages.iter().find_map(|message| message["clientId"].as_str())
 }
 
-/// Whether a client begins with these messages.
+/// Whether the messages include a handshake.
 pub fn begins(messages: &[Value]) -> bool {
     messages.iter().any(|message| message["channel"] == "/meta/handshake")
 }
 
-/// Answers one message.
+/// Handles one message.
 pub async fn hear(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -> Reply {
     let channel = message["channel"].as_str().unwrap_or_default();
     let mut answer = reply_to(channel, &message["id"]);
@@ -142,7 +141,7 @@ pub async fn hear(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -
         _ => {
             if let Some(service) = channel.strip_prefix(CHAT_CHANNEL) {
                 let line = Line { client, channel: channel.to_owned() };
-                chats::publish(shared, &line, (service, &message["data"]), caller.address).await;
+                chats::publish(shared, &line, service, &message["data"], caller.address).await;
             }
         }
     }
@@ -219,7 +218,7 @@ fn failed(mut answer: Map<String, Value>, error: &str) -> Value {
     Value::Object(answer)
 }
 
-/// The client begins anew at once.
+/// The reply to an unknown client, which tells it to handshake again immediately.
 fn unknown(mut answer: Map<String, Value>) -> Value {
     answer.insert("advice".into(), json!({"reconnect": "handshake", "interval": 0}));
     failed(answer, UNKNOWN)

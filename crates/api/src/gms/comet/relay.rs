@@ -1,5 +1,5 @@
-//! Requests that a balancer has sent to another node than the one which knows their client. The client's id names that node, and it answers
-//! through this one. Never keeps anything: where no answer comes, the client is unknown and begins anew.
+//! Relays CometD requests that a load balancer sent to the wrong node. The client id identifies the node that
+//! holds the session. If that node does not respond, the client is treated as unknown and handshakes again.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -14,18 +14,18 @@ use crate::ApiState;
 use crate::limits::POLL_SECONDS;
 use crate::shard::api::Wait;
 
-/// How long the other node may take: a whole poll, and less than clients wait beyond that.
-const WITHIN: Duration = Duration::from_secs(POLL_SECONDS + 5);
+/// The timeout of a relayed request: longer than a poll, and shorter than the clients' own timeout.
+const TIMEOUT: Duration = Duration::from_secs(POLL_SECONDS + 5);
 
-/// The way to the other nodes.
+/// Sends CometD requests to other nodes.
 pub trait Relay: Send + Sync + 'static {
     /// The name of this node.
     fn me(&self) -> &str;
 
-    /// The names of the others.
+    /// The names of the other nodes.
     fn others(&self) -> Vec<String>;
 
-    /// What [`answer_relayed`] says on that node. Dropping the future ends it there, too.
+    /// Calls [`answer_relayed`] on that node. Dropping the future cancels the remote call.
     fn ask(&self, node: &str, request: Bytes) -> Wait<Option<Bytes>>;
 }
 
@@ -51,13 +51,13 @@ impl Request {
         let relay = shared.comet.relay()?;
         tokio::select! {
             answer = relay.ask(&self.node, self.body) => serde_json::from_slice(&answer?).ok(),
-            () = shared.runtime.sleep(WITHIN) => None,
+            () = shared.runtime.sleep(TIMEOUT) => None,
             () = shared.streams.ended() => None,
         }
     }
 }
 
-/// Answers what another node has relayed.
+/// Handles a request that another node has relayed.
 pub async fn answer_relayed(shared: &Arc<ApiState>, request: &[u8]) -> Option<Bytes> {
     let memory = protocol::reserve(request).ok()?;
     let (list, address): (Vec<Value>, Option<IpAddr>) = serde_json::from_slice(request).ok()?;

@@ -1,5 +1,6 @@
-//! CometD over a WebSocket: lists of messages in both directions. News goes out at once, or with the answer of a poll where the client says
-//! what it has received. Never ends a conversation: that is kept for a while for whoever comes back.
+//! CometD over a WebSocket, with arrays of messages in both directions. Messages are pushed immediately, or
+//! with the reply to a poll if the client acknowledges batches. Conversations outlive the socket, so that the
+//! client can reconnect.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -17,17 +18,17 @@ use crate::live::paging::SMALL_PAGE_BYTES;
 use crate::live::socket::{self, End};
 use crate::runtime::watch;
 
-/// What a socket is about: the client that it spoke for last, and its poll.
+/// A socket's state: its most recent client, and the pending poll.
 #[derive(Default)]
 struct Socket {
     client: Option<(Arc<Client>, watch::Receiver<u64>)>,
-    /// With the time by which it is answered.
+    /// With its deadline.
     poll: Option<(Poll, u64)>,
 }
 
-/// Serves a socket to its end.
+/// Serves a socket until it closes.
 pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAddr>) {
-    let chance = shared.runtime.random();
+    let jitter = shared.runtime.random();
     let (mut state, caller) = (Socket::default(), Caller { address, headers: None });
     let first_poll_by = shared.runtime.monotonic() + SILENT_AFTER * 1_000_000;
     let end = loop {
@@ -45,13 +46,13 @@ pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<I
                 Some(Ok(_)) => {}
             },
             () = state.news() => {}
-            () = late(&shared, by) => {}
+            () = sleep_until(&shared, by) => {}
             // An anonymous socket must not be held forever without a session.
-            () = late(&shared, unused_by) => break End::Protocol,
+            () = sleep_until(&shared, unused_by) => break End::Protocol,
             () = shared.streams.ended() => break End::Resume,
-            () = shared.streams.sockets.turn(&*shared.runtime, chance) => break End::Resume,
+            () = shared.streams.sockets.turn(&*shared.runtime, jitter) => break End::Resume,
         }
-        state.say(&shared, &mut frames);
+        state.flush(&shared, &mut frames);
         if let Err(end) = socket::write(&mut wire, &mut frames, &shared).await {
             break end;
         }
@@ -65,8 +66,8 @@ pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<I
     socket::close(&mut wire, end, &shared).await;
 }
 
-/// Ends when a poll wants its answer.
-async fn late(shared: &ApiState, by: Option<u64>) {
+/// Completes at the monotonic time `by`, or never if that is `None`.
+async fn sleep_until(shared: &ApiState, by: Option<u64>) {
     match by {
         Some(by) => {
             let left = by.saturating_sub(shared.runtime.monotonic());
@@ -105,13 +106,13 @@ impl Socket {
     ) -> Result<(), Problem> {
         let messages = protocol::messages(text.as_bytes())?;
         for message in &messages.list {
-            self.hear(shared, protocol::hear(shared, message, caller).await, frames);
+            self.handle_reply(shared, protocol::hear(shared, message, caller).await, frames);
         }
         Ok(())
     }
 
-    /// Takes what a message came to.
-    fn hear(&mut self, shared: &ApiState, reply: Reply, frames: &mut Vec<Message>) {
+    /// Sends an immediate reply, or holds a poll.
+    fn handle_reply(&mut self, shared: &ApiState, reply: Reply, frames: &mut Vec<Message>) {
         match reply {
             Reply::Now(answer) => frames.push(list(&[answer.to_string()])),
             Reply::Poll(poll) => {
@@ -128,7 +129,7 @@ impl Socket {
         }
     }
 
-    /// Ends when there may be news.
+    /// Completes when the client may have new messages.
     async fn news(&mut self) {
         match &mut self.client {
             // Its sender lives as long as the client.
@@ -137,8 +138,8 @@ impl Socket {
         }
     }
 
-    /// What there is to say now.
-    fn say(&mut self, shared: &ApiState, frames: &mut Vec<Message>) {
+    /// Adds the frames that are due now.
+    fn flush(&mut self, shared: &ApiState, frames: &mut Vec<Message>) {
         let Some((client, _)) = &self.client else { return };
         let has_news = client.has_news();
         if has_news && !client.acknowledges() {

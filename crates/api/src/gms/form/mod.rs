@@ -95,22 +95,22 @@ impl Form {
         Ok(form)
     }
 
-    /// A field; the last one where it is there more than once.
+    /// A field's value; the last one if it is repeated.
     pub fn get(&self, name: &str) -> Option<&str> {
         self.fields.iter().rev().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
     }
 
-    /// The first number that the client has not seen; -1 stands for the newest.
+    /// The first transcript position that the client has not seen; -1 asks for the newest event.
     pub fn position(&self) -> Option<i64> {
         self.get("transcriptPosition")?.trim().parse().ok()
     }
 
-    /// Takes the place away, where the answer is not to hold what came since.
+    /// Removes the position, so that the response contains no events.
     pub fn forget_position(&mut self) {
         self.fields.retain(|(name, _)| name != "transcriptPosition");
     }
 
-    /// What stands in `userData[…]`, by name.
+    /// The `userData[…]` fields, by key.
     pub fn data(&self) -> impl Iterator<Item = (&str, &str)> {
         self.fields.iter().filter_map(|(name, value)| {
             let key = name.strip_prefix("userData[")?.strip_suffix(']')?;
@@ -118,7 +118,8 @@ impl Form {
         })
     }
 
-    /// The userdata that a conversation keeps, under its own names. Addresses of phones are for whoever pushes, and belong into no transcript.
+    /// The userdata to store, under `customer.` keys. Push settings are omitted, because device tokens must
+    /// not appear in a transcript.
     pub fn kept_data(&self) -> BTreeMap<String, String> {
         const PUSH: [&str; 3] = ["push_notification_", "GCTI_GMS_", "GCTI_Chat_Push"];
         let kept = self.data().filter(|(key, _)| !PUSH.iter().any(|push| key.starts_with(push)));
@@ -152,7 +153,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn it_says_the_same_in_every_form() {
+    async fn every_encoding_gives_the_same_fields() {
         let plain = "application/x-www-form-urlencoded; charset=UTF-8";
         let typed = "nickname=Ada&subject=&userData%5BTier%5D=gold+%26+more&userData[push_notification_type]=fcm&transcriptPosition=7";
         let parts = "--x\r\ncontent-disposition: form-data; name=\"nickname\"\r\n\r\nAda\r\n--x\r\n\

@@ -11,7 +11,7 @@ use crate::session::content::Rich;
 pub const TYPE: &str = "messageType";
 /// The field with its attributes.
 pub const ATTRIBUTES: &str = "eventAttributes";
-/// The type of a message that names none.
+/// The default message type.
 pub const TEXT: &str = "text";
 
 /// The type and the attributes that a message was sent with.
@@ -26,7 +26,7 @@ pub fn sent(rich: Option<&Rich>) -> (Cow<'static, str>, Option<Value>) {
     }
 }
 
-/// The attributes of an answer to the event with this number.
+/// The attributes of an answer to the event at this transcript position.
 pub fn relating_to(index: u64) -> Value {
     json!({"general-properties": {"related-event-id": index.to_string()}})
 }

@@ -1,5 +1,5 @@
-//! Events in the words of these clients. A type that they do not know costs some of them the whole answer, so there is a closed list, and what
-//! is not on it is passed over.
+//! Converts events to GMS transcript entries. Some clients discard a whole response that contains an unknown
+//! type, so events without a GMS type are omitted.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -13,14 +13,15 @@ use crate::session::event::{Actor, CloseWhy, Event, EventKind, Notice};
 use crate::shard::api::{EventPage, PartyInfo};
 use crate::types::{PartyId, Role, Seq, Time};
 
-/// The name of a custom notice that came by this API; its data is JSON with `message` and `eventAttributes`.
+/// The name of a custom notice that was sent through the GMS API. Its data is JSON with `message` and
+/// `eventAttributes`.
 pub const CUSTOM: &str = "gms";
 
 /// One entry of a transcript.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Message {
-    /// Its number.
+    /// Its transcript position.
     pub index: u64,
     #[serde(rename = "type")]
     kind: &'static str,
@@ -45,7 +46,7 @@ struct From {
     kind: &'static str,
 }
 
-/// Who speaks, as far as this client may know them.
+/// The participants that this client may see.
 #[derive(Clone, Debug, Default)]
 pub struct Cast(pub Vec<PartyInfo>);
 
@@ -55,12 +56,12 @@ impl Cast {
         !self.0.is_empty() && !self.0.iter().any(|voice| voice.party == party && voice.is_here)
     }
 
-    /// Somebody who types, but the one who reads.
+    /// A participant other than `reader` who is typing.
     pub fn types(&self, reader: PartyId) -> Option<&PartyInfo> {
         self.0.iter().find(|voice| voice.types && voice.party != reader)
     }
 
-    /// Learns from an event who came, went or has another name.
+    /// Updates the participants when one joins, leaves or changes their nickname.
     pub fn learn(&mut self, event: &Event) {
         match (&event.what, &event.by) {
             (EventKind::Joined(party), _) => {
@@ -80,7 +81,7 @@ impl Cast {
         }
     }
 
-    /// Somebody began to type, or stopped.
+    /// Records that a party started or stopped typing.
     pub fn types_now(&mut self, party: PartyId, on: bool) {
         self.change(party, |voice| voice.types = on);
     }
@@ -91,7 +92,8 @@ impl Cast {
         }
     }
 
-    /// Who it was; of a node that names nobody, somebody who serves, for the client itself knows what it said.
+    /// The author of an entry, and whether it is a bot. An older node does not return authors; party 1 is
+    /// then assumed to be the customer, and any other an agent.
     fn from(&self, by: &Actor) -> (From, bool) {
         let Actor::Party(party) = by else {
             return (From { nickname: "System".into(), participant_id: 0, kind: "External" }, false);
@@ -108,9 +110,10 @@ impl Cast {
         (From { nickname, participant_id: party.0, kind }, role == Role::Bot)
     }
 
-    fn said(
+    fn new_message(
         &self,
-        (index, at): (u64, Time),
+        index: u64,
+        at: Time,
         by: &Actor,
         kind: &'static str,
         text: Option<String>,
@@ -135,7 +138,7 @@ impl Cast {
         let party = party.map(Actor::Party);
         let by = party.as_ref().unwrap_or(&event.by);
         let mut message =
-            self.said((position::index(event.seq), event.at), by, kind, text.map(str::to_owned));
+            self.new_message(position::index(event.seq), event.at, by, kind, text.map(str::to_owned));
         match &event.what {
             EventKind::Message { text, rich, .. } => {
                 let (kind, sent) = attributes::sent(rich.as_deref());
@@ -162,19 +165,21 @@ impl Cast {
         Some(message)
     }
 
-    /// Somebody began to type, or stopped. Who stopped is not remembered: whoever serves is the likeliest.
+    /// The entry for the start or end of typing. Who stopped typing is not recorded, so the agent or
+    /// supervisor who joined last is assumed.
     pub fn typing(&self, reader: PartyId, (index, began): (u64, bool), at: Time) -> Message {
         let serves =
             |voice: &&PartyInfo| voice.is_here && matches!(voice.role, Role::Agent | Role::Supervisor);
         let who = self.types(reader).or_else(|| self.0.iter().rev().find(serves)).map(|voice| voice.party);
         let kind = if began { "TypingStarted" } else { "TypingStopped" };
-        self.said((index, at), &Actor::Party(who.unwrap_or(PartyId(0))), kind, None)
+        self.new_message(index, at, &Actor::Party(who.unwrap_or(PartyId(0))), kind, None)
     }
 
-    /// The file limits as an event. It is in no transcript, so it has the number of the last event.
+    /// The file limits as an event. It is not part of the transcript, so it reuses the position of the last
+    /// event.
     pub fn file_limits(&self, last: Seq, at: Time, user_data: BTreeMap<&'static str, String>) -> Message {
         let text = Some("file-client-cfg-get".into());
-        Message { user_data, ..self.said((position::index(last), at), &Actor::System, "Notice", text) }
+        Message { user_data, ..self.new_message(position::index(last), at, &Actor::System, "Notice", text) }
     }
 }
 
@@ -229,7 +234,8 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
 }
 
 impl Message {
-    /// Answers to press, as widgets draw them. Of everything else the text says the same.
+    /// Adds quick replies in the format that GMS widgets render. For other structured content, clients show
+    /// the message's text.
     fn structure(&mut self, text: &str, content: &Content) {
         if content.kind != Kind::QuickReplies {
             return;
@@ -242,7 +248,7 @@ impl Message {
         attributes["structured-content"] = json!({"genesys-chat": {"content": shown.to_string()}});
     }
 
-    /// A custom notice of such a client comes back as it was sent.
+    /// Restores the text and attributes of a custom notice that a GMS client sent.
     fn restore(&mut self, data: &str) {
         let Ok(Value::Object(mut sent)) = serde_json::from_str(data) else { return };
         self.text = sent.get("message").and_then(Value::as_str).map(str::to_owned);
@@ -250,7 +256,7 @@ impl Message {
     }
 }
 
-/// A page as the client is shown it, and where it stands then.
+/// A page as GMS entries, and the client's next position.
 pub fn shown(page: &EventPage, reader: PartyId, from: u64, now: Time) -> (Vec<Message>, u64) {
     let cast = Cast(page.voices.clone());
     let mut messages: Vec<Message> = page.events.iter().filter_map(|event| cast.message(event)).collect();

@@ -8,10 +8,10 @@ pub mod position;
 use crate::shard::api::place;
 use crate::types::{PartyId, SessionId};
 
-/// What the digits of `alias` are made from: the usual number of shards.
+/// The default number of shards, from which `alias` is computed.
 const SHARDS: u16 = 256;
 
-/// The digits that a client sends back unread.
+/// The `alias` field: digits that a client sends back without interpreting them.
 #[must_use]
 pub fn alias(session: SessionId) -> String {
     place::shard_of_session(session, SHARDS).to_string()

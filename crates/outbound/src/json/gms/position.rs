@@ -1,37 +1,39 @@
-//! Numbers as these clients count: an event has three times its `seq`, and the two places after it are for typing that began and ended
-//! since. So every node computes the same numbers, and where a client stands says what it was shown. Never remembers anything.
+//! GMS transcript positions. An event's position is three times its `seq`, and the next two positions are for
+//! the start and end of typing after it. Every node therefore computes the same positions, and a client's
+//! position tells what it has seen, without any state on the server.
 
 use crate::types::Seq;
 
-/// The number of an event.
+/// The position of an event.
 pub const fn index(seq: Seq) -> u64 {
     seq.0 * 3
 }
 
-/// Where a client stands that was shown everything up to an event.
+/// The next position of a client that has seen everything up to this event.
 pub const fn after(seq: Seq) -> u64 {
     index(seq) + 1
 }
 
-/// The last event that was shown to whoever asks for the numbers from `position` on.
+/// The last event seen by a client whose next position is `position`.
 pub const fn seen(position: u64) -> Seq {
     Seq(position.saturating_sub(1) / 3)
 }
 
-/// What a client is to be shown of typing.
+/// The typing entry to send to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Typing {
-    /// The number, and whether it began; `None` when the client knows.
+    /// Its position, and whether typing started; `None` if the client is up to date.
     pub shown: Option<(u64, bool)>,
-    /// Where the client stands after that.
+    /// The client's next position.
     pub next: u64,
 }
 
-/// Of a client that asked from `position` and was shown everything up to `last`: what it has to hear of typing. Who stops and begins again
-/// before anything was said is shown once.
+/// The typing entry for a client that asked from `position` and has now seen all events up to `last`. Between
+/// two events, only the first start and stop are reported.
 pub const fn typing(position: u64, last: Seq, types: bool) -> Typing {
     let base = index(last);
-    // 1: nothing was shown; 2: that it began; 3: that it ended, too. What began before newer events goes on until its end was shown.
+    // 1: no typing was reported; 2: its start was; 3: its end was too. Typing that started before newer
+    // events continues until its end is reported.
     let state = match position.saturating_sub(base) {
         place @ 1..=3 => place,
         _ if position % 3 == 2 => 2,
@@ -49,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_position_says_what_was_seen() {
+    fn a_position_determines_the_last_seen_event() {
         for seq in 0..9 {
             let seq = Seq(seq);
             for place in 1..=3 {
@@ -60,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn typing_is_shown_once_and_no_number_comes_twice() {
+    fn typing_is_reported_once_and_positions_are_unique() {
         let mut position = after(Seq(4));
         let mut numbers = Vec::new();
         for (last, types) in [
