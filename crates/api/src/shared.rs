@@ -1,5 +1,5 @@
-//! What all handlers share: the router, the runtime, keys and limits. Keeps nothing that a restart of the node may not
-//! forget.
+//! The state that all handlers share: the router, the runtime, keys and limits. None of it needs to survive a
+//! restart.
 
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -39,14 +39,14 @@ use holdfast_outbound::files::Files;
 /// The lifetime of a customer's token in an asynchronous service, in milliseconds.
 const ASYNC_CUSTOMER_TOKEN: u64 = 30 * 24 * 3_600_000;
 
-/// Something that an auditor wants to know of: who, what, whom; never text.
+/// An audit log line: the actor, the action and its object. It never contains chat text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AuditLine {
     /// Who did it: `agent:NAME`, `key:NAME` or `party:N`.
     pub who: String,
-    /// What: a word such as `sign_in` or `transcript_read`.
+    /// The action, such as `sign_in` or `transcript_read`.
     pub what: &'static str,
-    /// To what or whom: a session, a device.
+    /// The object, such as a session or a device.
     pub whom: String,
     /// Whether it was allowed.
     pub allowed: bool,
@@ -57,10 +57,10 @@ pub type Audit = Arc<dyn Fn(AuditLine) + Send + Sync>;
 
 /// What all handlers share.
 pub struct ApiState {
-    /// The way to sessions.
+    /// The router for sessions.
     #[deprecated(note = "bypasses the access policy; use `center()` or a permit of `edge::policy`")]
     pub router: Arc<dyn SessionRouter>,
-    /// Clock and chance.
+    /// The clock and the random generator.
     pub runtime: Arc<dyn Runtime>,
     /// Signs and verifies tokens.
     pub signer: Signer,
@@ -70,23 +70,23 @@ pub struct ApiState {
     pub providers: Providers,
     /// Counts sign-in attempts.
     pub attempts: Attempts,
-    /// Counts sessions that strangers create.
+    /// Limits the sessions that anonymous clients create.
     pub creations: Creations,
-    /// Who may say where a request came from.
+    /// The trusted proxies.
     pub proxies: Proxies,
-    /// The standard responses in force.
+    /// The active standard responses.
     pub responses: Latest,
     /// On a node, its articles.
     #[doc(hidden)]
     pub knowledge: OnceLock<Arc<Knowledge>>,
     pub(super) assist_limit: AssistLimit,
-    /// Clients that speak CometD.
+    /// This node's CometD clients.
     pub comet: Clients,
     /// Ends long-lived connections when the node stops.
     pub streams: Streams,
     /// The file store, if there is one.
     pub files: Option<Files>,
-    /// On an edge, the way to nodes that have one.
+    /// On an edge, relays file requests to the nodes.
     pub file_relay: OnceLock<Box<dyn FileRelay>>,
     /// On a node, its messaging channels.
     pub channels: OnceLock<Arc<Channels>>,
@@ -120,7 +120,7 @@ impl std::fmt::Debug for ApiState {
 }
 
 impl ApiState {
-    /// Everything that the edges of one process need.
+    /// Creates the state that all listeners of a process share.
     #[must_use]
     #[expect(deprecated, reason = "stores the router for the policy")]
     pub fn new(
@@ -183,7 +183,7 @@ impl ApiState {
         result.await.map_err(|_| Code::Internal.into())
     }
 
-    /// An id for a request whose client gave none: its repeats are new requests.
+    /// A random id for a request that has none. A retry of such a request counts as a new one.
     #[must_use]
     pub fn draw_id(&self) -> MessageId {
         MessageId(format!("r-{:032x}", self.runtime.random()))
@@ -204,7 +204,7 @@ impl ApiState {
     }
 }
 
-/// The long-lived connections of a node, as a stop needs to know them.
+/// A node's long-lived connections, which a shutdown must drain.
 #[derive(Debug, Default)]
 pub struct Streams {
     pacer: Pacer,
@@ -214,25 +214,26 @@ pub struct Streams {
     pub requests: StaggeredClose,
     /// Cancelled when the node stops.
     pub stopping: CancellationToken,
-    /// Whether nothing can be done for clients here: they go elsewhere at once, also those who come.
+    /// Whether this node is isolated. If so, existing and new clients are sent to another node immediately.
     isolated: watch::Sender<bool>,
 }
 
 impl ApiState {
-    /// Tells whoever has no WebSocket to go elsewhere. Called while new connections are still taken: what they say comes on those.
+    /// Tells SSE and long-poll clients to resume elsewhere. Call it while the listeners still accept
+    /// connections, because these clients send their requests on separate ones.
     pub async fn part(&self) {
         let requests = &self.streams.requests;
         let some = requests.count() > 0;
         requests.drain(&*self.runtime, GOODBYE_WITHIN).await;
         if some {
-            // What they said before they knew.
+            // Wait for the requests that they sent before they were notified.
             self.runtime.sleep(Duration::from_millis(ON_THE_WAY)).await;
         }
     }
 
-    /// Tells WebSockets one by one to resume elsewhere, then every one that is left, every SSE stream and every long poll to
-    /// end with "resume", and waits a moment until the sockets have answered what they were asked and said goodbye. Called
-    /// before the workers stop.
+    /// Tells WebSockets one by one to resume elsewhere, and then ends all remaining streams with "resume".
+    /// Waits briefly for the sockets to send their pending responses and close. Call it before the workers
+    /// stop.
     pub async fn close(&self) {
         self.streams.sockets.drain(&*self.runtime, GOODBYE_WITHIN + CLOSE_WITHIN).await;
         self.streams.stopping.cancel();
@@ -265,7 +266,7 @@ impl ApiState {
 }
 
 impl Streams {
-    /// Ends when this node cannot do anything for its clients, or stops.
+    /// Completes when this node stops or becomes isolated.
     pub async fn ended(&self) {
         tokio::select! {
             () = self.stopping.cancelled() => {}
@@ -273,24 +274,23 @@ impl Streams {
         }
     }
 
-    /// Says whether this node can do anything for its clients.
     pub(super) fn set_isolated(&self, isolated: bool) {
         self.isolated.send_replace(isolated);
     }
 
-    /// Ends when this node cannot do anything for its clients.
+    /// Completes when this node is isolated.
     pub async fn until_isolated(&self) {
         // Its sender lives as long as these streams.
         let _ = self.isolated.subscribe().wait_for(|isolated| *isolated).await;
     }
 
-    /// Whether it cannot.
+    /// Whether this node is isolated, and so cannot serve its clients.
     #[must_use]
     pub fn is_isolated(&self) -> bool {
         *self.isolated.borrow()
     }
 
-    /// Whether that is so.
+    /// Whether this node is stopping or isolated.
     #[must_use]
     pub fn has_ended(&self) -> bool {
         self.stopping.is_cancelled() || self.is_isolated()

@@ -1,5 +1,5 @@
-//! Files on an edge, which has no file store: a request goes on to a node as it came, and the answer comes back as it is. The node judges
-//! token, size and type; an edge is never believed.
+//! Relays file requests from an edge, which has no file store, to a node. Requests and responses pass through
+//! unchanged. The node checks the token, size and type itself, because edges are not trusted.
 
 use std::sync::Arc;
 
@@ -22,29 +22,30 @@ use crate::session::event::Actor;
 use crate::shard::api::{Principal, Wait};
 use crate::types::SessionId;
 
-/// The way to the nodes.
+/// Sends file requests to a node.
 pub trait FileRelay: Send + Sync + 'static {
-    /// What [`crate::files_of_edges`] answers on one of them.
+    /// Sends a request to the routes of [`crate::files_of_edges`] on one node.
     fn send(&self, request: Request) -> Wait<Result<Response, NotRelayed>>;
 }
 
-/// Why there is no answer.
+/// Why a relayed request has no response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NotRelayed {
-    /// No node took the request: none is reached, or all are of a release that serves edges no files.
+    /// No node accepted the request: none is reachable, or all run a release that does not serve files to
+    /// edges.
     NoNode,
-    /// One may have done it.
+    /// A node may have processed the request.
     Unknown,
 }
 
-/// Takes requests for files out of the public routes.
+/// Middleware that relays the file requests among the public routes.
 pub async fn intercept(
     State(shared): State<Arc<ApiState>>,
     route: MatchedPath,
     request: Request,
     next: Next,
 ) -> Response {
-    // Limits have an answer without a node's file store, too.
+    // A request for the limits can be answered even if no node has a file store.
     let is_upload = route.as_str().ends_with("/files") && request.method() == Method::POST;
     if is_upload || route.as_str().contains("/files/") {
         return forward(&shared, request).await.into_response();
@@ -52,13 +53,13 @@ pub async fn intercept(
     next.run(request).await
 }
 
-/// Sends a request on, and its answer back.
+/// Relays a request to a node, and returns its response.
 ///
 /// # Errors
-/// No node answers; it can be sent again under the same id.
+/// No node responds. The client can retry with the same id.
 pub async fn forward(shared: &Arc<ApiState>, request: Request) -> Result<Response, Problem> {
     let relay = shared.file_relay.get().ok_or(Code::NoFileStore)?;
-    let mut request = request.map(|body| heard_out(shared, body));
+    let mut request = request.map(|body| drained_on_abort(shared, body));
     for_next_hop(request.headers_mut());
     let mut response = relay.send(request).await.map_err(|why| match why {
         NotRelayed::NoNode => Code::NoFileStore,
@@ -68,15 +69,17 @@ pub async fn forward(shared: &Arc<ApiState>, request: Request) -> Result<Respons
     Ok(response)
 }
 
-/// The length stays: by it a node refuses before the first byte, and a client notices a file that was cut off.
+/// Removes the hop-by-hop headers. `Content-Length` stays, so that a node can reject a file before its first
+/// byte, and a client can detect a truncated one.
 fn for_next_hop(headers: &mut HeaderMap) {
     let length = headers.remove(header::CONTENT_LENGTH);
     *headers = without_own(headers);
     headers.extend(length.map(|length| (header::CONTENT_LENGTH, length)));
 }
 
-/// The same bytes; when the node wants no more of them, their sender is listened to until it has heard why.
-fn heard_out(shared: &Arc<ApiState>, body: Body) -> Body {
+/// Passes the body through. If the node stops reading, this drains the rest, so that the client receives the
+/// error instead of a reset connection.
+fn drained_on_abort(shared: &Arc<ApiState>, body: Body) -> Body {
     let (parts, mut next) = mpsc::channel(1);
     let (own, mut body) = (shared.clone(), body.into_data_stream());
     shared.runtime.spawn(Box::pin(async move {
@@ -97,7 +100,7 @@ fn heard_out(shared: &Arc<ApiState>, body: Body) -> Body {
     Body::from_stream(stream::poll_fn(move |context| next.poll_recv(context)))
 }
 
-/// What a node lets a customer send; nothing on a node, and where none says it.
+/// Asks a node for a customer's file limits. `None` if this process is a node, or if no node responds.
 pub(super) async fn limits(shared: &ApiState, who: &Principal, session: SessionId) -> Option<FileLimits> {
     let (relay, Actor::Party(party)) = (shared.file_relay.get()?, &who.by) else { return None };
     let token =

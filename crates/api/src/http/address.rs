@@ -1,5 +1,5 @@
-//! Where a request came from, as the listener saw it, or as a proxy says that the settings name. Headers of anybody else are never
-//! believed: everybody can write them.
+//! The client's address: the connection's peer, or the address that a trusted proxy forwarded. Forwarding
+//! headers from other peers are ignored, because any client can forge them.
 
 use std::convert::Infallible;
 use std::net::{IpAddr, Ipv6Addr, SocketAddr};
@@ -12,7 +12,7 @@ use ipnet::IpNet;
 
 use crate::ApiState;
 
-/// The client's address, where the listener tells it.
+/// The client's address, if the listener provides it.
 #[derive(Clone, Copy, Debug)]
 pub struct Address(pub Option<IpAddr>);
 
@@ -33,7 +33,7 @@ impl Address {
     }
 }
 
-/// What counts as one address: of IPv6 the 64 bits that a network hands to one customer.
+/// The address for rate limits. IPv6 is reduced to its /64 prefix, which providers assign to one customer.
 #[must_use]
 pub fn network(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
@@ -44,27 +44,27 @@ pub fn network(address: IpAddr) -> IpAddr {
     }
 }
 
-/// The proxies that may say whom they speak for.
+/// The trusted proxies, whose forwarded client address is used.
 #[derive(Clone, Debug, Default)]
 pub struct Proxies(Vec<IpNet>);
 
 impl Proxies {
-    /// Those of these networks.
+    /// Trusts the proxies in these networks.
     #[must_use]
     pub const fn new(networks: Vec<IpNet>) -> Self {
         Self(networks)
     }
 
-    fn holds(&self, address: IpAddr) -> bool {
+    fn is_trusted(&self, address: IpAddr) -> bool {
         self.0.iter().any(|network| network.contains(&address))
     }
 
-    /// Who asks: the last hop that is none of these proxies. Where the two headers name different clients, a proxy wrote one and its client the
-    /// other, so neither counts.
+    /// The client's address: the last hop that is not a trusted proxy. If `X-Forwarded-For` and `Forwarded`
+    /// disagree, the client may have forged one of them, so both are ignored.
     #[must_use]
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
         let peer = peer.to_canonical();
-        if !self.holds(peer) {
+        if !self.is_trusted(peer) {
             return peer;
         }
         let plain = headers.get_all("x-forwarded-for").iter().filter_map(|line| line.to_str().ok());
@@ -77,14 +77,14 @@ impl Proxies {
         }
     }
 
-    /// The last stranger of a chain; `None` of an empty one. What cannot be read hides whoever stands before it.
+    /// The last untrusted hop; `None` if there are no hops. The search stops at a hop that cannot be parsed.
     fn last(&self, peer: IpAddr, hops: impl Iterator<Item = Option<IpAddr>>) -> Option<IpAddr> {
         let hops: Vec<Option<IpAddr>> = hops.collect();
         let mut nearest = None;
         for hop in hops.iter().rev() {
             let Some(address) = hop else { return nearest.or(Some(peer)) };
             nearest = Some(*address);
-            if !self.holds(*address) {
+            if !self.is_trusted(*address) {
                 break;
             }
         }
@@ -92,7 +92,7 @@ impl Proxies {
     }
 }
 
-/// An address as proxies write it: bare, with a port, in brackets.
+/// Parses a forwarded address, which may have a port and brackets.
 fn hop(text: &str) -> Option<IpAddr> {
     let text = text.trim().trim_matches('"');
     let bare =

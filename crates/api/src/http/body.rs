@@ -1,4 +1,4 @@
-//! A JSON body, read within the limit, with refusals that name the field or the line. Its content is never logged.
+//! Reads JSON bodies within a size limit. Errors name the field or the line. A body is never logged.
 
 use axum::extract::{FromRequest, Request};
 use axum::http::{HeaderMap, header};
@@ -38,7 +38,7 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8], json: bool, limits: JsonLimits)
     if !json {
         return Err(Code::MediaType.into());
     }
-    // Programs that read a file send it as it was saved.
+    // A client that sends a file unchanged may include its byte order mark.
     if bytes.starts_with(b"\xef\xbb\xbf") || bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff")
     {
         let text = encoding::text(bytes)
@@ -50,7 +50,7 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8], json: bool, limits: JsonLimits)
     parse(bytes)
 }
 
-/// Reads JSON, or says what is wrong where.
+/// Parses JSON. An error states the problem and its position.
 pub fn parse<'de, T: serde::Deserialize<'de>>(bytes: &'de [u8]) -> Result<T, Problem> {
     if std::str::from_utf8(bytes).is_err() {
         let why = encoding::text(bytes).err().map_or_else(String::new, |why| why.to_string());
@@ -59,25 +59,26 @@ pub fn parse<'de, T: serde::Deserialize<'de>>(bytes: &'de [u8]) -> Result<T, Pro
     let mut reader = serde_json::Deserializer::from_slice(bytes);
     let read = serde_path_to_error::deserialize(&mut reader).map_err(|error| {
         let path = error.path().to_string();
-        refuse(&path, error.inner())
+        reject(&path, error.inner())
     })?;
-    reader.end().map_err(|error| refuse(".", &error))?;
+    reader.end().map_err(|error| reject(".", &error))?;
     Ok(read)
 }
 
-fn refuse(path: &str, error: &serde_json::Error) -> Problem {
+fn reject(path: &str, error: &serde_json::Error) -> Problem {
     let small = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
-    let field = if path == "." { named(&error.to_string()) } else { Some(path.to_owned()) };
+    let field = if path == "." { field_in_message(&error.to_string()) } else { Some(path.to_owned()) };
     Problem {
-        detail: told(path, &error.to_string()).into(),
+        detail: describe(path, &error.to_string()).into(),
         field: field.map(Into::into),
         position: Some((small(error.line()), small(error.column()))),
         ..Code::MalformedJson.into()
     }
 }
 
-/// What is wrong, for whoever writes the program: with the field, and of an unknown one the nearest.
-fn told(path: &str, message: &str) -> String {
+/// The error message for the client's developer. It names the field, and suggests the closest match for an
+/// unknown one.
+fn describe(path: &str, message: &str) -> String {
     let (message, place) = message.split_once(" at line ").unwrap_or((message, ""));
     let mut words = message.split('`').skip(1).step_by(2);
     if let Some(unknown) = words.next().filter(|_| message.starts_with("unknown ")) {
@@ -92,7 +93,7 @@ fn told(path: &str, message: &str) -> String {
 }
 
 /// The field in ``missing field `text` at line 1``.
-fn named(message: &str) -> Option<String> {
+fn field_in_message(message: &str) -> Option<String> {
     let rest = message.strip_prefix("missing field `").or_else(|| message.strip_prefix("unknown field `"))?;
     rest.split_once('`').map(|(field, _)| field.to_owned())
 }

@@ -1,5 +1,5 @@
-//! Reads request bodies into memory, within a limit for each body and a budget for the whole process. Never
-//! parses them. The listener times out bodies that stall.
+//! Reads request bodies into memory, within a limit for each body and a budget for the whole process. The
+//! listener times out bodies that stall.
 
 use axum::body::{Body, BodyDataStream, Bytes, HttpBody as _};
 use futures_util::{StreamExt as _, stream};

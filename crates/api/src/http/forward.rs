@@ -1,9 +1,9 @@
-//! The headers of a request or an answer that goes on over another connection. Never sends it.
+//! Selects the headers of a request or response that is forwarded over another connection.
 
 use axum::http::{HeaderMap, HeaderName, header};
 
-/// What belongs to one connection and not to the request.
-const OWN: [HeaderName; 8] = [
+/// Headers that apply to one connection only.
+const HOP_BY_HOP: [HeaderName; 8] = [
     header::HOST,
     header::CONNECTION,
     header::CONTENT_LENGTH,
@@ -14,9 +14,9 @@ const OWN: [HeaderName; 8] = [
     header::EXPECT,
 ];
 
-/// Those that go on.
+/// The headers to forward: all except the hop-by-hop ones.
 #[must_use]
 pub fn without_own(headers: &HeaderMap) -> HeaderMap {
-    let kept = headers.iter().filter(|(name, _)| !OWN.contains(name));
+    let kept = headers.iter().filter(|(name, _)| !HOP_BY_HOP.contains(name));
     kept.map(|(name, value)| (name.clone(), value.clone())).collect()
 }

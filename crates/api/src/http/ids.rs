@@ -1,5 +1,5 @@
-//! Ids of changing requests: the client's, from the body or the `Idempotency-Key` header, or one that is drawn here; and
-//! the ids of sessions, from a creation key or from clock and chance.
+//! Request ids and session ids. A request id comes from the body or the `Idempotency-Key` header, or is
+//! generated. A session id is derived from a creation key, or generated.
 
 use std::sync::Arc;
 
@@ -34,7 +34,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Key {
 }
 
 impl Key {
-    /// The id of a write: from the body, from the key, or drawn.
+    /// The id of a write: from the body, else from the key, else random.
     pub fn id(&self, shared: &Arc<ApiState>, body: Option<&str>) -> Result<MessageId, Problem> {
         match (body, &self.0) {
             (Some(id), _) => acts::message_id(id),
@@ -44,9 +44,9 @@ impl Key {
         }
     }
 
-    /// The id of a create. It holds a hash of everything that is asked for, so that the same key with other content does
-    /// not find the first create and is refused. The key is in the hash, because others may see the id and must not be
-    /// able to try contents against it.
+    /// The id of a creation. It is a hash of the whole request, so that reusing a key with different content
+    /// is rejected. The key is part of the hash, so that someone who sees the id cannot test guesses of the
+    /// content against it.
     #[must_use]
     pub fn create(&self, content: &impl serde::Serialize) -> MessageId {
         match &self.0 {
@@ -58,7 +58,8 @@ impl Key {
         }
     }
 
-    /// The id of a new session. With a key it is the key's (protocol F12), so that a repeated create finds the first.
+    /// The id of a new session. With a key, it is derived from the key (protocol F12), so that a retry finds
+    /// the same session.
     pub fn session(
         &self,
         shared: &ApiState,
@@ -78,7 +79,7 @@ impl Key {
 /// Who creates a session; part of what a creation key is bound to.
 #[derive(Clone, Copy, Debug)]
 pub enum Caller<'a> {
-    /// Anybody.
+    /// An unauthenticated client.
     Anonymous,
     /// The verified subject of an identity.
     Identity(&'a str),
@@ -87,7 +88,7 @@ pub enum Caller<'a> {
 }
 
 impl Caller<'_> {
-    /// Whether nobody vouches for them.
+    /// Whether the caller is unauthenticated.
     #[must_use]
     pub const fn is_anonymous(&self) -> bool {
         matches!(self, Self::Anonymous)
@@ -102,7 +103,7 @@ impl Caller<'_> {
     }
 }
 
-/// A message id made from something longer.
+/// A message id from the hash of a text that is too long to be one.
 #[must_use]
 pub fn hashed(prefix: &str, text: &str) -> MessageId {
     MessageId(format!("{prefix}{:032x}", u128::from_be_bytes(digest(&[text]))))
@@ -120,12 +121,12 @@ fn digest(parts: &[&str]) -> [u8; 16] {
     out
 }
 
-/// A UUIDv7 from the runtime's clock and chance.
+/// Generates a UUIDv7 from the runtime's clock and random generator.
 #[must_use]
 pub fn fresh(shared: &ApiState) -> SessionId {
     let millis = shared.runtime.now().0;
-    let chance = shared.runtime.random().to_be_bytes();
+    let entropy = shared.runtime.random().to_be_bytes();
     let mut random = [0; 10];
-    random.copy_from_slice(&chance[..10]);
+    random.copy_from_slice(&entropy[..10]);
     SessionId(uuid::Builder::from_unix_timestamp_millis(millis, &random).into_uuid().into_bytes())
 }

@@ -1,5 +1,5 @@
-//! The layers around all routes of a listener: request ids, metrics, security headers, body limits, panics, and answers
-//! for paths that are not there. Never looks into a body.
+//! The middleware around all routes of a listener: request ids, metrics, security headers, body limits, panic
+//! handling and CORS.
 
 use std::any::Any;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use crate::shared::Streams;
 /// The header that carries a request's id, in and out.
 pub const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
-/// Which listener; a label of metrics.
+/// The listener, as a metrics label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Surface {
     /// Customers.
@@ -62,11 +62,12 @@ fn guarded(router: Router<Arc<ApiState>>, shared: &Arc<ApiState>) -> Router<Arc<
     router
         .method_not_allowed_fallback(|| async { Problem::from(Code::WrongMethod) })
         .layer(DefaultBodyLimit::max(WIRE_BYTES))
-        .layer(middleware::from_fn_with_state(Arc::clone(shared), refuse_adrift))
+        .layer(middleware::from_fn_with_state(Arc::clone(shared), reject_if_isolated))
         .layer(CatchPanicLayer::custom(panicked))
 }
 
-/// Widgets live on any site, and the token is in a header and never in a cookie: any origin may ask.
+/// Allows any origin, because widgets run on any site. This is safe, because tokens are sent in a header and
+/// never in a cookie.
 fn cors() -> CorsLayer {
     CorsLayer::new()
         .allow_origin(AnyOrigin)
@@ -84,33 +85,33 @@ fn cors() -> CorsLayer {
 }
 
 fn panicked(_: Box<dyn Any + Send + 'static>) -> Response {
-    // The panic's own words may hold content: they go nowhere.
+    // The panic message is not logged, because it may contain customer data.
     tracing::error!("a handler panicked");
     Problem::from(Code::Internal).into_response()
 }
 
-/// Nobody waits for a node that is cut off from all who could answer, and nobody polls it. Streams end in their own way, and pages
-/// are there.
-async fn refuse_adrift(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
+/// Rejects API requests while this node is isolated, so that clients fail over instead of waiting. Streams
+/// handle isolation themselves, and static pages still work.
+async fn reject_if_isolated(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     if is_stream(&request) || !request.uri().path().starts_with("/v1/") {
         return next.run(request).await;
     }
-    unless_adrift(&shared.streams, next.run(request)).await
+    unless_isolated(&shared.streams, next.run(request)).await
 }
 
-async fn unless_adrift(streams: &Streams, answer: impl Future<Output = Response>) -> Response {
+async fn unless_isolated(streams: &Streams, answer: impl Future<Output = Response>) -> Response {
     if streams.is_isolated() {
         return Problem::from(Code::Partitioned).into_response();
     }
     tokio::select! {
         biased;
         response = answer => response,
-        // It may have reached an owner.
+        // The request may have reached an owner, so its outcome is unknown.
         () = streams.until_isolated() => Problem::from(Code::Unknown).into_response(),
     }
 }
 
-/// Whether a request for events is one for server-sent events.
+/// Whether the request asks for server-sent events.
 #[must_use]
 pub fn wants_stream(headers: &HeaderMap) -> bool {
     let accept = headers.get(header::ACCEPT).and_then(|value| value.to_str().ok());
@@ -130,16 +131,16 @@ async fn observe(
 ) -> Response {
     let began = shared.runtime.monotonic();
     let id = request_id(&shared, &request);
-    // The id goes on inward too, so that handlers and logs can use it.
+    // Handlers and logs read the id from the request.
     request.headers_mut().insert(REQUEST_ID, id.clone());
     let method = request.method().clone();
     let route = request.extensions().get::<MatchedPath>().map(|route| route.as_str().to_owned());
-    // How long a file takes is its size and its sender's line.
+    // The duration of a file transfer depends on its size and the client's bandwidth.
     let stream = is_stream(&request) || request.uri().path().contains("/files");
     let mut response = next.run(request).await;
     let status = response.status().as_u16();
     let seconds = shared.runtime.monotonic().saturating_sub(began) as f64 / 1e9;
-    // A long poll's seconds are its client's wish, so it must not spoil the surface's latency.
+    // The client determines how long a stream lasts, so it is excluded from the listener's latency.
     meter::request(if stream { "stream" } else { surface.name() }, meter::outcome(status), seconds);
     tracing::debug!(
         request_id = id.to_str().unwrap_or_default(),
@@ -176,12 +177,12 @@ fn request_id(shared: &ApiState, request: &Request) -> HeaderValue {
             && bytes.iter().all(|b| b.is_ascii_alphanumeric() || b"-_.".contains(b))
     });
     given.cloned().unwrap_or_else(|| {
-        let drawn = format!("{:032x}", shared.runtime.random());
-        HeaderValue::from_str(&drawn).unwrap_or(HeaderValue::from_static("none"))
+        let generated = format!("{:032x}", shared.runtime.random());
+        HeaderValue::from_str(&generated).unwrap_or(HeaderValue::from_static("none"))
     })
 }
 
-/// Names the error type of body streams, so that their modules need not.
+/// The error type of body streams.
 pub type StreamError = BoxError;
 
 #[cfg(test)]
@@ -192,20 +193,20 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_node_that_is_cut_off_lets_nobody_wait() {
+    async fn an_isolated_node_fails_pending_and_new_requests() {
         let streams = Streams::default();
         let good = || ready(StatusCode::OK.into_response());
-        assert_eq!(unless_adrift(&streams, good()).await.status(), 200);
-        let drifts = async { streams.set_isolated(true) };
-        let (waited, ()) = join(unless_adrift(&streams, pending()), drifts).await;
-        assert_eq!(waited.status(), 503, "who waits is told that nothing is known");
-        assert_eq!(unless_adrift(&streams, good()).await.status(), 503, "nothing is begun");
+        assert_eq!(unless_isolated(&streams, good()).await.status(), 200);
+        let isolate = async { streams.set_isolated(true) };
+        let (waited, ()) = join(unless_isolated(&streams, pending()), isolate).await;
+        assert_eq!(waited.status(), 503, "a pending request gets an unknown outcome");
+        assert_eq!(unless_isolated(&streams, good()).await.status(), 503, "a new request is rejected");
         streams.set_isolated(false);
-        assert_eq!(unless_adrift(&streams, good()).await.status(), 200);
+        assert_eq!(unless_isolated(&streams, good()).await.status(), 200);
     }
 
     #[test]
-    fn only_what_ends_by_itself_may_wait_on_a_node_that_is_cut_off() {
+    fn sockets_and_sse_count_as_streams_but_long_polls_do_not() {
         let ask = |path: &str, accept: &str| {
             let request = Request::get(path).header(header::ACCEPT, accept);
             request.body(axum::body::Body::empty()).expect("a request")

@@ -1,4 +1,4 @@
-//! The edge's metrics, in one place, so that handlers do not know how they are counted.
+//! The metrics of the API layer, in one place, so that handlers need not know how they are recorded.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -6,13 +6,13 @@ use std::time::Duration;
 use crate::runtime::Runtime;
 use crate::types::MessageId;
 
-/// One answered request: how long it took and what came of it.
+/// Records the duration and outcome of a request.
 pub fn request(surface: &'static str, outcome: &'static str, seconds: f64) {
     crate::metrics::edge(surface, outcome, seconds);
 }
 
-/// A change that a client asked for, counted when it has its answer. One that goes without an answer, because the client or
-/// this node is gone, is unknown to whoever asked.
+/// Measures a client's write until it is dropped. If it has no response by then, because the client
+/// disconnected or the node stopped, its outcome counts as unknown.
 pub struct Sent {
     runtime: Arc<dyn Runtime>,
     began: u64,
@@ -21,7 +21,7 @@ pub struct Sent {
 }
 
 impl Sent {
-    /// It is here.
+    /// Starts the measurement.
     #[must_use]
     pub fn begin(runtime: &Arc<dyn Runtime>) -> Self {
         Self {
@@ -38,7 +38,7 @@ impl Sent {
         self
     }
 
-    /// It is answered, over HTTP with this status or over a WebSocket with what would have it.
+    /// Records the response's HTTP status, or the equivalent status of a WebSocket response.
     pub fn answered(mut self, status: u16) {
         self.outcome = outcome(status);
     }
@@ -58,17 +58,17 @@ impl std::fmt::Debug for Sent {
     }
 }
 
-/// Something was turned away, with the reason.
+/// Counts a request or connection that was shed for this reason.
 pub fn shed(reason: &'static str) {
     crate::metrics::shed(reason);
 }
 
-/// Open sockets changed.
+/// Adjusts the number of open sockets.
 pub fn sockets(surface: &'static str, delta: i64) {
     crate::metrics::sockets(surface, delta);
 }
 
-/// The outcome of a status: a handful of words, never the status of each.
+/// The outcome label of a status. Statuses are grouped to keep the number of labels small.
 #[must_use]
 pub const fn outcome(status: u16) -> &'static str {
     match status {
@@ -84,7 +84,7 @@ pub const fn outcome(status: u16) -> &'static str {
 pub struct Socket(&'static str);
 
 impl Socket {
-    /// One more.
+    /// Counts a newly opened socket.
     #[must_use]
     pub fn open(surface: &'static str) -> Self {
         sockets(surface, 1);

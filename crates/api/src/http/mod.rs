@@ -1,5 +1,5 @@
-//! What every HTTP route needs: bodies and parameters with errors that name the field, ids of requests, and the layers
-//! around all routes. Never knows what a route does.
+//! What all HTTP routes share: parsing of bodies and parameters, with errors that name the field; request
+//! ids; and middleware.
 
 pub mod address;
 pub mod body;

@@ -1,4 +1,4 @@
-//! Bad bodies and parameters are refused by name.
+//! Tests of body and parameter parsing, request ids and trusted proxies.
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
 
@@ -23,14 +23,14 @@ fn a_misspelt_field_is_named() {
 }
 
 #[test]
-fn a_field_of_the_wrong_type_is_named_with_its_place() {
+fn a_field_of_the_wrong_type_is_named_with_its_position() {
     let problem = parse::<Create>(b"{\"service\":\"s\",\n\"data\":{\"customer.a\":1}}").unwrap_err();
     assert_eq!(problem.field.as_deref(), Some("data.customer.a"));
     assert_eq!(problem.position.map(|(line, _)| line), Some(2));
 }
 
 #[test]
-fn broken_json_trailing_words_and_broken_utf8_are_refused() {
+fn invalid_json_trailing_text_and_invalid_utf8_are_rejected() {
     assert_eq!(parse::<Send>(b"{\"text\":").unwrap_err().code, Code::MalformedJson);
     assert_eq!(parse::<Send>(b"{\"text\":\"a\"} more").unwrap_err().code, Code::MalformedJson);
     assert_eq!(parse::<Send>(b"{\"text\":\"\xff\"}").unwrap_err().code, Code::MalformedUtf8);
@@ -38,7 +38,7 @@ fn broken_json_trailing_words_and_broken_utf8_are_refused() {
 }
 
 #[test]
-fn parameters_are_refused_by_name() {
+fn an_invalid_parameter_is_named() {
     let params = read("from=x&to=yesterday").unwrap();
     assert_eq!(params.from().unwrap_err().field.as_deref(), Some("from"));
     let problem = params.time("to").unwrap_err();
@@ -53,7 +53,7 @@ fn read(query: &str) -> Result<Params, Problem> {
 }
 
 #[test]
-fn a_plus_is_a_plus_and_may_have_been_a_space() {
+fn a_plus_is_decoded_both_literally_and_as_a_space() {
     for (query, typed, form) in [
         ("contact.phone=+31+20", "+31+20", " 31 20"),
         ("contact.phone=%2B31%2020", "+31 20", "+31 20"),
@@ -69,7 +69,7 @@ fn a_plus_is_a_plus_and_may_have_been_a_space() {
 
 #[test]
 fn a_misspelled_parameter_is_rejected_and_an_unknown_one_is_ignored() {
-    for (query, field, told) in [
+    for (query, field, expected) in [
         ("sevrice=x", "sevrice", "unknown parameter `sevrice`; did you mean `service`?"),
         ("contakt.mail=x", "contakt.mail", "did you mean `contact.KEY`?"),
         ("contact=x", "contact", "did you mean `contact.KEY`?"),
@@ -77,14 +77,14 @@ fn a_misspelled_parameter_is_rejected_and_an_unknown_one_is_ignored() {
     ] {
         let problem = read(query).unwrap_err();
         assert_eq!((problem.code, problem.field.as_deref()), (Code::MalformedQuery, Some(field)), "{query}");
-        assert!(problem.detail.contains(told), "{query}: {}", problem.detail);
+        assert!(problem.detail.contains(expected), "{query}: {}", problem.detail);
     }
     let params = read("AGENT=kim&agent=lou&service=&_=1766534400&colour=red&t=1").unwrap();
     assert_eq!((params.text("agent"), params.text("service")), (Some("lou"), None));
 }
 
 #[test]
-fn a_time_is_read_as_people_write_it() {
+fn common_time_formats_are_accepted() {
     let noon = Time(1_801_828_800_000);
     for text in [
         "2027-02-05T12:00:00Z",
@@ -102,7 +102,7 @@ fn a_time_is_read_as_people_write_it() {
         day.time("from").unwrap().unwrap(),
         day.time_in("to", &jiff::tz::TimeZone::UTC, true).unwrap().unwrap(),
     );
-    assert_eq!((to.since(from), noon.since(from)), (86_400_000, 43_200_000), "a day alone is the whole day");
+    assert_eq!((to.since(from), noon.since(from)), (86_400_000, 43_200_000), "a date covers the whole day");
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn long_keys_become_ids_that_fit() {
     assert_ne!(one, ids::hashed("k-", &"b".repeat(128)));
 }
 
-/// Whom a request is from, by the address it came from and its headers.
+/// The client address for a request with this peer and these headers.
 fn from(peer: &str, headers: &[(&'static str, &'static str)]) -> String {
     let proxies = ["10.0.0.0/8", "2001:db8:1::/48", "127.0.0.1/32"].map(|network| network.parse().unwrap());
     let headers =
@@ -125,24 +125,32 @@ fn from(peer: &str, headers: &[(&'static str, &'static str)]) -> String {
 }
 
 #[test]
-fn only_proxies_that_are_named_say_whom_they_speak_for() {
+fn only_trusted_proxies_may_forward_a_client_address() {
     const PLAIN: &str = "x-forwarded-for";
     assert_eq!(from("192.0.2.9", &[(PLAIN, "198.51.100.1")]), "192.0.2.9");
     assert_eq!(from("10.0.0.1", &[]), "10.0.0.1");
     assert_eq!(from("10.0.0.1", &[(PLAIN, "198.51.100.1")]), "198.51.100.1");
-    assert_eq!(from("::ffff:10.0.0.1", &[(PLAIN, "198.51.100.1")]), "198.51.100.1", "a socket for both");
-    // What the client wrote itself stands on the left.
+    assert_eq!(from("::ffff:10.0.0.1", &[(PLAIN, "198.51.100.1")]), "198.51.100.1", "a dual-stack socket");
+    // Entries that the client supplied itself are on the left.
     assert_eq!(from("10.0.0.1", &[(PLAIN, "127.0.0.1, 1.1.1.1,198.51.100.1, 10.0.0.7")]), "198.51.100.1");
     assert_eq!(from("10.0.0.1", &[(PLAIN, "1.1.1.1"), (PLAIN, "198.51.100.1")]), "198.51.100.1");
-    assert_eq!(from("10.0.0.1", &[(PLAIN, "10.0.0.8, 10.0.0.7")]), "10.0.0.8", "somebody inside");
+    assert_eq!(
+        from("10.0.0.1", &[(PLAIN, "10.0.0.8, 10.0.0.7")]),
+        "10.0.0.8",
+        "a client in the trusted network"
+    );
     assert_eq!(from("10.0.0.1", &[(PLAIN, "198.51.100.1:5123")]), "198.51.100.1");
     assert_eq!(from("10.0.0.1", &[(PLAIN, "[2001:db8::7]:5123")]), "2001:db8::7");
-    assert_eq!(from("10.0.0.1", &[(PLAIN, "198.51.100.1, unknown")]), "10.0.0.1", "hidden by who wrote it");
+    assert_eq!(
+        from("10.0.0.1", &[(PLAIN, "198.51.100.1, unknown")]),
+        "10.0.0.1",
+        "an obfuscated hop ends the search"
+    );
     assert_eq!(from("10.0.0.1", &[(PLAIN, "198.51.100.1, unknown, 10.0.0.7")]), "10.0.0.7");
 }
 
 #[test]
-fn the_header_of_the_standard_is_read_too_and_a_contradiction_is_believed_to_nobody() {
+fn the_forwarded_header_is_read_and_conflicting_headers_are_ignored() {
     const NAMED: &str = "forwarded";
     assert_eq!(from("10.0.0.1", &[(NAMED, "for=198.51.100.1;proto=https;by=10.0.0.1")]), "198.51.100.1");
     let chain = "for=1.1.1.1, proto=https; For=\"[2001:db8::7]:4711\", for=10.0.0.7";

@@ -1,4 +1,4 @@
-//! The files of `web/dist`: where each is served, packed once, known by its hash. Never reads a disk.
+//! The embedded files of `web/dist`, with their URLs, compressed copies and entity tags.
 
 use std::fmt::Write as _;
 use std::io::Write as _;
@@ -20,12 +20,12 @@ struct Dist;
 /// One file.
 #[derive(Debug)]
 pub(super) struct File {
-    /// From `web/dist/`.
+    /// Relative to `web/dist/`.
     path: String,
     kind: &'static str,
     plain: Bytes,
-    /// Packed when somebody asks for it first.
-    packed: OnceLock<Bytes>,
+    /// The gzip encoding, computed on first use.
+    compressed: OnceLock<Bytes>,
     tag: HeaderValue,
 }
 
@@ -44,7 +44,7 @@ fn read(path: &str) -> Option<File> {
         path: path.to_owned(),
         kind: kind(path),
         plain: Bytes::from_owner(found.data),
-        packed: OnceLock::new(),
+        compressed: OnceLock::new(),
         tag: HeaderValue::try_from(tag).ok()?,
     })
 }
@@ -59,7 +59,7 @@ fn kind(path: &str) -> &'static str {
     }
 }
 
-/// Where the files of a listener are: its own, and those of `docs/`, which both have.
+/// A listener's files with their URLs: its own, and those of `docs/`, which both listeners serve.
 pub(super) fn of(listener: &'static str) -> impl Iterator<Item = (String, &'static File)> {
     FILES.iter().flat_map(move |file| {
         let own = file.path.strip_prefix(listener).or_else(|| file.path.strip_prefix("docs"));
@@ -67,7 +67,7 @@ pub(super) fn of(listener: &'static str) -> impl Iterator<Item = (String, &'stat
     })
 }
 
-/// `/watch.html` is at `/watch`, and the first page of a listener at `/` too.
+/// The URLs of a file. `/watch.html` is served at `/watch`, and a listener's start page also at `/`.
 fn addresses(path: &str) -> Vec<String> {
     match path.strip_suffix(".html") {
         Some(first @ ("/chat" | "/desk")) => vec!["/".to_owned(), first.to_owned()],
@@ -77,29 +77,30 @@ fn addresses(path: &str) -> Vec<String> {
 }
 
 impl File {
-    /// The file, or that the browser has it already.
-    pub(super) fn answer(&self, asked: &HeaderMap) -> Response {
+    /// The response with the file, or 304 if the browser's copy is current.
+    pub(super) fn answer(&self, request_headers: &HeaderMap) -> Response {
         let has = |name, what: &[u8]| {
-            asked
+            request_headers
                 .get_all(name)
                 .iter()
                 .any(|value| value.as_bytes().windows(what.len()).any(|part| part == what))
         };
         let is_known = has(header::IF_NONE_MATCH, self.tag.as_bytes());
-        let is_packed = has(header::ACCEPT_ENCODING, b"gzip");
+        let accepts_gzip = has(header::ACCEPT_ENCODING, b"gzip");
         let mut response = if is_known {
             StatusCode::NOT_MODIFIED.into_response()
         } else {
-            Body::from(if is_packed { self.pack() } else { self.plain.clone() }).into_response()
+            Body::from(if accepts_gzip { self.compress() } else { self.plain.clone() }).into_response()
         };
         response.extensions_mut().insert(crate::http::unread::SharedBody);
         let headers = response.headers_mut();
-        if is_packed && !is_known {
+        if accepts_gzip && !is_known {
             headers.insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
         }
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.kind));
         headers.insert(header::VARY, HeaderValue::from_static("accept-encoding"));
-        // Always asked for again: names have no hashes, so that a rolling upgrade never misses a file.
+        // Browsers must revalidate. File names have no hashes, so that every node can serve them during a
+        // rolling upgrade.
         headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
         headers.insert(header::ETAG, self.tag.clone());
         response
@@ -113,17 +114,17 @@ impl File {
             path: self.path.clone(),
             kind: self.kind,
             plain: Bytes::from(text),
-            packed: OnceLock::new(),
+            compressed: OnceLock::new(),
             tag: HeaderValue::try_from(tag).expect("a hash has only hex digits"),
         }
     }
 
-    fn pack(&self) -> Bytes {
-        let pack = || {
-            let mut packer = GzEncoder::new(Vec::new(), Compression::best());
-            let packed = packer.write_all(&self.plain).and_then(|()| packer.finish());
-            Bytes::from(packed.expect("memory takes whatever is written"))
+    fn compress(&self) -> Bytes {
+        let compress = || {
+            let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
+            let compressed = encoder.write_all(&self.plain).and_then(|()| encoder.finish());
+            Bytes::from(compressed.expect("memory takes whatever is written"))
         };
-        self.packed.get_or_init(pack).clone()
+        self.compressed.get_or_init(compress).clone()
     }
 }

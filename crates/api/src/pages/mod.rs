@@ -1,5 +1,6 @@
-//! The pages of a listener: what `cargo xtask web` has built into `web/dist`, compiled in, with the headers that say who may
-//! frame them. Pages fetch their data from the API; only `chat.js` is a template.
+//! The web pages of a listener, which `cargo xtask web` builds into `web/dist` and which are embedded in the
+//! binary, and their Content Security Policy. Pages fetch their data from the API; only `chat.js` is a
+//! template.
 
 mod files;
 mod loader;
@@ -20,8 +21,8 @@ use self::loader::Loader;
 use super::ApiState;
 use super::staff::admin::config::public_url;
 
-/// Any site may frame the customer's page: that is what `chat.js` does. Scripts and connections are its own only; pictures of structured
-/// messages may be anybody's.
+/// Any site may frame the customer's page, as `chat.js` does. Scripts and connections are restricted to its
+/// own origin, but images in structured messages may come from any HTTPS origin.
 const PUBLIC_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
                              img-src 'self' data: https:; form-action 'self'; base-uri 'none'; frame-ancestors *";
 /// Followed by the origins that may frame the page.
@@ -67,8 +68,8 @@ fn allow_frame(policy: &HeaderValue, url: &str) -> Option<HeaderValue> {
     HeaderValue::try_from(format!("{}; frame-src {}://{host}", policy.to_str().ok()?, url.scheme_str()?)).ok()
 }
 
-fn answer(file: &File, asked: &HeaderMap, policy: HeaderValue) -> Response {
-    let mut response = file.answer(asked);
+fn answer(file: &File, request_headers: &HeaderMap, policy: HeaderValue) -> Response {
+    let mut response = file.answer(request_headers);
     response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
     response
 }

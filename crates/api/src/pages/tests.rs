@@ -1,4 +1,4 @@
-//! Every file that a page asks for is served beside it, packed for who can unpack it, and not twice to who has it.
+//! Tests that the pages' assets are served, and of compression and revalidation.
 
 use std::io::Read as _;
 
@@ -7,8 +7,8 @@ use flate2::read::GzDecoder;
 
 use super::files;
 
-/// What a page or script names: `src="…"`, `href="…"` and `from "./…"`.
-fn named(path: &str, text: &str) -> Vec<String> {
+/// The assets that a page or script references with `src="…"`, `href="…"` or an import.
+fn references(path: &str, text: &str) -> Vec<String> {
     let mut out = Vec::new();
     for mark in ["src=\"assets/", "href=\"assets/", "from \"./", "import(\"./"] {
         for (at, _) in text.match_indices(mark) {
@@ -33,31 +33,34 @@ async fn every_page_finds_its_files() {
         }
         for (address, file) in &served {
             let text = String::from_utf8(body(file.answer(&HeaderMap::new())).await).unwrap();
-            for name in named(address, &text) {
-                assert!(served.iter().any(|(at, _)| *at == name), "{listener}{address} wants {name}");
+            for name in references(address, &text) {
+                assert!(
+                    served.iter().any(|(at, _)| *at == name),
+                    "{listener}{address} references missing {name}"
+                );
             }
         }
     }
 }
 
 #[tokio::test]
-async fn a_page_travels_packed_and_once() {
+async fn a_page_is_compressed_and_revalidated() {
     let (_, page) = files::of("public").find(|(at, _)| at == "/chat").unwrap();
     let plain = page.answer(&HeaderMap::new());
     assert_eq!(plain.headers().get(header::CONTENT_ENCODING), None);
     let tag = plain.headers()[header::ETAG].clone();
     let text = body(plain).await;
 
-    let mut asked = HeaderMap::new();
-    asked.insert(header::ACCEPT_ENCODING, HeaderValue::from_static("gzip, br"));
-    let packed = page.answer(&asked);
+    let mut request_headers = HeaderMap::new();
+    request_headers.insert(header::ACCEPT_ENCODING, HeaderValue::from_static("gzip, br"));
+    let packed = page.answer(&request_headers);
     assert_eq!(packed.headers()[header::CONTENT_ENCODING], "gzip");
     let mut unpacked = Vec::new();
     GzDecoder::new(&body(packed).await[..]).read_to_end(&mut unpacked).unwrap();
     assert_eq!(unpacked, text);
 
-    asked.insert(header::IF_NONE_MATCH, tag);
-    let known = page.answer(&asked);
+    request_headers.insert(header::IF_NONE_MATCH, tag);
+    let known = page.answer(&request_headers);
     assert_eq!(known.status(), StatusCode::NOT_MODIFIED);
     assert!(body(known).await.is_empty());
 }
