@@ -1,4 +1,4 @@
-//! Changes one response in the text that they all stand in. Never touches what it is not told to: comments, order, `content` and `file` stay.
+//! Edits responses in their TOML document. Comments, order, `content` and `file` are preserved.
 
 use std::collections::BTreeMap;
 
@@ -35,7 +35,8 @@ impl From<&Response> for Wording {
     }
 }
 
-/// The text in which a response is `new` instead of `old`, or is gone; nothing if it is no text of responses.
+/// The document with response `name` changed from `old` to `new`, or removed if `new` is `None`. Returns
+/// `None` if `text` is not a responses document.
 #[must_use]
 pub fn edit(text: &str, name: &str, old: &Wording, new: Option<&Wording>) -> Option<String> {
     edit_all(text, [(name, old, new)])

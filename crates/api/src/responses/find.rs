@@ -111,7 +111,7 @@ impl Query {
 }
 
 fn filled(name: &str, response: &Response, template: &str, text: String) -> Found {
-    // The content of the language that the text has.
+    // Use the content in the same language as the text.
     let language = response.text.0.iter().find(|(_, text)| *text == template).map(|(language, _)| language);
     let content = language.and_then(|language| response.content.get(language));
     let content = content.or_else(|| response.content.get("")).or_else(|| response.content.values().next());

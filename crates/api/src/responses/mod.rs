@@ -30,38 +30,38 @@ use holdfast_outbound::files::library::LibraryId;
 /// All standard responses, by name.
 pub type Responses = BTreeMap<String, Response>;
 
-/// One of them.
+/// A standard response.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Response {
-    /// What one types to find it first.
+    /// An abbreviation that ranks it first in a search.
     pub shortcut: Option<String>,
-    /// Where it stands among others, as in `orders/refunds`.
+    /// Its category, such as `orders/refunds`.
     pub category: Option<String>,
-    /// Whose it is; empty for everybody's.
+    /// The units that may use it; empty for all.
     pub units: Vec<String>,
     /// A template by language.
     pub text: Label,
-    /// What is shown beside the text, by language.
+    /// Structured content that is shown with the text, by language.
     pub content: BTreeMap<String, Content>,
-    /// The file that is sent with it: its name, and its bytes.
+    /// The name and library id of the attached file.
     pub file: Option<(String, LibraryId)>,
 }
 
 impl Response {
-    /// Whether somebody of these units may answer with it.
+    /// Whether an agent of these units may use it.
     #[must_use]
     pub fn is_for(&self, units: &[String]) -> bool {
         self.units.is_empty() || self.units.iter().any(|unit| units.contains(unit))
     }
 
-    /// Whether somebody who changes the texts of these units alone may change it.
+    /// Whether it belongs only to these units, so that their supervisor may change it.
     #[must_use]
     pub fn is_within(&self, units: &[String]) -> bool {
         !self.units.is_empty() && self.units.iter().all(|unit| units.contains(unit))
     }
 }
 
-/// Advice about a change that is applied all the same. `old` and `new` count the responses.
+/// A warning for a change that removes all responses. `old` and `new` are their numbers.
 #[must_use]
 pub fn removal_warning(old: usize, new: usize) -> Option<String> {
     let warning = || format!("the file has no responses, so all {old} existing responses were removed");

@@ -1,4 +1,4 @@
-//! Parses the responses document and reports every mistake with its line. Never opens a file.
+//! Parses the responses document and reports every mistake with its line.
 
 use std::collections::BTreeMap;
 
@@ -35,7 +35,7 @@ struct Entry {
     file: Option<String>,
 }
 
-/// One for everybody, or one for each language.
+/// One value for all languages, or one for each.
 #[derive(Deserialize)]
 #[serde(untagged, expecting = "must be a string, or one for each language such as `text.en = \"...\"`")]
 enum ByLanguage<T> {

@@ -1,4 +1,4 @@
-//! What a text of standard responses may say, what is found in it, and what a customer gets to read.
+//! Tests of parsing, searching, rendering and editing standard responses.
 
 use super::*;
 use crate::shard::api::Summary;
@@ -12,8 +12,8 @@ fn known(languages: &[&str]) -> Known {
 }
 
 #[test]
-fn the_demos_responses_are_found_by_what_one_types() {
-    let responses = read("demo", DEMO).expect("the demo's responses hold together");
+fn responses_are_found_by_shortcut_name_category_and_text() {
+    let responses = read("demo", DEMO).expect("the demo's responses are valid");
     let names = |typed: &str| {
         let found = find(&responses, &[], typed, (&known(&["en"]), 20)).found;
         found.into_iter().map(|found| found.name).collect::<Vec<_>>()
@@ -27,8 +27,8 @@ fn the_demos_responses_are_found_by_what_one_types() {
 }
 
 #[test]
-fn a_customer_reads_their_language_in_text_and_content() {
-    let responses = read("demo", DEMO).expect("the demo's responses hold together");
+fn text_and_content_use_the_customers_language() {
+    let responses = read("demo", DEMO).expect("the demo's responses are valid");
     let titles = |languages: &[&str]| {
         let found = find(&responses, &[], "del", (&known(languages), 1)).found.remove(0);
         let content = found.content.expect("a list");
@@ -43,7 +43,7 @@ fn a_customer_reads_their_language_in_text_and_content() {
 }
 
 #[test]
-fn what_people_typed_is_never_a_template() {
+fn customer_input_is_never_evaluated_as_a_template() {
     let text = "[response.a]\ntext = \"Dear {{ nick or 'customer' }}, {{ customer.order }}{{ contact.none.at.all }}.\"\n";
     let responses = read("a", text).expect("a response");
     let mut summary = summary();
@@ -106,7 +106,7 @@ fn mistakes_are_named_with_their_line() {
 }
 
 #[test]
-fn one_sees_the_responses_of_ones_units() {
+fn responses_are_filtered_by_unit() {
     let text = "[response.a]\ntext = \"x\"\nunits = [\"shop\"]\n[response.b]\ntext = \"x\"\n";
     let responses = read("f", text).expect("two responses");
     let count = |units: &[String]| find(&responses, units, "", (&Known::default(), 20)).found.len();
@@ -119,12 +119,12 @@ fn one_sees_the_responses_of_ones_units() {
 
 #[test]
 fn a_space_from_a_word_processor_is_named() {
-    let findings = read("f", "[response.a]\ntext =\u{a0}\"Hello\"\n").expect_err("it is no TOML").join("\n");
+    let findings = read("f", "[response.a]\ntext =\u{a0}\"Hello\"\n").expect_err("invalid TOML").join("\n");
     assert!(findings.starts_with("f:2:") && findings.contains("no-break space"), "{findings}");
 }
 
 #[test]
-fn an_edit_says_what_was_typed_however_the_file_is_written() {
+fn an_edit_round_trips_in_every_toml_style() {
     let typed = "\"\"\"\n[response.other]\ntext = ''' \\ ü";
     for text in [
         "",

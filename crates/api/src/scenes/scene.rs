@@ -1,7 +1,7 @@
-//! A scene as it is written: what is given, and what must be seen. Never plays it.
+//! Parses and writes scene files. A scene lists actions and the output that is expected from them.
 //!
 //! ```text
-//! scene  Who comes at night leaves an address
+//! scene  A customer leaves an email address at night
 //! begin  service=support at=2026-12-24T23:10 customer=Cora
 //!      > Service: Where may we write to you tomorrow?
 //! 0:20   Cora: cora@example.com
@@ -10,7 +10,7 @@
 
 use std::fmt::Write as _;
 
-/// Several lines that were said stand in one.
+/// Represents a line break within one line of a scene.
 const BREAK: &str = " ⏎ ";
 
 /// One line of a scene.
@@ -18,33 +18,31 @@ const BREAK: &str = " ⏎ ";
 pub struct Line {
     /// Its number in the file, from 1.
     pub number: usize,
-    /// Milliseconds from the beginning, where it says so.
+    /// Milliseconds since the start, if the line has a time.
     pub at: Option<u64>,
-    /// What it is.
     pub what: What,
 }
 
-/// What a line is.
+/// The content of a line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum What {
-    /// Somebody does something; empty lets time pass.
+    /// An action. An empty one only advances the clock.
     Given(String),
-    /// This must be seen.
+    /// Expected output.
     Seen(String),
 }
 
 /// One scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scene {
-    /// What it shows.
     pub title: String,
-    /// `key=value` of the line `begin`.
+    /// The `key=value` pairs of the `begin` line.
     pub begin: Vec<(String, String)>,
-    /// Where that stands.
+    /// The line number of its title.
     pub number: usize,
-    /// What follows.
+    /// The lines after `begin`.
     pub lines: Vec<Line>,
-    /// Comments above it, as they are.
+    /// The comments above it, verbatim.
     comments: Vec<String>,
 }
 
@@ -55,10 +53,10 @@ impl Scene {
     }
 }
 
-/// Reads all scenes of a file.
+/// Parses all scenes of a file.
 ///
 /// # Errors
-/// The first line that is none, with what to write.
+/// A line is invalid. The error has its number and the expected form.
 pub fn read(text: &str) -> Result<Vec<Scene>, String> {
     let (mut scenes, mut comments): (Vec<Scene>, Vec<String>) = (Vec::new(), Vec::new());
     for (index, line) in text.lines().enumerate() {
@@ -88,7 +86,7 @@ fn after_keyword<'a>(line: &'a str, keyword: &str) -> Option<&'a str> {
     line.strip_prefix(keyword).filter(|rest| rest.starts_with(char::is_whitespace))
 }
 
-/// `key=value` with quotes around what has spaces.
+/// Parses `key=value` pairs. A value with spaces must be in double quotes.
 pub fn pairs(text: &str) -> Result<Vec<(String, String)>, String> {
     let (mut pairs, mut rest) = (Vec::new(), text.trim());
     while !rest.is_empty() {
@@ -141,17 +139,17 @@ pub fn stamp(millis: u64) -> String {
     }
 }
 
-/// What was said, in one line.
+/// Puts a text on one line, replacing its line breaks with a marker.
 pub fn flat(text: &str) -> String {
     text.trim().replace('\n', BREAK)
 }
 
-/// One line as it was said.
+/// Restores the line breaks that [`flat`] replaced.
 pub fn unfold(text: &str) -> String {
     text.replace(BREAK, "\n")
 }
 
-/// Scenes as they are written.
+/// Formats scenes as a file.
 pub fn write(scenes: &[Scene]) -> String {
     let mut text = String::new();
     for scene in scenes {
@@ -185,7 +183,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_read_is_written_again() {
+    fn a_scene_file_round_trips() {
         let text = "# Night\nscene  Who comes at night\nbegin  service=support at=2026-12-24T23:10 customer=\"Cora B\"\n       > Service: Hello\n0:20     Cora: hi\n1:20   > closed flow\n";
         let scenes = read(text).expect("these are scenes");
         assert_eq!(write(&scenes), text);

@@ -1,5 +1,5 @@
-//! Lists of records as CSV, for people with a spreadsheet and for programs. A cell that a spreadsheet would take for a formula gets an
-//! apostrophe before it, because the words in it may be a customer's; however the spreadsheet cuts its cells.
+//! Record lists as CSV. Cells can contain customer input, so any that a spreadsheet could evaluate as a
+//! formula gets a leading apostrophe, whichever separator the spreadsheet uses.
 
 pub use holdfast_reports::table::csv::{MARK, SEPARATORS};
 use holdfast_reports::table::csv::{formulas, guard};
@@ -25,7 +25,7 @@ const COLUMNS: [&str; 13] = [
     "contact_id",
 ];
 
-/// Some records as lines; the first ones with the names of the columns above them.
+/// Formats records as CSV rows. With `first`, the header row precedes them.
 #[must_use]
 pub fn write(heads: &[(SessionId, Head)], separator: u8, first: bool) -> Vec<u8> {
     let mut out = csv::WriterBuilder::new().delimiter(separator).from_writer(Vec::new());
@@ -59,11 +59,11 @@ fn cells(session: SessionId, head: &Head) -> Vec<String> {
     cells.into_iter().chain([contact(head), contact_id.to_string()]).collect()
 }
 
-/// The person's attributes as JSON, which has a way to write any character without showing it to the spreadsheet.
+/// The contact attributes as JSON. Characters that could start a formula are written as Unicode escapes.
 fn contact(head: &Head) -> String {
     let mut json = serde_json::to_string(&head.contact).unwrap_or_default();
-    for (at, letter) in formulas(&json).into_iter().rev() {
-        json.replace_range(at..at + letter.len_utf8(), &format!("\\u{:04x}", u32::from(letter)));
+    for (at, character) in formulas(&json).into_iter().rev() {
+        json.replace_range(at..at + character.len_utf8(), &format!("\\u{:04x}", u32::from(character)));
     }
     json
 }

@@ -1,5 +1,5 @@
-//! Transcripts: a session's events as one reader may see them, streamed page by page, so that 100,000 events never are in
-//! memory at once. JSON or the XML of classic chat servers. Never decides what the reader may see.
+//! Writes a session's transcript as JSON or as the XML of classic chat servers. It is streamed page by page,
+//! so that a long one is never in memory at once. The session's owner decides which events the reader sees.
 
 pub mod csv;
 pub mod xml;
@@ -34,7 +34,7 @@ use crate::types::{Seq, SessionId};
 const PAGE_RETRIES: usize = 5;
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
 
-/// The form that a reader wants.
+/// The format of a transcript.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// `{"session":…,"state":…,"events":[…]}`.
@@ -43,15 +43,15 @@ pub enum Format {
     Xml,
 }
 
-/// The form that a request asks for.
+/// The format that a request asks for, in the parameter `format` or the `Accept` header.
 pub fn format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
     let accept = headers.get(header::ACCEPT).and_then(|value| value.to_str().ok()).unwrap_or_default();
-    let usual = if accept.contains("/xml") { Format::Xml } else { Format::Json };
-    Ok(params.choice("format", &[("json", Format::Json), ("xml", Format::Xml)])?.unwrap_or(usual))
+    let fallback = if accept.contains("/xml") { Format::Xml } else { Format::Json };
+    Ok(params.choice("format", &[("json", Format::Json), ("xml", Format::Xml)])?.unwrap_or(fallback))
 }
 
-/// Answers with the whole transcript. The first page is fetched before the status is sent, so that refusals are proper
-/// ones; a later failure breaks the body off, which every client notices.
+/// Responds with the whole transcript. The first page is fetched before the status is sent, so that a
+/// rejection gets a proper error response. A later failure aborts the body, which clients detect.
 pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
     let first = shared.sessions().page(reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
     let first = paging::fit(first);
@@ -152,7 +152,7 @@ enum Form {
 }
 
 impl Writer {
-    /// A writer in one form; `first` is the page that the transcript begins with.
+    /// A writer for this format. `first` is the transcript's first page.
     #[must_use]
     pub fn new(format: Format, session: SessionId, staff: bool, first: &EventPage) -> Self {
         let form = match format {
@@ -170,7 +170,7 @@ impl Writer {
                 if !first {
                     out.push(b',');
                 }
-                // A Vec takes everything, and an event always is JSON.
+                // Writing to a `Vec` cannot fail, and every event serializes.
                 let _ = serde_json::to_writer(out, &EventJson::new(event, self.staff));
             }
             Form::Xml(xml) => xml.event(out, event, self.staff),
@@ -186,7 +186,7 @@ impl Writer {
         }
     }
 
-    /// Writes what precedes the first event, once; whether that was now.
+    /// Writes the opening of the document if it is not written yet, and returns whether this call wrote it.
     fn start(&mut self, out: &mut Vec<u8>) -> bool {
         if std::mem::replace(&mut self.started, true) {
             return false;

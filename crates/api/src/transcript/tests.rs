@@ -1,4 +1,4 @@
-//! What goes in comes out: every script, byte for byte, through a real XML parser and a real CSV parser.
+//! Tests that text in every writing system round-trips unchanged through real XML and CSV parsers.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -115,13 +115,13 @@ fn a_customers_xml_has_no_sign_in_names() {
 }
 
 #[test]
-fn what_xml_cannot_hold_is_replaced() {
+fn characters_that_are_invalid_in_xml_are_replaced() {
     let xml = write(Format::Xml, false, &[event(1, 1, EventKind::message("a\u{ffff}b"))]);
     assert_eq!(texts(&xml, "msgText"), ["a\u{fffd}b"]);
 }
 
 #[test]
-fn an_empty_transcript_is_whole_too() {
+fn an_empty_transcript_is_well_formed() {
     assert!(write(Format::Xml, false, &[]).ends_with("</chatTranscript>\n"));
     assert!(serde_json::from_str::<serde_json::Value>(&write(Format::Json, false, &[])).is_ok());
 }
@@ -162,7 +162,7 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
 }
 
 #[test]
-fn csv_runs_no_formula_and_keeps_commas_and_lines() {
+fn csv_escapes_formulas_and_keeps_commas_and_line_breaks() {
     for (_, separator) in csv::SEPARATORS {
         let head = head("=HYPERLINK(\"http://x\")", "+1", "a,\"b\"\nc; d\te");
         let bytes = csv::write(&[(SessionId([1; 16]), head)], separator, true);
@@ -175,9 +175,10 @@ fn csv_runs_no_formula_and_keeps_commas_and_lines() {
     }
 }
 
-/// Which separator a spreadsheet takes is for its country to say, and quotes hold only for the one that was written.
+/// A spreadsheet picks its separator by locale, and quoting protects a cell only if that is the one that was
+/// written.
 #[test]
-fn no_cell_becomes_a_formula_however_it_is_cut() {
+fn no_cell_becomes_a_formula_with_any_separator() {
     for typed in ["=1+1", "x;=1+1", "x\t@SUM(A1)", "x, -2", "x\r\n+3", "＝1+1", "\t=1", "a;b;  =c"] {
         for (_, written) in csv::SEPARATORS {
             let bytes = csv::write(&[(SessionId([1; 16]), head(typed, typed, typed))], written, false);

@@ -1,5 +1,5 @@
-//! Plays a scene: the real machine of a conversation, with the configuration as it is, against a clock that jumps. Agents and queues answer as
-//! the scene says. Never opens a socket or a file.
+//! Runs a scene against the real conversation state machine and configuration, on a simulated clock. The
+//! scene supplies the behavior of agents and queues. Performs no I/O.
 
 mod agents;
 mod contact;
@@ -23,21 +23,21 @@ use crate::session::outbound::OutboundRequest;
 use crate::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
 use crate::types::{Audience, MessageId, PartyId, Role, SessionId, Time};
 
-/// Wake-ups between two lines; past it something goes round in circles.
+/// The most timer wake-ups between two lines, which stops a flow that loops.
 const WAKES_MAX: usize = 10_000;
 
-/// What was seen, and when, in milliseconds from the beginning.
+/// An observed line, with its time in milliseconds since the start.
 pub type Seen = (u64, String);
 
-/// What came of a scene.
+/// The result of running a scene.
 pub struct Played {
-    /// Its lines, with what was seen where the scene has its own.
+    /// The scene's lines, with the observed output in place of the expected output.
     pub lines: Vec<Line>,
     /// The steps that were entered, by flow and name.
     pub steps: BTreeSet<(String, String)>,
 }
 
-/// How the scene says that queues are.
+/// The simulated queues: how many customers wait in each, and whether it is staffed.
 #[derive(Debug, Default)]
 struct World(BTreeMap<String, (u32, bool)>);
 
@@ -60,17 +60,17 @@ struct Play<'a> {
     nicks: BTreeMap<PartyId, String>,
     seen: Vec<Seen>,
     steps: BTreeSet<(String, String)>,
-    /// What is asked of a system outside, once that was shown.
-    asked_outside: Option<OutboundId>,
+    /// The last outbound request that was added to the output.
+    last_outbound: Option<OutboundId>,
     contact: Contact,
     events: Vec<Event>,
     template_errors: BTreeSet<String>,
 }
 
-/// Plays a scene to its last line.
+/// Runs a scene to its last line.
 ///
 /// # Errors
-/// A line that cannot be done, with its number.
+/// A line cannot be performed. The error starts with its number.
 pub fn play(center: &Center, scene: &Scene) -> Result<Played, String> {
     let at_line = |number: usize| move |why: String| format!("{number}: {why}");
     let mut play = Play::begin(center, scene).map_err(at_line(scene.number))?;
@@ -123,7 +123,7 @@ impl<'a> Play<'a> {
             nicks: BTreeMap::new(),
             seen: Vec::new(),
             steps: BTreeSet::new(),
-            asked_outside: None,
+            last_outbound: None,
             events: Vec::new(),
             template_errors: BTreeSet::new(),
             contact: Contact::at_begin(center, scene)?,
@@ -158,7 +158,7 @@ impl<'a> Play<'a> {
         Ok(play)
     }
 
-    /// `5` wait in a queue, or `nobody` is signed in for it.
+    /// Sets a queue's state: a number of waiting customers, or `nobody` if no agent is signed in.
     fn queue(&mut self, queue: &str, how: &str) -> Result<(), String> {
         if !self.center.queues.contains_key(queue) {
             return Err(format!("there is no queue `{queue}`"));
@@ -189,7 +189,7 @@ impl<'a> Play<'a> {
         }
     }
 
-    /// Lets time pass, with every wake-up at its time.
+    /// Advances the clock, and fires each timer at its deadline.
     fn pass(&mut self, until: u64) {
         let until = self.began.plus(until);
         for _ in 0..WAKES_MAX {
@@ -234,7 +234,7 @@ impl<'a> Play<'a> {
         self.settle()
     }
 
-    /// Agents' journals answer at once.
+    /// Completes the session's pending effects. The simulated agents' journals respond immediately.
     fn settle(&mut self) -> Result<(), String> {
         if let Some(covers) = self.session.pending_identification() {
             return self.identify(covers);
@@ -245,9 +245,9 @@ impl<'a> Play<'a> {
                     self.input(&Input::Agent(FromAgent::Done { reservation, errand }))?;
                 }
                 Effect::Invite { agent, invitation } => return self.offer_invitation(agent, invitation),
-                Effect::Outbound(asked) if self.asked_outside != Some(asked) => {
-                    self.asked_outside = Some(asked);
-                    self.show_asked(asked);
+                Effect::Outbound(asked) if self.last_outbound != Some(asked) => {
+                    self.last_outbound = Some(asked);
+                    self.show_outbound(asked);
                 }
                 _ => {}
             }
@@ -255,8 +255,8 @@ impl<'a> Play<'a> {
         Ok(())
     }
 
-    /// What a system outside is sent.
-    fn show_asked(&mut self, asked: OutboundId) {
+    /// Adds an outbound request to the output.
+    fn show_outbound(&mut self, asked: OutboundId) {
         let line = match self.session.outbound_request(asked, &self.rules(), self.now) {
             Some((OutboundRequest::Call { name, data, .. }, _)) => {
                 let data: Vec<_> = data.iter().map(|(key, value)| format!("{key}={}", flat(value))).collect();
@@ -270,13 +270,13 @@ impl<'a> Play<'a> {
         self.seen.push((self.now.since(self.began), line));
     }
 
-    /// Whether a line is an answer of a bot that has a turn.
+    /// Whether a line is a bot's response.
     fn is_answer(&self, what: &str) -> bool {
         let who = what.split([':', ' ']).next().unwrap_or_default();
         self.center.bots.contains_key(who)
     }
 
-    /// A turn for which a bot has no line is answered with nothing.
+    /// Gives an empty response to bot turns for which the scene has no line.
     fn skip_turns(&mut self) -> Result<(), String> {
         while let Some(OutboundId::Turn(party, seq)) = self.open() {
             self.ask(Actor::System, Act::Turn { party, seq, acts: Vec::new(), done: None })?;
@@ -284,7 +284,7 @@ impl<'a> Play<'a> {
         Ok(())
     }
 
-    /// What is asked of a system outside now.
+    /// The pending outbound request.
     fn open(&self) -> Option<OutboundId> {
         self.session.effects().into_iter().find_map(|effect| match effect.what {
             Effect::Outbound(asked) => Some(asked),
@@ -292,18 +292,19 @@ impl<'a> Play<'a> {
         })
     }
 
-    /// `faq: words => result`, `crm answers system.tier=gold`, `crm refuses`.
-    fn outside(&mut self, who: &str, rest: &str) -> Result<(), String> {
+    /// Applies the response of an external system: `faq: words => result`, `crm answers system.tier=gold` or
+    /// `crm refuses`.
+    fn respond_externally(&mut self, who: &str, rest: &str) -> Result<(), String> {
         let open = self.open().ok_or_else(|| format!("no request to `{who}` is pending"))?;
         let act = match open {
             OutboundId::Turn(party, seq) => {
-                let said = rest.strip_prefix(':').ok_or("expected `NAME: words => result`")?;
-                let (said, done) = match said.split_once("=>") {
-                    Some((said, done)) => (said, Some(done.trim().to_owned())),
-                    None => (said, None),
+                let reply = rest.strip_prefix(':').ok_or("expected `NAME: words => result`")?;
+                let (reply, done) = match reply.split_once("=>") {
+                    Some((reply, done)) => (reply, Some(done.trim().to_owned())),
+                    None => (reply, None),
                 };
-                let said = unfold(said.trim());
-                let acts = if said.is_empty() { Vec::new() } else { vec![BotAct::Say(said)] };
+                let reply = unfold(reply.trim());
+                let acts = if reply.is_empty() { Vec::new() } else { vec![BotAct::Say(reply)] };
                 Act::Turn { party, seq, acts, done }
             }
             OutboundId::Step(seq) => {
@@ -320,17 +321,17 @@ impl<'a> Play<'a> {
         self.ask(Actor::System, act)
     }
 
-    /// `NICK: words`, `NICK leaves`, or what an agent does.
+    /// Performs one action: `NICK: words`, `NICK leaves`, or an agent's command.
     fn act(&mut self, what: &str) -> Result<(), String> {
         if what.is_empty() {
             return Ok(());
         }
         let name = what.split([':', ' ']).next().unwrap_or_default();
         let center = self.center;
-        let is_outside =
+        let is_external =
             center.bots.contains_key(name) || center.webhooks.contains_key(name) || name == "mail";
-        if is_outside {
-            return self.outside(name, &what[name.len()..]);
+        if is_external {
+            return self.respond_externally(name, &what[name.len()..]);
         }
         if let Some((who, text)) = what.split_once(": ")
             && let Some(by) = self.party(who)
@@ -352,7 +353,7 @@ impl<'a> Play<'a> {
         self.agent(agent.clone(), verb, rest)
     }
 
-    /// Somebody who is here, or was, by nickname.
+    /// A current or former participant, by nickname.
     fn party(&self, nick: &str) -> Option<Actor> {
         let found = self.nicks.iter().rev().find(|(_, known)| known.as_str() == nick);
         let (party, _) = found?;
@@ -361,7 +362,7 @@ impl<'a> Play<'a> {
         Some(agent.map_or(Actor::Party(*party), Actor::Staff))
     }
 
-    /// Notes what people would notice.
+    /// Adds an event to the output, if participants would notice it.
     fn note(&mut self, event: &Event) {
         let aside = if event.audience == Audience::All { "" } else { " (staff)" };
         let nick = match &event.by {
@@ -436,7 +437,7 @@ impl<'a> Play<'a> {
         here.map_or(self.session.phase() != Phase::Online, |(here, _)| person(here.role))
     }
 
-    /// What was seen since the last line.
+    /// Moves the output since the previous line into `lines`.
     fn show(&mut self, lines: &mut Vec<Line>, number: usize) {
         let seen = std::mem::take(&mut self.seen).into_iter();
         lines.extend(seen.map(|(at, what)| Line { number, at: Some(at), what: Written::Seen(what) }));
