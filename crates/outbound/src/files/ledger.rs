@@ -1,5 +1,6 @@
-//! Which copies of files are still to be looked after: those whose upload has no certain end yet, and those that a service keeps for a while
-//! only. Lists by day in the store of conversations, so that a sweep needs to list no bucket. Never holds a name.
+//! Lists the stored files that need later cleanup: uploads whose outcome is not known yet, and files with a
+//! retention period. The lists are kept by day in the conversation store, so that a sweep never has to list a
+//! bucket. They contain no file names.
 
 use bytes::Bytes;
 
@@ -13,34 +14,32 @@ use crate::types::{SessionId, Time};
 
 const DAY: u64 = 86_400_000;
 
-/// What a row is for.
+/// Why a file is listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Why {
-    /// The upload began; whether anybody names the copy is not known for certain.
+    /// The upload has started, and it is not known whether an event references the file.
     Begun,
-    /// Somebody names it, and it is deleted at that time.
+    /// An event references the file, which must be deleted at the entry's time.
     Until,
 }
 
-/// A row.
+/// An entry of the ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Noted {
-    /// Of which copy.
     pub copy: FileCopy,
-    /// When it began, or when it is deleted.
+    /// When the upload started, or when the file is due for deletion.
     pub at: Time,
-    /// What for.
     pub why: Why,
 }
 
-/// The lists.
+/// The lists of files that need cleanup.
 #[derive(Clone)]
 pub struct Ledger {
     rows: RetryingStore,
 }
 
 impl Ledger {
-    /// Lists in a store.
+    /// A ledger in this store.
     #[must_use]
     pub fn new(rows: RetryingStore) -> Self {
         Self { rows }
@@ -51,7 +50,8 @@ impl Ledger {
         self.put(&noted).await.map(|()| noted)
     }
 
-    /// The copy stays; `keep` says for how long, milliseconds.
+    /// Records that an event references the file. `keep` is its retention period in milliseconds, if it has
+    /// one.
     pub(super) async fn settle(&self, noted: &Noted, keep: Option<u64>) -> Result<(), FilesError> {
         if let Some(keep) = keep {
             self.put(&Noted { at: noted.at.plus(keep), why: Why::Until, ..*noted }).await?;
@@ -59,10 +59,10 @@ impl Ledger {
         self.forget(noted).await
     }
 
-    /// There is nothing left to look after.
+    /// Removes an entry.
     ///
     /// # Errors
-    /// The store gives no certain answer.
+    /// The outcome of the delete is unknown.
     pub async fn forget(&self, noted: &Noted) -> Result<(), FilesError> {
         self.delete_row(noted.place()).await
     }
@@ -75,7 +75,7 @@ impl Ledger {
             .await
     }
 
-    /// Hides a held copy, and postpones its deletion.
+    /// Hides a file that is under a legal hold, and postpones its deletion.
     pub(super) async fn hide(&self, noted: &Noted, until: Time) -> Result<(), FilesError> {
         self.put_row(hidden_place(noted.copy)).await?;
         let postponed = Noted { at: until, why: Why::Until, ..*noted };
@@ -90,7 +90,7 @@ impl Ledger {
         Ok(!self.rows.read(slice).await?.rows.is_empty())
     }
 
-    /// The copy is deleted, so nothing is left to hide.
+    /// Removes the marker that hid a file, once the file is deleted.
     pub(super) async fn forget_hidden(&self, copy: FileCopy) -> Result<(), FilesError> {
         self.delete_row(hidden_place(copy)).await
     }
@@ -106,7 +106,7 @@ impl Ledger {
             .await
     }
 
-    /// What is noted for the day in which `at` lies, up to that time.
+    /// The entries of the day that contains `at`, up to that time.
     pub(super) async fn due(&self, why: Why, at: Time) -> Result<Vec<Noted>, FilesError> {
         let mut from = Bytes::new();
         let mut all = Vec::new();
@@ -137,7 +137,7 @@ impl Noted {
     }
 }
 
-/// Each hidden copy has a partition of its own.
+/// The row that marks a file as hidden. Each has its own partition.
 fn hidden_place(FileCopy { session, key }: FileCopy) -> (Bytes, Bytes) {
     (index_partition("files:hidden", &format!("{session}/{key:032x}")), Bytes::from_static(&[0]))
 }

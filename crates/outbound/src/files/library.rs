@@ -1,5 +1,6 @@
-//! Files that belong to no conversation: those of standard responses. Each lies under the hash of its bytes and stays, for every version of the
-//! responses can be applied again. Never shown to anybody as it is: a conversation gets a copy.
+//! The files of standard responses, which belong to no conversation. Each is stored under the hash of its
+//! content and is never deleted, because any version of the responses can be restored. They are not served
+//! directly: a conversation gets a copy.
 
 use std::fmt;
 
@@ -9,31 +10,31 @@ use bytes::Bytes;
 use super::{FileCopy, Files, FilesError};
 use crate::types::SessionId;
 
-/// Names the bytes of such a file.
+/// Identifies a library file by its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LibraryId {
-    /// The first half of their SHA-256.
+    /// The first 128 bits of its SHA-256.
     hash: u128,
-    /// How many they are.
+    /// Its size.
     pub bytes: u64,
 }
 
 impl LibraryId {
-    /// Of these bytes.
+    /// The id of a file with this content.
     #[must_use]
     pub fn of(bytes: &[u8]) -> Self {
         let half = digest(&SHA256, bytes).as_ref().first_chunk().copied().unwrap_or_default();
         Self { hash: u128::from_be_bytes(half), bytes: bytes.len() as u64 }
     }
 
-    /// Reads what `Display` wrote.
+    /// Parses the `Display` form.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let (hash, bytes) = text.split_once('-')?;
         Some(Self { hash: u128::from_str_radix(hash, 16).ok()?, bytes: bytes.parse().ok()? })
     }
 
-    /// Where they lie: under an id that no conversation has.
+    /// Its location in the file store, under a session id that no conversation has.
     #[must_use]
     pub const fn copy(self) -> FileCopy {
         FileCopy { session: SessionId([0; 16]), key: self.hash }
@@ -47,11 +48,11 @@ impl fmt::Display for LibraryId {
 }
 
 impl Files {
-    /// Stores such a file. Writing it again is harmless, and checking first would need another S3 permission.
-    /// The ledger does not learn of it, so no sweep deletes it.
+    /// Stores a library file. Writing it again is harmless, and checking first would need another S3
+    /// permission. It is not entered in the ledger, so no sweep deletes it.
     ///
     /// # Errors
-    /// The file store does not take it.
+    /// The file store rejects the write.
     pub async fn add_to_library(&self, bytes: Bytes) -> Result<LibraryId, FilesError> {
         let id = LibraryId::of(&bytes);
         let mut writer = self.writer(id.copy());

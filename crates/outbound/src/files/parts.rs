@@ -1,5 +1,6 @@
-//! Files in the store of conversations, in parts of one mebibyte: what a cluster has without anybody setting anything up. They lie in the table
-//! of records under keys of their own, each written once; the event that names a file is the proof that all of them are there.
+//! Stores files in the conversation store, in parts of 1 MiB. This backend needs no setup. The parts are
+//! written once, to the records table under separate keys. A file's event is stored only after all of its
+//! parts.
 
 use std::ops::Range;
 
@@ -14,18 +15,18 @@ use crate::store::journal::claim::CONSTANT;
 use crate::store::journal::record::part_key;
 use crate::store::rows::{Mutation, Slice, Table};
 
-/// The byte in front of every part.
+/// The format version, which is the first byte of every part.
 const VERSION: u8 = 1;
-/// Where a small row stands that ends a file: whether one is there is asked often, and shall not cost a part.
+/// The part number of a small end marker. Frequent existence checks read it instead of a whole part.
 const END: u32 = u32::MAX;
 
-/// The files of a store.
+/// The file backend that uses the conversation store.
 #[derive(Clone)]
 pub struct Parts {
     rows: RetryingStore,
 }
 
-/// A copy on its way there.
+/// A file that is being written.
 pub struct PartWriter {
     rows: RetryingStore,
     copy: FileCopy,
@@ -110,7 +111,7 @@ impl PartWriter {
     }
 }
 
-/// `f`, the session and the key: journals begin with other letters.
+/// `f`, the session and the key. The keys of journals start with other bytes.
 fn partition(copy: FileCopy) -> Bytes {
     [b"f", &copy.session.0[..], &copy.key.to_be_bytes()].concat().into()
 }
@@ -141,7 +142,7 @@ mod tests {
     use crate::types::SessionId;
 
     #[tokio::test]
-    async fn a_file_in_parts_comes_back_from_any_byte_to_any_other() {
+    async fn any_byte_range_of_a_file_is_read_back() {
         let directory = tempfile::tempdir().unwrap();
         let rows = open(Options::new(directory.path())).unwrap();
         let parts = Parts::new(RetryingStore::new(rows, Real::start()));

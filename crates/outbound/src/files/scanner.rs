@@ -1,5 +1,5 @@
-//! Asks clamd whether a file is harmful, while it is uploaded: each part goes to the daemon beside the file store (`INSTREAM`). Never judges by
-//! itself, and never takes silence for an answer.
+//! Scans uploads for malware with clamd. Each part is streamed to the daemon (`INSTREAM`) while it is stored.
+//! A missing response is an error, and never counts as a clean result.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -15,104 +15,104 @@ use crate::runtime::Runtime;
 pub enum Daemon {
     /// `host:port`.
     Address(String),
-    /// A socket of this machine.
+    /// A Unix socket.
     Socket(std::path::PathBuf),
 }
 
 impl Daemon {
-    /// From `files.scanner`: a path is a socket.
+    /// Parses `files.scanner`. An absolute path is a Unix socket.
     #[must_use]
     pub fn parse(text: &str) -> Self {
         if text.starts_with('/') { Self::Socket(text.into()) } else { Self::Address(text.to_owned()) }
     }
 }
 
-/// A clamd.
+/// A clamd client.
 #[derive(Clone)]
 pub struct Scanner {
     daemon: Daemon,
     runtime: Arc<dyn Runtime>,
 }
 
-/// What it says of a file.
+/// The result of a scan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// Nothing was found.
     Clean,
-    /// It is harmful; the signature's name is for the log.
+    /// Malware was found. The signature's name is for the log.
     Harmful(String),
     /// It exceeds the named limit of clamd. Reported only with `AlertExceedsMax yes`; otherwise clamd says
     /// `OK`.
     Skipped(String),
 }
 
-/// The scanner gives no answer.
+/// The scanner is unavailable, or returned no verdict.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct ScannerAway(pub String);
 
-/// A connection to it.
-trait Talk: AsyncRead + AsyncWrite + Send + Unpin {}
-impl<T: AsyncRead + AsyncWrite + Send + Unpin> Talk for T {}
+/// A connection to the daemon.
+trait Connection: AsyncRead + AsyncWrite + Send + Unpin {}
+impl<T: AsyncRead + AsyncWrite + Send + Unpin> Connection for T {}
 
-/// One file under way.
+/// A scan in progress.
 pub struct Scan {
-    talk: Box<dyn Talk>,
+    connection: Box<dyn Connection>,
     runtime: Arc<dyn Runtime>,
 }
 
 impl Scanner {
-    /// A clamd there.
+    /// A client for this daemon.
     #[must_use]
     pub fn new(daemon: Daemon, runtime: Arc<dyn Runtime>) -> Self {
         Self { daemon, runtime }
     }
 
-    /// Begins with a file.
+    /// Starts the scan of one file.
     ///
     /// # Errors
-    /// The daemon is not there.
+    /// The daemon is unreachable.
     pub async fn begin(&self) -> Result<Scan, ScannerAway> {
         let opening = async {
-            let mut talk: Box<dyn Talk> = match &self.daemon {
+            let mut connection: Box<dyn Connection> = match &self.daemon {
                 Daemon::Address(address) => Box::new(TcpStream::connect(address).await?),
                 Daemon::Socket(path) => Box::new(UnixStream::connect(path).await?),
             };
-            talk.write_all(b"zINSTREAM\0").await?;
-            Ok(talk)
+            connection.write_all(b"zINSTREAM\0").await?;
+            Ok(connection)
         };
-        let talk = within(&self.runtime, limits::FILES_WITHIN, opening).await?;
-        Ok(Scan { talk, runtime: self.runtime.clone() })
+        let connection = within(&self.runtime, limits::FILES_WITHIN, opening).await?;
+        Ok(Scan { connection, runtime: self.runtime.clone() })
     }
 }
 
 impl Scan {
-    /// Shows it the next part.
+    /// Sends the next part of the file.
     ///
     /// # Errors
-    /// The daemon has gone, or takes no file of that size.
+    /// The connection is lost, or the file exceeds the daemon's size limit.
     pub async fn show(&mut self, bytes: &[u8]) -> Result<(), ScannerAway> {
         if bytes.is_empty() {
             return Ok(());
         }
         let length = u32::try_from(bytes.len()).map_err(|_| ScannerAway("the part is too large".into()))?;
-        let showing = async {
-            self.talk.write_all(&length.to_be_bytes()).await?;
-            self.talk.write_all(bytes).await
+        let sending = async {
+            self.connection.write_all(&length.to_be_bytes()).await?;
+            self.connection.write_all(bytes).await
         };
-        within(&self.runtime, limits::FILES_WITHIN, showing).await
+        within(&self.runtime, limits::FILES_WITHIN, sending).await
     }
 
-    /// What it says of the whole.
+    /// Ends the file, and waits for the result.
     ///
     /// # Errors
-    /// It says nothing that is a verdict.
+    /// The daemon does not respond with a verdict.
     pub async fn verdict(mut self) -> Result<Verdict, ScannerAway> {
         let asking = async {
-            self.talk.write_all(&[0; 4]).await?;
-            self.talk.flush().await?;
+            self.connection.write_all(&[0; 4]).await?;
+            self.connection.flush().await?;
             let mut answer = Vec::new();
-            self.talk.take(4_096).read_to_end(&mut answer).await?;
+            self.connection.take(4_096).read_to_end(&mut answer).await?;
             Ok(answer)
         };
         let answer = within(&self.runtime, limits::SCAN_WITHIN, asking).await?;
@@ -123,15 +123,15 @@ impl Scan {
 /// Parses a response of clamd.
 ///
 /// # Errors
-/// It is no verdict.
+/// The response is not a verdict.
 pub fn read(answer: &str) -> Result<Verdict, ScannerAway> {
-    let said = answer.trim_end_matches(['\0', '\n']);
-    let verdict = said.strip_prefix("stream: ").unwrap_or(said);
+    let line = answer.trim_end_matches(['\0', '\n']);
+    let verdict = line.strip_prefix("stream: ").unwrap_or(line);
     match verdict.strip_suffix(" FOUND") {
         Some(name) if name.starts_with("Heuristics.Limits.Exceeded") => Ok(Verdict::Skipped(name.to_owned())),
         Some(name) => Ok(Verdict::Harmful(name.to_owned())),
         None if verdict == "OK" => Ok(Verdict::Clean),
-        None => Err(ScannerAway(format!("unexpected response from clamd: {said:?}"))),
+        None => Err(ScannerAway(format!("unexpected response from clamd: {line:?}"))),
     }
 }
 
@@ -151,7 +151,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_verdict_is_one() {
+    fn a_response_without_a_verdict_is_an_error() {
         assert_eq!(read("stream: OK\0"), Ok(Verdict::Clean));
         assert_eq!(
             read("stream: Holdfast.Test.UNOFFICIAL FOUND\0"),

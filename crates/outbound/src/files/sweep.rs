@@ -1,5 +1,5 @@
-//! Deletes copies that nobody names, and those whose time is over. After an answer that was never heard an event may still name a copy, so it is
-//! asked of the session itself, and not before a day has passed. Whatever it does may be done twice.
+//! Deletes orphaned and expired files. An upload whose outcome was unknown may still be referenced by an
+//! event, so the sweep waits a day and then checks the session's events. Every step is idempotent.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,29 +18,29 @@ use crate::types::{MessageId, Seq, Time};
 
 const DAY: u64 = 86_400_000;
 
-/// What sweeps.
+/// The job that cleans up the file store.
 pub struct Sweeper {
     files: Files,
     router: Arc<dyn StaffRouter>,
     runtime: Arc<dyn Runtime>,
 }
 
-/// What a session says of a copy.
-enum Named {
-    /// This event shares it.
+/// Whether a session references a file.
+enum Reference {
+    /// This event shares the file.
     By(Seq),
-    /// No event does, or it was deleted.
+    /// No event shares the file, or it was deleted.
     Nowhere,
 }
 
 impl Sweeper {
-    /// Sweeps this file store.
+    /// A sweeper for this file store.
     #[must_use]
     pub fn new(files: Files, router: Arc<dyn StaffRouter>, runtime: Arc<dyn Runtime>) -> Self {
         Self { files, router, runtime }
     }
 
-    /// Sweeps from time to time, on one node of a cluster.
+    /// Sweeps periodically. In a cluster, only one node does the work.
     pub async fn run(self) {
         loop {
             self.runtime.sleep(Duration::from_millis(limits::SWEEP_EVERY)).await;
@@ -54,14 +54,14 @@ impl Sweeper {
         }
     }
 
-    /// Looks after everything that is due. What cannot be asked now is left for the next time.
+    /// Processes all entries that are due. One that fails is retried in the next sweep.
     ///
     /// # Errors
-    /// The lists cannot be read.
+    /// The ledger cannot be read.
     pub async fn sweep(&self, now: Time) -> Result<(), FilesError> {
         for (why, last) in [(Why::Begun, now.0.saturating_sub(limits::FILE_ORPHANED)), (Why::Until, now.0)] {
             for back in 0..limits::SWEEP_DAYS.min(last / DAY + 1) {
-                // Of an earlier day all of it.
+                // Earlier days are swept to their end.
                 let end = if back == 0 { last } else { (last / DAY - back + 1) * DAY - 1 };
                 self.sweep_day(why, Time(end), now).await?;
             }
@@ -71,36 +71,36 @@ impl Sweeper {
 
     async fn sweep_day(&self, why: Why, end: Time, now: Time) -> Result<(), FilesError> {
         for noted in self.files.ledger.due(why, end).await? {
-            if let Err(error) = self.look_after(&noted, now).await {
+            if let Err(error) = self.process(&noted, now).await {
                 tracing::warn!(session = %noted.copy.session, %error, "cleanup of a file failed and will be retried");
             }
         }
         Ok(())
     }
 
-    async fn look_after(&self, noted: &Noted, now: Time) -> Result<(), FilesError> {
+    async fn process(&self, noted: &Noted, now: Time) -> Result<(), FilesError> {
         let unknown = |error: RequestError| FilesError::Away(error.to_string());
-        match (self.named(noted.copy).await.map_err(unknown)?, noted.why) {
-            (Named::By(_), Why::Begun) => {
+        match (self.find_reference(noted.copy).await.map_err(unknown)?, noted.why) {
+            (Reference::By(_), Why::Begun) => {
                 let keep = self.keep(noted.copy).await.map_err(unknown)?;
                 return self.files.ledger.settle(noted, keep).await;
             }
-            (Named::By(seq), Why::Until) => {
-                self.tell(noted.copy, seq).await.map_err(unknown)?;
+            (Reference::By(seq), Why::Until) => {
+                self.record_deletion(noted.copy, seq).await.map_err(unknown)?;
                 metrics::files().over.inc();
             }
-            (Named::Nowhere, _) => metrics::files().orphaned.inc(),
+            (Reference::Nowhere, _) => metrics::files().orphaned.inc(),
         }
         self.files.retire(noted, now).await
     }
 
-    /// The event that shares a copy. All events are read: only then it is certain that there is none.
-    async fn named(&self, copy: FileCopy) -> Result<Named, RequestError> {
-        let (mut from, mut found) = (Seq(0), Named::Nowhere);
+    /// Finds the event that shares a file. Only reading all events proves that there is none.
+    async fn find_reference(&self, copy: FileCopy) -> Result<Reference, RequestError> {
+        let (mut from, mut found) = (Seq(0), Reference::Nowhere);
         loop {
             let page = match self.router.page(system(), copy.session, from, limits::PAGE_EVENTS).await {
                 Err(RequestError::Refused(Refusal::NoSession | Refusal::Erased)) => {
-                    return Ok(Named::Nowhere);
+                    return Ok(Reference::Nowhere);
                 }
                 page => page?,
             };
@@ -109,10 +109,11 @@ impl Sweeper {
                     EventKind::Notice(Notice::File { file, .. })
                         if FileId::parse(file).is_some_and(|id| id.key == copy.key) =>
                     {
-                        found = Named::By(event.seq);
+                        found = Reference::By(event.seq);
                     }
-                    EventKind::FileGone { file, .. } if matches!(found, Named::By(seq) if seq == *file) => {
-                        return Ok(Named::Nowhere);
+                    EventKind::FileGone { file, .. } if matches!(found, Reference::By(seq) if seq == *file) =>
+                    {
+                        return Ok(Reference::Nowhere);
                     }
                     _ => {}
                 }
@@ -131,8 +132,8 @@ impl Sweeper {
         Ok(center.services.get(&head.service).and_then(|service| service.files.as_ref()?.keep))
     }
 
-    /// The conversation hears that the file is gone, if anything can still be said in it.
-    async fn tell(&self, copy: FileCopy, file: Seq) -> Result<(), RequestError> {
+    /// Records the file's deletion in its conversation, if that still accepts events.
+    async fn record_deletion(&self, copy: FileCopy, file: Seq) -> Result<(), RequestError> {
         let id = MessageId(format!("gone-{:032x}", copy.key));
         let ask = ActRequest { by: Actor::System, id, after: Some(file), act: Act::RemoveFile { file } };
         match self.router.ask(system(), copy.session, ask).await {

@@ -1,4 +1,5 @@
-//! Sweeping, on a real store with real sessions: what somebody names stays, for as long as the service says.
+//! Tests the sweep with a real store and sessions: a referenced file stays for the service's retention
+//! period.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -52,7 +53,7 @@ async fn ask(router: &dyn StaffRouter, id: &str, act: Act) {
     let by = Actor::Party(PartyId(1));
     let who = Principal { by: by.clone(), roles: Vec::new(), units: Vec::new() };
     let ask = ActRequest { by, id: MessageId(id.into()), after: None, act };
-    router.ask(who, SESSION, ask).await.expect("taken");
+    router.ask(who, SESSION, ask).await.expect("accepted");
 }
 
 async fn written(files: &Files) -> Upload {
@@ -63,7 +64,7 @@ async fn written(files: &Files) -> Upload {
 }
 
 #[tokio::test]
-async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
+async fn only_orphaned_and_expired_files_are_swept() {
     let directory = tempfile::tempdir().expect("a directory");
     let (runtime, rows) = (Real::start(), open(Options::new(directory.path())).expect("a store"));
     let shards = holdfast_shard::start(runtime.clone(), rows.clone(), limits::SHARDS).await.expect("shards");
@@ -88,7 +89,7 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
     let backend = FileBackend::directory(&directory.path().join("files")).expect("a backend");
     let holds = Arc::new(TestHolds(Mutex::new(Ok(false))));
     let files = Files::new(runtime.clone(), (backend, Ledger::new(rows)), None, holds.clone());
-    // The process ended before it knew whether the first was named, and before the second was.
+    // The process ended before it learned that the first file was shared, and before it shared the second.
     let (named, forgotten) = (written(&files).await.copy, written(&files).await.copy);
     let file = FileId { key: named.key, sha256: [0; 32], scanned: false }.to_string();
     let notice = Notice::File { file, name: "a".into(), bytes: 1, mime: "text/plain".into(), meta: None };
@@ -96,13 +97,13 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
 
     let sweeper = Sweeper::new(files.clone(), router.clone(), runtime.clone());
     let now = runtime.now();
-    let there = async || (files.has(named).await, files.has(forgotten).await);
+    let exist = async || (files.has(named).await, files.has(forgotten).await);
     sweeper.sweep(now.plus(DAY / 2)).await.expect("swept");
-    assert_eq!(there().await, (Ok(true), Ok(true)), "it may still be named");
+    assert_eq!(exist().await, (Ok(true), Ok(true)), "an event may still reference it");
     sweeper.sweep(now.plus(DAY + DAY / 2)).await.expect("swept");
-    assert_eq!(there().await, (Ok(true), Ok(false)));
+    assert_eq!(exist().await, (Ok(true), Ok(false)));
     sweeper.sweep(now.plus(29 * DAY)).await.expect("swept");
-    assert_eq!(there().await, (Ok(true), Ok(false)));
+    assert_eq!(exist().await, (Ok(true), Ok(false)));
     for (state, is_available) in [(Err(ReadError("unavailable".into())), true), (Ok(true), false)] {
         *holds.0.lock() = state;
         sweeper.sweep(now.plus(31 * DAY)).await.expect("swept");
@@ -110,16 +111,19 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
     }
     *holds.0.lock() = Ok(false);
     sweeper.sweep(now.plus(32 * DAY)).await.expect("swept");
-    assert_eq!(there().await, (Ok(false), Ok(false)));
+    assert_eq!(exist().await, (Ok(false), Ok(false)));
     let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
     let page = router.page(system, SESSION, Seq(0), 500).await.expect("a page");
-    assert!(page.events.iter().any(|event| matches!(event.what, EventKind::FileGone { .. })), "it is told");
+    assert!(
+        page.events.iter().any(|event| matches!(event.what, EventKind::FileGone { .. })),
+        "no deletion event"
+    );
 
     let unfinished = written(&files).await.copy;
     router.eraser().stop(SESSION).await.expect("stopped");
     // This node has no access to its files, so the erasure ends after the marker.
     assert!(router.eraser().erase(crate::types::JournalId::Session(SESSION)).await.is_err());
     sweeper.sweep(now.plus(2 * DAY)).await.expect("swept");
-    assert_eq!(files.has(unfinished).await, Ok(false), "an erased conversation names no file");
+    assert_eq!(files.has(unfinished).await, Ok(false), "an erased conversation references no file");
     shards.stop(Duration::from_secs(5)).await;
 }

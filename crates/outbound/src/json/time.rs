@@ -1,4 +1,5 @@
-//! Times on the wire: RFC 3339, UTC, milliseconds. Written by hand because each event and each answer has one.
+//! Timestamps in the API: RFC 3339 in UTC, with milliseconds. Formatting is handwritten for speed, because
+//! every event and response has one.
 
 use jiff::tz::TimeZone;
 use serde::{Serialize, Serializer};
@@ -7,7 +8,7 @@ use utoipa::ToSchema;
 use crate::types::Time;
 
 const DAY: u64 = 86_400_000;
-/// 9999-12-31T23:59:59.999Z, the last moment that the form can hold.
+/// 9999-12-31T23:59:59.999Z, the latest time that the format can represent.
 const LAST: u64 = 253_402_300_799_999;
 
 /// A time in RFC 3339 format, in UTC with milliseconds.
@@ -16,7 +17,7 @@ const LAST: u64 = 253_402_300_799_999;
 pub struct Moment(pub Time);
 
 impl Moment {
-    /// The 24 characters.
+    /// The timestamp as 24 ASCII characters.
     #[must_use]
     pub fn text(self) -> [u8; 24] {
         let millis = self.0.0.min(LAST);
@@ -46,14 +47,15 @@ impl Serialize for Moment {
     }
 }
 
-/// Reads a time as people and programs write it: RFC 3339 with any offset, a space for the `T`, without seconds. Without an offset it is UTC, as
-/// every time here is. A day alone is its beginning. `None` for anything else and for times before 1970.
+/// Parses RFC 3339 leniently: a space may replace the `T`, and seconds and the offset are optional. The
+/// default offset is UTC, and a date alone means the start of that day. `None` for invalid input and for
+/// times before 1970.
 #[must_use]
 pub fn parse(text: &str) -> Option<Time> {
     parse_in(text, &TimeZone::UTC, false)
 }
 
-/// The same, but that a day alone is its end.
+/// Like [`parse`], but a date alone means the end of that day.
 #[must_use]
 pub fn parse_end(text: &str) -> Option<Time> {
     parse_in(text, &TimeZone::UTC, true)

@@ -1,4 +1,4 @@
-//! Recognizes text in UTF-8, UTF-16 and legacy encodings. Never decodes it.
+//! Recognizes text in UTF-8, UTF-16 and legacy encodings.
 
 use super::UNKNOWN;
 
