@@ -9,7 +9,7 @@ pub(super) struct Clock {
     began: Instant,
 }
 
-#[expect(clippy::disallowed_methods, reason = "this is the tools' one door")]
+#[expect(clippy::disallowed_methods, reason = "the tools' only access to time and tasks")]
 impl Clock {
     /// Starts the clock at zero.
     pub fn start() -> Self {

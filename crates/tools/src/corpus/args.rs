@@ -1,4 +1,4 @@
-//! The command line of `holdfast corpus`. Never converts by itself.
+//! The command line of `holdfast corpus`.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -27,10 +27,10 @@ pub enum CorpusCommand {
 }
 
 impl CorpusArgs {
-    /// Does it, and prints what there is now.
+    /// Runs the command and prints a summary.
     ///
     /// # Errors
-    /// If a file cannot be read or written, or is no such data set.
+    /// A file cannot be read or written, or the input is not the expected data set.
     pub fn run(&self) -> Result<ExitCode> {
         let CorpusCommand::Convert { input, output } = &self.command;
         let file = std::fs::File::open(input).with_context(|| format!("cannot open {}", input.display()))?;

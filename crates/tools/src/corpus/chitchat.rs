@@ -1,5 +1,5 @@
-//! Reads the `dataset.json` of the Python package `chitchat-dataset` (MIT): 7,168 conversations of people, with times.
-//! Its one shape is known here and nowhere else.
+//! Converts the `dataset.json` of the Python package `chitchat-dataset` (MIT), which has 7,168 human
+//! conversations with timestamps.
 
 use std::collections::BTreeMap;
 use std::io::Read;
@@ -12,8 +12,8 @@ use super::{Conversation, Turn};
 use crate::history::Side;
 
 #[derive(Deserialize)]
-struct Talk {
-    /// Runs of messages of one sender.
+struct RawConversation {
+    /// Groups of consecutive messages from one sender.
     messages: Vec<Vec<Message>>,
 }
 
@@ -29,13 +29,13 @@ fn timestamp<'de, D: Deserializer<'de>>(input: D) -> Result<jiff::Timestamp, D::
     String::deserialize(input)?.parse().map_err(D::Error::custom)
 }
 
-/// Converts the data set. Who speaks first is the customer. Conversations in which both speak come first, so that a run
-/// that plays a part of the corpus plays those; within each half they are sorted by id. Empty texts are left out.
+/// Converts the data set. The first sender is the customer, and empty texts are dropped. Two-sided
+/// conversations come first, so that a run with part of the corpus uses those. Each group is sorted by id.
 ///
 /// # Errors
-/// If the input is not this data set.
+/// The input is not this data set.
 pub fn convert(input: impl Read) -> Result<Vec<Conversation>> {
-    let talks: BTreeMap<String, Talk> =
+    let talks: BTreeMap<String, RawConversation> =
         serde_json::from_reader(input).context("this is not the dataset.json of chitchat-dataset")?;
     let mut conversations: Vec<_> =
         talks.into_iter().map(|(id, talk)| Conversation { id, turns: turns(talk) }).collect();
@@ -44,7 +44,7 @@ pub fn convert(input: impl Read) -> Result<Vec<Conversation>> {
     Ok(conversations)
 }
 
-fn turns(talk: Talk) -> Vec<Turn> {
+fn turns(talk: RawConversation) -> Vec<Turn> {
     let messages: Vec<Message> =
         talk.messages.into_iter().flatten().filter(|message| !message.text.trim().is_empty()).collect();
     let Some(first) = messages.first() else { return Vec::new() };

@@ -1,4 +1,4 @@
-//! The corpus's own tests: the data set's shape is read as its authors meant it, and files come back the same.
+//! Tests of converting the data set, and of reading and writing corpus files.
 
 use super::*;
 
@@ -28,7 +28,7 @@ fn the_data_set_becomes_turns_with_sides_and_times() {
 }
 
 #[test]
-fn a_corpus_comes_back_the_same_and_can_be_cut() {
+fn a_corpus_round_trips_and_can_be_read_in_part() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("corpus.jsonl");
     let conversations = convert(DATASET.as_bytes()).unwrap();
@@ -38,7 +38,7 @@ fn a_corpus_comes_back_the_same_and_can_be_cut() {
 }
 
 #[test]
-fn what_is_no_corpus_is_refused_with_its_line() {
+fn an_invalid_corpus_is_rejected_with_its_line_number() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("corpus.jsonl");
     std::fs::write(&path, "{\"id\":\"x\",\"turns\":[]}\n{\"id\":7}\n").unwrap();
@@ -48,7 +48,7 @@ fn what_is_no_corpus_is_refused_with_its_line() {
 }
 
 #[test]
-fn a_corpus_is_read_as_people_have_it() {
+fn common_json_and_csv_variants_are_accepted() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("corpus");
     let read = |text: &str| {
@@ -72,12 +72,12 @@ fn a_corpus_is_read_as_people_have_it() {
     ] {
         assert_eq!(read(&text), wanted, "{text}");
     }
-    for (text, told) in [
+    for (text, expected) in [
         (line.replace("customer", "costumer"), "line 1 is not a conversation: invalid side `costumer`"),
         ("id,side,text\n7,customer,a\n7,anget,b\n".to_owned(), "line 3: invalid side `anget`"),
         ("Hello there\n".to_owned(), "is neither JSON lines nor a table with the columns"),
     ] {
         let error = read(&text).unwrap_err();
-        assert!(error.contains(told), "{error}");
+        assert!(error.contains(expected), "{error}");
     }
 }

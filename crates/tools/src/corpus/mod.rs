@@ -1,5 +1,6 @@
-//! Conversations as a file, for `load` to play: JSON lines, one conversation each, or a table with the columns `conversation`, `side`, `at_ms` and
-//! `text`. Also turns the data set `chitchat-dataset` into one. Never plays anything.
+//! A corpus is a file of conversations that `load` replays: JSON Lines with one conversation per line, or a
+//! table with the columns `conversation`, `side`, `at_ms` and `text`. This module also converts the data set
+//! `chitchat-dataset` into one.
 //!
 //! ```json
 //! {"id":"0001","turns":[{"side":"customer","at_ms":0,"text":"Hello"},{"side":"agent","at_ms":2100,"text":"Hi"}]}
@@ -25,16 +26,15 @@ use super::history::Side;
 use holdfast_base::limits::{CORPUS_CONVERSATIONS_MAX, HISTORY_LINE_BYTES_MAX};
 use holdfast_base::text::encoding;
 
-/// One thing that somebody says.
+/// One message of a conversation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Turn {
-    /// Who says it.
+    /// The sender.
     #[serde(deserialize_with = "reading::side")]
     pub side: Side,
-    /// When, in milliseconds after the conversation began.
+    /// Milliseconds since the start of the conversation.
     #[serde(deserialize_with = "reading::at")]
     pub at_ms: u64,
-    /// What.
     pub text: String,
 }
 
@@ -43,12 +43,12 @@ pub struct Turn {
 pub struct Conversation {
     /// Its name in the corpus.
     pub id: String,
-    /// What is said, in order.
+    /// The messages, in order.
     pub turns: Vec<Turn>,
 }
 
 impl Conversation {
-    /// Whether each side says something.
+    /// Whether both sides send a message.
     #[must_use]
     pub fn is_mutual(&self) -> bool {
         let says = |side| self.turns.iter().any(|turn| turn.side == side);
@@ -56,10 +56,10 @@ impl Conversation {
     }
 }
 
-/// Reads the first conversations of a corpus, at most `most`.
+/// Reads the first `most` conversations of a corpus.
 ///
 /// # Errors
-/// If the file cannot be read, a line is no conversation, or there is none.
+/// The file cannot be read, has an invalid line, or contains no conversations.
 pub fn read(path: &Path, most: usize) -> Result<Vec<Conversation>> {
     let bytes = std::fs::read(path).with_context(|| {
         format!("cannot open the corpus {}; `cargo xtask corpus` generates the standard one", path.display())

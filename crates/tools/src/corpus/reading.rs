@@ -1,5 +1,5 @@
-//! Reads conversations from a file as people have them: JSON lines, a JSON array, or a table with a line for each thing that is said, saved by
-//! whatever program. Never plays anything.
+//! Parses a corpus in any common form: JSON Lines, a JSON array, or a delimited table with one row per
+//! message.
 
 use std::borrow::Cow;
 
@@ -10,10 +10,10 @@ use super::{Conversation, Turn};
 use crate::history::Side;
 use holdfast_base::text::normalize::{fold, hint};
 
-/// At most so many conversations of a text.
+/// Parses at most `most` conversations.
 ///
 /// # Errors
-/// With the line that is none.
+/// The text is invalid. The error names the line.
 pub(super) fn conversations(text: &str, most: usize) -> Result<Vec<Conversation>> {
     match text.trim_start().chars().next() {
         Some('[') => {
@@ -30,13 +30,13 @@ fn lines(text: &str, most: usize) -> Result<Vec<Conversation>> {
     let mut conversations = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
         let line = line.trim().trim_end_matches(',');
-        let is_remark = ["#", "//", "```"].iter().any(|mark| line.starts_with(mark));
-        if conversations.len() >= most || line.is_empty() || is_remark {
+        let is_comment = ["#", "//", "```"].iter().any(|mark| line.starts_with(mark));
+        if conversations.len() >= most || line.is_empty() || is_comment {
             continue;
         }
         match serde_json::from_str(line) {
             Ok(conversation) => conversations.push(conversation),
-            // One conversation stands on several lines.
+            // The JSON is pretty-printed, so a conversation spans several lines.
             Err(error) if error.is_eof() && conversations.is_empty() => {
                 let all = serde_json::Deserializer::from_str(text).into_iter().take(most);
                 return all.collect::<Result<_, _>>().context("is not a conversation");
@@ -47,7 +47,7 @@ fn lines(text: &str, most: usize) -> Result<Vec<Conversation>> {
     Ok(conversations)
 }
 
-/// The columns of a table, with what they may also be called.
+/// The columns of a table, each with its accepted names.
 const COLUMNS: [(&str, &[&str]); 4] = [
     ("conversation", &["conversation", "id", "session"]),
     ("side", &["side", "role", "by"]),
@@ -56,7 +56,7 @@ const COLUMNS: [(&str, &[&str]); 4] = [
 ];
 
 fn table(text: &str, most: usize) -> Result<Vec<Conversation>> {
-    // Some spreadsheets write their separator into a line of its own.
+    // Some spreadsheets declare their separator in a first line such as `sep=;`.
     let text = text.trim_start();
     let text =
         text.strip_prefix("sep=").and_then(|rest| rest.split_once('\n')).map_or(text, |(_, rest)| rest);
@@ -69,7 +69,7 @@ fn table(text: &str, most: usize) -> Result<Vec<Conversation>> {
         .from_reader(text.as_bytes());
     let names: Vec<String> = reader.headers()?.iter().map(fold).collect();
     let place = |(_, called): &(&str, &[&str])| names.iter().position(|name| called.contains(&name.as_str()));
-    let [Some(id), Some(side), Some(said), at] = COLUMNS.each_ref().map(place) else {
+    let [Some(id), Some(side), Some(text_column), at] = COLUMNS.each_ref().map(place) else {
         bail!(
             "is neither JSON lines nor a table with the columns conversation, side and text (and at_ms); its first line is {head:?}"
         );
@@ -85,7 +85,7 @@ fn table(text: &str, most: usize) -> Result<Vec<Conversation>> {
         let turn = Turn {
             side: side_of(cell(side)).with_context(|| format!("line {line}"))?,
             at_ms: at.map_or(Ok(0), |at| millis(cell(at))).with_context(|| format!("line {line}"))?,
-            text: cell(said).to_owned(),
+            text: cell(text_column).to_owned(),
         };
         match conversations.iter().rposition(|known| known.id == cell(id)) {
             Some(known) => conversations[known].turns.push(turn),
@@ -114,12 +114,12 @@ fn millis(text: &str) -> Result<u64> {
     Ok(number as u64)
 }
 
-/// A side in any case.
+/// Parses a side, ignoring case.
 pub(super) fn side<'de, D: Deserializer<'de>>(input: D) -> Result<Side, D::Error> {
     side_of(&Cow::<str>::deserialize(input)?).map_err(de::Error::custom)
 }
 
-/// Milliseconds, also as text or with a point, as tables and scripts write them.
+/// Parses milliseconds, which spreadsheets and scripts may write as a string or with a fraction.
 pub(super) fn at<'de, D: Deserializer<'de>>(input: D) -> Result<u64, D::Error> {
     #[derive(Deserialize)]
     #[serde(untagged)]

@@ -1,4 +1,4 @@
-//! The command line of `holdfast drill`. Never drills.
+//! The command line of `holdfast drill`.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -10,11 +10,11 @@ use secrecy::SecretString;
 use super::custom::Commands;
 use super::scenario::Scenario;
 
-/// Breaks a running cluster on purpose, and measures what people notice.
+/// Injects faults into a running cluster, and measures their effect on conversations.
 ///
-/// Holds conversations of its own beside those of real people, breaks something, lets it heal, and says what was lost, repeated or out of
-/// order (nothing may be), how long people waited, and how long each step of the recovery took. Whatever is broken ends by itself, also
-/// when this command is killed. Nodes that are killed must be started again by what runs them: Kubernetes, systemd, you.
+/// Runs canary conversations beside the real ones, and reports lost, duplicated or reordered messages, the
+/// pauses, and the duration of each recovery phase. Every fault ends by itself, even if this command is
+/// killed. Killed nodes must be restarted manually or by a supervisor such as Kubernetes or systemd.
 #[derive(Args, Clone, Debug)]
 #[command(
     arg_required_else_help = true,
@@ -119,10 +119,10 @@ impl DrillArgs {
         secret(self.key_file.as_deref(), "HOLDFAST_KEY", "an admin's API key or token").map(Into::into)
     }
 
-    /// The password of the canaries' agents.
+    /// The password of the canary agents.
     ///
     /// # Errors
-    /// If nobody says it.
+    /// Neither `--password-file` nor the environment variable provides it.
     pub fn password(&self) -> Result<String> {
         let what = "the canary agents' password; see holdfast drill --help";
         secret(self.password_file.as_deref(), "HOLDFAST_DRILL_PASSWORD", what)

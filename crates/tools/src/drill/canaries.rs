@@ -1,5 +1,5 @@
-//! The conversations that a drill holds itself, beside those of real people: with a service and agents of their own, so that no
-//! customer ever meets one. Never looks at anybody else's.
+//! Canaries are the test conversations that a drill runs beside the real ones. They have a separate service
+//! and agents, so no customer meets them.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -13,23 +13,23 @@ use crate::clock::Clock;
 use crate::load::{self, Content, Credential, Options, Pace, Playing, Transport};
 use holdfast_base::limits::{DRILL_WARM_UP, LOAD_GLANCE};
 
-/// Name of their service, and what the names of their agents begin with.
+/// The name of their service, and the prefix of their agents' names.
 pub const NAME: &str = load::CANARY_SERVICE;
-/// Agents that listen.
+/// The number of canary agents.
 pub const AGENTS: usize = 4;
-/// Conversations at once.
+/// The number of concurrent conversations.
 pub(super) const SESSIONS: usize = 40;
-/// Messages a second, of all together.
+/// The total number of messages per second.
 pub(super) const RATE: f64 = 100.0;
-/// Bytes of a message.
+/// The size of a message, in bytes.
 const SIZE: usize = 100;
-/// Longer than any drill: they are told when to end.
+/// Longer than any drill, which stops the canaries explicitly.
 const FOR_EVER: Duration = Duration::from_secs(86_400);
 
-/// What the contact center's configuration needs for them; `hash` is of their agents' password.
+/// The configuration that the canaries need. `hash` is the hash of their agents' password.
 #[must_use]
 pub fn center(hash: &str) -> String {
-    // A seat is free only when its last conversation is concluded, so each agent has a few more than their share.
+    // Capacity is released only when a conversation is concluded, so each agent has some to spare.
     let capacity = SESSIONS / AGENTS + 5;
     let mut text = format!(
         "# For `holdfast drill`: canary conversations, which customers never see.\n[unit.{NAME}]\ntitle = \
@@ -47,7 +47,7 @@ pub fn center(hash: &str) -> String {
     text
 }
 
-/// Begins them, and waits until all talk.
+/// Starts the canaries, and waits until they are exchanging messages.
 pub async fn start(
     args: &DrillArgs,
     (urls, staff_urls): (Vec<String>, Vec<String>),

@@ -1,4 +1,4 @@
-//! Connections that say nothing, to see whether they keep anybody from talking. Never sends a byte.
+//! Holds many idle connections open, to test whether they block other clients.
 
 use std::time::Duration;
 
@@ -10,11 +10,11 @@ use tokio::time::timeout;
 use crate::clock::Clock;
 use holdfast_base::limits::{DRILL_ANSWER_WAIT, DRILL_FLOOD};
 
-/// Opens them all and closes them after a while; ends when they are open.
-pub async fn open(door: &str, lasts: Duration) -> Result<()> {
-    let all = (0..DRILL_FLOOD).map(|_| timeout(DRILL_ANSWER_WAIT, TcpStream::connect(door)));
+/// Opens the connections and returns. They are closed after `lasts`.
+pub async fn open(address: &str, lasts: Duration) -> Result<()> {
+    let all = (0..DRILL_FLOOD).map(|_| timeout(DRILL_ANSWER_WAIT, TcpStream::connect(address)));
     let open: Vec<TcpStream> = join_all(all).await.into_iter().flatten().flatten().collect();
-    ensure!(!open.is_empty(), "cannot connect to {door}");
+    ensure!(!open.is_empty(), "cannot connect to {address}");
     eprintln!("    {} connections are open", open.len());
     Clock::spawn(async move {
         Clock::sleep(lasts).await;

@@ -1,54 +1,55 @@
-//! Whether people suffer more than a drill may cost: of what all nodes were asked to store lately, how much failed. Pure.
+//! Computes the share of recent sends that failed on all nodes, so that a drill can abort before it disrupts
+//! real users. Performs no I/O.
 
 use std::collections::{BTreeMap, VecDeque};
 
 use holdfast_base::limits::{DRILL_GUARD_LEAST, DRILL_GUARD_SECONDS};
 
-/// What is sent, by how it ended.
+/// The metric that counts sends by outcome.
 const SENT: &str = "holdfast_send_seconds_count{";
-/// Ends that nobody wants.
+/// The outcomes that count as failures.
 const BAD: [&str; 2] = ["outcome=\"failed\"", "outcome=\"unknown\""];
 
-/// What was sent, and how much of it failed.
+/// The numbers of all sends and of failed ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Count {
     all: f64,
     bad: f64,
 }
 
-/// Looks at one second after the other.
+/// A sliding window over one sample per second.
 #[derive(Debug, Default)]
 pub struct Guard {
-    /// What each node had counted at the last look.
+    /// Each node's counters in the previous sample.
     before: BTreeMap<String, Count>,
-    /// What was new at each of the last looks.
-    lately: VecDeque<Count>,
+    /// The increase in each recent sample.
+    recent: VecDeque<Count>,
 }
 
 impl Guard {
-    /// Takes the metrics of all nodes that answer, once a second.
+    /// Adds a sample with the metrics of all responding nodes. Call it once a second.
     pub fn look(&mut self, metrics: &[(String, String)]) {
         let mut new = Count::default();
         for (node, text) in metrics {
             let now = count(text);
             let before = self.before.insert(node.clone(), now).unwrap_or(now);
-            // A node that was started again counts from 0.
+            // A restarted node counts from 0.
             let since = |now: f64, before: f64| if now < before { now } else { now - before };
             new.all += since(now.all, before.all);
             new.bad += since(now.bad, before.bad);
         }
-        self.lately.push_back(new);
-        if self.lately.len() > DRILL_GUARD_SECONDS {
-            self.lately.pop_front();
+        self.recent.push_back(new);
+        if self.recent.len() > DRILL_GUARD_SECONDS {
+            self.recent.pop_front();
         }
     }
 
-    /// The share that failed lately; none while too little was sent to tell.
+    /// The share of sends in the window that failed; `None` while there is too little data.
     #[must_use]
     pub fn suffering(&self) -> Option<f64> {
-        let sum = |part: fn(&Count) -> f64| self.lately.iter().map(part).sum::<f64>();
+        let sum = |part: fn(&Count) -> f64| self.recent.iter().map(part).sum::<f64>();
         let (all, bad) = (sum(|count| count.all), sum(|count| count.bad));
-        (self.lately.len() == DRILL_GUARD_SECONDS && all >= DRILL_GUARD_LEAST).then(|| bad / all)
+        (self.recent.len() == DRILL_GUARD_SECONDS && all >= DRILL_GUARD_LEAST).then(|| bad / all)
     }
 }
 
@@ -77,20 +78,20 @@ mod tests {
     }
 
     #[test]
-    fn what_fails_lately_is_a_share_of_all() {
+    fn the_failure_share_covers_the_recent_window() {
         let mut guard = Guard::default();
         for second in 0..10 {
             assert_eq!(guard.suffering(), None);
             guard.look(&metrics(1_000 + 90 * second, 10 * second));
         }
         assert_eq!(guard.suffering(), Some(0.1));
-        // Started again: it counts from the beginning.
+        // The node has restarted, which resets its counters.
         guard.look(&metrics(100, 0));
         assert!(guard.suffering().is_some_and(|share| share < 0.1));
     }
 
     #[test]
-    fn few_requests_tell_nothing() {
+    fn too_few_requests_give_no_share() {
         let mut guard = Guard::default();
         (0..20).for_each(|second| guard.look(&metrics(second, second)));
         assert_eq!(guard.suffering(), None);

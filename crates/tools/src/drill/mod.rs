@@ -1,8 +1,8 @@
-//! `holdfast drill`: breaks a running cluster on purpose and measures what people notice. Nodes break themselves, each for a while
-//! and by its own clock, so that nothing stays broken; the drill asks them to, holds conversations of its own, and tells. Never needs
-//! a right beyond an admin's, neither on the machines nor at Kubernetes.
+//! `holdfast drill`: injects faults into a running cluster and measures their effect on canary conversations.
+//! Each node injects its own fault and ends it by its own timer, so nothing stays broken. The drill needs
+//! only an admin's key, and no access to the machines or to Kubernetes.
 //!
-//! Reading order: `scenario` (what can be done), `nodes` (who is there, and what speaks against it), `round`, `report`.
+//! Reading order: `scenario` (the faults), `nodes` (the cluster and the safety checks), `round`, `report`.
 //! The crate `holdfast-pauses` evaluates the rounds.
 
 mod args;
@@ -39,12 +39,12 @@ use report::{Measured, Report, Subject, files};
 use round::{Round, now};
 use scenario::Scenario;
 
-/// Nothing was begun.
-const NOT_BEGUN: u8 = 3;
+/// The exit code of a drill that did not start.
+const NOT_STARTED: u8 = 3;
 /// Time to verify the messages after a signal. Kubernetes kills a pod 30 seconds after SIGTERM.
 const SIGNAL_GRACE: Duration = Duration::from_secs(20);
 
-/// A drill under way.
+/// A running drill.
 struct Drill<'a> {
     args: &'a DrillArgs,
     nodes: &'a Nodes,
@@ -59,16 +59,16 @@ struct Prepared {
     folder: PathBuf,
 }
 
-/// What became of the preparations.
+/// The result of the preparation.
 enum Begun {
-    /// The canaries talk.
+    /// The canaries are running.
     Yes(Box<Prepared>),
-    /// Nothing is to be done, with the exit code that says so.
+    /// The drill does not run. Holds the exit code.
     No(u8),
 }
 
 impl DrillArgs {
-    /// Does it, on a runtime of its own, and gives the exit code.
+    /// Runs the drill on a new Tokio runtime, and returns the exit code.
     #[must_use]
     pub fn main(&self) -> ExitCode {
         let failed = |code: u8| {
@@ -79,7 +79,7 @@ impl DrillArgs {
         };
         let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {
             Ok(runtime) => runtime,
-            Err(error) => return failed(NOT_BEGUN)(error.into()),
+            Err(error) => return failed(NOT_STARTED)(error.into()),
         };
         runtime.block_on(async {
             match self.begin().await {
@@ -87,7 +87,7 @@ impl DrillArgs {
                     self.play(*prepared).await.unwrap_or_else(failed(report::BROKEN_OFF))
                 }
                 Ok(Begun::No(code)) => ExitCode::from(code),
-                Err(error) => failed(NOT_BEGUN)(error),
+                Err(error) => failed(NOT_STARTED)(error),
             }
         })
     }
@@ -96,11 +96,11 @@ impl DrillArgs {
         let drill = format!("{:08x}", random() as u32);
         let (nodes, status) = Nodes::find(&self.ops, self.key()?, drill).await?;
         let drill_statuses = nodes.drill_statuses().await?;
-        let is_clear = self.say(&status, &drill_statuses);
-        if self.plan || !is_clear || !self.is_wanted()? {
-            return Ok(Begun::No(if self.plan && is_clear { 0 } else { NOT_BEGUN }));
+        let is_clear = self.print_plan(&status, &drill_statuses);
+        if self.plan || !is_clear || !self.is_confirmed()? {
+            return Ok(Begun::No(if self.plan && is_clear { 0 } else { NOT_STARTED }));
         }
-        let doors =
+        let listeners =
             if self.urls.is_empty() { nodes.doors()? } else { (self.urls.clone(), self.staff_urls.clone()) };
         nodes.hold().await?;
         let started = async {
@@ -108,7 +108,7 @@ impl DrillArgs {
             let folder = files::prepare(&self.report, self.keep, timestamp()?).context("--report")?;
             eprintln!("--- starting canary conversations");
             let history = folder.join(files::HISTORY);
-            let canaries = files::replace(&history, canaries::start(self, doors, &history)).await?;
+            let canaries = files::replace(&history, canaries::start(self, listeners, &history)).await?;
             anyhow::Ok((subject, folder, canaries))
         }
         .await;
@@ -138,8 +138,8 @@ impl DrillArgs {
                 patience = SIGNAL_GRACE;
                 Some(why)
             }
-            // It never ends before the others.
-            () = keep(&nodes) => None,
+            // This future never completes.
+            () = renew_lock(&nodes) => None,
         };
         nodes.heal().await;
         eprintln!("--- verifying transcripts");
@@ -175,8 +175,8 @@ impl DrillArgs {
         Ok(report.exit_code())
     }
 
-    /// Says what would be done; whether nothing speaks against it.
-    fn say(&self, status: &Status, drill_statuses: &[DrillStatus]) -> bool {
+    /// Prints the plan, and returns whether all safety checks passed.
+    fn print_plan(&self, status: &Status, drill_statuses: &[DrillStatus]) -> bool {
         let names: Vec<&str> = status.members().map(|node| node.name.as_str()).collect();
         println!("{} nodes: {}", names.len(), names.join(", "));
         let mut is_clear = true;
@@ -204,8 +204,8 @@ impl DrillArgs {
         is_clear
     }
 
-    /// Whether somebody says yes.
-    fn is_wanted(&self) -> Result<bool> {
+    /// Asks for confirmation, unless `--yes` was given.
+    fn is_confirmed(&self) -> Result<bool> {
         if self.yes {
             return Ok(true);
         }
@@ -221,10 +221,10 @@ fn timestamp() -> Result<jiff::Timestamp> {
     Ok(jiff::Timestamp::from_microsecond(i64::try_from(now())?)?)
 }
 
-/// Keeps other drills away for as long as it is waited for.
-async fn keep(nodes: &Nodes) {
+/// Renews this drill's lock on the nodes until the future is dropped.
+async fn renew_lock(nodes: &Nodes) {
     loop {
-        // Who does not answer now is held the next time.
+        // A node that does not respond is locked by the next renewal.
         let _ = nodes.hold().await;
         Clock::sleep(DRILL_HOLD_EVERY).await;
     }

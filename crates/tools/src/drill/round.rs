@@ -1,4 +1,4 @@
-//! One round: looks who is hit, does it, and waits until all is well again. Never judges.
+//! Runs one round of a scenario: selects the target nodes, injects the fault, and waits for full recovery.
 
 use std::time::Duration;
 
@@ -14,56 +14,55 @@ use super::{Drill, custom, flood};
 use crate::clock::Clock;
 use holdfast_base::limits::{DRILL_LASTS, DRILL_MS};
 
-/// What a round was.
+/// The record of one round.
 #[derive(Clone, Debug)]
 pub struct Round {
-    /// What was done.
     pub scenario: Scenario,
     /// Its number among those of its scenario, from 1.
     pub number: u32,
-    /// To which nodes.
+    /// The target nodes.
     pub victims: Vec<String>,
-    /// The latest window in which nothing was done.
+    /// The latest baseline window, which had no fault.
     pub quiet: Span,
-    /// The window from its beginning on.
+    /// The measurement window that starts with the fault.
     pub fault: Span,
-    /// The last moment at which something was missing.
+    /// The last time at which the cluster was not fully healthy.
     pub settled: UnixMicros,
-    /// The owner of each shard before.
+    /// The owner of each shard before the fault.
     pub owners: Vec<Option<String>>,
-    /// The silence after which nodes suspected one, milliseconds.
+    /// The heartbeat timeout after which a node is suspected, in milliseconds.
     pub suspected: f64,
-    /// Steps of its takeovers, with the milliseconds from the beginning until the last node had done them.
+    /// The takeover phases, each with the milliseconds from the fault until the slowest node completed it.
     pub steps: Vec<(String, f64)>,
 }
 
-/// How often it is looked whether the cluster is whole.
-const LOOKS_A_SECOND: u64 = 5;
+/// How often the cluster's health is checked.
+const CHECKS_PER_SECOND: u64 = 5;
 
-/// Now, in microseconds since 1970.
+/// The current time, in Unix microseconds.
 pub fn now() -> UnixMicros {
     Clock::unix_millis() * 1_000
 }
 
-/// What went wrong beyond what a drill may cost.
+/// More sends failed than `--abort-above` allows. Holds the percentage.
 #[derive(Debug, thiserror::Error)]
 #[error("aborted: {0:.0} % of recent sends failed; all faults were repaired")]
 pub struct Suffering(f64);
 
 impl Drill<'_> {
-    /// Lets time pass while people are looked after.
+    /// Waits for `time`, and fails if too many sends fail meanwhile.
     pub async fn watch(&self, time: Duration) -> Result<()> {
         let mut guard = Guard::default();
         let clock = Clock::start();
         while Duration::from_micros(clock.micros()) < time {
-            self.look_after_people(&mut guard).await?;
+            self.check_failures(&mut guard).await?;
             Clock::sleep(Duration::from_secs(1)).await;
         }
         Ok(())
     }
 
-    /// Once a second.
-    async fn look_after_people(&self, guard: &mut Guard) -> Result<()> {
+    /// Fails if too many sends fail or the canaries have stopped. Call it once a second.
+    async fn check_failures(&self, guard: &mut Guard) -> Result<()> {
         guard.look(&self.nodes.metrics().await);
         let most = self.args.abort_above / 100.0;
         if let Some(share) = guard.suffering().filter(|share| *share > most) {
@@ -73,16 +72,16 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Does it once.
+    /// Runs one round.
     pub async fn round(&self, (scenario, number): (Scenario, u32), quiet: Span) -> Result<Round> {
-        let status = self.whole().await.context("the cluster has not fully recovered")?;
+        let status = self.healthy_status().await.context("the cluster has not fully recovered")?;
         // A node that was restarted no longer knows of the drill.
         self.nodes.hold().await?;
         let victims = margin::victims(scenario, &status);
         let suspected = suspected(&self.nodes.metrics().await);
         let from = now();
-        eprintln!("--- {}, round {number}: {}", scenario.name(), said(&victims));
-        self.bring(scenario, &victims).await?;
+        eprintln!("--- {}, round {number}: {}", scenario.name(), describe(&victims));
+        self.inject_fault(scenario, &victims).await?;
         let window = scenario.lasts().max(self.args.window());
         let to = now() + u64::try_from(window.as_micros())?;
         let settled = self.recovered(scenario, window).await?;
@@ -93,13 +92,13 @@ impl Drill<'_> {
         Ok(Round { scenario, number, victims, quiet, fault, settled, owners, suspected, steps })
     }
 
-    async fn bring(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
+    async fn inject_fault(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
         if scenario.whom() == Whom::Each {
             return self.each(scenario, victims).await;
         }
         match (scenario, scenario.fault()) {
             (_, Some(fault)) => {
-                // One after the other they would not fail at once.
+                // Inject concurrently, so that the nodes fail at the same time.
                 let lasts = scenario.lasts();
                 let all = victims.iter().map(|victim| self.nodes.inject(victim, &fault, lasts));
                 join_all(all).await.into_iter().collect()
@@ -113,7 +112,7 @@ impl Drill<'_> {
         }
     }
 
-    /// One after the other; the next one when the last one is back.
+    /// Injects the fault into each node in turn, and waits for recovery in between.
     async fn each(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
         let fault = scenario.fault().context("nothing to do")?;
         for victim in victims {
@@ -125,7 +124,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Waits until a node that was told to stop answers no more: a whole cluster would not tell that it has begun.
+    /// Waits until a stopping node no longer responds. Until then, a healthy status could mean that the stop
+    /// has not begun.
     async fn gone(&self, victim: &str) -> Result<()> {
         let clock = Clock::start();
         while Duration::from_micros(clock.micros()) < Duration::from_millis(DRILL_MS) {
@@ -138,22 +138,23 @@ impl Drill<'_> {
         bail!("{victim} did not stop");
     }
 
-    /// How the cluster stands, if every node is up and says so of all others.
-    async fn whole(&self) -> Result<Status> {
+    /// The cluster's status, if every node responds and reports full health.
+    async fn healthy_status(&self) -> Result<Status> {
         let mut statuses = self.nodes.statuses().await;
         let missing = missing(self.nodes, &statuses);
         ensure!(missing.is_empty(), missing.join(", "));
         statuses.pop().context("no node responds")
     }
 
-    /// Lets a window pass and waits for a whole cluster; the last moment at which something was missing.
+    /// Waits for the end of `window` and for full recovery. Returns the last time at which the cluster was
+    /// not healthy.
     async fn recovered(&self, scenario: Scenario, window: Duration) -> Result<UnixMicros> {
         let (clock, mut guard) = (Clock::start(), Guard::default());
         let mut missed = now();
-        for look in 0_u64.. {
-            let whole = self.whole().await;
+        for check in 0_u64.. {
+            let healthy_status = self.healthy_status().await;
             let passed = Duration::from_micros(clock.micros());
-            match whole {
+            match healthy_status {
                 Ok(_) if passed >= window => return Ok(missed),
                 Ok(_) => {}
                 Err(why) if passed >= window + self.args.patience() => {
@@ -161,21 +162,21 @@ impl Drill<'_> {
                 }
                 Err(_) => missed = now(),
             }
-            if look % LOOKS_A_SECOND == 0 && !scenario.refuses() {
-                self.look_after_people(&mut guard).await?;
+            if check % CHECKS_PER_SECOND == 0 && !scenario.refuses() {
+                self.check_failures(&mut guard).await?;
             }
-            Clock::sleep(Duration::from_secs(1) / u32::try_from(LOOKS_A_SECOND)?).await;
+            Clock::sleep(Duration::from_secs(1) / u32::try_from(CHECKS_PER_SECOND)?).await;
         }
         Ok(missed)
     }
 }
 
-/// Victims for people.
-fn said(victims: &[String]) -> String {
+/// The target nodes, for the progress output.
+fn describe(victims: &[String]) -> String {
     if victims.is_empty() { "no target node".to_owned() } else { victims.join(", ") }
 }
 
-/// What anybody misses.
+/// The health problems that any node reports, and the nodes that did not respond.
 fn missing(nodes: &Nodes, statuses: &[Status]) -> Vec<String> {
     let silent = nodes.endpoints.iter().filter(|node| statuses.iter().all(|status| status.node != node.name));
     let silent = silent.map(|node| format!("no response from {}", node.name));
@@ -185,7 +186,7 @@ fn missing(nodes: &Nodes, statuses: &[Status]) -> Vec<String> {
     all
 }
 
-/// The longest silence after which a node is suspected anywhere, milliseconds.
+/// The longest heartbeat timeout of any node, in milliseconds.
 fn suspected(metrics: &[(String, String)]) -> f64 {
     let lines = metrics.iter().flat_map(|(_, text)| text.lines());
     let values =
@@ -193,7 +194,7 @@ fn suspected(metrics: &[(String, String)]) -> f64 {
     values.fold(0.0, f64::max)
 }
 
-/// When the last node had done each step of taking over from the victims, milliseconds after `from`.
+/// When the slowest node completed each phase of the takeover from the targets, in milliseconds after `from`.
 async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(String, f64)> {
     let mut steps: Vec<(String, f64)> = Vec::new();
     let mut done = |name: &str, ms: f64| match steps.iter_mut().find(|(step, _)| step == name) {
@@ -202,11 +203,11 @@ async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(Stri
     };
     let survivors = nodes.statuses().await.into_iter().filter(|status| !victims.contains(&status.node));
     for status in survivors {
-        // Each node tells by its own clock.
+        // Each node reports times by its own clock, so correct for its offset.
         let ahead = status.at as f64 - now() as f64 / 1e3;
         for takeover in status.takeovers.iter().filter(|one| one.what == "takeover") {
             let at = takeover.at as f64 - ahead - from as f64 / 1e3;
-            // An answer takes a few milliseconds, and so the clocks agree no better.
+            // The offset is only accurate to within the response time, so allow some tolerance.
             if at < -50.0 || !victims.contains(&takeover.node) {
                 continue;
             }
@@ -222,7 +223,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_longest_suspicion_counts() {
+    fn the_longest_heartbeat_timeout_is_used() {
         let line = |ms: u32| (String::new(), format!("x 1\nholdfast_suspect_after_milliseconds {ms}\n"));
         assert!((suspected(&[line(500), line(700)]) - 700.0).abs() < 1e-9);
         assert!(suspected(&[]).abs() < 1e-9);

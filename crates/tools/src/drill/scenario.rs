@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use holdfast_base::limits::DRILL_LASTS;
 
-/// A kind of trouble, or of work that an operator does.
+/// A fault or a maintenance operation that a drill can run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Scenario {
     /// Inject no fault: measure the baseline
@@ -40,27 +40,26 @@ pub enum Scenario {
     Custom,
 }
 
-/// To whom.
+/// Which nodes a scenario targets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Whom {
-    /// Nobody.
     Nobody,
-    /// The node that owns most and does not lead.
+    /// The node with the most shards, other than the leader.
     Owner,
-    /// The node that leads.
+    /// The Raft leader.
     Leader,
-    /// The two that own most, and do not lead if that can be.
+    /// The two nodes with the most shards, excluding the leader if possible.
     TwoOwners,
-    /// All at once.
+    /// All nodes at once.
     All,
-    /// All, one after the other.
+    /// All nodes in turn.
     Each,
 }
 
-/// By how much the store is slower, milliseconds.
-const SLOW: u64 = 50;
-/// By how much a clock is ahead, milliseconds.
-const AHEAD: i64 = 30_000;
+/// The added store latency, in milliseconds.
+const STORE_DELAY_MS: u64 = 50;
+/// The clock offset, in milliseconds.
+const CLOCK_AHEAD_MS: i64 = 30_000;
 
 impl Scenario {
     /// Its name, as on the command line.
@@ -69,14 +68,14 @@ impl Scenario {
         self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
     }
 
-    /// What it does, in a line.
+    /// Its one-line description.
     #[must_use]
     pub fn words(self) -> String {
         let value = self.to_possible_value();
         value.and_then(|value| value.get_help().map(ToString::to_string)).unwrap_or_default()
     }
 
-    /// To whom.
+    /// Which nodes it targets.
     #[must_use]
     pub fn whom(self) -> Whom {
         match self {
@@ -103,16 +102,16 @@ impl Scenario {
             Self::Freeze => json!("freeze"),
             Self::CutPeers => json!("cut_peers"),
             Self::CutStore => json!("silent_store"),
-            Self::SlowStore => json!({ "slow_store": { "by_ms": SLOW } }),
+            Self::SlowStore => json!({ "slow_store": { "by_ms": STORE_DELAY_MS } }),
             Self::FullStore => json!("full_store"),
-            Self::Clock => json!({ "clock": { "ahead_ms": AHEAD } }),
+            Self::Clock => json!({ "clock": { "ahead_ms": CLOCK_AHEAD_MS } }),
             Self::Drain => json!("drain"),
             Self::Rolling => json!("stop"),
             Self::Noop | Self::Flood | Self::Custom => return None,
         })
     }
 
-    /// How long it lasts by itself; a node that is killed is gone until somebody starts it.
+    /// How long the fault lasts. It is zero for a stopped node, which stays down until it is restarted.
     #[must_use]
     pub fn lasts(self) -> Duration {
         match self {
@@ -121,7 +120,7 @@ impl Scenario {
         }
     }
 
-    /// How many nodes are missing at once.
+    /// How many nodes are unavailable at the same time.
     #[must_use]
     pub fn loses(self) -> usize {
         match self {
@@ -137,13 +136,13 @@ impl Scenario {
         }
     }
 
-    /// Whether processes end that somebody must start again.
+    /// Whether it ends processes, which must then be restarted.
     #[must_use]
     pub fn ends_processes(self) -> bool {
         matches!(self, Self::Kill | Self::KillLeader | Self::KillTwo | Self::Rolling)
     }
 
-    /// Whether it fails what people send, for as long as it lasts: then that is no reason to give up.
+    /// Whether sends are expected to fail during the fault, so that their failures must not abort the drill.
     #[must_use]
     pub fn refuses(self) -> bool {
         self == Self::FullStore
@@ -164,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn every_scenario_says_what_it_does_and_to_whom() {
+    fn every_scenario_has_a_description_and_a_target() {
         for scenario in Scenario::value_variants() {
             assert!(!scenario.words().is_empty(), "{}", scenario.name());
             assert_eq!(

@@ -16,7 +16,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use self::node::Node;
 use self::proxy::Proxy;
 use self::scenarios::{Drill, Scenario, Violation};
-use super::NOT_BEGUN;
+use super::NOT_STARTED;
 use super::canaries::NAME;
 use super::report::BROKEN_OFF;
 use crate::clock::Clock;
@@ -64,7 +64,7 @@ impl ClientDrillArgs {
     /// Runs the drill. `hash` computes the password hash of its agent.
     #[must_use]
     pub fn main(&self, hash: fn(&str) -> Result<String>) -> ExitCode {
-        let mut error_code = NOT_BEGUN;
+        let mut error_code = NOT_STARTED;
         let until_signal = async {
             let mut terminated = signal(SignalKind::terminate())?;
             tokio::select! {

@@ -1,11 +1,11 @@
-//! What speaks against a drill before it begins, and whom it would hit. Pure.
+//! The safety checks before a drill, and the choice of target nodes. Performs no I/O.
 
 use std::cmp::Reverse;
 
 use super::super::scenario::{Scenario, Whom};
 use super::status::{DrillStatus, Node, Status};
 
-/// Why a scenario is not begun; none: it may be.
+/// The reasons why a scenario must not start; empty if it is safe.
 #[must_use]
 pub fn refusals(scenario: Scenario, status: &Status, drill_statuses: &[DrillStatus]) -> Vec<String> {
     let mut why = Vec::new();
@@ -30,7 +30,7 @@ pub fn refusals(scenario: Scenario, status: &Status, drill_statuses: &[DrillStat
     why
 }
 
-/// Who is left must be a majority, and somebody to take over.
+/// Checks that the remaining nodes form a quorum, and that at least one can take over.
 fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
     let loses = scenario.loses();
     let voters = status.members().filter(|node| node.votes).count();
@@ -42,7 +42,7 @@ fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
     Some(format!("{loses} of {voters} voters would be down, and a quorum needs {needed}"))
 }
 
-/// Nodes that nothing is known to start again after they have ended.
+/// The nodes that have no known supervisor to restart them, if the scenario ends processes.
 #[must_use]
 pub fn left_alone(scenario: Scenario, drill_statuses: &[DrillStatus]) -> Vec<&str> {
     let alone = drill_statuses.iter().filter(|drill_status| drill_status.restarted_by.is_none());
@@ -53,7 +53,7 @@ pub fn left_alone(scenario: Scenario, drill_statuses: &[DrillStatus]) -> Vec<&st
     }
 }
 
-/// Whom it hits now.
+/// The nodes that the scenario would target now.
 #[must_use]
 pub fn victims(scenario: Scenario, status: &Status) -> Vec<String> {
     let leader = status.raft.leader.as_deref();
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn a_drill_needs_a_majority_without_its_victims() {
+    fn a_drill_needs_a_quorum_without_its_targets() {
         assert!(refusals(Scenario::Kill, &cluster(3), &[]).is_empty());
         assert_eq!(refusals(Scenario::KillTwo, &cluster(3), &[]).len(), 1);
         assert_eq!(refusals(Scenario::Kill, &cluster(1), &[]).len(), 1);
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_broken_already_is_not_broken_more() {
+    fn an_unhealthy_cluster_blocks_a_drill() {
         let mut status = cluster(3);
         status.nodes[1].state = "deposed".to_owned();
         status.shards[0].owner = None;
@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn victims_own_much_and_lead_only_if_they_are_to() {
+    fn targets_own_the_most_shards_and_exclude_the_leader_by_default() {
         let victims = |scenario| victims(scenario, &cluster(3));
         assert_eq!(victims(Scenario::Kill), ["n2"]);
         assert_eq!(victims(Scenario::KillTwo), ["n2", "n1"]);

@@ -1,5 +1,4 @@
-//! The cluster through the ops listeners of its nodes: how it stands, what is to be done to a node, what its requests come to.
-//! Never shows the key.
+//! A client for the ops listeners of all nodes: reads their status and metrics, and injects faults.
 
 pub mod margin;
 pub mod status;
@@ -15,21 +14,21 @@ use serde_json::{Value, json};
 use holdfast_base::limits::{DRILL_ANSWER_WAIT, DRILL_MS};
 use status::{DrillStatus, NodeEndpoints, Status};
 
-/// All nodes, by whichever answers.
+/// The nodes of the cluster.
 pub struct Nodes {
     http: reqwest::Client,
     key: SecretString,
     /// `http` or `https`.
     scheme: &'static str,
-    /// Where to ask first.
+    /// The URL of the node from which the others are discovered.
     first: String,
-    /// Names this drill, so that nodes keep others away.
+    /// This drill's id, with which nodes lock out other drills.
     drill: String,
-    /// All that were there at the beginning.
+    /// The members at the start of the drill.
     pub endpoints: Vec<NodeEndpoints>,
 }
 
-/// What a node says when it refuses.
+/// A node's error response.
 #[derive(Default, Deserialize)]
 struct Problem {
     #[serde(default)]
@@ -37,12 +36,12 @@ struct Problem {
 }
 
 impl Nodes {
-    /// Looks who is there.
+    /// Discovers the cluster's nodes from the one at `first`.
     ///
     /// # Errors
-    /// If the node does not answer, or knows no cluster.
+    /// That node does not respond, or is not part of a cluster.
     pub async fn find(first: &str, key: SecretString, drill: String) -> Result<(Self, Status)> {
-        // Somebody may have installed a provider already, and then that one serves as well.
+        // This fails if a provider is already installed, which works just as well.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
         let http = reqwest::Client::builder().timeout(DRILL_ANSWER_WAIT).build()?;
         let first = first.trim_end_matches('/').to_owned();
@@ -62,8 +61,8 @@ impl Nodes {
     }
 
     async fn send(&self, request: reqwest::RequestBuilder) -> Result<String> {
-        let answer = request.bearer_auth(self.key.expose_secret()).send().await?;
-        let (status, text) = (answer.status(), answer.text().await?);
+        let response = request.bearer_auth(self.key.expose_secret()).send().await?;
+        let (status, text) = (response.status(), response.text().await?);
         if status.is_success() {
             return Ok(text);
         }
@@ -83,7 +82,7 @@ impl Nodes {
         Ok(serde_json::from_str(&text)?)
     }
 
-    /// How the cluster stands, as each node that answers sees it.
+    /// The cluster status as seen by each responding node.
     pub async fn statuses(&self) -> Vec<Status> {
         let asked = self.endpoints.iter().map(|node| async { self.ask_status(&self.ops(node)).await.ok() });
         join_all(asked).await.into_iter().flatten().collect()
@@ -92,7 +91,7 @@ impl Nodes {
     /// The drill status of each node.
     ///
     /// # Errors
-    /// If one does not say.
+    /// A node does not respond.
     pub async fn drill_statuses(&self) -> Result<Vec<DrillStatus>> {
         let mut drill_statuses = Vec::new();
         for node in &self.endpoints {
@@ -108,7 +107,7 @@ impl Nodes {
     /// Injects a fault that expires after `lasts`.
     ///
     /// # Errors
-    /// If the node refuses, or does not answer.
+    /// The node rejects the request, or does not respond.
     pub async fn inject(&self, name: &str, fault: &Value, lasts: Duration) -> Result<()> {
         let url = format!("{}/v1/drill", self.ops(self.endpoints_of(name)?));
         let for_ms = u64::try_from(lasts.as_millis())?;
@@ -117,10 +116,10 @@ impl Nodes {
         Ok(())
     }
 
-    /// Keeps other drills away from every node.
+    /// Locks every node against other drills.
     ///
     /// # Errors
-    /// If another one is at work, or a node does not answer.
+    /// Another drill is running, or a node does not respond.
     pub async fn hold(&self) -> Result<()> {
         let hold = json!("hold");
         let asked = self.endpoints.iter().map(|node| {
@@ -130,7 +129,7 @@ impl Nodes {
         join_all(asked).await.into_iter().collect()
     }
 
-    /// Ends whatever this drill does; who does not answer ends it alone.
+    /// Ends this drill's faults and locks. On a node that does not respond, they expire.
     pub async fn heal(&self) {
         let asked = self.endpoints.iter().map(|node| async {
             let request = self.http.delete(format!("{}/v1/drill", self.ops(node)));
@@ -139,7 +138,7 @@ impl Nodes {
         let _ = join_all(asked).await;
     }
 
-    /// The metrics of each node that answers, by its name.
+    /// The metrics of each responding node, with its name.
     pub async fn metrics(&self) -> Vec<(String, String)> {
         let asked = self.endpoints.iter().map(|node| async {
             let text = self.send(self.http.get(format!("{}/metrics", self.ops(node)))).await.ok()?;
@@ -148,10 +147,10 @@ impl Nodes {
         join_all(asked).await.into_iter().flatten().collect()
     }
 
-    /// URLs of the doors that customers and agents use, in the order of the nodes.
+    /// The URLs of the public and the staff listeners, in node order.
     ///
     /// # Errors
-    /// If they speak TLS, which the canaries do not.
+    /// They use TLS, which the canaries do not support.
     pub fn doors(&self) -> Result<(Vec<String>, Vec<String>)> {
         ensure!(
             self.scheme == "http",

@@ -1,4 +1,4 @@
-//! What nodes say of their cluster, as far as a drill needs it. Pure.
+//! The parts of a node's cluster status that a drill uses.
 
 use std::net::SocketAddr;
 
@@ -9,27 +9,25 @@ use serde_json::Value;
 /// The cluster as one node sees it.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Status {
-    /// The node that was asked.
+    /// The node that reported this status.
     pub node: String,
     /// Its release.
     #[serde(default)]
     pub release: String,
-    /// Its clock, milliseconds since 1970.
+    /// Its clock, in Unix milliseconds.
     pub at: u64,
-    /// The agreement on the map.
     pub raft: Raft,
     /// All nodes.
     pub nodes: Vec<Node>,
     /// All shards, by number.
     pub shards: Vec<Shard>,
-    /// What it has seen of takeovers.
+    /// The takeovers that it has observed.
     pub takeovers: Vec<Takeover>,
 }
 
-/// The agreement on the map.
+/// The state of the Raft group.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Raft {
-    /// Who leads.
     pub leader: Option<String>,
 }
 
@@ -42,11 +40,11 @@ pub struct Node {
     pub state: String,
     /// Whether it votes.
     pub votes: bool,
-    /// Shards that it owns.
+    /// The number of shards that it owns.
     pub shards: usize,
-    /// Where other nodes reach it.
+    /// The address of its peer listener.
     pub peer: String,
-    /// Its other doors, each as `name=address`.
+    /// Its other listeners, each as `name=address`.
     pub doors: Vec<String>,
 }
 
@@ -59,25 +57,25 @@ pub struct Shard {
     pub owner: Option<String>,
 }
 
-/// One takeover or hand-over.
+/// One takeover or handover.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Takeover {
     /// `takeover` or `hand_over`.
     pub what: String,
-    /// Who lost the shards.
+    /// The node that lost the shards.
     pub node: String,
-    /// When it began, milliseconds since 1970.
+    /// Its start, in Unix milliseconds.
     pub at: u64,
-    /// Phases that are over.
+    /// The completed phases.
     pub phases: Vec<Phase>,
 }
 
-/// A phase that is over.
+/// A completed phase of a takeover.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Phase {
     /// Its name.
     pub phase: String,
-    /// Milliseconds since the beginning.
+    /// Milliseconds from the start of the takeover to the end of this phase.
     pub ms: f64,
 }
 
@@ -86,11 +84,11 @@ pub struct Phase {
 pub struct NodeEndpoints {
     /// Its name.
     pub name: String,
-    /// `host:port` of the listener for customers.
+    /// `host:port` of the public listener.
     pub public: String,
-    /// Of the one for agents.
+    /// `host:port` of the staff listener.
     pub staff: String,
-    /// Of the one for operators.
+    /// `host:port` of the ops listener.
     pub ops: String,
 }
 
@@ -99,20 +97,20 @@ pub struct NodeEndpoints {
 pub struct DrillStatus {
     /// The node.
     pub name: String,
-    /// Whether it lets itself be drilled.
+    /// Whether it allows drills.
     pub allowed: bool,
-    /// Whose drill is at work there.
+    /// Who is running a drill on it, if anyone.
     pub by: Option<String>,
-    /// What starts it again.
+    /// The supervisor that restarts it, if one was detected.
     pub restarted_by: Option<String>,
 }
 
 impl DrillStatus {
-    pub(super) fn of(name: &str, said: &Value) -> Self {
-        let text = |key: &str| said[key].as_str().map(ToOwned::to_owned);
+    pub(super) fn of(name: &str, json: &Value) -> Self {
+        let text = |key: &str| json[key].as_str().map(ToOwned::to_owned);
         Self {
             name: name.to_owned(),
-            allowed: said["allowed"] == true,
+            allowed: json["allowed"] == true,
             by: text("by"),
             restarted_by: text("restarted_by"),
         }
@@ -125,12 +123,13 @@ impl Status {
             .context("cannot parse the node's response; it runs an incompatible release")
     }
 
-    /// Nodes that are members and not gone for good.
+    /// The nodes that have not left the cluster permanently.
     pub fn members(&self) -> impl Iterator<Item = &Node> {
         self.nodes.iter().filter(|node| node.votes || node.shards > 0 || node.state != "gone")
     }
 
-    /// What keeps it from being whole: everybody up, and with their share of the shards.
+    /// What is missing for full health, in which there is a leader and every node is up with its share of the
+    /// shards.
     pub fn missing(&self) -> impl Iterator<Item = String> {
         let share = self.shards.len() / self.members().count().max(1);
         let leader = self.raft.leader.is_none().then(|| "there is no Raft leader".to_owned());
@@ -144,7 +143,7 @@ impl Status {
         leader.into_iter().chain(orphans).chain(nodes)
     }
 
-    /// Where each member is reached.
+    /// The listener addresses of each member.
     pub(super) fn endpoints(&self) -> Result<Vec<NodeEndpoints>> {
         self.members().map(node_endpoints).collect()
     }
@@ -184,7 +183,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cluster_is_whole_when_everybody_has_their_share() {
+    fn a_cluster_is_healthy_when_every_node_has_its_share() {
         let node =
             |name: &str, shards| Node { name: name.into(), state: "up".into(), shards, ..Node::default() };
         let shard = |shard| Shard { shard, owner: Some("n1".into()) };
@@ -204,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn a_door_that_listens_everywhere_is_at_the_nodes_host() {
+    fn a_wildcard_listener_is_reached_at_the_peer_host() {
         let doors = ["public=0.0.0.0:7080", "staff=10.0.0.7:7081", "ops=[::]:7082"].map(Into::into).into();
         let node = Node { name: "n1".into(), peer: "chat-1.chat:7083".into(), doors, ..Node::default() };
         let found = node_endpoints(&node).expect("three listeners");

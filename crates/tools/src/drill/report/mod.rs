@@ -1,4 +1,4 @@
-//! What a drill has found, for people at a terminal, for programs, and as a page.
+//! A drill's report, for the terminal, as JSON and as HTML.
 
 pub mod files;
 mod page;
@@ -60,7 +60,7 @@ impl Measured {
     }
 }
 
-/// Everything that a drill has found.
+/// The results of a drill.
 #[derive(Debug, Default)]
 pub struct Report {
     /// When it began, as RFC 3339.
@@ -74,17 +74,17 @@ pub struct Report {
     pub checksum: Option<String>,
     /// All rounds.
     pub rounds: Vec<Measured>,
-    /// What was promised, and what became of it.
+    /// Each limit with its measured value.
     pub findings: Vec<Finding>,
-    /// Whether every message is there, once and in order.
+    /// Whether every message was stored exactly once and in order.
     pub verdict: Option<Verdict>,
-    /// Why it was broken off, if it was.
+    /// Why the drill was aborted, if it was.
     pub broken: Option<String>,
 }
 
-/// A drill that could not be brought to its end.
+/// The exit code of an aborted drill.
 pub const BROKEN_OFF: u8 = 4;
-/// A drill whose baseline was unhealthy.
+/// The exit code of a drill whose baseline was unhealthy.
 const INCONCLUSIVE: u8 = 5;
 /// The highest p99 of a healthy baseline in milliseconds, as in the latency objective.
 const HEALTHY_BASELINE: f64 = 500.0;
@@ -202,7 +202,7 @@ impl Report {
         Ok(())
     }
 
-    /// The same for programs. A pause without end is null.
+    /// The report as JSON. A pause that never ended is null.
     fn json(&self) -> Value {
         let findings = self.findings.iter().map(|one| {
             json!({ "what": one.what, "found": one.found, "most": one.most, "unit": one.unit, "holds": one.holds() })
@@ -232,7 +232,7 @@ fn round(measured: &Measured) -> Value {
     })
 }
 
-/// Milliseconds until all was well again.
+/// Milliseconds from the fault until full recovery.
 fn after(measured: &Measured) -> f64 {
     measured.round.settled.saturating_sub(measured.round.fault.from) as f64 / 1e3
 }
@@ -281,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn people_read_what_was_done_and_what_became_of_it() {
+    fn the_text_report_has_the_rounds_limits_and_result() {
         let text = table::rounds(&report());
         for part in ["kill", "n<2>", "120/120/120", "found 3 · deposed 9"] {
             assert!(text.contains(part), "{part}: {text}");
@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_missed_or_broken_off_is_not_passed() {
+    fn a_missed_limit_or_a_missing_verdict_does_not_pass() {
         let mut report = report();
         report.findings[0].most = 100.0;
         assert!(!report.is_passed() && table::summary(&report).ends_with("drill: FAILED\n"));
@@ -331,7 +331,7 @@ mod tests {
     }
 
     #[test]
-    fn a_page_holds_the_picture_and_no_markup_of_others() {
+    fn the_html_report_has_the_chart_and_escapes_names() {
         let message = Message { session: 1, scheduled: 1, first_sent: 1, acknowledged: Some(5_000) };
         let page = page::page(&report(), &History { messages: vec![message], ..History::default() });
         assert!(page.contains("<svg") && page.contains("n&lt;2&gt;") && !page.contains("n<2>"));

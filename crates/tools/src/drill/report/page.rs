@@ -1,4 +1,4 @@
-//! The report as a page of its own, with a picture of the run; it loads nothing from elsewhere. Pure.
+//! The report as a self-contained HTML page, with a chart of the run.
 
 use std::fmt::Write as _;
 
@@ -24,7 +24,7 @@ const METHOD: &str = "<h2>Method</h2>\n<p>The drill held test conversations on t
     <code>holdfast check history.jsonl</code>. The cluster's audit log records the faults that its nodes \
     injected.</p>\n";
 
-/// The page.
+/// Renders the report as HTML.
 pub fn page(report: &Report, history: &History) -> String {
     let word = report.outcome().word();
     let mut page = format!(

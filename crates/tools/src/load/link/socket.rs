@@ -1,4 +1,4 @@
-//! A WebSocket of a load client, with small buffers since a run has thousands. Never reconnects.
+//! A WebSocket of a load client, with small buffers since a run has thousands.
 
 use std::collections::VecDeque;
 use std::future::poll_fn;
