@@ -1,4 +1,4 @@
-//! [`Accounts`] for every router that has a node's services. Goes to the store, never to an owner.
+//! Implements [`Accounts`] for the routers of nodes. It uses the store directly, and involves no shard owner.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! The router's calls on a cluster, one by one: to the owner, wherever it is.
+//! The router of a process in a cluster. It sends each call to the shard's owner, on this node or another.
 
 use std::sync::Arc;
 
@@ -16,9 +16,9 @@ use crate::services::NodeServices;
 use crate::session::input::{Act, ActRequest};
 use crate::types::{AgentId, Seq, SessionId};
 
-/// What a process has behind its router, beside the ground: a node its [`NodeServices`], an edge what it has heard.
+/// Provides a router with the configuration: a node's [`NodeServices`], or an edge's view of the cluster.
 pub trait CenterSource: Send + Sync + 'static {
-    /// The configuration in force now, as far as the process may know it.
+    /// The active configuration, as far as this process may see it.
     fn center(&self) -> Arc<Center>;
 
     /// The node's services; `None` on an edge.
@@ -55,7 +55,7 @@ impl CenterSource for NodeServices {
     }
 }
 
-/// The router of a process in a cluster. Only that of a node, which has a [`NodeServices`], is one for staff.
+/// The router of a process in a cluster. Only a node's router, which has [`NodeServices`], also serves staff.
 pub struct ClusterRouter<B> {
     behind: B,
     search: OwnerSearch,
@@ -63,7 +63,7 @@ pub struct ClusterRouter<B> {
 }
 
 impl<B: CenterSource> ClusterRouter<B> {
-    /// A router on a ground.
+    /// A router that finds owners with `search` and gets the configuration from `behind`.
     #[must_use]
     pub fn on(search: OwnerSearch, behind: B) -> Self {
         Self { streams: Streams::new(search.clone()), search, behind }
@@ -94,7 +94,7 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
     }
 
     fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, (mailbox, tag): (Mailbox, u64)) {
-        // Who types is told at once or never: it is not worth a place in the line.
+        // Typing indicators bypass the ordered stream, because they are only useful immediately.
         if matches!(ask.act, Act::Typing { .. }) {
             let typed = self.ask(who, session, ask);
             let sent = async move { mailbox.put(Delivery::Answer { tag, result: typed.await }) };

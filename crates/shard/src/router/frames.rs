@@ -1,41 +1,40 @@
-//! What stands in front of a stream's messages between two nodes: which stream, and which place in its order. Never reads the
-//! messages themselves.
+//! The headers of stream messages between nodes, which identify the stream and the message's position in it.
 
 use bytes::{Buf as _, BufMut as _, Bytes, BytesMut};
 
 /// The first message of a stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StreamOpen {
-    /// Drawn by the edge; names the stream in what goes up.
+    /// A random id from the calling node, which identifies the stream in later frames.
     pub token: u128,
-    /// The epoch in which the edge thinks that the other node owns the shard.
+    /// The epoch in which the caller believes that the receiving node owns the shard.
     pub epoch: u64,
     /// A [`crate::wire::Open`].
     pub open: Bytes,
 }
 
-/// A message up a stream. Calls may overtake each other on their way, so each carries its place.
+/// A message from the caller to the owner. Calls can overtake each other, so each has a sequence number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StreamFrame {
-    /// Which stream.
+    /// The stream's token.
     pub token: u128,
-    /// From 0, without a gap.
+    /// Consecutive, starting at 0.
     pub number: u64,
     /// A [`crate::wire::Up`].
     pub up: Bytes,
 }
 
-/// Bytes in front of the message, of both.
-const FRONT: usize = 24;
+/// The header size of both message types.
+const HEADER_BYTES: usize = 24;
 
 impl StreamOpen {
-    /// The bytes that travel.
+    /// Encodes the message for sending.
     #[must_use]
     pub fn encode(&self) -> Bytes {
         framed(self.token, self.epoch, &self.open)
     }
 
-    /// Reads what [`Self::encode`] wrote; `None` for fewer bytes than that.
+    /// Decodes the result of [`Self::encode`]; `None` if it is shorter than the header.
     #[must_use]
     pub fn decode(bytes: Bytes) -> Option<Self> {
         let (token, epoch, open) = unframed(bytes)?;
@@ -44,13 +43,13 @@ impl StreamOpen {
 }
 
 impl StreamFrame {
-    /// The bytes that travel.
+    /// Encodes the frame for sending.
     #[must_use]
     pub fn encode(&self) -> Bytes {
         framed(self.token, self.number, &self.up)
     }
 
-    /// Reads what [`Self::encode`] wrote; `None` for fewer bytes than that.
+    /// Decodes the result of [`Self::encode`]; `None` if it is shorter than the header.
     #[must_use]
     pub fn decode(bytes: Bytes) -> Option<Self> {
         let (token, place, up) = unframed(bytes)?;
@@ -59,7 +58,7 @@ impl StreamFrame {
 }
 
 fn framed(token: u128, number: u64, message: &[u8]) -> Bytes {
-    let mut out = BytesMut::with_capacity(FRONT + message.len());
+    let mut out = BytesMut::with_capacity(HEADER_BYTES + message.len());
     out.put_u128(token);
     out.put_u64(number);
     out.put_slice(message);
@@ -67,7 +66,7 @@ fn framed(token: u128, number: u64, message: &[u8]) -> Bytes {
 }
 
 fn unframed(mut bytes: Bytes) -> Option<(u128, u64, Bytes)> {
-    if bytes.len() < FRONT {
+    if bytes.len() < HEADER_BYTES {
         return None;
     }
     Some((bytes.get_u128(), bytes.get_u64(), bytes))
@@ -78,11 +77,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_written_is_read() {
+    fn frames_round_trip() {
         let opening = StreamOpen { token: 7 << 100, epoch: u64::MAX, open: Bytes::from_static(b"open") };
         assert_eq!(StreamOpen::decode(opening.encode()), Some(opening));
-        let climbing = StreamFrame { token: 3, number: 9, up: Bytes::new() };
-        assert_eq!(StreamFrame::decode(climbing.encode()), Some(climbing));
-        assert_eq!(StreamFrame::decode(Bytes::from_static(&[0; FRONT - 1])), None);
+        let frame = StreamFrame { token: 3, number: 9, up: Bytes::new() };
+        assert_eq!(StreamFrame::decode(frame.encode()), Some(frame));
+        assert_eq!(StreamFrame::decode(Bytes::from_static(&[0; HEADER_BYTES - 1])), None);
     }
 }

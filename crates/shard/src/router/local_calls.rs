@@ -1,5 +1,6 @@
-//! Calls to the workers of this node. An answer, or that none will come because the shard is not here (any more): then the
-//! call may have been heard all the same. Never waits for another node and never repeats.
+//! Calls to this node's workers. A call returns the worker's response, or reports that the shard has no
+//! worker here, in which case the request may still have been processed. The caller handles retries and other
+//! nodes.
 
 use std::sync::Arc;
 
@@ -20,29 +21,29 @@ use crate::types::{AgentId, Seq, SessionId};
 /// Why a call has no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Missed {
-    /// The owner says so.
+    /// The owner rejected the request.
     Refused(RequestError),
-    /// There is no owner here, or it ended before it answered: ask the next one, under the same id.
+    /// The shard has no worker here, or it ended before responding. Retry at the next owner with the same id.
     NotOwner,
 }
 
 /// The result of a call.
 pub type Called<T> = Wait<Result<T, Missed>>;
 
-/// The workers of this node.
+/// Makes calls to this node's workers.
 #[derive(Clone)]
 pub struct LocalCalls {
     local_shards: LocalShards,
 }
 
 impl LocalCalls {
-    /// By way of these links.
+    /// Calls the workers in `local_shards`.
     #[must_use]
     pub fn new(local_shards: LocalShards) -> Self {
         Self { local_shards }
     }
 
-    /// Asks the worker or the matchmaker that is here.
+    /// Sends a request to the local worker or matchmaker.
     pub fn send(&self, request: Request) -> Called<Response> {
         match request {
             Request::Change { who, session, ask } => {
@@ -93,7 +94,7 @@ impl LocalCalls {
                 )
             }
             Request::Recovered { shard, .. } => self.recovered(shard),
-            // No worker knows these: `server` says them for its node.
+            // The node handles these in `server`, without a worker.
             Request::QueueStats
             | Request::StoreAnswers
             | Request::Overview
@@ -103,10 +104,10 @@ impl LocalCalls {
         }
     }
 
-    /// Asks for a change; the answer, or that it is lost, comes to `to` under `tag`.
+    /// Submits a change. Its result, or the report that it was lost, is delivered to `to` with `tag`.
     ///
     /// # Errors
-    /// When it was certainly not heard; then nothing comes.
+    /// The request was not enqueued. Nothing is then delivered to `to`.
     pub fn submit(
         &self,
         (who, session): (Principal, SessionId),
@@ -128,22 +129,23 @@ impl LocalCalls {
         Err(missed)
     }
 
-    /// Attaches a connection.
+    /// Subscribes a connection to a session.
     pub fn attach(&self, who: Principal, session: SessionId, from: Seq, to: Mailbox) -> Called<Seq> {
         self.session(session, |seq| seq, |reply| ToSession::Query(who, Query::Attach { from, to, reply }))
     }
 
-    /// Ends what an attachment began. A full queue loses the news; the mailbox is found closed later.
+    /// Ends a subscription. If the worker's queue is full, the worker notices later that the mailbox is
+    /// closed.
     pub fn detach(&self, session: SessionId, to: &Mailbox) {
         let _ = self.local_shards.session(session, ToSession::Detach(to.clone()));
     }
 
-    /// Attaches an agent's device.
+    /// Subscribes a device to its agent's journal.
     pub fn attach_agent(&self, agent: &AgentId, device: String, to: Mailbox) -> Called<()> {
         self.to_agent(agent, |()| (), |reply| ToAgent::Attach(device, to, reply))
     }
 
-    /// Ends what an attachment began.
+    /// Ends a device's subscription.
     pub fn detach_agent(&self, agent: &AgentId, to: &Mailbox) {
         let _ = self.local_shards.agent(agent, ToAgent::Detach(to.clone()));
     }
@@ -165,7 +167,7 @@ impl LocalCalls {
         })
     }
 
-    /// Ends when the worker of a shard has read the journals of its active list.
+    /// Completes when the shard's worker has read the journals of its active list.
     fn recovered(&self, shard: u16) -> Called<Response> {
         let asked = self.local_shards.recovered(shard).map_err(|unsent| match unsent {
             Unsent::Full(()) => Missed::Refused(busy()),

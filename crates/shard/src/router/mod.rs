@@ -1,19 +1,19 @@
-//! The way to every session and agent, whichever node owns them: finds the owner of the shard, and when that changes asks the new one the same
-//! again, under the same ids, until a deadline. Never keeps anything that matters.
+//! Routes requests to sessions and agents, whichever node owns them. If a shard's owner changes, the request
+//! is retried at the new owner with the same ids, until a deadline. The router has no durable state.
 //!
-//! | module | what it does |
+//! | Module | Purpose |
 //! |---|---|
-//! | `cluster`, [`single_node`] | the router of a process in a cluster, and of a node that owns every shard |
-//! | `staff` | what a node's router answers by itself |
-//! | `background` | reads whole journals for background consumers, and erases them |
-//! | `inbound` | takes a messaging provider's event to its conversation |
-//! | `overviews` | collects the open conversations of the other nodes |
-//! | `owner_search` | waits for an owner, and tries again |
-//! | [`local_calls`] | calls to the workers of this node |
-//! | `stream`, `streams` | a connection's ordered way to one session: what is unanswered is sent again, oldest first |
-//! | `server`, `frames` | the other side: calls and streams that come from other nodes |
-//! | `remote` | what workers say to each other across nodes |
-//! | [`edge`] | what nodes tell processes that serve customers alone, and what they let them do |
+//! | `cluster`, [`single_node`] | The routers of a process in a cluster, and of a node that owns every shard |
+//! | `staff` | The operations that a node serves without a shard's owner |
+//! | `background` | Reads whole journals for background consumers, and erases them |
+//! | `inbound` | Delivers a messaging provider's event to its conversation |
+//! | `overviews` | Collects the open conversations of the other nodes |
+//! | `owner_search` | Finds a shard's owner, and retries |
+//! | [`local_calls`] | Calls this node's workers |
+//! | `stream`, `streams` | A connection's ordered stream to one session, which resends pending requests |
+//! | `server`, `frames` | Serves the calls and streams of other nodes |
+//! | `remote` | Sends notes between the workers of different nodes |
+//! | [`edge`] | What nodes send to edges, and what edges may request |
 
 mod accounts;
 mod background;

@@ -16,23 +16,23 @@ use crate::services::local::LocalShards;
 use crate::session::refusal::Refusal;
 use crate::wire::{Answer, PeerError};
 
-/// What calls and streams stand on.
+/// What calls and streams need to reach a shard's owner.
 #[derive(Clone)]
 pub struct OwnerSearch {
-    /// The one way to the world.
+    /// The clock, timers and tasks.
     pub runtime: Arc<dyn Runtime>,
-    /// The way to the workers that are here.
+    /// The queues of this node's workers.
     pub local_shards: LocalShards,
-    /// The workers that are here.
+    /// Calls to this node's workers.
     pub local: LocalCalls,
-    /// Who owns what.
+    /// The current owner of each shard.
     pub owners: Arc<dyn Owners>,
-    /// The way to other nodes.
+    /// Calls to other nodes.
     pub peers: Arc<dyn Peers>,
 }
 
 impl OwnerSearch {
-    /// On these.
+    /// Creates the search from its parts.
     #[must_use]
     pub fn new(
         (runtime, local_shards): (Arc<dyn Runtime>, LocalShards),
@@ -43,19 +43,20 @@ impl OwnerSearch {
         Self { runtime, local_shards, local, owners, peers }
     }
 
-    /// Asks the owner, and the next owner the same under the same ids when that one is gone, until there is an answer or the deadline.
+    /// Sends a request to the shard's owner. If the owner fails, retries at the next one with the same ids,
+    /// until there is a response or the deadline passes.
     pub(super) fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
         let search = self.clone();
         let deadline = self.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT));
         Box::pin(async move {
-            match select(Box::pin(search.sent(request)), deadline).await {
+            match select(Box::pin(search.send_until_answered(request)), deadline).await {
                 Either::Left((result, _)) => result,
                 Either::Right(_) => Err(RequestError::Unknown),
             }
         })
     }
 
-    /// Asks one owner once.
+    /// Sends a request to one owner, without retrying.
     fn ask_owner(&self, owner: &Owner, request: Request) -> Called<Response> {
         let Owner::There(node, _) = owner else { return self.local.send(request) };
         let within = Duration::from_millis(limits::REQUEST_WAIT);
@@ -70,10 +71,10 @@ impl OwnerSearch {
         })
     }
 
-    async fn sent(&self, request: Request) -> Result<Response, RequestError> {
+    async fn send_until_answered(&self, request: Request) -> Result<Response, RequestError> {
         let shard = request.shard(self.local_shards.count());
         if matches!(request, Request::QueuePosition { .. }) {
-            // The matchmaker may be moving. The place in line is a hint, which nobody waits for.
+            // The matchmaker may be moving. The queue position is only a hint, so it is not retried.
             let position = self.ask_owner(&self.owners.owner(shard), request).await;
             return Ok(position.unwrap_or(Response::Position(None, None)));
         }
@@ -86,7 +87,7 @@ impl OwnerSearch {
             };
             match select(asked, self.owners.changed(shard, owner.clone())).await {
                 Either::Left((Ok(result), _)) => return Ok(result),
-                // An owner that knows less than the asker may be one that was deposed and does not know it yet.
+                // An owner with fewer events than the caller may have been evicted without knowing it yet.
                 Either::Left((Err(Missed::Refused(RequestError::Refused(Refusal::Stale { known }))), _)) => {
                     stale += 1;
                     if stale > limits::STALE_TRIES {
@@ -104,18 +105,18 @@ impl OwnerSearch {
         }
     }
 
-    /// Ends when it is worth to ask again: somebody else owns the shard, its worker is here, or a while has passed, which is
-    /// longer after each try.
+    /// Completes when a retry is worthwhile: the shard's owner has changed, its local worker has started, or
+    /// the backoff has elapsed.
     pub(super) async fn pause(&self, shard: u16, known: &Owner, tries: u32) {
         let changed = self.owners.changed(shard, known.clone());
-        let a_while = limits::OWNER_AGAIN << tries.min(limits::OWNER_AGAIN_DOUBLES);
-        let a_while = self.runtime.sleep(Duration::from_millis(a_while));
+        let backoff = limits::OWNER_AGAIN << tries.min(limits::OWNER_AGAIN_DOUBLES);
+        let backoff = self.runtime.sleep(Duration::from_millis(backoff));
         let entered = async {
             match known {
                 Owner::Here(_) => self.local_shards.entered(shard).await,
                 Owner::There(..) | Owner::Nobody => std::future::pending().await,
             }
         };
-        select(select(changed, a_while), Box::pin(entered)).await;
+        select(select(changed, backoff), Box::pin(entered)).await;
     }
 }

@@ -38,7 +38,7 @@ pub struct PeerShards {
 }
 
 impl PeerShards {
-    /// To whatever the owners say.
+    /// Sends notes through `peers` to the nodes that `owners` names.
     #[must_use]
     pub fn new(
         runtime: Arc<dyn Runtime>,

@@ -30,23 +30,23 @@ use crate::store::rows::FenceKey;
 use crate::types::Seq;
 use crate::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 
-/// What serves other nodes.
+/// Serves the requests of other nodes.
 #[derive(Clone)]
 pub struct PeerServer {
     services: NodeServices,
     search: OwnerSearch,
-    streams: Known,
+    streams: OpenStreams,
     rights: PeerRights,
     overview: Arc<EncodedOverview>,
-    /// When something that was denied was last told to the log, by the monotonic clock.
-    told: Arc<AtomicU64>,
+    /// The monotonic time at which a denied request was last logged.
+    last_logged: Arc<AtomicU64>,
 }
 
-/// The streams that are served, by token: where what goes up waits for its turn.
-type Known = Arc<Mutex<HashMap<u128, mpsc::Sender<(u64, Bytes)>>>>;
+/// The open streams by token, each with the queue of its incoming frames.
+type OpenStreams = Arc<Mutex<HashMap<u128, mpsc::Sender<(u64, Bytes)>>>>;
 
 impl PeerServer {
-    /// By the workers of this ground.
+    /// A server for this node's workers.
     #[must_use]
     pub fn new(services: NodeServices, search: OwnerSearch) -> Self {
         Self {
@@ -55,17 +55,22 @@ impl PeerServer {
             streams: Arc::default(),
             rights: PeerRights::Node,
             overview: Arc::default(),
-            told: Arc::default(),
+            last_logged: Arc::default(),
         }
     }
 
-    /// The same for edges, which have fewer rights and streams of their own.
+    /// A server for edges, which have fewer rights and a separate set of streams.
     #[must_use]
     pub fn for_edges(&self) -> Self {
-        Self { streams: Arc::default(), rights: PeerRights::Edge, told: Arc::default(), ..self.clone() }
+        Self {
+            streams: Arc::default(),
+            rights: PeerRights::Edge,
+            last_logged: Arc::default(),
+            ..self.clone()
+        }
     }
 
-    /// Answers one call of another node, or of an edge.
+    /// Handles one call from another node or an edge.
     pub fn call(&self, from: &str, method: Method, body: Bytes) -> Wait<Result<Bytes, Lost>> {
         let (serve, from) = (self.clone(), Arc::<str>::from(from));
         Box::pin(async move {
@@ -92,15 +97,18 @@ impl PeerServer {
         })
     }
 
-    /// Counts what an edge asked for and does not get. A customer may ask for what is not theirs, or for a service that was just
-    /// taken away; all else tells of an edge that is not what it should be, and is told to the log, but not as often as it likes.
+    /// Counts a denied request from an edge. A customer can cause a denied act, or name a service that was
+    /// just removed. Any other denial suggests a compromised edge, and is logged at a limited rate.
     fn log_denied(&self, from: &str, Denied(what): Denied) -> Answer {
         crate::metrics::cluster().edge_denied.with_label_values(&[what]).inc();
         let now = self.search.runtime.monotonic();
-        let before = self.told.load(Relaxed);
+        let before = self.last_logged.load(Relaxed);
         let is_time = before == 0 || now.saturating_sub(before) >= limits::EDGE_DENIED_TOLD * 1_000_000_000;
-        let is_strange = !matches!(what, "act" | "service");
-        if is_strange && is_time && self.told.compare_exchange(before, now.max(1), Relaxed, Relaxed).is_ok() {
+        let is_suspicious = !matches!(what, "act" | "service");
+        if is_suspicious
+            && is_time
+            && self.last_logged.compare_exchange(before, now.max(1), Relaxed, Relaxed).is_ok()
+        {
             tracing::warn!(
                 peer = from,
                 what,
@@ -118,7 +126,7 @@ impl PeerServer {
     async fn answer(&self, request: Request) -> Answer {
         let shard = request.shard(self.search.local_shards.count());
         match &request {
-            // Any node can say that.
+            // Any node can respond to these.
             Request::StoreAnswers => return self.store().await,
             Request::PurgeSearch => return self.purge_search().await,
             closed @ (Request::Reopen { .. } | Request::Continue { .. }) => {
@@ -140,7 +148,7 @@ impl PeerServer {
         })
     }
 
-    /// Whether the store answers now. Which fence is looked for does not matter: there is none of an incarnation that never was.
+    /// Checks whether the store responds. Only the response matters, so it reads a fence that cannot exist.
     async fn store(&self) -> Answer {
         let services = &self.services;
         let late = services.runtime.sleep(Timeout::StoreAsked.on(&*self.search.peers));
@@ -178,13 +186,13 @@ impl PeerServer {
         }
     }
 
-    /// Waits a moment for the worker of a shard that is, or soon will be, this node's.
+    /// Briefly waits for the worker of a shard that this node owns or is about to own.
     async fn wait_for_worker(&self, shard: u16, epoch: u64) {
         let local_shards = &self.search.local_shards;
         if local_shards.is_here(shard) {
             return;
         }
-        let a_moment = self.search.runtime.sleep(std::time::Duration::from_millis(limits::OWNER_WAIT));
+        let timeout = self.search.runtime.sleep(std::time::Duration::from_millis(limits::OWNER_WAIT));
         let arrived = async {
             let known = self.search.owners.owner(shard);
             let is_behind = match &known {
@@ -199,7 +207,7 @@ impl PeerServer {
                 local_shards.entered(shard).await;
             }
         };
-        select(Box::pin(arrived), a_moment).await;
+        select(Box::pin(arrived), timeout).await;
     }
 
     async fn note(&self, note: PeerNote) {
@@ -213,10 +221,10 @@ impl PeerServer {
             PeerNote::Matchmaker(_) => place::shard_of_matchmaker(local_shards.count()),
         };
         self.wait_for_worker(shard, 0).await;
-        // A note to somebody who is not here is said again, to whoever is the owner then.
+        // A note that cannot be delivered is dropped. Its sender resends it to the current owner.
         match note {
-            PeerNote::Session(session, agent, said) => {
-                let _ = local_shards.session(session, ToSession::Agent(agent, said));
+            PeerNote::Session(session, agent, message) => {
+                let _ = local_shards.session(session, ToSession::Agent(agent, message));
             }
             PeerNote::Agent(agent, note) => {
                 let _ = local_shards.agent(&agent, note.into());
@@ -228,13 +236,13 @@ impl PeerServer {
         }
     }
 
-    fn up(&self, climbing: StreamFrame) -> Result<Bytes, Lost> {
-        let stream = self.streams.lock().get(&climbing.token).cloned().ok_or(Lost)?;
-        stream.try_send((climbing.number, climbing.up)).map_err(|_| Lost)?;
+    fn up(&self, frame: StreamFrame) -> Result<Bytes, Lost> {
+        let stream = self.streams.lock().get(&frame.token).cloned().ok_or(Lost)?;
+        stream.try_send((frame.number, frame.up)).map_err(|_| Lost)?;
         Ok(Bytes::new())
     }
 
-    /// Feeds one stream, until either side ends it. Its end says: look at the map and ask again.
+    /// Serves one stream until either side ends it. The caller then looks up the owner and reconnects.
     pub async fn stream(&self, from: &str, opening: Bytes, down: mpsc::Sender<Bytes>) {
         let Some(opening) = StreamOpen::decode(opening) else { return };
         let Ok(open) = Open::decode(&opening.open) else { return };
@@ -253,27 +261,27 @@ impl PeerServer {
         }
         let (to, ups) = mpsc::channel(limits::STREAM_FRAMES);
         self.streams.lock().insert(opening.token, to);
-        let _named = Named { serve: self, token: opening.token };
+        let _registration = Registration { serve: self, token: opening.token };
         let (mailbox, inbox) = Mailbox::open(limits::MAILBOX_PLACES);
         let replies = Arc::new(StreamReplies { to: mailbox.clone(), lost: Notify::new() });
-        let far = StreamServer { serve: self, from, open, mailbox, replies, down };
-        far.serve(ups, inbox).await;
+        let server = StreamServer { serve: self, from, open, mailbox, replies, down };
+        server.serve(ups, inbox).await;
     }
 }
 
-/// Forgets a stream when it ends.
-struct Named<'a> {
+/// Unregisters a stream when it is dropped.
+struct Registration<'a> {
     serve: &'a PeerServer,
     token: u128,
 }
 
-impl Drop for Named<'_> {
+impl Drop for Registration<'_> {
     fn drop(&mut self) {
         self.serve.streams.lock().remove(&self.token);
     }
 }
 
-/// What hears of the answers that a stream waits for.
+/// Receives the results of a stream's requests.
 struct StreamReplies {
     to: Mailbox,
     lost: Notify,
@@ -302,36 +310,36 @@ struct StreamServer<'a> {
 /// The stream ends.
 struct Over;
 
-/// What the owner's end waited for.
+/// What woke the owner's end of a stream.
 enum Turn {
     Up((u64, Bytes)),
-    /// The attachment that was asked for has its answer.
+    /// The result of the pending attach.
     Attached(Result<Seq, Missed>),
     Delivery(Delivery),
-    /// The worker has ended without an answer to something.
+    /// The worker ended without responding to a request.
     Lost,
     Over,
 }
 
-/// An attachment that was asked for and has no answer yet.
+/// The pending attach, if any.
 type Attaching = Option<Called<Seq>>;
 
-/// What has come up a stream before its turn, by its place, and whose turn is next.
+/// Reorders a stream's frames: those that arrived early, by number, and the next number to process.
 #[derive(Default)]
 struct FrameOrder {
     early: BTreeMap<u64, Bytes>,
     next: u64,
 }
 
-/// What the worker says next. What it delivers to a follower comes after the answer that there is one.
-async fn news(attaching: &mut Attaching, inbox: &mut mpsc::Receiver<Delivery>) -> Turn {
+/// The worker's next message. The result of an attach precedes the deliveries to that subscriber.
+async fn next_from_worker(attaching: &mut Attaching, inbox: &mut mpsc::Receiver<Delivery>) -> Turn {
     match attaching {
         Some(asked) => Turn::Attached(asked.await),
         None => inbox.recv().await.map_or(Turn::Over, Turn::Delivery),
     }
 }
 
-/// Also when the link is lost in the middle of something.
+/// Detaches from the worker, also if the connection is lost.
 impl Drop for StreamServer<'_> {
     fn drop(&mut self) {
         match &self.open {
@@ -343,28 +351,28 @@ impl Drop for StreamServer<'_> {
 
 impl StreamServer<'_> {
     async fn serve(&self, mut ups: mpsc::Receiver<(u64, Bytes)>, mut inbox: mpsc::Receiver<Delivery>) {
-        let (mut climbers, mut attaching) = (FrameOrder::default(), None);
-        let mut going = self.tell(&Down::Opened).await;
+        let (mut order, mut attaching) = (FrameOrder::default(), None);
+        let mut going = self.send_down(&Down::Opened).await;
         while going.is_ok() && !self.mailbox.overflowed() {
             let turn = {
                 let up = Box::pin(ups.recv());
-                let news = Box::pin(news(&mut attaching, &mut inbox));
+                let worker = Box::pin(next_from_worker(&mut attaching, &mut inbox));
                 let lost = Box::pin(self.replies.lost.notified());
-                match select(select(up, news), select(lost, Box::pin(self.down.closed()))).await {
+                match select(select(up, worker), select(lost, Box::pin(self.down.closed()))).await {
                     Either::Left((Either::Left((Some(up), _)), _)) => Turn::Up(up),
-                    Either::Left((Either::Right((news, _)), _)) => news,
+                    Either::Left((Either::Right((turn, _)), _)) => turn,
                     Either::Right((Either::Left(_), _)) => Turn::Lost,
                     Either::Left(_) | Either::Right((Either::Right(_), _)) => Turn::Over,
                 }
             };
             going = match turn {
-                Turn::Up(up) => self.climb(&mut climbers, up, &mut attaching).await,
+                Turn::Up(up) => self.receive_in_order(&mut order, up, &mut attaching).await,
                 Turn::Attached(result) => {
                     attaching = None;
                     self.attached(result).await
                 }
                 Turn::Delivery(delivery) => self.deliver(delivery).await,
-                Turn::Lost => self.tell_the_rest(&mut inbox).await,
+                Turn::Lost => self.forward_remaining(&mut inbox).await,
                 Turn::Over => Err(Over),
             };
         }
@@ -373,8 +381,8 @@ impl StreamServer<'_> {
         }
     }
 
-    /// What the worker has said before it ended still goes down.
-    async fn tell_the_rest(&self, inbox: &mut mpsc::Receiver<Delivery>) -> Result<(), Over> {
+    /// Forwards what the worker delivered before it ended.
+    async fn forward_remaining(&self, inbox: &mut mpsc::Receiver<Delivery>) -> Result<(), Over> {
         while let Ok(delivery) = inbox.try_recv() {
             self.deliver(delivery).await?;
         }
@@ -382,26 +390,26 @@ impl StreamServer<'_> {
     }
 
     async fn deliver(&self, delivery: Delivery) -> Result<(), Over> {
-        self.tell(&self.serve.rights.delivery(delivery).into()).await
+        self.send_down(&self.serve.rights.delivery(delivery).into()).await
     }
 
-    async fn tell(&self, down: &Down) -> Result<(), Over> {
+    async fn send_down(&self, down: &Down) -> Result<(), Over> {
         self.down.send(down.encode()).await.map_err(|_| Over)
     }
 
-    /// Takes what has come up, in its order.
-    async fn climb(
+    /// Processes incoming frames in the order of their numbers.
+    async fn receive_in_order(
         &self,
-        climbers: &mut FrameOrder,
+        order: &mut FrameOrder,
         (place, up): (u64, Bytes),
         attaching: &mut Attaching,
     ) -> Result<(), Over> {
-        climbers.early.insert(place, up);
-        while let Some(up) = climbers.early.remove(&climbers.next) {
-            climbers.next += 1;
+        order.early.insert(place, up);
+        while let Some(up) = order.early.remove(&order.next) {
+            order.next += 1;
             match Up::decode(&up).map_err(|_| Over)? {
                 Up::Attach { from } => {
-                    // One after the other, for a mailbox follows once.
+                    // A mailbox has only one subscription, so finish the previous attach first.
                     if let Some(before) = attaching.take() {
                         self.attached(before.await).await?;
                     }
@@ -410,10 +418,11 @@ impl StreamServer<'_> {
                 up => self.take(up).await?,
             }
         }
-        if climbers.early.len() > limits::STREAM_FRAMES { Err(Over) } else { Ok(()) }
+        if order.early.len() > limits::STREAM_FRAMES { Err(Over) } else { Ok(()) }
     }
 
-    /// Asks to follow. Nobody waits for the answer: it may take its time where many follow, and what is said next must not.
+    /// Starts an attach without waiting for it. It can be slow when many clients subscribe, and must not
+    /// delay later requests.
     fn attach(&self, from: Seq) -> Called<Seq> {
         let (local, mailbox) = (&self.serve.search.local, self.mailbox.clone());
         match &self.open {
@@ -431,13 +440,13 @@ impl StreamServer<'_> {
                 if let Err(denied) = self.serve.rights.ask(who, &ask) {
                     self.serve.log_denied(self.from, denied);
                     let refused = PeerError::Refused(Refusal::NotAllowed.into());
-                    return self.tell(&Down::Answer { tag, result: Err(refused) }).await;
+                    return self.send_down(&Down::Answer { tag, result: Err(refused) }).await;
                 }
                 let to = (self.replies.clone() as Arc<dyn ReplySink>, tag);
                 match self.serve.search.local.submit((who.clone(), *session), ask, to) {
                     Ok(()) => Ok(()),
                     Err(Missed::Refused(error)) => {
-                        self.tell(&Down::Answer { tag, result: Err(PeerError::Refused(error)) }).await
+                        self.send_down(&Down::Answer { tag, result: Err(PeerError::Refused(error)) }).await
                     }
                     Err(Missed::NotOwner) => Err(Over),
                 }
@@ -448,8 +457,8 @@ impl StreamServer<'_> {
 
     async fn attached(&self, result: Result<Seq, Missed>) -> Result<(), Over> {
         match result {
-            Ok(seq) => self.tell(&Down::Attached(seq)).await,
-            Err(Missed::Refused(error)) => self.tell(&Down::Refused(PeerError::Refused(error))).await,
+            Ok(seq) => self.send_down(&Down::Attached(seq)).await,
+            Err(Missed::Refused(error)) => self.send_down(&Down::Refused(PeerError::Refused(error))).await,
             Err(Missed::NotOwner) => Err(Over),
         }
     }

@@ -1,5 +1,4 @@
-//! The router of a node that owns every shard: each call goes to the worker of its shard and waits with a deadline.
-//! Never keeps anything that matters.
+//! The router of a node that owns every shard. Each call goes to the shard's local worker, with a deadline.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -34,7 +33,7 @@ impl SingleNodeRouter {
         Self { services, local }
     }
 
-    /// Waits for an answer until the deadline; past it the outcome is unknown.
+    /// Waits for a response. After the deadline, the outcome is unknown.
     fn answer<T: Send + 'static>(&self, called: Called<T>) -> Wait<Result<T, RequestError>> {
         answer(&self.services.runtime, called)
     }
@@ -47,7 +46,7 @@ fn answer<T: Send + 'static>(runtime: &Arc<dyn Runtime>, called: Called<T>) -> W
         match select(called, deadline).await {
             Either::Left((Ok(result), _)) => Ok(result),
             Either::Left((Err(Missed::Refused(error)), _)) => Err(error),
-            // The worker ended, or took too long: what it was asked may be done all the same.
+            // The worker ended or timed out, but may have processed the request.
             Either::Left((Err(Missed::NotOwner), _)) | Either::Right(_) => Err(RequestError::Unknown),
         }
     })

@@ -1,4 +1,5 @@
-//! What a node's router answers by itself, from what the node has whatever it owns: the same for one node and for many. Never finds an owner.
+//! The staff operations that a node serves from its own services, without a shard's owner. They are the same
+//! on a single node and in a cluster.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -34,9 +35,9 @@ use crate::types::{AgentId, SessionId, Time, WorkbinId};
 /// Sends a request to its owner.
 pub type Sender = Arc<dyn Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync>;
 
-/// The router of a process that has a node's services. It is one for staff.
+/// A router that has a node's services, and can therefore serve staff.
 pub trait NodeRouter: SessionRouter {
-    /// What the node has.
+    /// The node's services.
     fn services(&self) -> &NodeServices;
 
     /// [`SessionRouter::send`], for a future that outlives the borrow of the router.
@@ -48,7 +49,7 @@ pub trait NodeRouter: SessionRouter {
     /// [`StaffRouter::detach_agent`].
     fn detach_device(&self, agent: &AgentId, to: &Mailbox);
 
-    /// The way to the other nodes; `None` on a single node.
+    /// Reaches the other nodes; `None` on a single node.
     fn cluster(&self) -> Option<OwnerSearch> {
         None
     }

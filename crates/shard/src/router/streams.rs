@@ -1,5 +1,5 @@
-//! All streams of a node: one for each connection and what it reaches. A stream goes when nothing of it is unanswered and nobody
-//! follows by it. Never sends anything itself.
+//! The streams of this process: one for each pair of connection and journal. A stream is removed when it has
+//! no pending request and no subscription.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use super::stream::{SessionStream, Target};
 use crate::api::{Mailbox, Principal};
 use crate::types::AgentId;
 
-/// All streams.
+/// The open streams, by mailbox number and target.
 pub(super) struct Streams {
     search: OwnerSearch,
     streams: Mutex<BTreeMap<(u64, Target), Arc<SessionStream>>>,
@@ -36,7 +36,7 @@ impl Streams {
         self.streams.lock().get(&(to.number(), of.clone())).cloned()
     }
 
-    /// A device follows its agent no more.
+    /// Ends a device's subscription to its agent's journal.
     pub(super) fn detach_agent(&self, agent: &AgentId, to: &Mailbox) {
         let is_it = |(number, of): &(u64, Target)| {
             *number == to.number() && matches!(of, Target::Agent(known, _) if known == agent)
@@ -48,7 +48,7 @@ impl Streams {
         stream.into_iter().for_each(|stream| stream.detach());
     }
 
-    /// Forgets a stream that has nothing left to do.
+    /// Removes a stream if it has nothing left to do.
     pub(super) fn forget(&self, of: &Target, to: &Mailbox) {
         let mut streams = self.streams.lock();
         let key = (to.number(), of.clone());

@@ -1,5 +1,5 @@
-//! The way from one worker to another and to the matchmaker, here or on another node. Never waits: what does not fit, or is
-//! lost on the way, is said again by whoever wants it.
+//! Sends messages to workers and the matchmaker, on this node or another. Senders do not wait: a message is
+//! dropped if a queue is full or the network fails, and its sender resends it later.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
@@ -26,31 +26,32 @@ pub struct LocalShards {
     shards: Arc<[RwLock<Option<mpsc::Sender<Msg>>>]>,
     matchmaker: Arc<RwLock<Option<mpsc::Sender<ToMatchmaker>>>>,
     directory: Arc<RwLock<Option<mpsc::Sender<ToDirectory>>>>,
-    away: Arc<dyn RemoteShards>,
-    /// Counts the workers that came.
-    came: Arc<watch::Sender<u64>>,
+    remote: Arc<dyn RemoteShards>,
+    /// Incremented whenever a worker starts.
+    started: Arc<watch::Sender<u64>>,
     matchmaker_moves: Arc<AtomicU64>,
 }
 
-/// The way to workers and a matchmaker of other nodes. A message to nobody, or one that is lost, is said again later.
+/// Sends messages to the workers and the matchmaker of other nodes. A message may be lost, and is then resent
+/// by its sender.
 pub trait RemoteShards: Send + Sync + 'static {
-    /// To the owner of a session.
+    /// Sends to the owner of a session.
     fn session(&self, id: SessionId, what: ToSession);
 
-    /// To the owner of an agent's journal.
+    /// Sends to the owner of an agent's journal.
     fn agent(&self, id: &AgentId, what: ToAgent);
 
     /// Asks the owner of the request's shard once, with a deadline.
     fn call(&self, request: Request) -> Wait<Result<Response, RequestError>>;
 
-    /// To the matchmaker; whether it was sent.
+    /// Sends to the matchmaker, and returns whether the message was sent.
     fn matchmaker(&self, what: ToMatchmaker) -> bool;
 
-    /// To the owner of a shard, for its waiting sessions.
+    /// Sends wait estimates to the owner of a shard.
     fn estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>);
 }
 
-/// There is no other node.
+/// The [`RemoteShards`] of a single node, which has no peers.
 #[derive(Clone, Copy, Debug)]
 pub struct NoRemoteShards;
 
@@ -70,61 +71,62 @@ impl RemoteShards for NoRemoteShards {
     fn estimates(&self, _: u16, _: Vec<(SessionId, Estimate)>) {}
 }
 
-/// Why nothing was sent; the message comes back.
+/// Why a message was not sent. It holds the message.
 #[derive(Debug)]
 pub enum Unsent<T> {
     /// The worker's queue is full.
     Full(T),
-    /// No worker of that shard is here.
+    /// The shard has no worker on this node.
     NotHere(T),
 }
 
 impl LocalShards {
-    /// Links of a node that has no workers yet.
+    /// The senders of a node that has no workers yet.
     #[must_use]
-    pub fn open(shards: u16, away: Arc<dyn RemoteShards>) -> Self {
+    pub fn open(shards: u16, remote: Arc<dyn RemoteShards>) -> Self {
         let shards = (0..shards).map(|_| RwLock::new(None)).collect();
         Self {
             shards,
             matchmaker: Arc::default(),
             directory: Arc::default(),
-            away,
-            came: Arc::new(watch::channel(0).0),
+            remote,
+            started: Arc::new(watch::channel(0).0),
             matchmaker_moves: Arc::default(),
         }
     }
 
-    /// Whether a worker of this shard is here.
+    /// Whether this node runs a worker for the shard.
     #[must_use]
     pub fn is_here(&self, shard: u16) -> bool {
         self.shards[usize::from(shard)].read().as_ref().is_some_and(|worker| !worker.is_closed())
     }
 
-    /// Ends when a worker of this shard is here.
+    /// Completes when this node runs a worker for the shard.
     pub async fn entered(&self, shard: u16) {
-        let mut came = self.came.subscribe();
-        // Its sender lives as long as these links.
-        let _ = came.wait_for(|_| self.is_here(shard)).await;
+        let mut started = self.started.subscribe();
+        // The sender lives as long as `self`.
+        let _ = started.wait_for(|_| self.is_here(shard)).await;
     }
 
-    /// A worker of this shard is here from now on; it reads this end. One that was here before hears nothing more.
+    /// Registers a worker for the shard, and returns its inbox. Any previous worker receives no more
+    /// messages.
     #[must_use]
     pub fn enter(&self, shard: u16) -> mpsc::Receiver<Msg> {
         let (to, from) = mpsc::channel(limits::SHARD_QUEUE);
         *self.shards[usize::from(shard)].write() = Some(to);
-        self.came.send_modify(|came| *came += 1);
+        self.started.send_modify(|started| *started += 1);
         from
     }
 
-    /// No worker of this shard is here any more; the way to the one that was, for whoever ends it.
+    /// Unregisters the shard's worker, and returns its sender so that the caller can stop it.
     pub fn leave(&self, shard: u16) -> Option<mpsc::Sender<Msg>> {
         self.shards[usize::from(shard)].write().take()
     }
 
-    /// Asks a worker of this node to say when the journals of its active list have been read.
+    /// Asks a local worker to report when it has read the journals of its active list.
     ///
     /// # Errors
-    /// When its queue is full, or it is not here.
+    /// The worker's queue is full, or it is not on this node.
     pub fn recovered(&self, shard: u16) -> Result<oneshot::Receiver<()>, Unsent<()>> {
         let (reply, recovered) = oneshot::channel();
         self.send(shard, Msg::Recovered(reply)).map_err(|unsent| unsent.map(drop))?;
@@ -188,14 +190,14 @@ impl LocalShards {
                 Box::pin(std::future::ready(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER })))
             }
             Err(Unsent::NotHere(request)) => {
-                let response = self.away.call(Request::Contact(request));
+                let response = self.remote.call(Request::Contact(request));
                 Box::pin(async move { response.await?.into_contact() })
             }
         };
         Box::pin(async move { identification(outcome.await?) })
     }
 
-    /// The matchmaker is here from now on; it reads this end.
+    /// Registers the matchmaker on this node, and returns its inbox.
     #[must_use]
     pub fn enter_matchmaker(&self) -> mpsc::Receiver<ToMatchmaker> {
         let (to, from) = mpsc::channel(limits::SHARD_QUEUE);
@@ -203,7 +205,7 @@ impl LocalShards {
         from
     }
 
-    /// The matchmaker is not here any more.
+    /// Unregisters the matchmaker.
     pub fn leave_matchmaker(&self) {
         *self.matchmaker.write() = None;
     }
@@ -246,16 +248,16 @@ impl LocalShards {
             Ok(()) => Box::pin(async move { receipt.await.unwrap_or(Err(RequestError::Unknown)) }),
             Err(Unsent::Full(_)) => Box::pin(std::future::ready(Err(RequestError::Unknown))),
             Err(Unsent::NotHere(_)) => {
-                let response = self.away.call(Request::Change { session, who, ask });
+                let response = self.remote.call(Request::Change { session, who, ask });
                 Box::pin(async move { response.await?.into_receipt() })
             }
         }
     }
 
-    /// Says something to a session, wherever it is.
+    /// Sends a message to a session on any node.
     pub fn tell_session(&self, id: SessionId, what: ToSession) {
         if let Err(Unsent::NotHere(what)) = self.session(id, what) {
-            self.away.session(id, what);
+            self.remote.session(id, what);
         }
     }
 
@@ -264,7 +266,7 @@ impl LocalShards {
         if self.is_here(shard) {
             self.estimates(shard, estimates);
         } else {
-            self.away.estimates(shard, estimates);
+            self.remote.estimates(shard, estimates);
         }
     }
 
@@ -273,25 +275,25 @@ impl LocalShards {
         let _ = self.send(shard, Msg::Estimates(estimates));
     }
 
-    /// Says something to an agent's journal, wherever it is; `false` when it was certainly not heard.
+    /// Sends a message to an agent's journal on any node; `false` if it was certainly not delivered.
     pub fn tell_agent(&self, id: &AgentId, what: ToAgent) -> bool {
         match self.agent(id, what) {
             Ok(()) => true,
             Err(Unsent::Full(_)) => false,
             Err(Unsent::NotHere(what)) => {
-                self.away.agent(id, what);
+                self.remote.agent(id, what);
                 true
             }
         }
     }
 
-    /// Says something to the matchmaker, wherever it is; `false` when it was certainly not heard.
+    /// Sends a message to the matchmaker on any node; `false` if it was certainly not delivered.
     #[must_use]
     pub fn tell_matchmaker(&self, what: ToMatchmaker) -> bool {
         match self.matchmaker(what) {
             Ok(()) => true,
             Err(Unsent::Full(_)) => false,
-            Err(Unsent::NotHere(what)) => self.away.matchmaker(what),
+            Err(Unsent::NotHere(what)) => self.remote.matchmaker(what),
         }
     }
 
@@ -306,8 +308,8 @@ impl LocalShards {
         }
     }
 
-    /// Tells every worker that is here, and the matchmaker, that shards have changed their owners. One whose queue is full
-    /// misses it, and says again later what nobody answers.
+    /// Notifies the local workers and the matchmaker that shards have changed owners. One whose queue is full
+    /// misses this, and relies on its periodic resends.
     pub fn owners_changed(&self) {
         self.shards_moved(true);
     }
@@ -352,7 +354,7 @@ impl<T> Unsent<T> {
     }
 }
 
-/// A worker that has ended is not here, whatever its entry says.
+/// A worker that has ended counts as absent, even if it is still registered.
 fn unsent<T>(error: mpsc::error::TrySendError<T>) -> Unsent<T> {
     match error {
         mpsc::error::TrySendError::Full(what) => Unsent::Full(what),

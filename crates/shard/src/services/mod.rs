@@ -1,5 +1,6 @@
-//! What a node has whatever it owns: runtime, store, links, configuration. Never belongs to one incarnation; what a worker
-//! needs besides is its incarnation's looks.
+//! The services of a node that do not depend on which shards it owns, such as the runtime, store and
+//! configuration. They outlive incarnations. Fence checks belong to one incarnation, so workers get those
+//! separately.
 
 pub mod local;
 pub mod page_reads;
@@ -37,14 +38,14 @@ use crate::store::status::StatusCell;
 use crate::takeovers::TakeoverLog;
 use crate::types::{AgentId, PartyId, SessionId};
 
-/// What a node has whatever it owns.
+/// The services that all of a node's workers and routers share.
 #[derive(Clone)]
 pub struct NodeServices {
-    /// The one way to the world.
+    /// The clock, timers, randomness and tasks.
     pub runtime: Arc<dyn Runtime>,
     /// The store.
     pub rows: Arc<dyn Rows>,
-    /// The way to workers and matchmaker.
+    /// Senders to the workers and the matchmaker.
     pub local_shards: LocalShards,
     /// The configuration, all versions in use.
     pub centers: Arc<Centers>,
@@ -54,25 +55,25 @@ pub struct NodeServices {
     pub(crate) revisions: Option<Revisions>,
     /// The signing keys and the state of the last restore.
     pub status: StatusCell,
-    /// What all nodes understand.
+    /// The storage levels that all nodes support.
     pub levels: Levels,
-    /// What the matchmaker tells everybody.
+    /// The queue statistics that the matchmaker publishes.
     pub queue_stats: Arc<QueueStats>,
-    /// How conversations and agents stand, for those who supervise.
+    /// The state of conversations and agents, for supervisors.
     pub overviews: Arc<Overviews>,
-    /// What takeovers were seen.
+    /// The takeovers that this node has observed.
     pub takeover_log: Arc<TakeoverLog>,
-    /// Admits the reading of what nobody has asked for yet, so that those who ask are answered first.
+    /// Throttles background reads after a takeover, so that client requests are served first.
     pub recovery: Arc<RecoveryQueue>,
-    /// The way to systems outside the cluster.
+    /// The client for external systems.
     pub outside: Arc<dyn OutboundPort>,
-    /// The cluster's secret, from which tokens are signed.
+    /// The cluster's secret, from which the token keys are derived.
     pub secret: [u8; 32],
     /// Keyed hashes, with a key that is derived from the secret.
     pub hasher: Hasher,
     /// Places the entries of monthly lists, from level 3 on.
     pub list_writer: Arc<ListWriter>,
-    /// Where the record lists begin.
+    /// The first month of the record lists.
     pub first_month: Arc<FirstMonth>,
     /// The node's search index, if it has one.
     pub record_filter: Arc<OnceLock<Arc<dyn RecordFilter>>>,
@@ -86,7 +87,7 @@ pub struct NodeServices {
 }
 
 impl NodeServices {
-    /// Records, from the store: any node has them.
+    /// Lists records. They are read from the store, so any node can serve this.
     pub fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
         let lists = self.record_lists(&query);
         Box::pin(async move { lists?.page(&who, &query).await.map_err(|_| RequestError::Unknown) })
@@ -149,7 +150,7 @@ impl NodeServices {
         Box::pin(Reopener { send, center, hasher, now }.reopen(session, party))
     }
 
-    /// A new version of the configuration.
+    /// Stores a new version of the configuration.
     pub fn apply_center(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>> {
         let (rows, centers, levels) = (self.rows.clone(), self.centers.clone(), self.levels.clone());
         let runtime = self.runtime.clone();
@@ -164,7 +165,7 @@ impl NodeServices {
         Box::pin(async move { versions::load_former((&*rows, &*runtime), &centers, &wanted).await })
     }
 
-    /// A new version of the standard responses.
+    /// Stores a new version of the standard responses.
     pub fn apply_responses(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
         let (rows, centers) = (self.rows.clone(), self.centers.clone());
         Box::pin(async move { responses::apply(&*rows, &centers, base, text).await })
@@ -176,7 +177,7 @@ impl NodeServices {
         Box::pin(async move { responses::text(&*rows, version).await.map_err(|_| RequestError::Unknown) })
     }
 
-    /// Writes down who somebody is who signed in by an identity provider.
+    /// Stores the account of a user who signed in through an identity provider.
     pub fn put_person(&self, agent: AgentId, person: Person) -> Wait<Result<(), RequestError>> {
         let (rows, centers, access) = (self.rows.clone(), self.centers.clone(), self.access.clone());
         Box::pin(async move {
@@ -186,17 +187,17 @@ impl NodeServices {
         })
     }
 
-    /// Reads what was applied, or who signed in, on other nodes just now.
+    /// Reloads the configuration, accounts and standard responses, which another node may just have changed.
     pub fn look_for_center(&self) -> Wait<()> {
         let (rows, runtime, centers) = (self.rows.clone(), self.runtime.clone(), self.centers.clone());
         Box::pin(async move {
-            // What is known stays in force.
+            // After a failure, the loaded version stays active.
             let _ = versions::load((&*rows, &*runtime), &centers).await;
             let _ = responses::load(&*rows, &centers).await;
         })
     }
 
-    /// The text of a version of the configuration, the one in force for `None`.
+    /// The text of a configuration version; `None` selects the active one.
     pub fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>> {
         let (rows, current) = (self.rows.clone(), self.centers.current().version);
         let version = version.unwrap_or(current);

@@ -295,13 +295,13 @@ mod tests {
     }
 
     #[test]
-    fn thousands_are_opened_in_a_second_though_the_store_is_far_away() {
+    fn thousands_of_journals_open_in_a_second_despite_store_latency() {
         let (nanos, turns) = opened(2_000, |_| 15_000_000);
         assert!(nanos < 1_000_000_000, "it took {nanos} ns with {turns} turns at last");
     }
 
     #[test]
-    fn there_are_few_turns_while_each_holds_up_the_others() {
+    fn there_are_few_permits_while_reads_slow_each_other_down() {
         let (_, turns) = opened(2_000, |at_once| at_once * 2_000_000);
         assert_eq!(turns, RecoveryWidth::new(2).fewest);
     }
@@ -343,7 +343,7 @@ mod tests {
     }
 
     #[test]
-    fn there_are_many_turns_until_somebody_asks() {
+    fn there_are_many_permits_until_a_client_request_arrives() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
             let turns = RecoveryQueue::new(crate::runtime::Real::start());
@@ -384,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn once_nobody_waits_there_are_few_again() {
+    fn the_permits_shrink_again_when_no_read_is_waiting() {
         let mut width = RecoveryWidth::new(2);
         (0..5 * limits::RECOVERY_EARNED).for_each(|_| width.learn(5, true));
         assert_eq!(width.now, width.fewest + 5);

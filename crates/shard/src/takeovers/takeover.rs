@@ -15,7 +15,7 @@ pub enum What {
     HandOver,
 }
 
-/// A change of owners as this node saw it.
+/// An ownership change, as this node observed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SeenTakeover {
     /// Takeover or handover.
@@ -30,13 +30,13 @@ pub struct SeenTakeover {
     pub found_here: bool,
     /// When this node detected the failure, or otherwise when the map showed the change.
     pub at: Time,
-    /// Shards that changed their owner.
+    /// The number of shards that changed owners.
     pub shards: usize,
     /// The number of shards that this node gained.
     pub gained: usize,
     /// The number of sessions on the active lists of the gained shards.
     pub sessions: usize,
-    /// How long it took.
+    /// The timing of its phases.
     pub phases: Phases,
 }
 
@@ -46,7 +46,7 @@ pub struct SeenTakeover {
 pub struct Phases {
     /// The map showed the new owners.
     pub deposed: Option<Duration>,
-    /// Every fence that this node's new shards wait for was stored, and their workers began.
+    /// All fences for this node's new shards were stored, and their workers started.
     pub fenced: Option<Duration>,
     /// The active lists of all gained shards were read.
     pub read: Option<Duration>,

@@ -26,7 +26,7 @@ use crate::session::refusal::Refusal;
 use crate::types::{AgentId, Seq, SessionId};
 use crate::wire;
 
-/// What a stream leads to.
+/// The journal that a stream connects to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Target {
     /// A session.
@@ -35,7 +35,7 @@ pub(super) enum Target {
     Agent(AgentId, String),
 }
 
-/// A stream.
+/// The ordered stream from one connection to one journal.
 pub(super) struct SessionStream {
     search: OwnerSearch,
     streams: Weak<Streams>,
@@ -49,55 +49,55 @@ pub(super) struct SessionStream {
 #[derive(Default)]
 struct State {
     unanswered: VecDeque<Unanswered>,
-    /// An attachment that is asked for and not answered.
+    /// The pending attach.
     attaching: Option<Attaching>,
-    /// Whether the connection follows.
+    /// Whether the connection is subscribed.
     attached: bool,
     route: Route,
-    /// Grows with each route; what is heard of an earlier one is old news.
+    /// Incremented for each new route, so that failures of earlier routes can be ignored.
     route_number: u64,
 }
 
 struct Unanswered {
     tag: u64,
     ask: ActRequest,
-    /// When it is answered with "unknown", by the monotonic clock.
+    /// The monotonic time at which it fails with an unknown outcome.
     until: u64,
 }
 
 struct Attaching {
     from: Seq,
     reply: oneshot::Sender<Result<Seq, RequestError>>,
-    /// Times that an owner knew less than the connection.
+    /// How often an owner had fewer events than the connection.
     stale: u32,
 }
 
-/// Where the stream leads now.
+/// The stream's current route to the owner.
 #[derive(Default)]
 enum Route {
-    /// Nowhere; nothing is to be sent.
+    /// No route, because there is nothing to send.
     #[default]
     Idle,
-    /// An owner is looked for.
+    /// The owner is being looked up.
     Seeking,
-    /// To the worker that is here.
+    /// To a local worker.
     Here(Arc<StreamReplies>),
-    /// To another node, in this order.
+    /// To another node.
     There(Up),
 }
 
-/// The way up to another node's side of the stream.
+/// The sending half of a stream to another node.
 struct Up {
     node: Arc<str>,
     token: u128,
     next: u64,
-    /// Rung when the way is to be given up: it is broken, or nothing is left to do.
+    /// Notified when the route must be closed, because it failed or the stream is finished.
     over: Arc<Notify>,
-    /// Rung when somebody begins to wait for an answer.
+    /// Notified when a request is sent while no other is pending.
     asked: Arc<Notify>,
 }
 
-/// What hears of the answers of one route.
+/// Receives the results of the requests on one route.
 struct StreamReplies {
     stream: Arc<SessionStream>,
     route_number: u64,
@@ -109,9 +109,9 @@ impl ReplySink for StreamReplies {
     }
 
     fn lost(&self, _tag: u64) {
-        // Whoever lets go of what is lost may be in the middle of a send of this very stream.
-        let (stream, life) = (self.stream.clone(), self.route_number);
-        self.stream.search.runtime.spawn(Box::pin(async move { stream.lost(life).await }));
+        // The caller may be in the middle of a send on this stream and hold its lock, so use a new task.
+        let (stream, route_number) = (self.stream.clone(), self.route_number);
+        self.stream.search.runtime.spawn(Box::pin(async move { stream.lost(route_number).await }));
     }
 }
 
@@ -136,7 +136,7 @@ impl SessionStream {
         state.unanswered.is_empty() && state.attaching.is_none() && !state.attached
     }
 
-    /// Sends a change; its answer comes to the mailbox.
+    /// Sends a change. Its result is delivered to the mailbox.
     pub(super) fn submit(self: &Arc<Self>, ask: ActRequest, tag: u64) {
         let now = self.search.runtime.monotonic();
         let until = now.saturating_add(limits::REQUEST_WAIT * 1_000_000);
@@ -145,7 +145,7 @@ impl SessionStream {
         self.send_on(&mut state, |stream, state| stream.send_last(state));
     }
 
-    /// Follows from a seq on; the answer is the published seq.
+    /// Subscribes to the events after `from`, and returns the published seq.
     pub(super) fn attach(self: &Arc<Self>, from: Seq) -> Wait<Result<Seq, RequestError>> {
         let (reply, answer) = oneshot::channel();
         {
@@ -167,7 +167,7 @@ impl SessionStream {
         })
     }
 
-    /// Follows no more.
+    /// Ends the subscription.
     pub(super) fn detach(self: &Arc<Self>) {
         let mut state = self.state.lock();
         state.attaching = None;
@@ -184,13 +184,13 @@ impl SessionStream {
         self.finish();
     }
 
-    /// What it followed has ended by itself.
+    /// Records that the owner has ended the subscription.
     pub(super) fn ended(&self) {
         self.state.lock().attached = false;
         self.finish();
     }
 
-    /// Sends by the route that there is; without one looks for it, and then everything is sent.
+    /// Sends on the current route. If there is none, finds one and then sends everything that is pending.
     fn send_on(self: &Arc<Self>, state: &mut State, send: impl FnOnce(&Arc<Self>, &mut State) -> bool) {
         let sent = match state.route {
             Route::Seeking => return,
@@ -204,7 +204,7 @@ impl SessionStream {
         }
     }
 
-    /// Takes the way to the worker that is here, if one is, and sends everything.
+    /// Routes to the local worker, if this node owns the shard, and sends everything that is pending.
     fn use_local(self: &Arc<Self>, state: &mut State) -> bool {
         if !matches!(self.search.owners.owner(self.shard), Owner::Here(_)) {
             return false;
@@ -232,7 +232,7 @@ impl SessionStream {
         self.send_one(state, last)
     }
 
-    /// Sends one of the unanswered; `false` when the route leads nowhere any more.
+    /// Sends one pending request; `false` if the route has failed.
     fn send_one(self: &Arc<Self>, state: &mut State, at: usize) -> bool {
         let Some(next) = state.unanswered.get(at) else { return true };
         let (tag, ask) = (next.tag, next.ask.clone());
@@ -256,7 +256,7 @@ impl SessionStream {
                 self.send_up(state, &wire::Up::Submit { tag, ask });
                 true
             }
-            // Nothing is submitted to an agent by a stream.
+            // An agent's stream carries no requests.
             (Route::Here(_) | Route::There(_), Target::Agent(..)) => true,
             (Route::Idle | Route::Seeking, _) => false,
         }
@@ -266,11 +266,14 @@ impl SessionStream {
         let Some(attaching) = &state.attaching else { return true };
         let from = attaching.from;
         match &state.route {
-            // Its worker has ended and the map does not know yet. Whoever asked nobody again and again would do nothing else.
+            // The worker has ended, but the map does not show it yet. Retrying without a pause would be a
+            // busy loop.
             Route::Here(_) if !self.search.local_shards.is_here(self.shard) => false,
             Route::Here(replies) => {
-                let (stream, life) = (self.clone(), replies.route_number);
-                self.search.runtime.spawn(Box::pin(async move { stream.attach_here(from, life).await }));
+                let (stream, route_number) = (self.clone(), replies.route_number);
+                self.search
+                    .runtime
+                    .spawn(Box::pin(async move { stream.attach_here(from, route_number).await }));
                 true
             }
             Route::There(_) => {
@@ -281,7 +284,7 @@ impl SessionStream {
         }
     }
 
-    async fn attach_here(self: Arc<Self>, from: Seq, life: u64) {
+    async fn attach_here(self: Arc<Self>, from: Seq, route_number: u64) {
         let local = &self.search.local;
         let result = match &self.of {
             Target::Session(session) => local.attach(self.who.clone(), *session, from, self.to.clone()).await,
@@ -293,17 +296,17 @@ impl SessionStream {
         match result {
             Ok(seq) => self.attached(Ok(seq)),
             Err(Missed::Refused(error)) => self.attached(Err(error)),
-            Err(Missed::NotOwner) => self.lost(life).await,
+            Err(Missed::NotOwner) => self.lost(route_number).await,
         }
     }
 
-    /// One frame up, in its place in the order. A frame that is lost makes the other side end the stream.
+    /// Sends one numbered frame to the remote owner. If it is lost, the route is closed.
     fn send_up(self: &Arc<Self>, state: &mut State, up: &wire::Up) {
         let Route::There(way) = &mut state.route else { return };
-        let climbing = StreamFrame { token: way.token, number: way.next, up: up.encode() };
+        let frame = StreamFrame { token: way.token, number: way.next, up: up.encode() };
         way.next += 1;
         let within = Duration::from_millis(limits::REQUEST_WAIT);
-        let sent = self.search.peers.call(&way.node, Method::Up, climbing.encode(), within);
+        let sent = self.search.peers.call(&way.node, Method::Up, frame.encode(), within);
         let over = way.over.clone();
         self.search.runtime.spawn(Box::pin(async move {
             if sent.await.is_err() {
@@ -322,7 +325,8 @@ impl SessionStream {
         self.finish();
     }
 
-    /// An owner that knows less than the connection may be one that was deposed and does not know it yet: it is asked again.
+    /// Retries an attach if the owner has fewer events than the connection, because that owner may have been
+    /// evicted without knowing it yet. Returns whether it is retried.
     fn is_stale(self: &Arc<Self>, result: &Result<Seq, RequestError>) -> bool {
         if !matches!(result, Err(RequestError::Refused(Refusal::Stale { .. }))) {
             return false;
@@ -352,13 +356,13 @@ impl SessionStream {
             let mut state = self.state.lock();
             let Some(attaching) = state.attaching.take() else { return };
             state.attached = result.is_ok();
-            // A connection that is gone meanwhile is found out by its mailbox.
+            // If the connection has closed, the owner detects that through its mailbox.
             let _ = attaching.reply.send(result);
         }
         self.finish();
     }
 
-    /// Lets the stream go when nothing is left to do.
+    /// Releases the stream if it has nothing left to do.
     fn finish(&self) {
         if !self.is_done() {
             return;
@@ -367,7 +371,8 @@ impl SessionStream {
             let mut state = self.state.lock();
             match &state.route {
                 Route::There(way) => way.over.notify_one(),
-                // What hears of answers holds the stream, and the stream holds it: apart from each other both go.
+                // The stream and its `StreamReplies` hold each other. Break the cycle, so that both are
+                // freed.
                 Route::Here(_) => state.route = Route::Idle,
                 Route::Idle | Route::Seeking => {}
             }

@@ -1,5 +1,5 @@
-//! The way of a stream: an owner is looked for, here or on another node, everything is sent by the way to it, and what comes back
-//! is heard until the way ends. Never gives up while something is left to send.
+//! Manages a stream's route: finds the owner on this node or another, sends everything that is pending, and
+//! receives until the route ends. It keeps retrying while anything is left to send.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,21 +18,21 @@ use crate::types::SessionId;
 use crate::wire;
 
 impl SessionStream {
-    /// The worker that was here has ended.
-    pub(super) async fn lost(self: Arc<Self>, life: u64) {
-        if self.drop_route(life) {
+    /// Handles the end of the local worker.
+    pub(super) async fn lost(self: Arc<Self>, route_number: u64) {
+        if self.drop_route(route_number) {
             self.find_owner().await;
         }
     }
 
-    /// Leaves a route that leads nowhere any more; `false` when another was taken meanwhile.
-    fn drop_route(&self, life: u64) -> bool {
+    /// Abandons a failed route; `false` if it was already replaced.
+    fn drop_route(&self, route_number: u64) -> bool {
         let mut state = self.state.lock();
-        if state.route_number != life || matches!(state.route, Route::Idle | Route::Seeking) {
+        if state.route_number != route_number || matches!(state.route, Route::Idle | Route::Seeking) {
             return false;
         }
         let there = matches!(std::mem::replace(&mut state.route, Route::Seeking), Route::There(_));
-        // A worker that was here has told its followers itself.
+        // A local worker notifies its subscribers itself.
         if std::mem::take(&mut state.attached) && there {
             self.to.put(match &self.of {
                 Target::Session(session) => Delivery::Ended { session: *session, resume: true },
@@ -42,7 +42,7 @@ impl SessionStream {
         true
     }
 
-    /// Looks for an owner until there is one, or until nothing is left to send.
+    /// Looks for the owner until it is reached, or nothing is left to send.
     pub(super) async fn find_owner(self: Arc<Self>) {
         for tries in 0_u32.. {
             if !self.still_wanted() {
@@ -59,7 +59,7 @@ impl SessionStream {
                 }
                 Owner::There(node, epoch) => {
                     if let Some((down, token)) = self.open(node, *epoch)
-                        && self.use_remote((node.clone(), token), &owner, down).await
+                        && self.use_remote(node.clone(), token, &owner, down).await
                     {
                         continue;
                     }
@@ -72,7 +72,7 @@ impl SessionStream {
 
     /// Whether anything is left to send.
     fn still_wanted(&self) -> bool {
-        self.answer_late();
+        self.fail_expired();
         let wanted = {
             let mut state = self.state.lock();
             let wanted = !state.unanswered.is_empty() || state.attaching.is_some();
@@ -87,8 +87,8 @@ impl SessionStream {
         wanted
     }
 
-    /// What has waited too long is answered with "unknown".
-    fn answer_late(&self) {
+    /// Fails the requests whose deadline has passed, with an unknown outcome.
+    fn fail_expired(&self) {
         let now = self.search.runtime.monotonic();
         let mut state = self.state.lock();
         while state.unanswered.front().is_some_and(|first| first.until <= now) {
@@ -111,35 +111,37 @@ impl SessionStream {
         Some((down, token))
     }
 
-    /// Sends everything by way of another node, and hears what comes back until the way ends; whether it began at all.
+    /// Sends everything that is pending to a remote owner, and receives until the route ends. Returns whether
+    /// the route was established.
     async fn use_remote(
         self: &Arc<Self>,
-        (node, token): (Arc<str>, u128),
+        node: Arc<str>,
+        token: u128,
         owner: &Owner,
         mut down: BoxStream<'static, Bytes>,
     ) -> bool {
         let (over, asked) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
         let mut changed = self.search.owners.changed(self.shard, owner.clone());
-        let mut life = 0;
+        let mut route_number = 0;
         loop {
-            let a_while = Box::pin(self.until_late(life != 0, &asked));
+            let timeout = Box::pin(self.until_late(route_number != 0, &asked));
             let ended = Box::pin(over.notified());
-            let frame = match select(select(down.next(), &mut changed), select(ended, a_while)).await {
+            let frame = match select(select(down.next(), &mut changed), select(ended, timeout)).await {
                 Either::Left((Either::Left((Some(frame), _)), _)) => frame,
                 Either::Left(_) | Either::Right((Either::Left(_), _)) => break,
                 Either::Right((Either::Right(_), _)) => {
-                    self.answer_late();
-                    if life == 0 {
+                    self.fail_expired();
+                    if route_number == 0 {
                         break;
                     }
                     continue;
                 }
             };
             match wire::Down::decode(&frame) {
-                Ok(wire::Down::Opened) if life == 0 => {
+                Ok(wire::Down::Opened) if route_number == 0 => {
                     let mut state = self.state.lock();
                     state.route_number += 1;
-                    life = state.route_number;
+                    route_number = state.route_number;
                     let (over, asked) = (over.clone(), asked.clone());
                     let way = Up { node: node.clone(), token, next: 0, over, asked };
                     state.route = Route::There(way);
@@ -153,11 +155,11 @@ impl SessionStream {
                 Err(_) => break,
             }
         }
-        life != 0 && self.drop_route(life)
+        route_number != 0 && self.drop_route(route_number)
     }
 
-    /// Ends when something may have waited too long: for the way to begin, or for an answer. Costs nothing while nothing waits, for
-    /// most of those who follow say nothing.
+    /// Completes when the opening of the route or the oldest request may have timed out. It sets no timer
+    /// while no request is pending, because most subscribers send nothing.
     async fn until_late(&self, is_open: bool, asked: &Notify) {
         let runtime = &self.search.runtime;
         if !is_open {
@@ -172,7 +174,7 @@ impl SessionStream {
         }
     }
 
-    /// Takes what came down; `false` when it cannot be understood.
+    /// Handles a frame from the owner; `false` if it is invalid.
     fn receive(self: &Arc<Self>, frame: wire::Down) -> bool {
         match frame {
             wire::Down::Opened => {}
@@ -199,7 +201,7 @@ impl SessionStream {
         }
     }
 
-    /// The session whose events come down; of an agent's stream none do.
+    /// The session of the incoming events. An agent's stream has none, and returns a placeholder.
     fn session(&self) -> SessionId {
         match &self.of {
             Target::Session(session) => *session,
