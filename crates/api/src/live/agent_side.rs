@@ -1,5 +1,5 @@
-//! An agent's own feed on a socket: offers, their ends, state. The view is the summary at attaching plus the events after
-//! it; it is rendered, never acted on.
+//! An agent's own feed on a socket: offers, their outcomes and the agent's state. The view is built from a
+//! summary and the events after it, and is used only for display.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,22 +19,20 @@ const ALERTS_MAX: usize = 256;
 /// The agent's side of a staff socket.
 #[derive(Debug)]
 pub struct AgentSide {
-    /// Who.
     pub agent: AgentId,
-    /// On which device.
     pub device: String,
-    /// How the agent stands; `None` until the summary is here.
+    /// The agent's state; `None` until the summary arrives.
     view: Option<AgentSummary>,
-    /// What the agent held when the feed was lost; the client was told of it.
-    told: BTreeMap<ReservationId, Held>,
+    /// The reservations that the client had been shown when the feed was interrupted.
+    shown: BTreeMap<ReservationId, Held>,
     early: Vec<Arc<AgentEvent>>,
-    /// What was seen to stop while a summary is waited for, which may not know it yet.
+    /// Sessions that stopped while the summary was pending. The summary may still list them.
     stopped: BTreeSet<SessionId>,
     /// The alerts that were shown, by the time at which they end.
     alerts: BTreeSet<(Time, SessionId, Seq)>,
 }
 
-/// What follows from an agent's event, beside a frame that tells the state.
+/// What the socket must do after an event of the agent's journal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Follows {
     /// Show an offer: its session must be looked up.
@@ -50,47 +48,47 @@ pub enum Follows {
 }
 
 impl AgentSide {
-    /// An agent on a device, before anything is known.
+    /// A feed that waits for its first summary.
     #[must_use]
     pub const fn new(agent: AgentId, device: String) -> Self {
         Self {
             agent,
             device,
             view: None,
-            told: BTreeMap::new(),
+            shown: BTreeMap::new(),
             early: Vec::new(),
             stopped: BTreeSet::new(),
             alerts: BTreeSet::new(),
         }
     }
 
-    /// What comes next waits for a summary that is asked for anew.
+    /// Discards the view. Events are buffered until a new summary arrives.
     pub fn again(&mut self) {
         if let Some(view) = self.view.take() {
-            self.told = view.held;
+            self.shown = view.held;
         }
     }
 
-    /// The agent was shown how a session stopped. It is nobody's to serve any more.
+    /// Records that a session stopped, so that a pending summary does not start watching it again.
     pub fn stopped(&mut self, session: SessionId) {
         if self.view.is_none() {
             self.stopped.insert(session);
         }
     }
 
-    /// The summary is here: what it holds, then what came in between.
+    /// Applies the summary, and then the events that arrived while it was pending.
     pub fn arrived(&mut self, summary: AgentSummary) -> Vec<Follows> {
         let mut follows = vec![Follows::State];
-        let (told, stopped) = (std::mem::take(&mut self.told), std::mem::take(&mut self.stopped));
-        for (reservation, held) in &told {
+        let (shown, stopped) = (std::mem::take(&mut self.shown), std::mem::take(&mut self.stopped));
+        for (reservation, held) in &shown {
             if held.stage == Stage::Offered && !summary.held.contains_key(reservation) {
                 follows.push(Follows::OfferEnded(*reservation, OfferOutcome::Withdrawn));
             }
         }
-        let is_news = |(reservation, held): &(&ReservationId, &Held)| {
-            told.get(*reservation).is_none_or(|known| known.stage != held.stage)
+        let is_changed = |(reservation, held): &(&ReservationId, &Held)| {
+            shown.get(*reservation).is_none_or(|known| known.stage != held.stage)
         };
-        for (reservation, held) in summary.held.iter().filter(is_news) {
+        for (reservation, held) in summary.held.iter().filter(is_changed) {
             match held.stage {
                 Stage::Engaged if stopped.contains(&held.session) => {}
                 Stage::Engaged => follows.push(Follows::Watch(held.session)),
@@ -255,18 +253,18 @@ pub fn state(view: &AgentSummary) -> AgentState {
     }
 }
 
-/// Characters of a customer's first words that an offer shows.
+/// The most characters of the customer's first message that an offer shows.
 const FIRST_CHARS: usize = 300;
 
-/// What somebody should know who is offered a session.
+/// The details of a session that are shown with an offer.
 #[derive(Debug)]
 pub struct About {
     summary: Summary,
-    /// Since when the customer waits.
+    /// When the customer's wait began.
     since: Option<Time>,
-    /// What they said first.
+    /// The customer's first message.
     first: Option<String>,
-    /// What they were called when they came.
+    /// The customer's nickname on joining.
     nick: Option<String>,
     invitation: Option<Invited>,
 }

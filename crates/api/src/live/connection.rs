@@ -1,5 +1,5 @@
-//! One WebSocket: one task that reads, calls the router, and writes what its mailbox holds, many deliveries per flush. Keeps
-//! only what is unanswered and how far each stream is.
+//! The task of one WebSocket. It reads requests, calls the router, and writes the deliveries in its mailbox,
+//! many per flush. Its only state is the pending requests and the position of each stream.
 
 use std::collections::VecDeque;
 use std::pin::Pin;
@@ -35,10 +35,10 @@ use crate::staff::admin::audit::{EVENTS_READ, Event, Outcome};
 use crate::staff::sign_in::issue_token;
 use crate::types::{AgentId, MessageId, Seq, SessionId, Time};
 
-/// How long before its end a token is renewed, milliseconds.
+/// How long before its expiry a token is renewed, in milliseconds.
 const RENEWED_BEFORE: u64 = 900_000;
 
-/// Who is at the other end.
+/// The authenticated client of a socket.
 #[derive(Debug)]
 pub struct Peer {
     /// The caller's identity for the router.
@@ -51,22 +51,22 @@ pub struct Peer {
     pub grant: Option<Box<Grant>>,
     /// Set for a customer who came by an emailed link.
     pub recipient: Option<Box<Recipient>>,
-    /// Until when the token is good.
+    /// When the token expires.
     pub expires: Option<Time>,
 }
 
-/// A signed-in agent: their own side of the socket, and the way to their journal.
+/// The state of a signed-in agent's socket.
 pub struct AtWork {
-    /// What the socket shows.
+    /// The agent's own feed.
     pub side: AgentSide,
-    /// The way to the journal.
+    /// The router for the agent's journal.
     pub router: Arc<dyn StaffRouter>,
-    /// Watches that the client still has to begin. Their own side comes after them, for it begins each conversation that nobody
-    /// watches, from its first event.
+    /// The watches that the client has announced but not started. The agent's feed waits for them, because it
+    /// would stream every unwatched conversation from its first event.
     pub watches: usize,
-    /// What the client follows beside conversations.
+    /// The client's subscriptions other than conversations.
     pub follows: Follows,
-    /// What the next token rests on.
+    /// What is needed to issue the next token.
     pub renewal: Option<Renewal>,
 }
 
@@ -76,18 +76,17 @@ impl std::fmt::Debug for AtWork {
     }
 }
 
-/// A request that is not answered yet.
+/// A pending request.
 #[derive(Debug)]
 pub struct Asked {
-    /// The connection's number for it.
+    /// Matches the response to this request.
     pub tag: u64,
-    /// Of which session.
     pub session: SessionId,
-    /// Its id.
     pub id: MessageId,
     /// Whether an accepted offer begins a watch.
     pub watch: bool,
-    /// The agent who is followed, when the server joined for the follower; nobody is answered then.
+    /// Set if the server joined the session because the client follows this agent. The client then gets no
+    /// response.
     pub follows: Option<AgentId>,
     /// The request, if the session may ask for an agent's capacity first.
     pub pending: Option<Box<ActRequest>>,
@@ -105,24 +104,23 @@ pub struct Connection {
     pub(super) next_tag: u64,
     pub(super) watches: Subscriptions,
     pub(super) jobs: Jobs,
-    /// Frames that wait until their sessions have caught up, so that no answer overtakes an older event.
+    /// Frames that wait until their sessions have caught up, so that no response overtakes an older event.
     pub(super) held: VecDeque<Utf8Bytes>,
     pub(super) out: Out,
     pub(super) malformed: u32,
-    /// How far this socket is on its way out with the node.
     pub(super) leaving: Leaving,
 }
 
-/// How far a socket is on its way out with the node.
+/// A socket's stage in the node's shutdown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Leaving {
-    /// The node goes on.
+    /// The node is not shutting down.
     No,
-    /// The node is about to stop, and this client's turn to hear of it comes.
+    /// The node is draining, and this client waits for its turn to be notified.
     Soon,
-    /// The client was told to resume elsewhere, and is served until it has.
+    /// The client was told to resume elsewhere, and is served until it disconnects.
     Told,
-    /// Nothing more is read, and the end comes with the last answer.
+    /// No more requests are read. The socket closes after the last response.
     Stopping,
 }
 
@@ -187,7 +185,8 @@ pub fn serve(
         };
         connection.begin(first);
         let end = connection.run(&mut socket, &mut inbox).await;
-        // The mailbox is gone before the goodbye, so that nothing gathers behind a client that does not listen.
+        // Drop the mailbox before the close handshake, so that deliveries do not pile up behind an
+        // unresponsive client.
         drop(inbox);
         drop(connection);
         socket::close(&mut socket, end, &shared).await;
@@ -204,7 +203,7 @@ impl Connection {
         }
     }
 
-    /// The client has begun so many of the watches that it had said it would.
+    /// Records that the client has started this many of its announced watches.
     pub(super) fn began(&mut self, watches: usize) {
         let Some(at) = self.peer.agent.as_mut().filter(|at| at.watches > 0) else { return };
         at.watches = at.watches.saturating_sub(watches);
@@ -213,7 +212,7 @@ impl Connection {
         }
     }
 
-    /// Follows the agent's own journal (again).
+    /// Subscribes to the agent's own journal, or subscribes again.
     pub(super) fn attach_agent(&mut self) {
         if let Some(at) = &mut self.peer.agent {
             at.side.again();
@@ -225,7 +224,7 @@ impl Connection {
         let (runtime, shared) = (Arc::clone(&self.shared.runtime), Arc::clone(&self.shared));
         let leaving = std::pin::pin!(shared.streams.sockets.draining());
         let stopping = std::pin::pin!(shared.streams.ended());
-        let mut heard = runtime.monotonic();
+        let mut last_frame_at = runtime.monotonic();
         let mut rare =
             RareTurns { leaving, stopping, timer: runtime.sleep(self.pause()), lapsed: self.lapsed() };
         let seldom = Seldom::default();
@@ -242,16 +241,17 @@ impl Connection {
                 tokio::task::yield_now().await;
             }
             if matches!(turn, Turn::Frame(_)) || !reading {
-                heard = runtime.monotonic();
+                last_frame_at = runtime.monotonic();
             }
             let is_tick = matches!(turn, Turn::Timer);
-            let silent = if is_tick { runtime.monotonic().saturating_sub(heard) / 1_000_000 } else { 0 };
+            let silent =
+                if is_tick { runtime.monotonic().saturating_sub(last_frame_at) / 1_000_000 } else { 0 };
             let result = self.take(turn, inbox, silent);
             if self.leaving != was || is_tick {
                 rare.timer = runtime.sleep(self.pause());
             }
             let written = self.write(socket).await;
-            if let Err(end) = written.and(result).and_then(|()| self.goes_on()) {
+            if let Err(end) = written.and(result).and_then(|()| self.check_open()) {
                 return end;
             }
         }
@@ -265,7 +265,7 @@ impl Connection {
         }
     }
 
-    /// Handles one turn; `silent` is the milliseconds since the client was last heard.
+    /// Handles one turn. `silent` is the time since the client's last frame, in milliseconds.
     fn take(&mut self, turn: Turn, inbox: &mut Inbox, silent: u64) -> Result<(), End> {
         // The select is fair, so another branch may have won against a lapse.
         let lapse = self.peer.grant.as_ref().and_then(|grant| grant.check(&self.shared).err());
@@ -282,7 +282,8 @@ impl Connection {
         }
     }
 
-    /// What was rendered before an end is still written: it is a prefix of the truth.
+    /// Writes the rendered frames. This also runs before a close, because they are a valid prefix of the
+    /// stream.
     async fn write(&mut self, socket: &mut WebSocket) -> Result<(), End> {
         if let Some(recipient) = self.peer.recipient.as_deref().filter(|_| !self.out.frames.is_empty()) {
             // Boxed to keep idle sockets small.
@@ -294,12 +295,12 @@ impl Connection {
         written
     }
 
-    /// Whether frames of the client are taken in now.
+    /// Whether to read frames from the client now.
     fn reads(&self) -> bool {
         self.leaving < Leaving::Stopping && self.held.len() < HELD_FRAMES && self.asked.len() < IN_FLIGHT
     }
 
-    fn goes_on(&self) -> Result<(), End> {
+    fn check_open(&self) -> Result<(), End> {
         if self.mailbox.overflowed() {
             crate::http::meter::shed("slow_reader");
             return Err(End::Resume);
@@ -321,13 +322,13 @@ impl Connection {
         Ok(())
     }
 
-    /// Answers are waited for, unless this node is isolated and none will come.
+    /// Waits for pending responses, unless this node is isolated and none will arrive.
     fn stop(&mut self) -> Result<(), End> {
         let isolated = !self.shared.streams.stopping.is_cancelled();
         if isolated { Err(End::Resume) } else { self.leave(Leaving::Stopping) }
     }
 
-    /// A step further on the way out.
+    /// Advances to the next stage of the shutdown.
     fn leave(&mut self, to: Leaving) -> Result<(), End> {
         self.leaving = to;
         if to == Leaving::Told {
@@ -336,7 +337,8 @@ impl Connection {
         Ok(())
     }
 
-    /// Until the next tick: the next step on the way out, a ping, or the end of the token if that is sooner.
+    /// The time until the next tick: the next shutdown stage, or else a ping or the token's expiry, whichever
+    /// is sooner.
     fn pause(&self) -> Duration {
         match self.leaving {
             Leaving::No => {}
@@ -366,12 +368,12 @@ impl Connection {
             return Err(End::Token);
         }
         self.out.frames.push(Message::Ping(bytes::Bytes::new()));
-        // Who counted wrong waits no longer.
+        // Stop waiting for watches that the client announced but never started.
         self.began(usize::MAX);
         Ok(())
     }
 
-    /// Gives whoever works here another token before a short one ends.
+    /// Sends an agent a new token before a short-lived one expires.
     fn renew(&mut self) {
         let (Some(at), Some(expires)) = (&self.peer.agent, self.peer.expires) else { return };
         let Some(renewal) = at.renewal.filter(|renewal| renewal.is_short && expires < renewal.until) else {
@@ -402,13 +404,13 @@ impl Connection {
         }
     }
 
-    /// Attaches (again).
+    /// Subscribes to a session, or subscribes again.
     pub(super) fn attach(&self, session: SessionId, from: Seq, tries: u8) {
         let reply = (self.mailbox.clone(), tries);
         jobs::attach(&self.jobs, &self.shared, self.peer.who.clone(), (session, from), reply);
     }
 
-    /// The session on frames of sockets that serve many.
+    /// The session id to put in a frame; `None` on a customer's socket, which has only one session.
     pub(super) fn named(&self, session: SessionId) -> Option<SessionId> {
         if self.peer.only.is_some() { None } else { Some(session) }
     }

@@ -1,4 +1,4 @@
-//! What a connection does with deliveries and finished jobs: renders them, in the order in which they came.
+//! Renders a connection's deliveries and finished jobs as frames, in order of arrival.
 
 use std::time::Duration;
 
@@ -21,8 +21,8 @@ use super::connection::{Connection, Leaving};
 use super::jobs::{self, Done};
 use super::socket::End;
 
-/// Attaches that may fail in a row before the client is told to come back.
-const TRIES: u8 = 5;
+/// Consecutive failed attaches after which the client is told to reconnect.
+const MAX_ATTACH_FAILURES: u8 = 5;
 
 impl Connection {
     pub(super) fn deliver(&mut self, delivery: Delivery) -> Result<(), End> {
@@ -105,7 +105,7 @@ impl Connection {
         }
     }
 
-    /// Tells the client that a request came to nothing.
+    /// Sends the client a rejection.
     pub(super) fn refuse(&mut self, id: Option<&MessageId>, session: Option<SessionId>, problem: &Problem) {
         let session = session.and_then(|session| self.named(session)).map(Shown);
         let refused = Rejection { id: id.map(|id| id.0.as_str()), session, problem: problem.into() };
@@ -130,12 +130,12 @@ impl Connection {
             return Err(End::Resume);
         }
         if resume {
-            // The owner moved or restarted: go on from the last seq without troubling the client.
+            // The owner moved or restarted. Resume from the last seq, transparently to the client.
             (watch.catching, watch.hurried) = (true, false);
             self.resume(session);
             return Ok(());
         }
-        self.over(session)
+        self.end_watch(session)
     }
 
     /// Attaches a watch again: later, if it is quiet and many others are resuming.
@@ -144,14 +144,14 @@ impl Connection {
         let (last, tries, moved) = (watch.last, watch.tries, watch.moved);
         match self.shared.resubscribe_delay(moved) {
             Duration::ZERO => self.attach(session, last, tries),
-            a_while => {
+            wait => {
                 watch.rests = true;
-                jobs::delay(&self.jobs, &self.shared, session, a_while);
+                jobs::delay(&self.jobs, &self.shared, session, wait);
             }
         }
     }
 
-    /// A session that has left it to others catches up now.
+    /// Attaches a watch whose delay is over.
     pub(super) fn rested(&mut self, session: SessionId) {
         if self.watches.ends_delay(session)
             && let Some(watch) = self.watches.get(session)
@@ -161,7 +161,7 @@ impl Connection {
         }
     }
 
-    fn over(&mut self, session: SessionId) -> Result<(), End> {
+    fn end_watch(&mut self, session: SessionId) -> Result<(), End> {
         self.watches.end(session);
         self.shared.sessions().stream_ended(session, &self.mailbox);
         if self.peer.only.is_some() {
@@ -212,12 +212,12 @@ impl Connection {
                 watch.ending = true;
                 jobs::page(&self.jobs, &self.shared, self.peer.who.clone(), session, last);
             }
-            // The owner may be one that does not know yet that it was deposed.
-            Err(RequestError::Refused(Refusal::Stale { .. })) if watch.tries < TRIES => {
-                return self.again(session);
+            // The owner may have been evicted without knowing it yet.
+            Err(RequestError::Refused(Refusal::Stale { .. })) if watch.tries < MAX_ATTACH_FAILURES => {
+                return self.retry_attach(session);
             }
             Err(RequestError::Refused(refusal)) => return self.unreadable(session, &refusal.into()),
-            Err(_) => return self.again(session),
+            Err(_) => return self.retry_attach(session),
         }
         Ok(())
     }
@@ -226,7 +226,7 @@ impl Connection {
         let page = match result {
             Ok(page) => page,
             Err(RequestError::Refused(refusal)) => return self.unreadable(session, &refusal.into()),
-            Err(_) => return self.again(session),
+            Err(_) => return self.retry_attach(session),
         };
         for event in &page.events {
             self.event(session, event);
@@ -240,20 +240,20 @@ impl Connection {
         if page.more {
             jobs::page(&self.jobs, &self.shared, self.peer.who.clone(), session, last);
         } else if ending {
-            return self.over(session);
+            return self.end_watch(session);
         } else {
             self.attach(session, last, 0);
         }
         Ok(())
     }
 
-    fn again(&mut self, session: SessionId) -> Result<(), End> {
+    fn retry_attach(&mut self, session: SessionId) -> Result<(), End> {
         let Some(watch) = self.watches.get(session) else {
             return Ok(());
         };
         watch.tries += 1;
         let (last, tries) = (watch.last, watch.tries);
-        if tries > TRIES {
+        if tries > MAX_ATTACH_FAILURES {
             return Err(End::Resume);
         }
         self.attach(session, last, tries);
@@ -265,7 +265,7 @@ impl Connection {
         self.refuse(None, Some(session), problem);
         match self.peer.only {
             None => Ok(()),
-            // There is more to read, from the beginning.
+            // The client must read the session again from the start.
             Some(_) if problem.code == Code::Rewound => Err(End::Resume),
             Some(_) => Err(End::Over),
         }

@@ -1,5 +1,5 @@
-//! One reader of one session: pages up to the present, attaches, then hands out what comes. For SSE and long poll. Never
-//! writes to a client.
+//! Follows one session for an SSE stream or a long poll: reads the stored events page by page, and then
+//! subscribes to live ones.
 
 use std::sync::Arc;
 
@@ -14,23 +14,22 @@ use crate::session::refusal::Refusal;
 use crate::shard::api::{Delivery, Mailbox, Principal, RequestError};
 use crate::types::{PartyId, Seq, SessionId};
 
-/// What a follower has for its reader.
+/// An update from a followed session.
 #[derive(Debug)]
 pub enum News {
     /// Events in order.
     Events(Vec<Arc<Event>>),
-    /// Somebody types.
+    /// A typing indicator.
     Typing {
-        /// Who.
         party: PartyId,
-        /// Began or ended.
+        /// Whether typing started or stopped.
         on: bool,
         /// The text so far, for staff.
         preview: Option<Arc<str>>,
     },
-    /// The stream ended; whether the client should come back.
+    /// The stream ended.
     Ended {
-        /// `false`: the session is over.
+        /// Whether the client should reconnect; `false` if the session is over.
         resume: bool,
     },
 }
@@ -46,7 +45,7 @@ pub struct Follower {
     pending: Option<Delivery>,
     mailbox: Mailbox,
     inbox: Inbox,
-    /// It is waited for when the node stops.
+    /// Makes a shutdown wait for this follower.
     _open: TaskTrackerToken,
 }
 
@@ -59,14 +58,14 @@ impl Follower {
         Self { shared, who, session, last, attached: false, pending: None, mailbox, inbox, _open }
     }
 
-    /// The next news; waits for as long as there is none.
+    /// Waits for the next update.
     pub async fn next(&mut self) -> Result<News, RequestError> {
         loop {
             if !self.attached {
                 let shared = Arc::clone(&self.shared);
                 let news = tokio::select! {
                     news = self.catch_up() => news?,
-                    // Nobody answers whom this node could ask.
+                    // This node is stopping or isolated, so no response will arrive.
                     () = shared.streams.ended() => Some(News::Ended { resume: true }),
                 };
                 if let Some(news) = news {
@@ -86,7 +85,7 @@ impl Follower {
                 return Ok(News::Ended { resume: true });
             };
             if matches!(delivery, Delivery::Ended { resume: true, .. }) && !self.shared.streams.has_ended() {
-                // The owner has changed: the next one is followed from here on.
+                // The owner has changed. Subscribe at the new one.
                 self.attached = false;
                 continue;
             }
@@ -105,7 +104,7 @@ impl Follower {
                 return Ok(None);
             }
             Err(RequestError::Behind) => false,
-            // Nothing more will come, but what there is can be read.
+            // No more events will follow, but the stored ones can be read.
             Err(RequestError::Refused(Refusal::Stopped | Refusal::Closed) | RequestError::Quarantined) => {
                 true
             }
@@ -133,7 +132,7 @@ impl Follower {
                     }
                     match self.inbox.try_recv() {
                         Ok(Delivery::Event { event, .. }) => self.keep(event, &mut events),
-                        // Only events are taken together; anything else keeps its place for the next call.
+                        // Only events are batched. Any other delivery is kept for the next call.
                         Ok(other) => self.pending = Some(other),
                         Err(_) => break,
                     }

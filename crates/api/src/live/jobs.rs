@@ -1,5 +1,5 @@
-//! What a connection waits for besides its mailbox: attaching, pages, summaries. Each is one boxed future, so that an
-//! idle connection carries none. Never renders.
+//! The asynchronous work of a connection: attaching, and fetching pages and summaries. Each job is a boxed
+//! future, so an idle connection holds none.
 
 use std::future::Future;
 use std::pin::Pin;
@@ -24,9 +24,9 @@ use crate::shard::api::overview::Seen;
 use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter};
 use crate::types::{AgentId, MessageId, Purpose, ReservationId, Seq, SessionId, Time};
 
-/// Between two questions how a followed agent stands.
+/// The interval at which a followed agent's state is polled.
 const FOLLOW_EVERY: Duration = Duration::from_secs(1);
-/// Events among which the customer's first words are looked for.
+/// The number of events that are searched for the customer's first message.
 const BEGINNING: usize = 50;
 
 /// The jobs of one connection.
@@ -35,31 +35,31 @@ pub type Jobs = FuturesUnordered<Pin<Box<dyn Future<Output = Done> + Send>>>;
 /// A finished job.
 #[derive(Debug)]
 pub enum Done {
-    /// An attach was answered.
+    /// The result of an attach.
     Attached(SessionId, Result<Seq, RequestError>),
-    /// A page is here.
+    /// A fetched page.
     Page(SessionId, Result<EventPage, RequestError>),
-    /// A session has left it to others to catch up first.
+    /// The delay before a session is attached again is over.
     Rested(SessionId),
     /// The delay before the agent's own journal is attached again is over.
     AgentDue,
-    /// A session's owner was asked something, which is all that was wanted.
+    /// The request of [`prioritize`] has finished. Its result is not needed.
     Hurried,
     /// The result of the request with this tag, which needed an agent's capacity.
     Completed(u64, Result<Receipt, RequestError>),
-    /// What an offer is about.
+    /// The details of an offer.
     Offer(ReservationId, Option<Box<About>>),
-    /// There may be something new on the board that is followed under this number.
+    /// The board subscription with this number may have an update.
     Board(u64, watch::Receiver<Seen>),
-    /// How an agent stands who is followed under this number.
+    /// The state of the followed agent with this subscription number.
     Followed((u64, AgentId), Option<AgentSummary>),
-    /// The agent's own journal is attached, and this is how it stands.
+    /// The agent's own journal is attached, with this summary.
     Agent(Result<AgentSummary, RequestError>),
-    /// A change of the agent's own journal was answered.
+    /// The result of a request to the agent's own journal.
     AgentAsked(MessageId, Result<Receipt, RequestError>),
 }
 
-/// Attaches, after a pause when it was tried before.
+/// Attaches to a session, with backoff after a failed attempt.
 pub fn attach(
     jobs: &Jobs,
     shared: &Arc<ApiState>,
@@ -96,16 +96,17 @@ pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: Sessio
     }));
 }
 
-/// Waits a while before a session catches up.
-pub fn delay(jobs: &Jobs, shared: &Arc<ApiState>, session: SessionId, a_while: Duration) {
-    let over = shared.runtime.sleep(a_while);
+/// Delays a session's next attach.
+pub fn delay(jobs: &Jobs, shared: &Arc<ApiState>, session: SessionId, wait_for: Duration) {
+    let over = shared.runtime.sleep(wait_for);
     jobs.push(Box::pin(async move {
         over.await;
         Done::Rested(session)
     }));
 }
 
-/// Lets a session's owner read its journal before those of everybody who only listens: it does when it is asked anything.
+/// Makes a session's owner load its journal first. Owners load journals with requests before those that only
+/// have subscribers, so any request will do.
 pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId) {
     let asked = shared.sessions().summary(who, session);
     jobs.push(Box::pin(async move {
@@ -126,7 +127,7 @@ pub fn meet_demand(
     jobs.push(Box::pin(async move { Done::Completed(tag, completed.await) }));
 }
 
-/// Fetches what an offer is about.
+/// Fetches the details of an offer.
 pub fn offer(
     jobs: &Jobs,
     shared: &Arc<ApiState>,
@@ -138,7 +139,7 @@ pub fn offer(
     jobs.push(Box::pin(async move { Done::Offer(reservation, about.await.map(Box::new)) }));
 }
 
-/// What somebody should know who is offered a session: how it stands, and how it began.
+/// Reads the details that an offer shows: the session's state and its first events.
 pub async fn about(
     shared: Arc<ApiState>,
     who: Principal,
@@ -163,7 +164,7 @@ pub async fn about(
     Some(About::new(summary, &pages, request.as_deref()))
 }
 
-/// Waits for something new on the board; the first time what is there may do.
+/// Waits for an update of the board. The first call may use the current value.
 pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first: bool) {
     jobs.push(Box::pin(async move {
         if !is_first || seen.borrow_and_update().at == Time(0) {
@@ -174,7 +175,7 @@ pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first
     }));
 }
 
-/// Waits for something new on the board, and at least for this time.
+/// Waits for an update of the board, and for at least `pause`.
 pub(super) fn board_after(
     jobs: &Jobs,
     shared: &ApiState,
@@ -190,7 +191,7 @@ pub(super) fn board_after(
     }));
 }
 
-/// Asks how a followed agent stands, again after a while.
+/// Fetches a followed agent's state; with `again`, after the polling interval.
 pub fn followed(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, whom: (u64, AgentId), again: bool) {
     let (router, pause) = (Arc::clone(&at.router), again.then(|| shared.runtime.sleep(FOLLOW_EVERY)));
     jobs.push(Box::pin(async move {
@@ -202,14 +203,14 @@ pub fn followed(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, whom: (u64, Ag
     }));
 }
 
-/// Asks the agent's own journal.
+/// Sends a request to the agent's own journal.
 pub fn ask_agent(jobs: &Jobs, at: &AtWork, id: MessageId, act: AgentAct) {
     let wait = at.router.ask_agent(at.side.agent.clone(), id.clone(), act);
     jobs.push(Box::pin(async move { Done::AgentAsked(id, wait.await) }));
 }
 
-/// Attaches the agent's own journal. A device that was signed out because it was not seen is signed in again: its token
-/// is still good.
+/// Attaches to the agent's own journal. A device that was signed out for absence is signed in again, because
+/// its token is still valid.
 pub fn attach_agent(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, mailbox: Mailbox) {
     let (shared, router) = (Arc::clone(shared), Arc::clone(&at.router));
     let (agent, device) = (at.side.agent.clone(), at.side.device.clone());
@@ -232,7 +233,7 @@ pub async fn present(
     router.agent(agent).await
 }
 
-/// Signs a device in, with what the configuration says of the agent now.
+/// Signs a device in with the agent's configured capacity and queues.
 pub async fn sign_in(
     (shared, router): (&Arc<ApiState>, &Arc<dyn StaffRouter>),
     agent: &AgentId,

@@ -1,4 +1,4 @@
-//! The socket itself: writing with a deadline, closing with a code. Never knows what the frames say.
+//! Low-level WebSocket handling: accepting, writing with a deadline, and closing with a code.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,13 +17,13 @@ use crate::limits::{
 /// Why the server ends a socket.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// Come back and resume from your last seq.
+    /// The client should reconnect and resume from its last seq.
     Resume,
-    /// The token expired, was wrong or was signed out.
+    /// The token is expired, invalid or revoked.
     Token,
     /// The session is over.
     Over,
-    /// The client does not speak the protocol.
+    /// The client violated the protocol.
     Protocol,
     /// The client is gone already.
     Gone,
@@ -61,7 +61,7 @@ pub fn accept<F: Future<Output = ()> + Send + 'static>(
         .on_upgrade(move |socket| Account::default().scope(serve(socket, shared)).map(move |()| drop(open)))
 }
 
-/// Writes all frames and flushes once. A client that does not take them in time is too slow.
+/// Writes all frames and flushes once. A client that does not read them in time is disconnected.
 pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &ApiState) -> Result<(), End> {
     let account = Account::current();
     if account.is_evicted() {
@@ -94,20 +94,20 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &A
     }
 }
 
-/// Says why, waits a moment for the other side's close so that the code is not lost, and lets go.
+/// Sends the close frame, and briefly waits for the client's, so that the close code is not lost.
 pub async fn close(socket: &mut WebSocket, end: End, shared: &ApiState) {
     let Some((code, reason)) = end.frame() else {
         return;
     };
     let reason = Utf8Bytes::from(reason);
-    let goodbye = async {
+    let handshake = async {
         if socket.send(Message::Close(Some(CloseFrame { code, reason }))).await.is_err() {
             return;
         }
         while let Some(Ok(_)) = socket.next().await {}
     };
     tokio::select! {
-        () = goodbye => {}
+        () = handshake => {}
         () = shared.runtime.sleep(Duration::from_millis(CLOSE_WITHIN)) => {}
     }
 }

@@ -1,4 +1,4 @@
-//! The agent's side of a socket: what follows from the agent's journal, however summary and events interleave.
+//! Tests of an agent's feed for every order of summary and events, and of watches and frames.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -72,9 +72,9 @@ fn an_offer_is_shown_once_whether_the_event_or_the_summary_comes_first() {
     assert_eq!(shown(&all), 1);
 }
 
-/// The agent's journal hears last that a conversation is over.
+/// The agent's journal is the last to learn that a conversation has ended.
 #[test]
-fn a_session_that_stopped_before_the_summary_came_is_not_begun_again() {
+fn a_session_that_stopped_before_the_summary_arrived_is_not_watched_again() {
     let held = Held {
         session: SESSION,
         queue: "q".into(),
@@ -109,7 +109,7 @@ fn an_offer_ends_as_accepted_timed_out_or_withdrawn() {
 }
 
 #[test]
-fn a_new_day_counts_from_one_again_with_what_is_held() {
+fn a_new_day_restarts_at_seq_one_and_keeps_its_reservations() {
     let mut side = side();
     side.arrived(summary(40, BTreeMap::new()));
     let held = Held {
@@ -130,7 +130,7 @@ fn a_new_day_counts_from_one_again_with_what_is_held() {
 }
 
 #[test]
-fn another_devices_sign_out_is_news_and_ones_own_is_the_end() {
+fn only_a_sign_out_of_this_device_ends_the_feed() {
     let mut side = side();
     side.arrived(summary(1, BTreeMap::new()));
     let out = |device: &str| AgentEventKind::SignedOut { device: device.into(), absent: false };

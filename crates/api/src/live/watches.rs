@@ -1,4 +1,4 @@
-//! Which sessions a connection streams, and how far it is in each. Never fetches by itself.
+//! The sessions that a connection streams, and its position in each.
 
 use std::collections::BTreeMap;
 
@@ -13,15 +13,15 @@ const FEW_WATCHES: usize = 16;
 pub struct Watch {
     /// The client has everything up to here.
     pub last: Seq,
-    /// Whether the stream is not attached yet, so that answers could overtake older events.
+    /// Whether the stream is not attached yet, so that responses could overtake older events.
     pub catching: bool,
-    /// Whether somebody waits for it to catch up.
+    /// Whether a request is waiting for it to catch up.
     pub hurried: bool,
-    /// Whether it leaves it to others to catch up first.
+    /// Whether its attach is delayed, so that active sessions resume first.
     pub rests: bool,
-    /// When something was last said in it, in ticks; 0 if nothing was.
+    /// The monotonic time of its last event; 0 if it had none.
     pub moved: u64,
-    /// Attaches that failed in a row.
+    /// Consecutive failed attaches.
     pub tries: u8,
     /// Whether it ends after the last page: the session is over.
     pub ending: bool,
@@ -32,7 +32,7 @@ pub struct Watch {
 pub struct Subscriptions(BTreeMap<SessionId, Watch>);
 
 impl Subscriptions {
-    /// Begins a watch; `false` when it is there already or there are too many.
+    /// Starts a watch; `false` if it already exists or the limit is reached.
     pub fn begin(&mut self, session: SessionId, from: Seq, now: u64) -> bool {
         if self.0.contains_key(&session) || self.is_full() {
             return false;
@@ -84,12 +84,13 @@ impl Subscriptions {
         self.0.get(&session).is_some_and(|watch| watch.catching)
     }
 
-    /// Somebody waits for a session to catch up; `false` when somebody did before.
+    /// Marks that a request is waiting for the session to catch up; `false` if it was already marked.
     pub fn hurries(&mut self, session: SessionId) -> bool {
         self.0.get_mut(&session).is_some_and(|watch| !std::mem::replace(&mut watch.hurried, true))
     }
 
-    /// Counts an event; `false` when the client has it or does not watch.
+    /// Advances the watch to `seq`; `false` if the client already has the event or does not watch the
+    /// session.
     pub fn passes(&mut self, session: SessionId, seq: Seq, now: u64) -> bool {
         match self.0.get_mut(&session) {
             Some(watch) if seq > watch.last => {
@@ -100,7 +101,7 @@ impl Subscriptions {
         }
     }
 
-    /// Whether a session's rest is over, or ends here because somebody waits for it.
+    /// Ends the delay of a session's attach, and returns whether it was delayed.
     pub fn ends_delay(&mut self, session: SessionId) -> bool {
         self.0.get_mut(&session).is_some_and(|watch| std::mem::take(&mut watch.rests))
     }

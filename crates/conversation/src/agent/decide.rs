@@ -11,46 +11,45 @@ use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
 use crate::types::{Alert, MessageId, ReservationId, Seq, Time};
 
-/// What an input makes happen.
+/// The result of an input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AgentDecision {
-    /// Events to append, in order; the worker gives seq and time.
+    /// Events to append, in order. The worker assigns their seq and time.
     pub drafts: Vec<AgentDraft>,
-    /// What the caller gets once the drafts are published; without drafts, once everything before is.
+    /// The response, which is sent once the drafts and all earlier events are published.
     pub receipt: AgentReceipt,
 }
 
-/// An event that has no place yet.
+/// An event that has no seq or time yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AgentDraft {
     /// The input's id, on its first event only.
     pub id: Option<MessageId>,
-    /// What happens.
     pub what: AgentEventKind,
 }
 
-/// What the caller gets.
+/// The response to an input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentReceipt {
-    /// Done, or done before.
+    /// The input took effect, now or earlier.
     Done,
     /// To the matchmaker: the reservation is held.
     Reserved,
-    /// To the session whose errand this was.
+    /// To the session that sent the command.
     Answer(FromAgent),
 }
 
 pub(super) type Decided = Result<(Vec<AgentEventKind>, AgentReceipt), AgentRefusal>;
 
 impl AgentDay {
-    /// What a new day begins with: what the day before still held.
+    /// The first event of a day, with what the previous day still held.
     #[must_use]
     pub fn open_event(&self, CarriedOver { held, work }: CarriedOver) -> AgentEventKind {
         AgentEventKind::Opened { agent: self.all.agent.clone(), held, work }
     }
 
-    /// How the day after this one begins, when this one has ended: its opening, then the sign-ins and the state of the
-    /// devices that are still signed in.
+    /// The first events of the next day, once this one has ended: its opening, the devices that are still
+    /// signed in, and the agent's state.
     #[must_use]
     pub fn next_day(&self) -> Vec<AgentEventKind> {
         let mut what = vec![self.open_event(self.carried_over())];
@@ -59,7 +58,7 @@ impl AgentDay {
             capacity: with.capacity,
             queues: with.queues.clone(),
         };
-        // The latest sign-in decides about capacity and queues, so it comes last again.
+        // The latest sign-in determines the capacity and queues, so the order must be preserved.
         let mut devices: Vec<_> = self.all.devices.iter().collect();
         devices.sort_by_key(|(_, with)| with.since);
         what.extend(devices.into_iter().map(again));
@@ -73,13 +72,14 @@ impl AgentDay {
         what
     }
 
-    /// What `input` makes happen at `now`; a clock that is behind the last event counts as the time of that event.
+    /// Decides the events for `input` at `now`, or at the time of the last event if that is later.
     ///
-    /// A day that has not begun answers errands only (nothing is held in it, so the caller begins it first if the day before
-    /// held anything); a day that has ended answers nothing but `Clock`.
+    /// A day that has not been opened has no reservations, and only responds to sessions' commands. The
+    /// caller must therefore open it first if the previous day held any. A day that has ended accepts only
+    /// `Clock`.
     ///
     /// # Errors
-    /// The refusal that the caller is shown; nothing happens.
+    /// The input is rejected, and causes no events.
     pub fn decide(
         &self,
         presence: &mut DevicePresence,
@@ -204,7 +204,7 @@ impl AgentDay {
         Ok(())
     }
 
-    /// The lower half of the table in this module's documentation.
+    /// Handles a session's command to engage or release. See the lower half of the table in [`crate::agent`].
     fn errand(
         &self,
         (id, errand): (ReservationId, ReservationCommand),
@@ -245,8 +245,8 @@ impl AgentDay {
         AgentReceipt::Done
     }
 
-    /// The table of this module's documentation, upper half. `Noted` frees nothing: whoever gives a reservation back sends the
-    /// errand for it.
+    /// Handles a session's reply. See the upper half of the table in [`crate::agent`]. `Noted` frees nothing,
+    /// because a session that gives up a reservation also sends a release.
     fn told(&self, id: ReservationId, answer: ReservationReply) -> Vec<AgentEventKind> {
         let Some(known) = self.all.held.get(&id) else { return Vec::new() };
         match (answer, known.held.stage) {
@@ -272,8 +272,8 @@ impl AgentDay {
         signed_out.chain(self.expire_busy(now)).collect()
     }
 
-    /// The day ends with the event that leaves nobody signed in and nothing held, and after 24 h in any case. One that was
-    /// opened for a sign-in that never came ends too, but not at once.
+    /// Ends the day when no device is signed in and nothing is held, or after 24 hours at the latest. A day
+    /// that was opened for a sign-in that never arrived ends after a timeout.
     fn end_if_over(&self, what: &mut Vec<AgentEventKind>, now: Time) {
         if !self.is_open() {
             return;

@@ -1,5 +1,5 @@
-//! What an agent's day wants of others now, and when it wants to be woken. Level-triggered: the worker compares with what it
-//! has done and repeats what is not answered. Never performs anything.
+//! The effects that an agent's day needs, and its next wake-up. Effects are derived from the state: the
+//! worker compares them with what it has done, and resends those without a response.
 
 use super::day::{AgentDay, Reservation};
 use super::event::Stage;
@@ -9,45 +9,35 @@ use crate::session::input::FromAgent;
 use crate::types::routing::Availability;
 use crate::types::{Purpose, ReservationId, Seq, SessionId, Time};
 
-/// Something wanted, once what it rests on is published.
+/// An effect that may be performed once the event behind it is published.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PendingAgentEffect {
     /// The event that must be published first.
     pub after: Seq,
-    /// What.
     pub want: AgentEffect,
 }
 
-/// What is wanted.
+/// What an agent's day needs the worker to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentEffect {
-    /// The matchmakers of these queues know that the agent is signed in. `free` is 0 while not ready: then nothing is
-    /// proposed, but the queue has somebody.
+    /// Tell the matchmaker that the agent is signed in. `free` is 0 while the agent is not ready: they get no
+    /// proposals, but their queues count as staffed.
     Announce(Availability),
-    /// The matchmakers know that the agent is not signed in.
+    /// Tell the matchmaker that the agent is signed out.
     Gone,
-    /// A session is told or asked until it answers.
-    Tell {
-        /// Which.
-        session: SessionId,
-        /// What.
-        message: FromAgent,
-    },
-    /// A session is asked, rarely, whether it still uses what is engaged: a session that was lost must not hold capacity for
-    /// ever. Nobody waits for the answer.
-    Check {
-        /// Which.
-        session: SessionId,
-        /// The question.
-        message: FromAgent,
-    },
-    /// The day is over: its record is stored and its journal removed; the next day begins if anything is held or signed in.
+    /// Send a message to a session until it responds.
+    Tell { session: SessionId, message: FromAgent },
+    /// Occasionally ask a session whether it still uses an engaged reservation, so that a lost session cannot
+    /// hold capacity forever. Nothing waits for the response.
+    Check { session: SessionId, message: FromAgent },
+    /// Archive the ended day and remove its journal. The next day opens if anything is still held or signed
+    /// in.
     SealDay,
 }
 
 impl AgentDay {
-    /// All that is wanted at `now`: the sessions first, then one `Announce` or `Gone`. A day that has ended wants
-    /// `SealDay`, after `Gone` if it ended with a sign-out.
+    /// All pending effects at `now`: the messages to sessions, and then one `Announce` or `Gone`. A day that
+    /// has ended needs `SealDay`, preceded by `Gone` if no device is signed in.
     #[must_use]
     pub fn effects(&self, now: Time) -> Vec<PendingAgentEffect> {
         if self.seq() == Seq(0) {
@@ -138,21 +128,22 @@ impl AgentDay {
         })
     }
 
-    /// When `Clock` or `effects` will have something new to say after `now`; a time that has passed means that `Clock` has.
+    /// The next time at which `Clock` or `effects` gives a new result. A time in the past means that `Clock`
+    /// is due.
     #[must_use]
     pub fn next_wake(&self, presence: &DevicePresence, now: Time) -> Option<Time> {
         if !self.is_open() {
             return None;
         }
         let absent = self.signed_in().keys().filter_map(|device| presence.absent_at(device));
-        // An overdue question is among the effects already and needs no wake-up.
+        // The check of an overdue reservation is already among the effects, and needs no wake-up.
         let overdue = self.held().values().map(|known| known.held.deadline.plus(limits::AGENT_HOLDS_GRACE));
         let upcoming = overdue.chain(self.all.cooldown_until).filter(|at| *at > now);
         let expiries = self.work().values().map(|work| work.until);
         absent.chain(upcoming).chain(expiries).chain([self.ends_at()]).min()
     }
 
-    /// When the day is over whatever happens.
+    /// The latest time at which the day ends.
     pub(super) fn ends_at(&self) -> Time {
         self.all.opened_at.plus(if self.is_empty() {
             limits::AGENT_ABSENT_AFTER

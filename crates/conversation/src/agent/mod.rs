@@ -1,28 +1,28 @@
-//! An agent's working day, pure: sign-ins, states and reservations of capacity, as a journal of its own (promise P9).
-//! No IO, no clock, no randomness, no async, ordered maps only.
+//! The state machine of an agent's working day: sign-ins, states and capacity reservations, in a separate
+//! journal (promise P9). It is deterministic: it uses no I/O, clock, randomness or unordered maps.
 //!
-//! [`AgentDay`] is the state; [`AgentDay::decide`] says what an input makes happen, [`AgentDay::apply`] makes it so and
-//! [`AgentDay::effects`] says what the state wants of others. [`DevicePresence`] is what a takeover may forget.
+//! [`AgentDay`] is the state. [`AgentDay::decide`] turns an input into events, [`AgentDay::apply`] applies
+//! them, and [`AgentDay::effects`] lists the messages to send. [`DevicePresence`] is kept only in memory.
 //!
-//! How an agent and a session agree about one reservation, whatever is lost, repeated or late:
+//! The agent's journal and a session agree on a reservation despite lost, duplicated and late messages:
 //!
-//! | the session says | the reservation here | what happens | answer |
+//! | Message from the session | State of the reservation | Event | Response |
 //! |---|---|---|---|
 //! | `Held` | reserved | `Offered` | |
 //! | `Denied` | reserved, offered | `Released{Denied}` | |
-//! | `NotHeld` | reserved, offered, engaged | `Released{Denied}`: asked past the deadline only, or of what was engaged, so it is the last word | |
-//! | `Denied`, `Held` | engaged | nothing: an old answer | |
-//! | any | gone | nothing: an old answer | |
+//! | `NotHeld` | reserved, offered, engaged | `Released{Denied}`; final, because the session is asked only after the deadline or about an engagement | |
+//! | `Denied`, `Held` | engaged | none: the reply is outdated | |
+//! | any reply | ended | none: the reply is outdated | |
 //! | engage | reserved, offered | `Engaged` | `Done` |
-//! | engage | engaged | nothing | `Done` |
-//! | engage | denied before, capacity is free and somebody is signed in | `Engaged`: the session's later word wins | `Done` |
-//! | engage | denied before but no capacity, released or unknown | nothing: capacity is decided here | `GaveUp` |
-//! | release | held in any stage, or denied before | `Released{Session}` | `Done` |
-//! | release | released or unknown | nothing: it is free | `Done` |
+//! | engage | engaged | none | `Done` |
+//! | engage | denied; capacity is free and a device is signed in | `Engaged`: the later message wins | `Done` |
+//! | engage | denied without free capacity, released, or unknown | none: only this journal grants capacity | `GaveUp` |
+//! | release | held in any stage, or denied | `Released{Session}` | `Done` |
+//! | release | released or unknown | none: it is already free | `Done` |
 //!
-//! An errand to engage what was released is an old one, or the session was asked a second time by an old copy of the question
-//! and offered it again. `GaveUp` is right in both cases: a session that does not hold the reservation ignores it, and one
-//! that does gives the customer back their place in line instead of an agent without capacity.
+//! A command to engage a released reservation is either outdated, or the session received a duplicate of the
+//! reservation and offered it again. `GaveUp` is correct in both cases. A session that does not hold the
+//! reservation ignores it, and one that does requeues its customer at the original position.
 //!
 //! The session is not told of a pull's reservation, because the node that handles the pull names it in its
 //! act. If that act never arrives, the check after the deadline frees the capacity.

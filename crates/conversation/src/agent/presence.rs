@@ -1,4 +1,5 @@
-//! What a takeover may forget of an agent's day: which devices are connected and when each was last seen. Never stored.
+//! Which of an agent's devices are connected, and when each was last seen. This is kept only in memory, so a
+//! takeover loses it.
 
 use std::collections::BTreeMap;
 
@@ -6,11 +7,11 @@ use super::day::AgentDay;
 use crate::limits;
 use crate::types::Time;
 
-/// Who is connected now. A takeover begins it anew with a full grace, for a takeover is not absence.
+/// The presence of an agent's devices. After a takeover, each gets the full grace period again.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DevicePresence {
     devices: BTreeMap<String, Seen>,
-    /// When this was made: a device that is not listed was last seen then.
+    /// The time of creation, which counts as the last activity of any device that is not listed.
     opened: Time,
 }
 
@@ -21,33 +22,33 @@ struct Seen {
 }
 
 impl DevicePresence {
-    /// After an opening or a takeover: every signed-in device counts as seen now.
+    /// The presence of a newly opened or taken-over day, in which every signed-in device counts as seen now.
     #[must_use]
     pub fn opened(now: Time, day: &AgentDay) -> Self {
         let seen = Seen { streams: 0, last: now };
         Self { devices: day.signed_in().keys().map(|device| (device.clone(), seen)).collect(), opened: now }
     }
 
-    /// A stream of this device was opened.
+    /// Records that a stream of this device opened.
     pub fn connected(&mut self, device: &str, now: Time) {
         let seen = self.at(device, now);
         seen.streams = seen.streams.saturating_add(1);
     }
 
-    /// A stream of this device ended.
+    /// Records that a stream of this device ended.
     pub fn gone(&mut self, device: &str, now: Time) {
         let seen = self.at(device, now);
         seen.streams = seen.streams.saturating_sub(1);
     }
 
-    /// A request of this device came.
+    /// Records a request from this device.
     pub fn seen(&mut self, device: &str, now: Time) {
         self.at(device, now);
     }
 
     fn at(&mut self, device: &str, now: Time) -> &mut Seen {
         if !self.devices.contains_key(device) && self.devices.len() >= limits::AGENT_SEEN_MAX {
-            // Names that never signed in must not pile up; forgetting the oldest costs no more than a takeover would.
+            // Bound the names that never signed in. Dropping the oldest is no worse than a takeover.
             self.forget_oldest();
         }
         let seen = self.devices.entry(device.to_owned()).or_default();
@@ -67,7 +68,7 @@ impl DevicePresence {
         (seen.streams == 0).then(|| seen.last.plus(limits::AGENT_ABSENT_AFTER))
     }
 
-    /// Keeps what is known of devices that are signed in or connected.
+    /// Drops the devices that are neither signed in nor connected.
     pub(super) fn tidy(&mut self, day: &AgentDay) {
         self.devices.retain(|device, seen| seen.streams > 0 || day.signed_in().contains_key(device));
     }

@@ -1,5 +1,5 @@
-//! Who may see what (promise P7). A reader is made once from the state; after that the answer depends on the event
-//! alone, so live delivery, resume, history and export cannot differ. Never looks at an event's content.
+//! Decides which events a reader may see (promise P7). A reader is built once from the state. After that,
+//! visibility depends only on an event's metadata, so live delivery, resume, history and export always agree.
 
 use crate::center::Center;
 use crate::session::event::{Actor, Event, EventKind, LeaveReason};
@@ -10,22 +10,22 @@ use crate::types::{AgentId, Audience, PartyId, Role, Seq};
 /// How much a reader may see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// What the person who is served may see.
+    /// A customer's view.
     Customer,
-    /// What those who serve may see.
+    /// The view of agents, bots and integrations.
     Staff,
-    /// What those who watch may see.
+    /// A supervisor's view.
     Supervisor,
 }
 
-/// Somebody who may read a session.
+/// A caller who may read a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reader {
     who: Actor,
     parties: Vec<PartyId>,
     level: Level,
     until: Option<Seq>,
-    /// The retractions whose messages a customer no longer gets.
+    /// The retractions whose messages are hidden from a customer.
     withheld: Vec<Retraction>,
 }
 
@@ -51,7 +51,7 @@ impl Reader {
         self
     }
 
-    /// Whether the event is for this reader's eyes.
+    /// Whether this reader may see the event.
     #[must_use]
     pub fn may_see(&self, event: &Event) -> bool {
         let is_withheld = self.withheld.iter().any(|retraction| retraction.message == event.seq);
@@ -59,11 +59,13 @@ impl Reader {
             return false;
         }
         match event.audience {
-            // Its own programs look for what is named anywhere, and show it to nobody.
+            // The server's own jobs must find every reference, for example to a file, and disclose none of
+            // it.
             _ if self.who == Actor::System => true,
             Audience::Nobody => false,
             audience if self.admits(audience) => true,
-            // One's own words, even those whose audience one is not in. A customer's can only be to one party.
+            // Authors see their own direct messages. Only staff also see their other events outside their
+            // audience.
             Audience::Only(_) => self.wrote(&event.by),
             Audience::All | Audience::Staff | Audience::Supervisors => {
                 self.level >= Level::Staff && self.wrote(&event.by)
@@ -71,8 +73,8 @@ impl Reader {
         }
     }
 
-    /// Whether the right to read ends with this event: a customer's stay ended while the chat goes on. A live stream is
-    /// closed after it; a reader that is made later knows it by itself.
+    /// Whether this event ends the reader's access, because a customer left while the chat continues. The
+    /// caller then closes a live stream. A reader that is built later has this limit already.
     #[must_use]
     pub fn ends_with(&self, event: &Event) -> bool {
         let EventKind::Left { party, reason, .. } = event.what else { return false };
@@ -86,14 +88,14 @@ impl Reader {
         self.until.is_some_and(|until| until <= published)
     }
 
-    /// Whether the reader is shown that a party types; one's own typing is not.
+    /// Whether the reader sees this typing indicator. Readers do not see their own.
     #[must_use]
     pub fn may_hear(&self, ephemeral: &Ephemeral) -> bool {
         let is_own = matches!(&self.who, Actor::Staff(agent) if Some(agent) == ephemeral.agent.as_ref());
         self.admits(ephemeral.audience) && !is_own && !self.parties.contains(&ephemeral.party)
     }
 
-    /// Whether the reader is shown what is being typed.
+    /// Whether the reader sees previews of the text being typed.
     #[must_use]
     pub fn may_preview(&self) -> bool {
         self.level >= Level::Staff
@@ -127,10 +129,11 @@ impl Reader {
 }
 
 impl Session {
-    /// Who may read, as what. `supervisor` says whether the caller's token has the role; the edge has checked units.
+    /// Builds the reader for a caller. `supervisor` is whether the caller has that role. The API layer has
+    /// already checked units.
     ///
     /// # Errors
-    /// A stranger is refused: an agent who never was here, is not assigned and not offered it, or an unknown party.
+    /// The caller is an unknown party, or an agent who has no connection with the conversation.
     pub fn reader(&self, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
         if self.phase == Phase::Unborn {
             return Err(Refusal::NoSession);
@@ -180,7 +183,7 @@ impl Session {
         if level == Level::Customer { self.messaging.moderation.retractions.clone() } else { Vec::new() }
     }
 
-    /// Whether a party is, or was, one of those who serve.
+    /// Whether a present or past party is staff, a bot or the flow.
     #[must_use]
     pub fn is_of_staff(&self, party: PartyId) -> bool {
         self.level_of(party).is_some_and(|level| level > Level::Customer)
@@ -205,7 +208,7 @@ impl Session {
         Ok((stays.into_iter().map(|(party, _)| party).collect(), level))
     }
 
-    /// The stays of an agent, present and past.
+    /// The parties under which an agent has joined, present and past.
     pub(super) fn stays_of(&self, agent: &AgentId) -> Vec<(PartyId, Role)> {
         let here = self.present.iter().map(|here| (&here.party.agent, here.party.id, here.party.role));
         let gone = self.past.iter().map(|gone| (&gone.agent, gone.id, gone.role));

@@ -1,5 +1,5 @@
-//! One life of a node without edges: shards on a disk in memory, until its runtime is dropped. What clients need to talk
-//! to it through the router. Never reaches past the router.
+//! The test harness for a single node: shards on an in-memory disk, without listeners, and helpers that use
+//! its router as a client would. The node runs until its Tokio runtime is dropped.
 
 use std::collections::BTreeMap;
 use std::pin::Pin;
@@ -21,7 +21,7 @@ use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, SessionId, 
 /// Few shards, so that each has several sessions.
 pub const SHARDS: u16 = 4;
 
-/// A contact center in which nobody types too fast.
+/// A configuration whose rate limits are never reached.
 const CENTER: &str = r#"
 [unit.demo]
 title = "Demo"
@@ -33,7 +33,7 @@ queue = "support"
 limits = { events_per_second = 1000000, burst = 1000000 }
 "#;
 
-/// The contact center with its agents.
+/// The configuration with three agents.
 pub fn center() -> String {
     let agent = |name: &&str| {
         let hash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA";
@@ -45,43 +45,43 @@ pub fn center() -> String {
     format!("{CENTER}{}", ["ann", "ben", "sue"].iter().map(agent).collect::<String>())
 }
 
-/// The system's clock, moved forward by the test; sleeps end when it says so.
+/// The system clock, which a test can advance. Advancing it also ends sleeps.
 pub struct Clock {
     real: Arc<dyn Runtime>,
     ahead: AtomicU64,
-    /// By how much somebody has set it, without that any time has passed.
+    /// The offset of the wall clock, which does not affect monotonic time.
     set: AtomicI64,
     moved: tokio::sync::Notify,
 }
 
 impl Clock {
-    /// A clock that tells the real time.
+    /// A clock that starts at the real time.
     pub fn new() -> Arc<Self> {
         let (ahead, set) = (AtomicU64::new(0), AtomicI64::new(0));
         Arc::new(Self { real: Real::start(), ahead, set, moved: tokio::sync::Notify::new() })
     }
 
-    /// Moves it forward.
+    /// Advances both the wall clock and monotonic time.
     pub fn advance(&self, millis: u64) {
         self.ahead.fetch_add(millis, Ordering::SeqCst);
         self.moved.notify_waiters();
     }
 
-    /// Sets it, so many milliseconds ahead of the real time; behind if negative.
+    /// Sets the wall clock's offset in milliseconds, which may be negative.
     pub fn set(&self, ahead: i64) {
         self.set.store(ahead, Ordering::SeqCst);
     }
 
-    /// A runtime that tells its time.
+    /// A runtime that uses this clock.
     pub fn runtime(self: &Arc<Self>) -> Arc<dyn Runtime> {
-        Arc::new(Moved(self.clone()))
+        Arc::new(ClockRuntime(self.clone()))
     }
 }
 
-/// The runtime that tells the clock's time.
-struct Moved(Arc<Clock>);
+/// A runtime that uses a [`Clock`].
+struct ClockRuntime(Arc<Clock>);
 
-impl Runtime for Moved {
+impl Runtime for ClockRuntime {
     fn now(&self) -> Time {
         let passed = self.0.real.now().plus(self.0.ahead.load(Ordering::SeqCst));
         passed.moved(self.0.set.load(Ordering::SeqCst))
@@ -125,22 +125,20 @@ impl Runtime for Moved {
     }
 }
 
-/// Runs one life to its end; every task of it ends with it.
+/// Runs a future on a new Tokio runtime. All tasks that it spawned end with it, as in a process exit.
 pub fn live<T>(life: impl Future<Output = T>) -> T {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(life)
 }
 
-/// A node that serves.
+/// A running node.
 pub struct Node {
-    /// Its router.
     pub router: Arc<dyn StaffRouter>,
-    /// Its store, to close it.
     pub store: Arc<Embedded>,
 }
 
 impl Node {
-    /// Starts on what the disk holds; an error when the disk dies meanwhile.
+    /// Starts a node on this disk. Fails if the disk dies during the start.
     pub async fn start(disk: &Disk, clock: &Arc<Clock>) -> Result<Self, String> {
         let options = Options {
             reserve_bytes: 0,
@@ -162,7 +160,7 @@ impl Node {
         Ok(Self { router, store })
     }
 
-    /// Asks under an id.
+    /// Sends an act, given as its message id, `after` seq and content.
     pub async fn ask(&self, who: &Principal, session: SessionId, input: (&str, Option<u64>, Act)) -> Answer {
         let (id, after, act) = input;
         let ask = ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act };
@@ -174,14 +172,19 @@ impl Node {
         self.ask(&customer(), session, ("create", None, birth())).await
     }
 
-    /// A message.
-    pub async fn say(&self, who: &Principal, session: SessionId, said: (&str, Option<u64>, &str)) -> Answer {
-        let (id, after, text) = said;
+    /// Sends a message, given as its id, `after` seq and text.
+    pub async fn say(
+        &self,
+        who: &Principal,
+        session: SessionId,
+        message: (&str, Option<u64>, &str),
+    ) -> Answer {
+        let (id, after, text) = message;
         let act = Act::say(text, Audience::All);
         self.ask(who, session, (id, after, act)).await
     }
 
-    /// Lets an agent enter, as programs may.
+    /// Adds an agent to a session, by an integration's request.
     pub async fn join(&self, agent: &str, session: SessionId, id: &str) -> Answer {
         let act = Act::Join {
             role: Role::Agent,
@@ -193,7 +196,7 @@ impl Node {
         self.ask(&auditor(), session, (id, None, act)).await
     }
 
-    /// The whole session, as one who may see all of it.
+    /// All events of a session that a supervisor can see.
     pub async fn all(&self, session: SessionId) -> Result<Vec<Arc<Event>>, RequestError> {
         let (mut events, mut from) = (Vec::new(), Seq(0));
         loop {
@@ -206,7 +209,7 @@ impl Node {
         }
     }
 
-    /// Lets an agent sign in, be offered the session, and take it.
+    /// Signs an agent in, waits for the session's offer, and accepts it.
     pub async fn serve(&self, agent: &str, session: SessionId) {
         let act = |id: &str, act| self.router.ask_agent(AgentId(agent.into()), MessageId(id.into()), act);
         let (device, queues) = ("d".into(), vec!["support".into()]);
@@ -225,13 +228,13 @@ impl Node {
         }
     }
 
-    /// How an agent stands.
+    /// An agent's current state.
     pub async fn agent(&self, name: &str) -> AgentSummary {
         self.router.agent(AgentId(name.into())).await.unwrap()
     }
 }
 
-/// What a change came to.
+/// The result of a change.
 pub type Answer = Result<Receipt, RequestError>;
 
 /// A session by number.
@@ -255,13 +258,13 @@ pub fn staff(name: &str) -> Principal {
     }
 }
 
-/// Somebody who may see everything.
+/// An integration with the supervisor and admin roles.
 pub fn auditor() -> Principal {
     let by = Actor::Integration("auditor".into());
     Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
 }
 
-/// A create with a customer.
+/// The act that creates a session with a customer.
 pub fn birth() -> Act {
     let birth = SessionInit {
         service: "support".into(),
@@ -278,7 +281,7 @@ pub fn birth() -> Act {
     Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }
 }
 
-/// The seq of an accepted change and whether it had been accepted before.
+/// The seq of an accepted change, and whether it was a duplicate.
 #[track_caller]
 pub fn accepted(answer: &Answer) -> (u64, bool) {
     let receipt = answer.as_ref().unwrap_or_else(|e| panic!("refused: {e}"));

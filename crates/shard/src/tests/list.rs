@@ -1,4 +1,5 @@
-//! A shard's active list under real workers: it is read from above the tombstones, and names who lives.
+//! Tests of a shard's active list with real workers: reads start above the tombstones, and it lists exactly
+//! the open sessions.
 
 use std::collections::BTreeSet;
 
@@ -22,14 +23,14 @@ pub(super) async fn listed((node, shard): (&Node, u16)) -> (reading::Active, BTr
     (active, ids)
 }
 
-/// Sessions that are created and closed.
+/// Creates and closes these sessions.
 pub(super) async fn pass_through(node: &Node, many: &[SessionId]) {
     join_all(many.iter().map(async |id| accepted(&node.create(*id).await))).await;
     let close = async |id| accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
     join_all(many.iter().map(|id| close(*id))).await;
 }
 
-/// Waits until the list is so, for ten seconds.
+/// Waits up to ten seconds until the list satisfies a condition.
 pub(super) async fn until(of: (&Node, u16), is: impl Fn(&reading::Active, &BTreeSet<SessionId>) -> bool) {
     let now = || crate::runtime::Real::start().now().0;
     let deadline = now() + 10_000;
@@ -44,7 +45,7 @@ pub(super) async fn until(of: (&Node, u16), is: impl Fn(&reading::Active, &BTree
 }
 
 #[test]
-fn after_many_ends_the_list_begins_above_them_and_names_who_lives() {
+fn the_list_starts_above_ended_sessions_and_keeps_the_open_ones() {
     let (clock, disk) = (Clock::new(), Disk::new());
     let mut ids = (1..).map(session).filter(|id| place::shard_of_session(*id, SHARDS) == 0);
     let mut some = |count| ids.by_ref().take(count).collect::<Vec<_>>();
@@ -61,7 +62,8 @@ fn after_many_ends_the_list_begins_above_them_and_names_who_lives() {
         }
     });
     disk.kill();
-    // Whoever an earlier owner listed is listed anew as others end, so that its tombstones can be left behind.
+    // As other sessions end, the new owner rewrites the previous owner's rows, so that reads can skip its
+    // tombstones.
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         until((&node, 0), |active, ids| *ids == alive && active.mark.epoch.generation() == 1).await;

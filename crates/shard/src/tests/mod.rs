@@ -1,5 +1,5 @@
-//! Tests of the shards through their router, on a store in memory that is killed and loses power, under a clock that the
-//! test moves. Each life of a node is one runtime; when it is dropped, nothing of that life goes on.
+//! Tests of the shards through their router, with an in-memory disk that can lose power and a clock that the
+//! test controls. Each run of a node has its own Tokio runtime, so dropping that simulates a crash.
 
 mod delivery;
 mod erasure;
@@ -8,12 +8,12 @@ mod late;
 mod level;
 pub(crate) mod life;
 mod list;
+mod live_changes;
 mod many;
 pub(crate) mod poison;
+mod polling;
 mod power;
 mod repeat;
 mod restarts;
 mod sizes;
 mod sleep;
-mod there;
-mod voices;

@@ -1,12 +1,12 @@
-//! A machine that panics on replay: `apply` is total and no bytes make it panic, so the tests' build has one place that does,
-//! for a text that only these tests write.
+//! Tests a state machine that panics during replay. No real input makes `apply` panic, so test builds have a
+//! failpoint for one special text.
 
 use super::life::{Clock, Node, accepted, customer, live, session};
 use crate::api::RequestError;
 use crate::session::event::{Event, EventKind};
 use crate::store::rows::embedded::disk::Disk;
 
-/// Whoever replays this text panics.
+/// The message text that triggers the failpoint.
 pub(super) const POISON: &str = "replay this and panic";
 
 /// The failpoint: called for each event that is replayed.
@@ -16,11 +16,12 @@ pub(crate) fn panic_on(event: &Event) {
     }
 }
 
-/// Through three lives: the poisoned session takes nothing and shows its past, its neighbours of the same shard go on.
+/// Across three restarts, the poisoned session rejects changes, while the other sessions of its shard keep
+/// working.
 #[test]
 fn a_journal_that_panics_on_replay_harms_no_other_session() {
     let (clock, disk) = (Clock::new(), Disk::new());
-    // Far more sessions than shards, so that every shard has neighbours of the poisoned one.
+    // Far more sessions than shards, so that the poisoned session shares its shard with others.
     let all: Vec<_> = (1..=40).map(session).collect();
     let poisoned = all[0];
     live(async {
@@ -41,9 +42,10 @@ fn a_journal_that_panics_on_replay_harms_no_other_session() {
             for id in &all[1..] {
                 accepted(&node.say(&customer(), *id, (&format!("n{life}"), None, "go on")).await);
                 let seen = node.all(*id).await.unwrap();
-                let said = |event: &Event| matches!(event.what, EventKind::Message { .. });
-                let customer_said = seen.iter().filter(|event| said(event) && event.id.is_some()).count();
-                assert_eq!(customer_said, 2 + life, "each message once, in life {life}");
+                let is_message = |event: &Event| matches!(event.what, EventKind::Message { .. });
+                let customer_messages =
+                    seen.iter().filter(|event| is_message(event) && event.id.is_some()).count();
+                assert_eq!(customer_messages, 2 + life, "each message once, in life {life}");
             }
         });
     }

@@ -1,5 +1,5 @@
-//! Power cuts under a whole node: every event that was acknowledged or shown is there afterwards, at its seq, with its
-//! content, and whatever the next life shows begins with it (promises P1, P4).
+//! Tests power cuts of a whole node. Every event that was acknowledged or delivered survives with its seq and
+//! content (promises P1, P4).
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -14,18 +14,18 @@ use crate::store::rows::embedded::disk::{Dice, Disk};
 use crate::types::{Seq, SessionId};
 
 const SESSIONS: u64 = 6;
-/// Lives of one disk.
+/// Power cuts per disk.
 const CUTS: u64 = 10;
 const SEEDS: u64 = 22;
 
-/// What clients know, over all lives of one disk.
+/// What clients have observed, across all restarts.
 #[derive(Default)]
 struct Known {
-    /// Events that were shown, by page or live.
+    /// Events that were delivered, by page or live.
     shown: BTreeMap<(SessionId, Seq), Arc<Event>>,
     /// Messages that were acknowledged.
     acked: BTreeMap<(SessionId, Seq), String>,
-    /// Draws message ids.
+    /// The counter for message ids.
     next: u64,
 }
 
@@ -39,7 +39,7 @@ impl Known {
     }
 }
 
-/// One client: sends, reads and follows until nothing answers any more.
+/// A client that sends, reads and subscribes until the node fails.
 async fn client(node: &Node, known: &RefCell<Known>, id: SessionId) -> Result<(), String> {
     let (mailbox, mut inbox) = Mailbox::open(256);
     if node.create(id).await.is_err() {
@@ -69,7 +69,7 @@ async fn client(node: &Node, known: &RefCell<Known>, id: SessionId) -> Result<()
     }
 }
 
-/// A node from its start to the instant when its power goes.
+/// Runs a node with clients until the power is cut.
 async fn until_the_cut(
     disk: &Disk,
     clock: &Arc<Clock>,
@@ -90,8 +90,8 @@ async fn until_the_cut(
     }
 }
 
-/// Everything that clients know is there, as they know it.
-async fn look(disk: &Disk, clock: &Arc<Clock>, known: &RefCell<Known>) -> Result<(), String> {
+/// Restarts the node, and checks that it has everything that clients observed.
+async fn verify(disk: &Disk, clock: &Arc<Clock>, known: &RefCell<Known>) -> Result<(), String> {
     let node = Node::start(disk, clock).await?;
     for number in 0..SESSIONS {
         let id = session(number);
@@ -131,7 +131,7 @@ fn run(seed: u64, cuts: u64, break_it: impl Fn(&Disk)) -> Result<usize, String> 
         let at = |e| format!("seed {seed}, cut {cut}: {e}");
         live(until_the_cut(&disk, &clock, &known, accesses)).map_err(at)?;
         disk.cut(&mut dice);
-        live(look(&disk, &clock, &known)).map_err(at)?;
+        live(verify(&disk, &clock, &known)).map_err(at)?;
         disk.kill();
     }
     let acked = known.borrow().acked.len();
@@ -146,7 +146,7 @@ fn two_hundred_cuts_lose_nothing_acknowledged_or_shown() {
 }
 
 #[test]
-fn a_disk_that_lies_about_a_sync_is_found_out() {
+fn a_disk_that_ignores_syncs_fails_the_test() {
     let found = (0..SEEDS).find_map(|seed| run(seed, CUTS, |disk| disk.lie(true)).err());
-    println!("found out: {}", found.expect("a lying disk loses something"));
+    println!("detected: {}", found.expect("a lying disk loses something"));
 }

@@ -1,5 +1,5 @@
-//! Promise P3 and protocol rule 9: a message repeated long afterwards, after the close, or after the record is sealed,
-//! returns the first result and adds nothing; the same id with other content is refused, each time.
+//! Promise P3 and protocol rule 9: a retry returns the first result and adds nothing, even much later, after
+//! the close or after archiving. The same id with other content is always rejected.
 
 use futures_util::stream::{self, StreamExt};
 
@@ -14,8 +14,9 @@ use crate::types::{Audience, MessageId, Role, Seq, SessionId};
 
 const EVENTS: usize = 50_000;
 
-/// A repeat gives the first result, another content is refused, and nothing is added.
-async fn stays(node: &Node, id: SessionId, who: &Principal, (name, after, seq): (&str, u64, u64)) {
+/// Asserts that a retry returns the first result, that other content is rejected, and that neither adds an
+/// event.
+async fn assert_idempotent(node: &Node, id: SessionId, who: &Principal, name: &str, after: u64, seq: u64) {
     let before = node.router.summary(super::life::auditor(), id).await.unwrap().seq;
     assert_eq!(accepted(&node.say(who, id, (name, Some(after), "first")).await), (seq, true), "{name}");
     let other: Answer = node.say(who, id, (name, Some(after), "other")).await;
@@ -44,7 +45,7 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
         let node = Node::on(open(), &clock).await.unwrap();
         accepted(&node.create(id).await);
         let (joined, _) = accepted(&node.join("ann", id, "j").await);
-        // Two senders with one id: neither may be taken for the other.
+        // Two senders use the same id, and must not be confused.
         let (own, _) = accepted(&node.say(&customer(), id, ("m1", Some(joined), "first")).await);
         let (anns, _) = accepted(&node.say(&staff("ann"), id, ("m1", Some(joined), "first")).await);
         accepted(
@@ -57,34 +58,34 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
                 .await,
         );
         say_many(&node, id, EVENTS).await;
-        stays(&node, id, &customer(), ("m1", joined, own)).await;
-        stays(&node, id, &staff("ann"), ("m1", joined, anns)).await;
+        assert_idempotent(&node, id, &customer(), "m1", joined, own).await;
+        assert_idempotent(&node, id, &staff("ann"), "m1", joined, anns).await;
         (joined, own, anns)
     });
     let (joined, own, anns) = firsts;
     live(async {
         let node = Node::on(open(), &clock).await.unwrap();
-        stays(&node, id, &customer(), ("m1", joined, own)).await;
-        stays(&node, id, &staff("ann"), ("m1", joined, anns)).await;
+        assert_idempotent(&node, id, &customer(), "m1", joined, own).await;
+        assert_idempotent(&node, id, &staff("ann"), "m1", joined, anns).await;
         let me = customer();
         let close = || node.ask(&me, id, ("close", None, Act::Close));
         let (closed, repeated) = accepted(&close().await);
         assert!(!repeated);
-        stays(&node, id, &customer(), ("m1", joined, own)).await;
+        assert_idempotent(&node, id, &customer(), "m1", joined, own).await;
         assert_eq!(accepted(&close().await), (closed, true));
-        sealed(&node, id).await;
+        until_archived(&node, id).await;
     });
     live(async {
         let node = Node::on(open(), &clock).await.unwrap();
-        stays(&node, id, &customer(), ("m1", joined, own)).await;
-        stays(&node, id, &staff("ann"), ("m1", joined, anns)).await;
+        assert_idempotent(&node, id, &customer(), "m1", joined, own).await;
+        assert_idempotent(&node, id, &staff("ann"), "m1", joined, anns).await;
         let late = node.say(&customer(), id, ("new", Some(joined), "late")).await;
         assert_eq!(late, Err(RequestError::Refused(Refusal::Stopped)));
     });
 }
 
-/// Waits until the interaction is over and its journal gone.
-async fn sealed(node: &Node, id: SessionId) {
+/// Waits until the conversation is archived and its journal is deleted.
+async fn until_archived(node: &Node, id: SessionId) {
     loop {
         let attached = node.router.page(super::life::auditor(), id, Seq(0), 1).await.unwrap();
         let store: &dyn crate::store::rows::Rows = &*node.store;
@@ -104,10 +105,10 @@ async fn sealed(node: &Node, id: SessionId) {
     }
 }
 
-/// A message whose answer was lost is sent again on two connections, long after its time: it is accepted once, and what
-/// the same sender says afterwards comes after it.
+/// A message is retried much later on two connections. It is accepted once, and the sender's next message
+/// follows it.
 #[test]
-fn two_late_repeats_are_one_message_and_nothing_overtakes_them() {
+fn two_late_retries_store_one_message_and_keep_the_order() {
     let (clock, disk, id) = (Clock::new(), Disk::new(), session(2));
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
@@ -123,9 +124,9 @@ fn two_late_repeats_are_one_message_and_nothing_overtakes_them() {
     });
 }
 
-/// The first release made one id of an invitation and of who used it; this one has an id for each.
+/// The first release used one id for an invitation and its user. Later releases have an id for each.
 #[test]
-fn who_used_an_invitation_before_an_upgrade_comes_back_after_it() {
+fn an_invitation_used_before_an_upgrade_can_be_retried_after_it() {
     let (disk, clock, id) = (Disk::new(), Clock::new(), session(3));
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();

@@ -1,5 +1,5 @@
-//! Random inputs through the router, in several lives: what was shown once is shown again, the summary is the same, and a
-//! replay of the shown events gives the state that the owner has (promises P2, P4, P10).
+//! Random inputs through the router, across restarts. Delivered events and summaries stay the same, and
+//! replaying the events gives the owner's state (promises P2, P4, P10).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,7 +19,7 @@ const AGENTS: [&str; 3] = ["ann", "ben", "sue"];
 type Seen = BTreeMap<SessionId, (Vec<Arc<Event>>, Summary)>;
 
 #[test]
-fn what_was_shown_is_shown_again_after_any_restart() {
+fn delivered_events_are_unchanged_after_any_restart() {
     let mut same = 0;
     for seed in 0..12 {
         let (mut dice, disk, clock) = (Dice::new(seed), Disk::new(), Clock::new());
@@ -27,12 +27,12 @@ fn what_was_shown_is_shown_again_after_any_restart() {
         for round in 0..6 {
             seen = live(async {
                 let node = Node::start(&disk, &clock).await.unwrap();
-                let found = look(&node).await;
+                let found = snapshot(&node).await;
                 same += compare(&seen, &found, &format!("seed {seed}, round {round}"));
                 for _ in 0..dice.below(60) {
                     act(&node, &mut dice).await;
                 }
-                look(&node).await
+                snapshot(&node).await
             });
             disk.kill();
             clock.advance(dice.below(3) * 20_000);
@@ -41,7 +41,7 @@ fn what_was_shown_is_shown_again_after_any_restart() {
     assert!(same > 100, "only {same} sessions had the same summary after a restart");
 }
 
-/// One random input. Refusals are as good as anything here; only silence would not be.
+/// Sends one random input. It may be rejected, but must get a response.
 async fn act(node: &Node, dice: &mut Dice) {
     let id = session(dice.below(SESSIONS));
     let agent = AGENTS[dice.index(3)];
@@ -88,7 +88,7 @@ async fn act(node: &Node, dice: &mut Dice) {
     };
 }
 
-async fn look(node: &Node) -> Seen {
+async fn snapshot(node: &Node) -> Seen {
     let mut seen = Seen::new();
     for number in 0..SESSIONS {
         let id = session(number);
@@ -99,29 +99,30 @@ async fn look(node: &Node) -> Seen {
     seen
 }
 
-/// How many sessions had the very same summary.
+/// Checks that the earlier events are unchanged, and returns the number of sessions with an identical
+/// summary.
 fn compare(before: &Seen, now: &Seen, at: &str) -> u32 {
     let mut same = 0;
     for (id, (events, summary)) in before {
-        let (found, stands) = now.get(id).unwrap_or_else(|| panic!("{at}: session {id} is gone"));
+        let (found, current) = now.get(id).unwrap_or_else(|| panic!("{at}: session {id} is gone"));
         assert!(found.starts_with(events), "{at}: {events:?} became {found:?}");
-        if stands.seq == summary.seq {
-            let (stands, summary) = (without_place(stands), without_place(summary));
-            assert_eq!(stands, summary, "{at}");
+        if current.seq == summary.seq {
+            let (current, summary) = (without_position(current), without_position(summary));
+            assert_eq!(current, summary, "{at}");
             same += 1;
         }
         assert!(found.is_sorted_by(|one, next| one.seq < next.seq), "{at}");
-        // What is for one party only, nobody else may see: then a replay of what was seen is not the whole.
-        if found.len() as u64 == stands.seq.0 {
+        // The reader does not see direct messages, so a replay is only complete if there are none.
+        if found.len() as u64 == current.seq.0 {
             let mut replayed = Session::new(*id);
             found.iter().for_each(|event| replayed.apply(event));
-            assert_eq!(replayed.head(), stands.head, "{at}");
+            assert_eq!(replayed.head(), current.head, "{at}");
         }
     }
     same
 }
 
-/// The place in line is soft: it is the matchmaker's.
-fn without_place(summary: &Summary) -> Summary {
+/// Removes the queue position, which comes from the matchmaker and is not stored.
+fn without_position(summary: &Summary) -> Summary {
     Summary { position: None, wait_s: None, ..summary.clone() }
 }

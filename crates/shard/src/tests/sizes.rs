@@ -1,4 +1,4 @@
-//! The largest inputs that the router takes: their rows stay within what a segment of the journal is made for.
+//! The rows of the largest accepted inputs stay within the size that journal segments are designed for.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,7 @@ use crate::store::reading;
 use crate::store::rows::embedded::disk::Disk;
 use crate::types::{Audience, JournalId};
 
-/// Userdata of `bytes` in as many keys as there may be.
+/// Userdata of about `bytes`, with the maximum number of keys.
 fn data(bytes: usize, fill: char) -> BTreeMap<String, String> {
     let keys = limits::DATA_KEYS;
     let key = |n: usize| format!("customer.{n:03}");

@@ -1,4 +1,4 @@
-//! Sessions that leave memory and come back, in the same life and in the next.
+//! Tests of sessions that become dormant and are loaded again, with and without a restart.
 
 use super::life::{Clock, Node, SHARDS, accepted, auditor, center, customer, live, session, staff};
 use crate::agent::event::Stage;
@@ -10,15 +10,15 @@ use crate::store::rows::Rows;
 use crate::store::rows::embedded::disk::Disk;
 use crate::types::{JournalId, Seq, SessionId};
 
-/// Until the session has left memory: its active row is gone.
-async fn asleep(node: &Node, clock: &Clock, id: SessionId) {
+/// Waits until the session is dormant, which removes its active-list row.
+async fn until_dormant(node: &Node, clock: &Clock, id: SessionId) {
     let store: &dyn Rows = &*node.store;
-    // Long enough to be away, and not so long that an absence ends the stay.
+    // Long enough for dormancy, but not for a party to leave by absence.
     clock.advance(limits::DORMANT_AFTER + 1_000);
     let asked = clock_now();
     let shard = place::shard_of_session(id, SHARDS);
     loop {
-        assert!(clock_now() < asked + 10_000, "it does not sleep");
+        assert!(clock_now() < asked + 10_000, "the session did not become dormant");
         let active = reading::active(store, shard).await.unwrap();
         if active.rows.iter().all(|(_, listed)| *listed != JournalId::Session(id)) {
             return;
@@ -27,26 +27,26 @@ async fn asleep(node: &Node, clock: &Clock, id: SessionId) {
 }
 
 #[test]
-fn a_sleeping_session_answers_at_once_in_the_next_life() {
+fn a_dormant_session_responds_immediately_after_a_restart() {
     let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
-    let said = live(async {
+    let first_seq = live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         accepted(&node.create(id).await);
         node.serve("ann", id).await;
-        let (said, _) = accepted(&node.say(&customer(), id, ("m1", None, "first")).await);
-        asleep(&node, &clock, id).await;
-        // Waking and sleeping again in one life makes no second claim.
-        assert_eq!(accepted(&node.say(&customer(), id, ("m1", None, "first")).await), (said, true));
-        asleep(&node, &clock, id).await;
-        said
+        let (first_seq, _) = accepted(&node.say(&customer(), id, ("m1", None, "first")).await);
+        until_dormant(&node, &clock, id).await;
+        // Waking and becoming dormant again under the same owner needs no second claim.
+        assert_eq!(accepted(&node.say(&customer(), id, ("m1", None, "first")).await), (first_seq, true));
+        until_dormant(&node, &clock, id).await;
+        first_seq
     });
     disk.kill();
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         let before = clock_now();
-        assert_eq!(accepted(&node.say(&customer(), id, ("m1", None, "first")).await), (said, true));
+        assert_eq!(accepted(&node.say(&customer(), id, ("m1", None, "first")).await), (first_seq, true));
         let waited = clock_now() - before;
-        assert!(waited < 1_000, "a session that slept answered after {waited} ms");
+        assert!(waited < 1_000, "a dormant session responded after {waited} ms");
         accepted(&node.say(&staff("ann"), id, ("a1", None, "still here")).await);
         let events = node.all(id).await.unwrap();
         let summary = node.router.summary(auditor(), id).await.unwrap();
@@ -64,7 +64,7 @@ async fn abandoned(clock: &std::sync::Arc<Clock>, id: SessionId, timers: &str) -
     // The agent's confirmation counts as use of the session, so it must arrive before the clock moves.
     while node.agent("ann").await.held.iter().any(|(_, held)| held.stage != Stage::Engaged) {}
     accepted(&node.say(&staff("ann"), id, ("a1", None, "Hello")).await);
-    asleep(&node, clock, id).await;
+    until_dormant(&node, clock, id).await;
     node
 }
 

@@ -1,5 +1,5 @@
 //! Starts and stops the workers of one incarnation, and the matchmaker and the contact directory with their
-//! shards. Never decides ownership.
+//! shards.
 
 use std::convert::Infallible;
 use std::panic::AssertUnwindSafe;

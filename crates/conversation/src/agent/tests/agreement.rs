@@ -1,5 +1,6 @@
-//! Two journals agree: one agent and three sessions over a network that loses, repeats and reorders, with restarts at any
-//! moment. Capacity holds at every step, and when the network heals both sides say the same and the capacity returns.
+//! Property tests of one agent and three sessions, over a network that loses, duplicates and reorders
+//! messages, with restarts at any time. Capacity is never exceeded, and once the network recovers, both sides
+//! agree and all capacity is released.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -65,40 +66,40 @@ enum Use {
     Over,
 }
 
-/// The session's half of the agreement.
+/// The session's side of the protocol.
 pub(super) trait Side {
     fn new(index: u8, forgets: bool) -> Self;
     fn seek(&mut self, seeks: bool);
-    /// The store loses the session, if it can in this test.
+    /// Simulates the loss of the session from the store, if this implementation supports it.
     fn vanish(&mut self) {}
     fn accept(&mut self, now: Time);
-    /// Ends what is assigned, or what is only offered.
+    /// Ends the assignment, or the offer if `assigned` is false.
     fn finish(&mut self, assigned: bool, now: Time);
     fn clock(&mut self, now: Time);
     fn hear(&mut self, message: &FromAgent, now: Time) -> ReservationReply;
-    /// What is offered or assigned, and whether it is assigned.
+    /// The current reservation, and whether it is assigned.
     fn current(&self) -> Option<(u128, bool)>;
     fn outbox(&self) -> Vec<(u128, ReservationCommand)>;
-    /// Whether nothing is ever offered or used here that the agent does not hold.
+    /// Whether it uses only reservations that the agent holds.
     fn is_strict(&self) -> bool;
 }
 
-/// As much of a session as the agreement needs, and one that is as forgetful as is allowed.
+/// A minimal session, which can forget as much as the protocol allows.
 #[derive(Default)]
 struct Stub {
     uses: BTreeMap<u128, Use>,
     denied: BTreeSet<u128>,
     outbox: BTreeSet<(u128, ReservationCommand)>,
-    /// Seeks nobody at the moment.
+    /// Whether it currently rejects new reservations.
     busy: bool,
-    /// Remembers neither what it denied nor what is settled.
+    /// Whether it forgets denied and settled reservations.
     forgets: bool,
 }
 
 impl Stub {
     fn end(&mut self, id: u128) {
         self.uses.insert(id, Use::Over);
-        // An engagement that is over has nothing left to ask for but its release.
+        // The release replaces a pending engage.
         self.outbox.remove(&(id, ReservationCommand::Engage));
         self.outbox.insert((id, ReservationCommand::Release));
     }
@@ -143,7 +144,7 @@ impl Side for Stub {
             self.end(id);
         }
         if self.forgets {
-            // What is settled is forgotten, so that an old copy of the question looks like a new one.
+            // Forget settled reservations, so that a duplicate of an old message looks new.
             let open: BTreeSet<_> = self.outbox.iter().map(|(id, _)| *id).collect();
             self.uses.retain(|id, used| *used != Use::Over || open.contains(id));
         }
@@ -168,7 +169,7 @@ impl Side for Stub {
                 ReservationReply::Held
             }
             (FromAgent::GaveUp { .. }, None) => self.deny(id),
-            // A confirmed engagement: the word is an old one.
+            // The engagement is confirmed, so this message is outdated.
             (FromAgent::GaveUp { .. }, Some(Use::Assigned))
                 if !self.outbox.contains(&(id, ReservationCommand::Engage)) =>
             {
@@ -225,7 +226,7 @@ impl<S: Side> World<S> {
         Self { play: Play::at_level_3(CAPACITY), sessions, net: Vec::new(), drawn: 0 }
     }
 
-    /// Everything, from the steps to the healed end.
+    /// Runs the steps, lets the network recover, and checks that both sides agree.
     fn run(steps: &[Step], forgets: bool) {
         let mut world = Self::new(forgets);
         for step in steps {
@@ -310,7 +311,7 @@ impl<S: Side> World<S> {
         self.sessions.iter_mut().for_each(|session| session.clock(now));
     }
 
-    /// A takeover: the state from the events, or from a checkpoint, must be the one its owner had.
+    /// Simulates a takeover. A replay and a checkpoint must both give the previous owner's state.
     fn restart(&mut self) {
         let mut replayed = AgentDay::new(self.play.day.agent().clone(), self.play.day.run());
         self.play.events.iter().for_each(|event| replayed.apply(event));
@@ -392,12 +393,12 @@ impl<S: Side> World<S> {
             let Some((id, assigned)) = session.current() else { continue };
             let settled = assigned && !session.outbox().contains(&(id, ReservationCommand::Engage));
             let backed = held.contains_key(&ReservationId(id));
-            assert!(backed || !session.is_strict(), "in use without a promise: {id}");
-            assert!(backed || !settled, "confirmed without a promise: {id}");
+            assert!(backed || !session.is_strict(), "in use without a reservation: {id}");
+            assert!(backed || !settled, "confirmed without a reservation: {id}");
         }
     }
 
-    /// Everything is delivered and repeated for a while; nobody proposes, accepts or concludes.
+    /// Delivers and resends all messages for two minutes, without new proposals, accepts or conclusions.
     fn heal(&mut self) {
         for _ in 0..12 {
             self.wait(10_000);
@@ -421,7 +422,7 @@ impl<S: Side> World<S> {
         assert_eq!(engaged, assigned, "the two sides disagree");
         assert!(
             self.sessions.iter().all(|session| session.outbox().is_empty()),
-            "an errand was never answered"
+            "a command was never confirmed"
         );
     }
 }
@@ -438,7 +439,7 @@ proptest! {
     }
 
     #[test]
-    fn it_holds_with_the_real_session_too(steps in prop::collection::vec(step(), 1..100)) {
+    fn both_sides_also_agree_with_the_real_session(steps in prop::collection::vec(step(), 1..100)) {
         World::<Chat>::run(&steps, true);
     }
 }

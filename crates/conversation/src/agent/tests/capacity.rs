@@ -1,4 +1,4 @@
-//! One promise at a time: reservations, errands and answers in every order (P9).
+//! Tests that reservations, commands and replies in any order never exceed an agent's capacity (P9).
 
 use super::*;
 
@@ -32,7 +32,7 @@ fn the_idle_time_restarts_at_an_assignment_and_while_an_offer_is_open() {
 }
 
 #[test]
-fn capacity_is_never_promised_twice() {
+fn capacity_is_never_reserved_twice() {
     let mut play = Play::ready(2);
     play.reserve(1, 1);
     play.reserve(2, 2);
@@ -42,19 +42,19 @@ fn capacity_is_never_promised_twice() {
 }
 
 #[test]
-fn a_known_id_is_answered_as_before_and_adds_nothing() {
+fn a_duplicate_reservation_is_idempotent() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
     assert_eq!(play.reserve(1, 1), "-> reserved");
     assert_eq!(play.reserve(1, 2), "refused: Conflict");
     play.ask(AgentAct::State { ready: false, reason: None });
-    assert_eq!(play.reserve(1, 1), "-> reserved", "the promise stands, ready or not");
+    assert_eq!(play.reserve(1, 1), "-> reserved", "the reservation stays when the agent is not ready");
     play.errand(1, ReservationCommand::Release);
     assert_eq!(play.reserve(1, 1), "refused: Over");
 }
 
 #[test]
-fn what_a_deposed_matchmaker_proposes_is_refused() {
+fn outdated_proposals_are_rejected() {
     let mut play = Play::ready(3);
     play.reserve(1, 1);
     assert_eq!(play.reserve(2, 1), "refused: Conflict", "one offer of a session at a time");
@@ -73,7 +73,7 @@ fn what_a_deposed_matchmaker_proposes_is_refused() {
 }
 
 #[test]
-fn a_lower_capacity_takes_nothing_away_and_promises_nothing_new() {
+fn a_lower_capacity_keeps_existing_reservations_and_blocks_new_ones() {
     let mut play = Play::ready(2);
     play.reserve(1, 1);
     play.reserve(2, 2);
@@ -84,7 +84,7 @@ fn a_lower_capacity_takes_nothing_away_and_promises_nothing_new() {
 }
 
 #[test]
-fn old_answers_and_errands_change_nothing() {
+fn outdated_replies_and_commands_change_nothing() {
     let mut play = Play::ready(2);
     play.reserve(1, 1);
     play.told(1, ReservationReply::Held);
@@ -92,14 +92,22 @@ fn old_answers_and_errands_change_nothing() {
     assert_eq!(play.told(1, ReservationReply::Denied), "", "an old denial does not end a chat");
     assert_eq!(play.errand(1, ReservationCommand::Engage), "-> done Engage");
     play.errand(1, ReservationCommand::Release);
-    assert_eq!(play.errand(1, ReservationCommand::Engage), "-> tell gave up 1", "late, and over already");
+    assert_eq!(
+        play.errand(1, ReservationCommand::Engage),
+        "-> tell gave up 1",
+        "the reservation has already ended"
+    );
     assert_eq!(play.errand(1, ReservationCommand::Release), "-> done Release");
-    assert_eq!(play.errand(99, ReservationCommand::Release), "-> done Release", "what is not held is free");
+    assert_eq!(
+        play.errand(99, ReservationCommand::Release),
+        "-> done Release",
+        "releasing an unknown reservation succeeds"
+    );
     assert_eq!(play.day.free(), 2);
 }
 
 #[test]
-fn a_denied_reservation_that_is_engaged_all_the_same_gets_free_capacity_or_is_given_up() {
+fn a_denied_reservation_can_be_engaged_only_if_capacity_is_free() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
     play.told(1, ReservationReply::Denied);
@@ -113,15 +121,11 @@ fn a_denied_reservation_that_is_engaged_all_the_same_gets_free_capacity_or_is_gi
     assert_eq!(
         play.errand(2, ReservationCommand::Engage),
         "-> tell gave up 2",
-        "its place was promised to another"
+        "its capacity was reserved for another session"
     );
     assert_eq!(play.errand(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
-    assert_eq!(
-        play.errand(2, ReservationCommand::Engage),
-        "-> tell gave up 2",
-        "late: the release was the last word"
-    );
-    assert_eq!(play.errand(77, ReservationCommand::Engage), "-> tell gave up 77", "never heard of");
+    assert_eq!(play.errand(2, ReservationCommand::Engage), "-> tell gave up 2", "the release is final");
+    assert_eq!(play.errand(77, ReservationCommand::Engage), "-> tell gave up 77", "an unknown reservation");
     assert_eq!(play.day.held().len(), 1);
 }
 
@@ -130,13 +134,13 @@ fn an_overdue_reservation_is_freed_only_after_its_session_denied_it() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
     play.told(1, ReservationReply::Held);
-    assert_eq!(play.next_wake_second(), Some(35), "30 s of offer, 5 s for clocks that differ");
+    assert_eq!(play.next_wake_second(), Some(35), "30 s for the offer and 5 s for clock skew");
     play.at(34);
     play.presence.seen("desk", play.now);
     assert_eq!(play.wants(), "announce free 0 idle since 0");
     play.at(35);
     assert_eq!(play.wants(), "ask holds 1, announce free 0 idle since 0");
-    assert_eq!(play.clock(), "", "nobody frees it by the clock");
+    assert_eq!(play.clock(), "", "a timer does not free it");
     assert_eq!(play.told(1, ReservationReply::Held), "");
     assert_eq!(play.wants(), "ask holds 1, announce free 0 idle since 0");
     assert_eq!(play.told(1, ReservationReply::Denied), "Released(1, Denied)");
@@ -144,7 +148,7 @@ fn an_overdue_reservation_is_freed_only_after_its_session_denied_it() {
 }
 
 #[test]
-fn what_is_engaged_is_freed_when_its_session_is_lost() {
+fn an_engaged_reservation_is_freed_when_its_session_is_lost() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
     play.told(1, ReservationReply::Held);
@@ -154,7 +158,7 @@ fn what_is_engaged_is_freed_when_its_session_is_lost() {
     assert_eq!(
         play.wants(),
         "announce free 0 idle since 0",
-        "not before the deadline: the answer is the last word"
+        "no check before the deadline, because its reply is final"
     );
     assert_eq!(play.next_wake_second(), Some(35));
     play.at(35);

@@ -1,4 +1,5 @@
-//! A real session as the other side of the agreement: a customer who waits for an agent and is transferred back to the queue.
+//! A real session for the tests in `agreement`. Its customer waits for an agent, and is transferred back to
+//! the queue.
 
 use super::agreement::Side;
 use super::*;
@@ -118,7 +119,7 @@ impl Side for Chat {
         chat
     }
 
-    /// A session that has left the line stays out of it; one that stays is always looking.
+    /// Does nothing, because a real session seeks an agent exactly while it is queued.
     fn seek(&mut self, _: bool) {}
 
     fn accept(&mut self, now: Time) {

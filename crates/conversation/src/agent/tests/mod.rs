@@ -1,4 +1,4 @@
-//! Tests of the agent's day: inputs in, the events, answers and wants they make out.
+//! Tests of an agent's day: the events, responses and effects that each input causes.
 
 mod agreement;
 mod capacity;
@@ -17,7 +17,7 @@ use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
 use crate::types::{AgentId, MessageId, ReservationId, SessionId, Terms, Time};
 
-/// A worker for one agent: it gives seq and time, publishes at once and writes down what happened.
+/// A minimal worker for one agent. It assigns seq and time, publishes immediately and records the events.
 struct Play {
     day: AgentDay,
     presence: DevicePresence,
@@ -68,7 +68,7 @@ impl Play {
         self.events.push(event);
     }
 
-    /// Gives an input and returns what it made happen, one word per event, then the answer.
+    /// Applies an input, and describes its events and its response.
     fn put(&mut self, input: &AgentInput) -> String {
         let decision = match self.day.decide(&mut self.presence, input, &self.center, self.now) {
             Ok(decision) => decision,
@@ -134,7 +134,7 @@ impl Play {
         self.put(&AgentInput::Clock)
     }
 
-    /// What the state wants now.
+    /// Describes the pending effects.
     fn wants(&self) -> String {
         let wants = self.day.effects(self.now).into_iter().map(|effect| {
             assert!(effect.after <= self.day.seq(), "an effect waits for an event that does not exist");

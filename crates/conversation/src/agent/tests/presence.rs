@@ -1,9 +1,9 @@
-//! Sign-ins, absence, and how a day ends and goes on in the next.
+//! Tests of sign-ins, absence, and the transition from one day to the next.
 
 use super::*;
 
 #[test]
-fn nothing_is_asked_of_a_day_that_has_not_begun_but_errands_are_answered() {
+fn an_unopened_day_only_responds_to_commands_of_sessions() {
     let day = AgentDay::new(AgentId("ann".into()), 2);
     let mut play = Play {
         day,
@@ -21,7 +21,7 @@ fn nothing_is_asked_of_a_day_that_has_not_begun_but_errands_are_answered() {
 }
 
 #[test]
-fn asking_for_what_is_so_adds_nothing() {
+fn a_request_that_changes_nothing_adds_no_event() {
     let mut play = Play::ready(1);
     assert_eq!(play.sign_in("desk", 1), "");
     assert_eq!(play.ask(AgentAct::State { ready: true, reason: None }), "");
@@ -32,7 +32,7 @@ fn asking_for_what_is_so_adds_nothing() {
 }
 
 #[test]
-fn a_device_without_a_sign_of_life_is_signed_out_and_one_with_a_stream_is_not() {
+fn an_inactive_device_is_signed_out_unless_it_has_a_stream() {
     let mut play = Play::ready(1);
     play.sign_in("phone", 1);
     play.presence.connected("phone", play.now);
@@ -62,7 +62,7 @@ fn a_takeover_is_not_absence() {
 }
 
 #[test]
-fn who_signs_out_gives_up_offers_and_leaves_chats_which_are_theirs_until_their_sessions_end_them() {
+fn a_sign_out_gives_up_offers_and_chats_but_only_their_sessions_release_them() {
     let mut play = Play::ready(3);
     for id in 1..=3 {
         play.reserve(id, u8::try_from(id).unwrap());
@@ -71,7 +71,7 @@ fn who_signs_out_gives_up_offers_and_leaves_chats_which_are_theirs_until_their_s
     play.errand(3, ReservationCommand::Engage);
     assert_eq!(play.sign_out("desk"), "SignedOut(desk)");
     assert_eq!(play.wants(), "tell gave up 1, tell gave up 2, tell left 3, gone");
-    assert_eq!(play.told(1, ReservationReply::Noted), "", "the errand that frees it will come");
+    assert_eq!(play.told(1, ReservationReply::Noted), "", "a release will follow");
     assert_eq!(play.told(1, ReservationReply::Denied), "Released(1, Denied)");
     assert_eq!(play.errand(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
     assert_eq!(play.wants(), "tell left 3, gone");
@@ -83,7 +83,7 @@ fn who_signs_out_gives_up_offers_and_leaves_chats_which_are_theirs_until_their_s
 }
 
 #[test]
-fn who_loses_the_connection_or_has_another_device_keeps_chats() {
+fn chats_survive_a_lost_connection_and_another_devices_sign_out() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
     play.errand(1, ReservationCommand::Engage);
@@ -97,11 +97,11 @@ fn who_loses_the_connection_or_has_another_device_keeps_chats() {
     assert_eq!(play.wants(), "rarely ask holds 1, gone");
     play.sign_in("desk", 1);
     assert_eq!(play.sign_out("desk"), "SignedOut(desk)");
-    assert_eq!(play.wants(), "tell left 1, gone", "now they have said so");
+    assert_eq!(play.wants(), "tell left 1, gone", "an explicit sign-out leaves the chat");
 }
 
 #[test]
-fn who_loses_a_queue_gives_up_its_offers_and_finishes_its_chats() {
+fn losing_a_queue_gives_up_its_offers_but_keeps_its_chats() {
     let mut play = Play::ready(3);
     play.reserve(1, 1);
     play.errand(1, ReservationCommand::Engage);
@@ -110,11 +110,11 @@ fn who_loses_a_queue_gives_up_its_offers_and_finishes_its_chats() {
     let queues = vec!["other".into()];
     play.ask(AgentAct::SignIn { device: "desk".into(), capacity: 3, queues });
     assert_eq!(play.wants(), "tell gave up 2, announce free 1 idle since 0");
-    assert_eq!(play.reserve(3, 3), "refused: NotReady", "a proposal that was on its way");
+    assert_eq!(play.reserve(3, 3), "refused: NotReady", "a proposal that was in flight");
 }
 
 #[test]
-fn who_signs_in_again_is_not_ready_until_they_say_so() {
+fn an_agent_is_not_ready_after_signing_in_again() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
     play.errand(1, ReservationCommand::Engage);
@@ -126,7 +126,7 @@ fn who_signs_in_again_is_not_ready_until_they_say_so() {
 }
 
 #[test]
-fn after_24_hours_the_next_day_begins_with_what_is_held_and_who_is_signed_in() {
+fn after_24_hours_reservations_and_sign_ins_carry_over_to_the_next_day() {
     let mut play = Play::ready(3);
     play.reserve(1, 1);
     play.errand(1, ReservationCommand::Engage);
@@ -173,7 +173,7 @@ fn a_clock_that_is_behind_counts_as_the_last_event() {
 }
 
 #[test]
-fn bad_names_are_refused_with_the_field() {
+fn invalid_device_names_and_too_many_devices_are_rejected() {
     let mut play = Play::opened();
     let refused =
         "refused: Malformed { field: \"device\", wants: \"must be one line of 1 to 64 characters\" }";

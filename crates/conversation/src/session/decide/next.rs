@@ -1,15 +1,20 @@
-//! What a later release might say beside what people say: an event of a kind that no release has. Built with the feature `next` alone, so that
-//! an upgrade and the way back can be tried; never part of a release.
+//! Simulates a future release by adding an event of an unknown kind to decisions, for tests of upgrades and
+//! rollbacks. It is built only with the feature `next`, which no release enables.
 
 use crate::session::event::{EventKind, UnknownEvent};
 use crate::session::{Decision, Draft, Hidden};
 
-/// The decision, with such an event behind what it says.
+/// Appends an unknown event to a decision that has events.
 pub(super) fn beside(mut decision: Decision) -> Decision {
-    if let Some(said) = decision.drafts.first() {
+    if let Some(first) = decision.drafts.first() {
         let what = EventKind::Unknown(UnknownEvent(Vec::new()));
-        let later =
-            Draft { by: said.by.clone(), audience: said.audience, id: None, what, hidden: Hidden::default() };
+        let later = Draft {
+            by: first.by.clone(),
+            audience: first.audience,
+            id: None,
+            what,
+            hidden: Hidden::default(),
+        };
         decision.drafts.push(later);
     }
     decision

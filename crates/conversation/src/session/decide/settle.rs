@@ -1,5 +1,6 @@
-//! What follows: the rules that hold in every state, and the flow's next commands, until nothing moves. Level-triggered:
-//! it looks at the state and not at what just happened, so it also mends what a torn write or a takeover left half done.
+//! Extends a decision with its consequences: applies the invariants and the flow's commands until nothing
+//! changes. The rules depend only on the state, not on the last event, so they also complete what a torn
+//! write or a takeover left half done.
 
 use std::collections::BTreeMap;
 
@@ -19,29 +20,29 @@ use crate::session::event::{
 use crate::session::{DecisionContext, Deferral, Phase, Present, Session, Work};
 use crate::types::{Audience, PartyId, Role, Time};
 
-/// The userdata that says that a supervisor watches silently.
+/// The userdata key that is set while a supervisor monitors silently.
 const MONITORED: &str = "system.monitored";
 
-/// What the flow is called in the conversation.
+/// The flow's nickname in the conversation.
 const FLOW_NICK: &str = "Service";
 
-/// One thing that must follow from the state as it is.
+/// One change that the current state requires.
 pub(super) enum Next<'a> {
     Close(CloseWhy),
-    /// The agent is not here and so does not have the work.
+    /// The assigned agent is not present, so their assignment ends.
     Lose(Work),
     Withdraw,
     Consult(ConsultMove),
     Leave(PartyId),
-    /// It waits in another line, or with another priority, than the configuration says now.
+    /// The configuration now requires another queue or priority.
     Move {
         queue: String,
         priority: i32,
     },
-    /// Staff learn that somebody watches silently, or does no longer.
+    /// Silent monitoring has started or stopped.
     Watched(bool),
     Flow(Command<'a>),
-    /// The same in a flow of one's own.
+    /// A move of a custom flow.
     Own(custom_flow::Move),
     Wake(WakeMove),
     Inbox(InboxMove),
@@ -52,7 +53,7 @@ pub(super) enum Next<'a> {
 }
 
 impl Session {
-    /// What must follow now; `None` when the session is at rest. A session whose journal was torn is not.
+    /// The next required change; `None` if the state is settled. A session with a torn journal may need some.
     pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         let rule = match self.phase {
             Phase::Unborn | Phase::Stopped => return None,
@@ -86,12 +87,13 @@ impl Session {
         // The customer must not be stranded.
         let is_lost = |work: &&Work| self.has_customer() && self.party_of(&work.agent).is_none();
         let lost = self.line.work.as_ref().filter(is_lost);
-        lost.map(|work| Next::Lose(work.clone())).or_else(|| self.move_line(rules))
+        lost.map(|work| Next::Lose(work.clone())).or_else(|| self.requeue_for_configuration(rules))
     }
 
-    /// Who waits in line follows the configuration: the service's queue, unless somebody has sent them on to another that is still
-    /// there, and that queue's priority. An open offer is let run out first.
-    fn move_line<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
+    /// Moves a waiting customer when the configuration changes. They belong in the service's queue, unless
+    /// they were transferred to another that still exists, and have that queue's priority. An open offer is
+    /// allowed to finish first.
+    fn requeue_for_configuration<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         if self.flow_position(rules).is_some() {
             return None;
         }
@@ -106,7 +108,7 @@ impl Session {
         (!is_right).then(|| Next::Move { queue: queue.clone(), priority })
     }
 
-    /// Where the unit says so, agents are told whether somebody watches whom they do not see.
+    /// Tells agents about silent monitoring, if the unit is configured to show it.
     fn watched<'a>(&self, rules: &DecisionContext<'_>) -> Option<Next<'a>> {
         let unit = rules.center.units.get(self.unit())?;
         if self.phase != Phase::Online || unit.monitoring != Monitoring::Shown {
@@ -129,14 +131,14 @@ impl Session {
         if let Some(work) = self.line.work.as_ref().filter(is_bots) {
             return Some(Next::Lose(work.clone()));
         }
-        // A flow of one's own may still have something to say.
+        // A custom flow stays in the chat, because it may still send messages.
         let goes_on = self.flow_position(rules).is_some_and(|position| position.place.is_some())
             || self.starts_after_chat(rules);
         let leaves = |here: &&Present| !goes_on || here.party.role != Role::Flow;
         self.present.iter().find(leaves).map(|here| Next::Leave(here.party.id))
     }
 
-    /// Whether there is a line in which it can wait.
+    /// Whether its current queue or its service's queue still exists.
     pub(super) fn has_queue(&self, rules: &DecisionContext<'_>) -> bool {
         let place = self.line.place.as_ref().map(|place| &place.queue);
         place.into_iter().chain([&rules.service.queue]).any(|queue| rules.center.queues.contains_key(queue))
@@ -159,7 +161,8 @@ impl Session {
         }
         let at = self.flow.as_ref().map(|at| match at.own {
             None => flow::At { step: &at.step, begun: at.begun, said: at.said },
-            // The configuration has lost the step: as if the customer had just been greeted, so that nobody is stranded.
+            // The step was removed from the configuration. Continue after the greeting of the built-in flow,
+            // so that the customer is not stranded.
             Some(_) => flow::At { step: "greet", begun: false, said: false },
         });
         flow::next(at, self.facts(rules), &self.world(rules)).map(Next::Flow)
@@ -209,7 +212,7 @@ impl DecisionBuilder<'_> {
                 Next::Consult(next) => self.move_consult(next),
                 Next::Leave(party) => self.end_stay(party),
                 Next::Move { queue, priority } => self.wait_in(queue, priority),
-                Next::Watched(is_watched) => self.tell_watched(is_watched),
+                Next::Watched(is_watched) => self.record_monitoring(is_watched),
                 Next::Flow(command) => self.perform(command),
                 Next::Own(next) => self.go_on(next),
                 Next::Wake(next) => self.perform_wake(next),
@@ -221,8 +224,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Userdata, so that it is there for whoever comes later, and every release understands it.
-    fn tell_watched(&mut self, is_watched: bool) {
+    /// Records monitoring as userdata, which later participants also see and every release understands.
+    fn record_monitoring(&mut self, is_watched: bool) {
         let key = MONITORED.to_owned();
         let what = if is_watched {
             EventKind::Data { set: BTreeMap::from([(key, "yes".to_owned())]), removed: Vec::new() }
@@ -232,7 +235,7 @@ impl DecisionBuilder<'_> {
         self.system(Audience::Staff, what);
     }
 
-    /// The chat is over for whoever is here.
+    /// Removes a party from the closed chat.
     pub(super) fn end_stay(&mut self, party: PartyId) {
         let idle = self.state.closed.is_some_and(|closed| closed.why == CloseWhy::Idle);
         let reason = if idle { LeaveReason::Idle } else { LeaveReason::Closed };
@@ -279,15 +282,15 @@ impl DecisionBuilder<'_> {
         self.push(by, audience, EventKind::Step { step, state });
     }
 
-    /// Says something as the flow, which joins when it first has something to say. Customers see it, so that its words
-    /// have a name.
+    /// Sends a message as the flow. The flow joins as a visible party before its first message, so that the
+    /// message has a named author.
     pub(super) fn say(&mut self, text: &str) {
         if !text.trim().is_empty() {
             self.by_flow(Audience::All, EventKind::message(text));
         }
     }
 
-    /// Lets something happen in the flow's name.
+    /// Adds an event whose author is the flow.
     pub(super) fn by_flow(&mut self, audience: Audience, what: EventKind) {
         let party = self.state.flow_party().unwrap_or_else(|| {
             let id = PartyId(self.state.next_party);
@@ -300,7 +303,7 @@ impl DecisionBuilder<'_> {
         self.push(Actor::Party(party), audience, what);
     }
 
-    /// Waits in line: again in the old place, if there was one.
+    /// Enters the queue. A customer who has waited before returns to their previous queue and priority.
     fn queue(&mut self, queue: &str, priority: i32) {
         let (queue, priority) = match &self.state.line.place {
             Some(place) => (place.queue.clone(), place.priority),
@@ -309,7 +312,7 @@ impl DecisionBuilder<'_> {
         self.wait_in(queue, priority);
     }
 
-    /// The time waited counts on, whichever line it is.
+    /// Enters this queue. The start of the wait is kept, even from another queue.
     pub(super) fn wait_in(&mut self, queue: String, priority: i32) {
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
         let prefer = self.state.return_preference().or_else(|| self.state.returning_preference(self.rules));

@@ -1,5 +1,5 @@
 //! A session's requests to external systems. A request is self-contained and derived from the state, so the
-//! next owner sends the same one. Never sends anything.
+//! next owner sends the same one.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

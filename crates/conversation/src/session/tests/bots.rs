@@ -1,4 +1,4 @@
-//! Bots and calls of a flow: whatever answers, and however often, one thing follows.
+//! Tests of a flow's bots and calls, including duplicate, late and missing responses.
 
 use super::flows::with;
 use crate::session::event::Actor;
@@ -48,7 +48,7 @@ fn turn(play: &mut super::Play, say: &str, done: Option<&str>) {
 }
 
 fn answer(play: &mut super::Play, result: &str, tier: &str) {
-    let Some(OutboundId::Step(seq)) = asked(play) else { panic!("nothing is called") };
+    let Some(OutboundId::Step(seq)) = asked(play) else { panic!("no call is pending") };
     let keep = [("system.tier".to_owned(), tier.to_owned())].into();
     play.ask(Actor::System, Act::Answer { seq, result: result.into(), keep });
 }
@@ -59,7 +59,7 @@ fn a_bot_takes_turns_and_hands_over() {
     play.script("0:00 customer creates");
     assert_eq!(asked(&play), Some(OutboundId::Step(Seq(3))));
     answer(&mut play, "ok", "gold");
-    // It was invited, and may greet.
+    // The bot's first turn lets it greet the customer.
     turn(&mut play, "Hello", None);
     assert_eq!(asked(&play), None);
     play.script("0:05 customer says one\n0:05 customer says two\n0:06 customer says agent");
@@ -83,7 +83,7 @@ fn a_bot_takes_turns_and_hands_over() {
          0:06 - joined 3 Bot Robin
          0:06 - queued support 0 since 0:06",
     );
-    // While the customer waits it goes on, and leaves when an agent comes.
+    // The queue's bot responds while the customer waits, and leaves when an agent joins.
     turn(&mut play, "", None);
     play.script("0:10 customer says still here");
     turn(&mut play, "Yes", None);
@@ -93,7 +93,7 @@ fn a_bot_takes_turns_and_hands_over() {
 }
 
 #[test]
-fn an_answer_that_comes_twice_or_late_changes_nothing() {
+fn a_duplicate_or_late_response_changes_nothing() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates");
     answer(&mut play, "ok", "gold");
@@ -120,7 +120,7 @@ fn a_bot_that_fails_hands_over_and_its_messages_stay() {
 }
 
 #[test]
-fn a_call_without_an_answer_leads_on() {
+fn a_call_without_a_response_takes_the_timeout_branch() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates\n0:09 clock");
     assert_eq!(play.session.queue(), None);
@@ -129,7 +129,7 @@ fn a_call_without_an_answer_leads_on() {
 }
 
 #[test]
-fn nobody_but_programs_answers_for_a_bot() {
+fn a_customer_cannot_respond_for_a_bot() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates");
     answer(&mut play, "ok", "gold");
@@ -140,7 +140,7 @@ fn nobody_but_programs_answers_for_a_bot() {
 }
 
 #[test]
-fn an_answer_that_the_conversation_refuses_hands_over_at_once() {
+fn a_rejected_bot_response_hands_over_immediately() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates");
     answer(&mut play, "ok", "gold");
@@ -148,7 +148,7 @@ fn an_answer_that_the_conversation_refuses_hands_over_at_once() {
     assert_eq!(play.session.queue(), Some("support"));
 }
 
-/// Eve is a bot that signs in, and has the conversation.
+/// A conversation that is assigned to eve, who is a bot account.
 fn with_bot_agent() -> super::Play {
     let mut play = with(
         "[flow]\nmain = [{ step = \"a\", queue = \"support\", within = \"5s\" }, { step = \"b\", queue = \"billing\" }]",
@@ -159,7 +159,7 @@ fn with_bot_agent() -> super::Play {
 }
 
 #[test]
-fn a_bot_that_signed_in_keeps_no_chat_alive_and_wraps_nothing_up() {
+fn a_bot_account_keeps_no_chat_open_and_has_no_wrap_up() {
     let mut play = with_bot_agent();
     play.script("0:05 customer leaves\n0:05 journals answer");
     assert_eq!(play.session.phase(), crate::session::Phase::Stopped);
@@ -180,7 +180,7 @@ fn a_bot_can_retry_a_conclusion_whose_summary_was_masked() {
 }
 
 #[test]
-fn a_bot_that_signed_in_and_died_keeps_nobody_waiting() {
+fn the_flow_continues_when_a_bot_account_disconnects() {
     let mut play = with_bot_agent();
     play.take_over();
     play.script("+0s customer connects\n1:00 clock");
@@ -188,7 +188,7 @@ fn a_bot_that_signed_in_and_died_keeps_nobody_waiting() {
 }
 
 #[test]
-fn who_asks_a_bot_for_an_agent_while_in_line_stays_in_line() {
+fn a_queued_customer_stays_queued_when_the_bot_hands_over() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates\n0:10 clock");
     turn(&mut play, "I will get somebody", Some("agent"));

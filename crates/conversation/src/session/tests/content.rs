@@ -1,4 +1,4 @@
-//! Structured messages: what may be asked, which answers fit, and what is kept where not all nodes can read it.
+//! Tests of structured messages: validation, answers, and the fallback to text below their storage level.
 
 use super::{Play, Start};
 use crate::samples::content::{content, item, samples};
@@ -32,7 +32,7 @@ fn last(play: &Play) -> Option<&Rich> {
 }
 
 #[test]
-fn every_kind_is_said_as_it_was_written() {
+fn every_kind_of_content_is_stored_unchanged() {
     let mut play = served();
     for (name, rich) in samples().into_iter().filter(|(name, _)| !name.starts_with("answer")) {
         asks(&mut play, "eve", rich.clone());
@@ -41,7 +41,7 @@ fn every_kind_is_said_as_it_was_written() {
 }
 
 #[test]
-fn an_answer_belongs_to_its_question_whoever_owns_it() {
+fn an_answer_is_checked_against_its_question_after_a_takeover() {
     let mut play = served();
     let list = samples().remove(1).1;
     asks(&mut play, "eve", list);
@@ -56,16 +56,16 @@ fn an_answer_belongs_to_its_question_whoever_owns_it() {
     };
     let before = play.session.seq();
     asks(&mut play, "customer", answer(to, &["c"]));
-    assert_eq!(play.session.seq(), before, "nobody was offered that");
+    assert_eq!(play.session.seq(), before, "the choice was not offered");
     asks(&mut play, "customer", answer(to, &["a", "b"]));
     assert_eq!(last(&play), Some(&answer(to, &["a", "b"])));
-    // To anything else it is kept as it was said.
+    // An answer to any other event is stored unchecked.
     asks(&mut play, "customer", answer(Seq(1), &["whatever"]));
     assert_eq!(last(&play), Some(&answer(Seq(1), &["whatever"])));
 }
 
 #[test]
-fn a_form_is_filled_in_as_it_asks() {
+fn a_form_answer_must_match_the_forms_fields() {
     let form = samples().remove(3).1;
     let Rich::Content(form) = form else { panic!("a form") };
     let question = form.question(Seq(3)).expect("a form is answered");
@@ -88,7 +88,7 @@ fn below_its_level_the_text_alone_is_kept() {
 }
 
 #[test]
-fn what_is_no_content_is_refused_with_what_is_wrong() {
+fn invalid_content_is_rejected_with_the_reason() {
     let link = |url: &str| content(Kind::Link, vec![Item { url: Some(url.into()), ..item("", "x") }]);
     let wrong = [
         (content(Kind::List, Vec::new()), "has no `items`"),
@@ -110,11 +110,11 @@ fn what_is_no_content_is_refused_with_what_is_wrong() {
 }
 
 #[test]
-fn who_writes_instead_of_pressing_is_understood() {
+fn typed_text_is_matched_to_a_choice() {
     let list =
         content(Kind::List, vec![item("a", "Today"), item("b", "2"), item("c", "Later"), item("d", "later")]);
     let question = list.question(Seq(3)).expect("a list is answered");
-    for (said, id) in [
+    for (typed, id) in [
         (" today! ", Some("a")),
         ("1", Some("a")),
         ("2.", Some("b")),
@@ -124,7 +124,7 @@ fn who_writes_instead_of_pressing_is_understood() {
         ("9", None),
         ("maybe", None),
     ] {
-        let meant = question.understand(said).and_then(|answer| answer.picked.into_iter().next());
-        assert_eq!(meant.as_deref(), id, "{said}");
+        let meant = question.understand(typed).and_then(|answer| answer.picked.into_iter().next());
+        assert_eq!(meant.as_deref(), id, "{typed}");
     }
 }

@@ -1,4 +1,5 @@
-//! One test for each row of `docs/reference/endings.md`, named after it; those of hours, queues and offers stand in `endings_in_line.rs`.
+//! One test for each row of `docs/reference/endings.md`, named after it. Those about opening hours, queues
+//! and offers are in `endings_in_line.rs`.
 
 use super::{Play, Start, check};
 
@@ -91,7 +92,7 @@ fn agent_signs_out() {
     );
 }
 
-/// What was said before is filed by whoever said it.
+/// An agent who signs out after the close can still wrap up.
 #[test]
 fn agent_signs_out_after_the_chat() {
     check(
@@ -392,7 +393,7 @@ fn post_max() {
     );
 }
 
-/// A takeover or the loss of an edge is not absence: everyone has the whole of `absent_after` again.
+/// After a takeover or the loss of an edge, every party gets the full `absent_after` again.
 #[test]
 fn a_takeover_is_not_absence() {
     let mut play = Play::at(Start::Served);
@@ -404,7 +405,7 @@ fn a_takeover_is_not_absence() {
     play.script("5:59 clock").assert("0:44 - away 1\n 0:44 - away 2");
 }
 
-/// Deadlines are in the state, not in the process that happened to hold it.
+/// Deadlines are part of the state, so they do not depend on the owning process.
 #[test]
 fn deadlines_survive_a_restart() {
     let mut play = Play::at(Start::Waiting);
@@ -422,7 +423,7 @@ fn deadlines_survive_a_restart() {
     );
 }
 
-/// What came due while nobody owned the session happens at once, and a timer fires once.
+/// Deadlines that passed while the session had no owner fire immediately, and only once.
 #[test]
 fn overdue_deadlines_fire_at_once() {
     let mut play = Play::at(Start::Served);
@@ -437,9 +438,9 @@ fn overdue_deadlines_fire_at_once() {
     );
 }
 
-/// A clock that went back does not take the session with it.
+/// Event times never decrease, even if the clock does.
 #[test]
-fn a_clock_that_goes_back_stands_still() {
+fn event_times_do_not_decrease_when_the_clock_goes_back() {
     let mut play = Play::at(Start::Served);
     play.script("5:00 customer says late");
     play.now = crate::types::Time(1_000_000);

@@ -24,7 +24,7 @@ fn flow_closed_hours() {
     );
 }
 
-/// In line, and the service closes a minute later.
+/// A queued conversation whose service closes after one minute.
 fn closing(what: AtClosing) -> Play {
     let mut play = Play::at(Start::Waiting);
     play.service.at_closing = what;
@@ -64,7 +64,7 @@ fn closing_time_lets_those_in_line_go() {
     );
 }
 
-/// What a new configuration changes for those who are in line already.
+/// A new configuration also applies to customers who are already queued.
 #[test]
 fn another_queue() {
     let mut play = Play::at(Start::Waiting);
@@ -82,10 +82,14 @@ fn another_queue() {
     );
     play.center.queues.remove("support");
     play.script("1:05 clock");
-    assert_eq!(play.session.queue(), Some("billing"), "whoever was sent on needs a queue, too");
+    assert_eq!(
+        play.session.queue(),
+        Some("billing"),
+        "a transferred customer falls back to the service's queue"
+    );
     play.center.queues.clear();
     play.script("1:06 clock");
-    assert!(play.transcript().contains("closed Flow"), "nobody can serve them any more");
+    assert!(play.transcript().contains("closed Flow"), "no queue is left");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Files: what may be shared, what counts, who may have one deleted, and who learns of it.
+//! Tests of file limits, of who may delete a file, and of who sees the deletion.
 
 use super::{Play, Start};
 use crate::center::{FileRefusal, Files, FilesSent};
@@ -33,7 +33,7 @@ fn served(files: Option<Files>) -> Play {
 }
 
 #[test]
-fn what_customers_send_is_counted_and_what_agents_send_is_not() {
+fn only_the_customers_files_count_against_the_quota() {
     let mut play =
         served(Some(Files { count: 2, largest: 100, together: 150, keep: None, ..Files::default() }));
     let (ann, eve) = (play.by("customer"), play.by("eve"));
@@ -56,7 +56,7 @@ fn what_customers_send_is_counted_and_what_agents_send_is_not() {
 }
 
 #[test]
-fn where_nothing_is_configured_files_may_lie_elsewhere_as_ever() {
+fn people_may_share_external_files_only_without_file_settings() {
     let elsewhere = || share("crm:17".into(), 1 << 40, "model/any", Audience::All);
     let mut play = served(None);
     assert_eq!(answer(&play, play.by("customer"), elsewhere()), Ok(()));
@@ -64,7 +64,7 @@ fn where_nothing_is_configured_files_may_lie_elsewhere_as_ever() {
     play.service.files = Some(Files::default());
     assert_eq!(answer(&play, play.by("customer"), elsewhere()), Err(Refusal::NotAllowed));
     assert_eq!(answer(&play, play.by("eve"), elsewhere()), Err(Refusal::NotAllowed));
-    assert_eq!(answer(&play, play.by("crm"), elsewhere()), Ok(()), "programs are believed");
+    assert_eq!(answer(&play, play.by("crm"), elsewhere()), Ok(()), "integrations are trusted");
     play.service.files = Some(Files { count: 0, ..Files::default() });
     let off = Err(Refusal::File(FileRefusal::Off));
     assert_eq!(answer(&play, play.by("customer"), photo(1, 1)), off);
@@ -82,7 +82,7 @@ fn a_customer_may_have_to_wait_for_an_agent() {
 }
 
 #[test]
-fn a_file_is_deleted_by_its_sender_or_by_staff_and_counts_no_more() {
+fn the_sender_or_staff_can_delete_a_file_which_frees_its_quota() {
     let mut play = served(None);
     let (ann, eve) = (play.by("customer"), play.by("eve"));
     play.ask(ann.clone(), photo(1, 100));
@@ -104,5 +104,9 @@ fn a_file_is_deleted_by_its_sender_or_by_staff_and_counts_no_more() {
     assert_eq!(gone[1].audience, Audience::Staff, "a customer does not learn of what they never saw");
     assert_eq!(play.session.files_sent(), FilesSent::default());
     assert_eq!(answer(&play, ann, Act::RemoveFile { file: first }), Err(Refusal::NoFile));
-    assert_eq!(answer(&play, play.by("system"), Act::RemoveFile { file: second }), Ok(()), "by rule");
+    assert_eq!(
+        answer(&play, play.by("system"), Act::RemoveFile { file: second }),
+        Ok(()),
+        "retention may delete any file"
+    );
 }

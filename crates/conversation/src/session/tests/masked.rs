@@ -1,4 +1,4 @@
-//! What may not be stored is in no event and no preview, whoever asks for whatever.
+//! Tests that sensitive values reach no event or typing preview, through any act.
 
 use std::collections::BTreeMap;
 
@@ -22,33 +22,34 @@ fn play(start: Start) -> Play {
     play
 }
 
-fn said(text: &str) -> String {
+fn sentence(text: &str) -> String {
     format!("it is {text}, thanks")
 }
 
 fn data(key: &str) -> BTreeMap<String, String> {
-    [(key.to_owned(), said(CARD)), (format!("{key}2"), said(IBAN))].into()
+    [(key.to_owned(), sentence(CARD)), (format!("{key}2"), sentence(IBAN))].into()
 }
 
-/// All that can be asked with words in it, each word a number that may not be stored.
+/// Acts with free text, each containing a value that must be masked.
 fn acts() -> Vec<(&'static str, Act)> {
     let audience = Audience::All;
     let notice = |notice| Act::Notice { notice, audience };
-    let custom = Notice::Custom { name: said(CARD), data: said(IBAN) };
-    let file = Notice::File { file: "f1".into(), name: said(CARD), bytes: 9, mime: said(IBAN), meta: None };
+    let custom = Notice::Custom { name: sentence(CARD), data: sentence(IBAN) };
+    let file =
+        Notice::File { file: "f1".into(), name: sentence(CARD), bytes: 9, mime: sentence(IBAN), meta: None };
     vec![
-        ("customer", Act::say(said(CARD), audience)),
-        ("eve", Act::say(said(IBAN), Audience::Staff)),
+        ("customer", Act::say(sentence(CARD), audience)),
+        ("eve", Act::say(sentence(IBAN), Audience::Staff)),
         ("customer", notice(Notice::Url(format!("https://example.com/?card={CARD}")))),
         ("customer", notice(custom)),
         ("eve", notice(file)),
-        ("customer", notice(Notice::Nick(said(CARD)))),
-        ("customer", Act::Typing { on: true, preview: Some(said(CARD)) }),
+        ("customer", notice(Notice::Nick(sentence(CARD)))),
+        ("customer", Act::Typing { on: true, preview: Some(sentence(CARD)) }),
         ("customer", Act::Data { set: data("customer.a"), remove: Vec::new() }),
         ("eve", Act::Data { set: data("staff.a"), remove: Vec::new() }),
-        ("eve", Act::Note { text: said(CARD) }),
-        ("crm", Act::Join { role: Role::Bot, nick: said(CARD), agent: None, audience, holder: None }),
-        ("eve", Act::Conclude { disposition: Some("solved".into()), note: Some(said(IBAN)) }),
+        ("eve", Act::Note { text: sentence(CARD) }),
+        ("crm", Act::Join { role: Role::Bot, nick: sentence(CARD), agent: None, audience, holder: None }),
+        ("eve", Act::Conclude { disposition: Some("solved".into()), note: Some(sentence(IBAN)) }),
     ]
 }
 
@@ -83,10 +84,10 @@ fn no_act_brings_a_number_into_an_event_or_a_preview() {
 }
 
 #[test]
-fn a_conversation_is_born_without_numbers() {
+fn the_creation_of_a_conversation_is_masked() {
     let mut play = play(Start::Unborn);
     let birth = SessionInit { contact: data("a"), data: data("customer.a"), ..birth() };
-    let (customer, text) = (Some(said(CARD)), Some(format!("{CARD} or {IBAN}")));
+    let (customer, text) = (Some(sentence(CARD)), Some(format!("{CARD} or {IBAN}")));
     play.ask(play.by("customer"), Act::Create { birth: Box::new(birth), customer, text });
     expect_clean(&play.events, &play.said);
     let masked = |is: fn(&EventKind) -> bool| {
@@ -111,7 +112,7 @@ fn keys_are_masked_stay_distinct_and_can_be_removed() {
     expect_clean(&play.events, &play.said);
 }
 
-/// A pattern that shortens its matches shows the order: masked first, each of these would fit.
+/// The pattern shortens its matches, so each of these acts would fit if it were masked first.
 #[test]
 fn sizes_are_checked_before_masking() {
     let shrink = Pattern { pattern: "x+".into(), replace: Some("-".into()), ..Pattern::default() };

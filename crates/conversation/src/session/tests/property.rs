@@ -1,4 +1,4 @@
-//! What holds whatever happens: random scripts, among takeovers, and journals that were torn at any event.
+//! Property tests of a session, with random scripts, takeovers, and journals that are torn at any event.
 
 use proptest::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::session::event::{Actor, EventKind};
 use crate::session::{Phase, Presence};
 use crate::types::{Audience, PartyId, Role, Seq};
 
-/// Everything that a script can do. What makes no sense at its moment is refused, which must be harmless.
+/// The actions of a script. Those that are invalid in the current state are rejected, which must be harmless.
 const ACTS: [&str; 58] = [
     "customer creates hi",
     "crm creates",
@@ -77,7 +77,7 @@ const DELAYS: [u64; 8] = [0, 1, 100, 3_000, 15_000, 30_000, 310_000, 1_000_000];
 fn script() -> impl Strategy<Value = Vec<(usize, usize)>> {
     let first = (0..DELAYS.len(), 0..4_usize);
     let then = prop::collection::vec((0..DELAYS.len(), 0..ACTS.len() + COLLABORATION.len()), 0..60);
-    // Most sessions are a customer's who is served: otherwise chance would rarely get beyond the queue.
+    // Start many scripts with an assigned agent, because random actions rarely get past the queue.
     let served = prop::collection::vec(Just(()), 0..2).prop_map(|coin| match coin.len() {
         0 => Vec::new(),
         _ => vec![(1, 0), (3, 19), (2, 21)],
@@ -89,7 +89,7 @@ fn script() -> impl Strategy<Value = Vec<(usize, usize)>> {
     })
 }
 
-/// The defaults, or anything, sensible or not.
+/// The default timers, or arbitrary ones including extremes.
 fn timers() -> impl Strategy<Value = Timers> {
     let millis = || prop::sample::select(vec![0, 1, 1_000, 60_000, 86_400_000]);
     let odd = prop::array::uniform7(millis()).prop_map(|[a, b, c, d, e, f, g]| Timers {
@@ -105,7 +105,7 @@ fn timers() -> impl Strategy<Value = Timers> {
     prop_oneof![Just(Timers::default()), odd]
 }
 
-fn played(script: &[(usize, usize)], timers: Timers) -> Play {
+fn run_script(script: &[(usize, usize)], timers: Timers) -> Play {
     let mut play = Play::new();
     play.service.timers = timers;
     for (delay, act) in script {
@@ -116,13 +116,13 @@ fn played(script: &[(usize, usize)], timers: Timers) -> Play {
             }
             act => drop(play.script(&format!("+{}ms {act}", DELAYS[*delay]))),
         }
-        sound(&play);
+        check_invariants(&play);
     }
     play
 }
 
-/// What holds after every input.
-fn sound(play: &Play) {
+/// Checks the invariants that must hold after every input.
+fn check_invariants(play: &Play) {
     let session = &play.session;
     for effect in session.effects() {
         assert!(effect.after > Seq(0) && effect.after <= session.seq(), "{effect:?}");
@@ -145,8 +145,8 @@ fn sound(play: &Play) {
     }
 }
 
-/// Lets only time pass, under an owner who knows nobody.
-fn left_alone(play: &mut Play) {
+/// Advances the clock by 30 days, with no party connected.
+fn run_unattended(play: &mut Play) {
     play.presence = Presence::opened(play.now);
     play.pass(play.now.plus(30 * 86_400_000));
 }
@@ -179,39 +179,39 @@ proptest! {
 
     #[test]
     fn replay_gives_the_state_and_views_hold(script in script(), timers in timers()) {
-        let play = played(&script, timers);
+        let play = run_script(&script, timers);
         prop_assert_eq!(replay(&play.events), play.session.clone());
         views_hold(&play);
     }
 
-    /// However a session stands, with nobody there it ends by the clock alone; and so does one whose journal was torn.
+    /// Without connected parties, timers end a session in any state, even one with a torn journal.
     #[test]
     fn every_session_ends_by_the_clock_alone(
         script in script(),
         timers in timers(),
         torn in any::<prop::sample::Index>(),
     ) {
-        let mut play = played(&script, timers.clone());
+        let mut play = run_script(&script, timers.clone());
         let cut = torn.index(play.events.len() + 1);
         let mut other = Play::new();
         other.now = play.now;
         other.service.timers = timers;
         other.events = play.events[..cut].to_vec();
-        left_alone(&mut play);
+        run_unattended(&mut play);
         prop_assert!(matches!(play.session.phase(), Phase::Stopped | Phase::Unborn), "{}", play.transcript());
-        // Nobody feeds it anything but the wake-ups that it asks for.
+        // The torn session gets no input except its own timers.
         other.session = replay(&other.events);
         other.presence = Presence::opened(other.now);
         other.pass(other.now);
-        sound(&other);
-        left_alone(&mut other);
+        check_invariants(&other);
+        run_unattended(&mut other);
         prop_assert!(matches!(other.session.phase(), Phase::Stopped | Phase::Unborn), "{}", other.transcript());
     }
 
-    /// A checkpoint anywhere is as good as the whole journal: the rest of the events gives the same state.
+    /// The state at any event, followed by the remaining events, equals the state from the whole journal.
     #[test]
-    fn a_state_at_any_event_goes_on_the_same(script in script(), at in any::<prop::sample::Index>()) {
-        let play = played(&script, Timers::default());
+    fn a_replay_can_resume_at_any_event(script in script(), at in any::<prop::sample::Index>()) {
+        let play = run_script(&script, Timers::default());
         let at = at.index(play.events.len() + 1);
         let mut session = replay(&play.events[..at]);
         play.events[at..].iter().for_each(|event| session.apply(event));

@@ -1,4 +1,4 @@
-//! Who may not do what, and what may not be written. A refusal leaves no event and no content in its words.
+//! Tests of rejected acts: missing permissions, wrong phases and exceeded limits.
 
 use super::play::birth;
 use super::{Play, Start};
@@ -14,7 +14,7 @@ fn refused(play: &Play, by: Actor, act: Act) -> Refusal {
     let mut presence = Presence::opened(play.now);
     play.session
         .decide(&mut presence, &Input::Request(ask), &play.rules(), play.now)
-        .expect_err("must be refused")
+        .expect_err("must be rejected")
 }
 
 fn send(text: impl Into<String>) -> Act {
@@ -40,7 +40,7 @@ fn too_large(field: &'static str, limit: usize) -> Refusal {
 }
 
 #[test]
-fn nothing_happens_before_birth_and_birth_happens_once() {
+fn a_session_must_be_created_first_and_only_once() {
     let play = Play::new();
     assert_eq!(refused(&play, Actor::System, send("x")), Refusal::NoSession);
     let play = Play::at(Start::Waiting);
@@ -49,7 +49,7 @@ fn nothing_happens_before_birth_and_birth_happens_once() {
 }
 
 #[test]
-fn strangers_are_refused() {
+fn non_participants_are_rejected() {
     let play = Play::at(Start::Served);
     assert_eq!(refused(&play, Actor::Party(PartyId(0)), send("x")), Refusal::NotInSession);
     assert_eq!(refused(&play, Actor::Party(PartyId(9)), send("x")), Refusal::NotInSession);
@@ -71,7 +71,7 @@ fn strangers_are_refused() {
 }
 
 #[test]
-fn customers_may_talk_and_nothing_else() {
+fn customers_cannot_perform_staff_acts() {
     let play = Play::at(Start::Served);
     let customer = || play.by("customer");
     let staff = Act::say("x", Audience::Staff);
@@ -135,7 +135,7 @@ fn staff_may_not_write_for_the_system_and_integrations_take_no_offers() {
 }
 
 #[test]
-fn after_the_close_customers_are_refused_and_staff_file() {
+fn after_the_close_only_wrap_up_is_accepted() {
     let mut play = Play::at(Start::Served);
     play.script("1:00 eve closes");
     assert_eq!(refused(&play, play.by("customer"), send("x")), Refusal::Closed);
@@ -175,7 +175,7 @@ fn texts_have_limits() {
 }
 
 #[test]
-fn the_largest_that_is_allowed_is_allowed() {
+fn input_exactly_at_the_limits_is_accepted() {
     let mut play = Play::at(Start::Served);
     play.ask(play.by("customer"), send("x".repeat(limits::TEXT_BYTES)));
     play.ask(
@@ -195,7 +195,7 @@ fn the_largest_that_is_allowed_is_allowed() {
 }
 
 #[test]
-fn a_session_has_room_for_so_many() {
+fn the_number_of_parties_is_limited() {
     let mut play = Play::at(Start::Served);
     for _ in 2..limits::PARTIES {
         play.script("+1s crm invites");
@@ -206,7 +206,7 @@ fn a_session_has_room_for_so_many() {
 }
 
 #[test]
-fn a_birth_has_limits() {
+fn creation_data_has_limits() {
     let play = Play::new();
     let create = |change: fn(&mut crate::session::event::SessionInit), nick: &str| {
         let mut birth = birth();

@@ -1,4 +1,4 @@
-//! What can be said, and what saying it costs.
+//! Tests of messages, notices, userdata and their rate limits.
 
 use super::{Play, Start, check};
 use crate::center::Rate;
@@ -8,7 +8,7 @@ use crate::session::{Presence, Refusal};
 use crate::types::{Audience, MessageId, Seq, Time};
 
 #[test]
-fn everything_that_can_be_said() {
+fn messages_notices_and_userdata_become_events() {
     check(
         Start::Served,
         "0:10 customer says hello
@@ -33,7 +33,7 @@ fn everything_that_can_be_said() {
 }
 
 #[test]
-fn a_change_of_two_name_spaces_is_two_events() {
+fn a_change_in_two_namespaces_causes_two_events() {
     let mut play = Play::at(Start::Served);
     let set = [("customer.a", "1"), ("staff.b", "2")].map(|(key, value)| (key.to_owned(), value.to_owned()));
     play.ask(play.by("eve"), Act::Data { set: set.into(), remove: Vec::new() });
@@ -47,7 +47,7 @@ fn a_change_of_two_name_spaces_is_two_events() {
 }
 
 #[test]
-fn a_new_nickname_is_the_partys() {
+fn a_nickname_notice_renames_the_party() {
     let mut play = Play::at(Start::Served);
     play.ask(
         play.by("customer"),
@@ -56,7 +56,7 @@ fn a_new_nickname_is_the_partys() {
     assert_eq!(play.session.parties().next().map(|(party, _)| party.nick.as_str()), Some("Annie"));
 }
 
-/// The id sits on the first event of an ask, whatever else it makes.
+/// A request's id is only on its first event, however many it causes.
 #[test]
 fn the_id_is_on_the_first_event() {
     let mut play = Play::at(Start::Waiting);
@@ -67,7 +67,7 @@ fn the_id_is_on_the_first_event() {
     assert_eq!(play.events.last().and_then(|event| event.id.clone()), Some(MessageId("m2".into())));
 }
 
-/// Text of every script and direction is kept as it came.
+/// Text in any writing system and direction is stored unchanged.
 #[test]
 fn text_is_kept_byte_for_byte() {
     let text = "Zoë \u{202B}שלום\u{202C} \u{1F469}\u{200D}\u{1F680}\r\n\tनमस्ते \u{FEFF}e\u{301}";
@@ -76,7 +76,7 @@ fn text_is_kept_byte_for_byte() {
     assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::message(text)));
 }
 
-fn said(play: &Play, presence: &mut Presence, at: u64) -> Result<usize, Refusal> {
+fn send_at(play: &Play, presence: &mut Presence, at: u64) -> Result<usize, Refusal> {
     let act = Act::say("x", Audience::All);
     let ask = ActRequest { by: play.by("customer"), id: MessageId("x".into()), after: None, act };
     let now = Time(2_000_000 + at);
@@ -90,33 +90,33 @@ fn a_party_has_a_burst_and_then_a_rate() {
     let play = Play::at(Start::Served);
     let mut presence = Presence::opened(Time(0));
     for _ in 0..60 {
-        assert_eq!(said(&play, &mut presence, 0), Ok(1));
+        assert_eq!(send_at(&play, &mut presence, 0), Ok(1));
     }
-    assert_eq!(said(&play, &mut presence, 0), Err(Refusal::TooFast { retry_ms: 50 }));
-    assert_eq!(said(&play, &mut presence, 49), Err(Refusal::TooFast { retry_ms: 1 }));
-    assert_eq!(said(&play, &mut presence, 50), Ok(1));
-    assert_eq!(said(&play, &mut presence, 50), Err(Refusal::TooFast { retry_ms: 50 }));
+    assert_eq!(send_at(&play, &mut presence, 0), Err(Refusal::TooFast { retry_ms: 50 }));
+    assert_eq!(send_at(&play, &mut presence, 49), Err(Refusal::TooFast { retry_ms: 1 }));
+    assert_eq!(send_at(&play, &mut presence, 50), Ok(1));
+    assert_eq!(send_at(&play, &mut presence, 50), Err(Refusal::TooFast { retry_ms: 50 }));
     // A minute later the bucket is full, and not more than full.
-    let later = (0..100).take_while(|_| said(&play, &mut presence, 60_000).is_ok()).count();
+    let later = (0..100).take_while(|_| send_at(&play, &mut presence, 60_000).is_ok()).count();
     assert_eq!(later, 60);
 }
 
 #[test]
-fn a_service_has_a_rate_of_its_own() {
-    for (events_per_second, burst, said_at_once) in
+fn a_service_can_set_a_custom_rate_limit() {
+    for (events_per_second, burst, expected) in
         [(1_000, 2_000, 2_000), (1_000_000, 1_000_000, 3_000), (1, 1, 1), (0, 5, 3_000), (5, 0, 3_000)]
     {
         let mut play = Play::at(Start::Served);
         play.service.rate = Rate { events_per_second, burst };
         let mut presence = Presence::opened(Time(0));
-        let count = (0..3_000).take_while(|_| said(&play, &mut presence, 0).is_ok()).count();
-        assert_eq!(count, said_at_once, "{events_per_second} a second, {burst} at once");
+        let count = (0..3_000).take_while(|_| send_at(&play, &mut presence, 0).is_ok()).count();
+        assert_eq!(count, expected, "{events_per_second} a second, {burst} at once");
     }
 }
 
-/// The quick look at bytes refuses the same characters as the slow look at characters.
+/// The fast byte-level check rejects the same characters as `char::is_control`, except whitespace.
 #[test]
-fn exactly_the_control_characters_are_refused() {
+fn exactly_the_control_characters_are_rejected() {
     let play = Play::at(Start::Served);
     for c in (0..=0xFFFF_u32).filter_map(char::from_u32) {
         let act = Act::say(format!("a{c}b"), Audience::All);

@@ -1,4 +1,4 @@
-//! Who sees what: promise P7 as transcripts of each party.
+//! Tests of what each participant sees (promise P7).
 
 use super::{Play, Start};
 use crate::session::event::{Actor, EventKind};
@@ -64,7 +64,7 @@ fn a_silent_supervisor_is_seen_by_supervisors_only() {
 }
 
 #[test]
-fn a_direct_message_is_between_two() {
+fn a_direct_message_is_seen_only_by_its_sender_and_recipient() {
     let mut play = Play::at(Start::Served);
     play.script(
         "0:10 sam joins open
@@ -90,7 +90,7 @@ fn a_direct_message_is_between_two() {
     sees(&play, "sam", "0:10 sam joined 3 Supervisor SAM\n 0:13 1 : three [only 3]");
 }
 
-/// Whoever joins later sees what those of the same level saw before, and nothing that was for one alone.
+/// A late joiner sees the earlier events of their level, but no direct messages to others.
 #[test]
 fn a_late_joiner_reads_from_the_start() {
     let mut play = Play::at(Start::Served);
@@ -100,12 +100,12 @@ fn a_late_joiner_reads_from_the_start() {
          0:12 customer says two
          0:13 crm invites",
     );
-    // `customer` is the one who came last.
+    // `customer` is the customer who joined last.
     sees(&play, "customer", "0:12 1 : two\n 0:13 crm joined 3 Customer Ann");
 }
 
 #[test]
-fn an_agent_reads_on_under_all_their_parties() {
+fn an_agent_who_rejoins_sees_the_direct_messages_of_each_party() {
     let mut play = Play::at(Start::Served);
     play.script(
         "0:10 customer whispers eve one
@@ -121,7 +121,7 @@ fn an_agent_reads_on_under_all_their_parties() {
 }
 
 #[test]
-fn who_is_offered_it_may_read_and_who_never_was_may_not() {
+fn an_agent_may_read_only_while_the_offer_is_open() {
     let mut play = Play::at(Start::Waiting);
     assert!(play.session.reader(&play.by("eve"), false).is_err());
     play.script("0:01 eve reserved");
@@ -151,7 +151,7 @@ fn previews_are_for_staff_and_typing_is_for_the_others() {
     assert!(!customer.may_preview() && eve.may_preview());
 }
 
-/// A stay is a stay: whoever left or was removed reads up to there and no further, live or later.
+/// A customer who left or was removed can read only up to that event, live or later.
 #[test]
 fn a_customer_who_left_reads_no_further() {
     let mut play = Play::at(Start::Served);

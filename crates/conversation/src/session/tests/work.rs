@@ -1,4 +1,5 @@
-//! Offers, assignments, sending on, filing: the two journals agree, and the customer is never stranded.
+//! Tests of offers, assignments, transfers and wrap-up. The two journals must agree, and the customer is
+//! never stranded.
 
 use super::{Play, Start, check};
 use crate::session::event::{EventKind, ReservationCommand};
@@ -41,7 +42,7 @@ fn accepting_twice_is_one_assignment() {
 }
 
 #[test]
-fn an_agent_who_gave_up_is_asked_no_more() {
+fn an_offer_ends_when_the_agents_journal_gives_it_up() {
     check(
         Start::Waiting,
         "0:01 eve reserved
@@ -58,7 +59,7 @@ fn an_agent_who_gave_up_is_asked_no_more() {
 }
 
 #[test]
-fn an_agent_who_gives_up_their_work_leaves_the_customer_in_line() {
+fn the_customer_is_requeued_when_an_assignment_is_given_up() {
     check(
         Start::Waiting,
         "0:01 eve reserved
@@ -78,7 +79,7 @@ fn an_agent_who_gives_up_their_work_leaves_the_customer_in_line() {
 }
 
 #[test]
-fn an_old_copy_of_the_question_is_denied_when_its_offer_has_ended() {
+fn a_duplicate_reservation_is_denied_after_its_offer_has_ended() {
     let mut play = Play::at(Start::Waiting);
     let question = FromAgent::Reserved {
         reservation: ReservationId(1),
@@ -122,7 +123,7 @@ fn only_the_last_ended_reservations_are_remembered() {
 }
 
 #[test]
-fn an_old_word_of_giving_up_does_not_end_a_confirmed_chat() {
+fn an_outdated_give_up_does_not_end_a_confirmed_chat() {
     check(
         Start::Served,
         "0:10 eve gives up\n 0:11 eve says still here",
@@ -131,7 +132,7 @@ fn an_old_word_of_giving_up_does_not_end_a_confirmed_chat() {
 }
 
 #[test]
-fn sent_on_to_an_agent() {
+fn transfer_to_an_agent() {
     check(
         Start::Served,
         "1:00 eve transfers adam
@@ -152,7 +153,7 @@ fn sent_on_to_an_agent() {
 }
 
 #[test]
-fn sent_on_to_a_queue() {
+fn transfer_to_a_queue() {
     check(
         Start::Served,
         "1:00 eve transfers billing
@@ -170,7 +171,7 @@ fn sent_on_to_a_queue() {
 }
 
 #[test]
-fn sent_on_by_an_integration_while_in_line() {
+fn transfer_by_an_integration_while_queued() {
     check(
         Start::Waiting,
         "0:01 eve reserved
@@ -247,7 +248,7 @@ fn seek(play: &Play) -> Vec<Effect> {
 }
 
 #[test]
-fn what_is_sought_says_whom_to_ask_first_and_last() {
+fn the_routing_request_lists_preferred_and_avoided_agents() {
     let mut play = Play::at(Start::Served);
     play.script("1:00 eve transfers adam\n 1:00 journals answer");
     let agent = |name: &str| AgentId(name.into());
@@ -272,7 +273,7 @@ fn what_is_sought_says_whom_to_ask_first_and_last() {
 }
 
 #[test]
-fn errands_wait_for_their_event_and_end_with_the_answer() {
+fn reservation_commands_wait_for_their_event_and_end_when_confirmed() {
     let mut play = Play::at(Start::Waiting);
     play.script("0:01 eve reserved\n 0:02 eve accepts");
     let assigned =
@@ -287,7 +288,7 @@ fn errands_wait_for_their_event_and_end_with_the_answer() {
         play.session.effects(),
         [PendingEffect { after: assigned, what: errand(ReservationCommand::Engage) }]
     );
-    // The release takes the place of an engagement that was never answered; its late answer is passed over.
+    // The release replaces the unconfirmed engage, whose late confirmation is ignored.
     play.script("0:10 eve concludes");
     assert_eq!(seek(&play), [errand(ReservationCommand::Release)]);
     play.input(&Input::Agent(FromAgent::Done {
@@ -300,7 +301,7 @@ fn errands_wait_for_their_event_and_end_with_the_answer() {
 }
 
 #[test]
-fn a_coach_who_takes_the_work_comes_into_the_open() {
+fn a_coach_who_accepts_the_offer_becomes_visible() {
     let mut play = Play::at(Start::Waiting);
     play.script("0:01 eve reserved");
     let act = Act::Join {
@@ -323,7 +324,7 @@ fn a_coach_who_takes_the_work_comes_into_the_open() {
 }
 
 #[test]
-fn the_head_says_how_it_stands() {
+fn the_record_head_follows_the_sessions_state() {
     let mut play = Play::at(Start::Waiting);
     assert_eq!(play.session.head().state, RecordState::New);
     play.script("0:01 eve reserved\n 0:02 eve accepts");

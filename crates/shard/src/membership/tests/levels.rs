@@ -3,7 +3,7 @@
 
 use holdfast_ownership::{Addresses, Command, Join, Nonce};
 
-use super::ground::Agreed;
+use super::fixtures::LocalLog;
 use crate::config::levels::{Levels, TooEarly};
 use crate::runtime::Real;
 
@@ -14,26 +14,26 @@ fn join(node: &str, level: u32, nonce: u128) -> Command {
 
 #[tokio::test]
 async fn the_level_rises_when_the_last_older_node_is_upgraded() {
-    let map = Agreed::new();
+    let map = LocalLog::new();
     let levels = Levels::of(Real::start(), map.clone());
-    map.does(&join("old", 1, 1));
-    map.does(&join("new", 2, 2));
+    map.apply_command(&join("old", 1, 1));
+    map.apply_command(&join("new", 2, 2));
     assert_eq!(levels.raise(2).await, Err(TooEarly::Older(vec!["old".to_owned()])));
     assert_eq!(map.map().level(), 0);
-    map.does(&join("old", 2, 3));
+    map.apply_command(&join("old", 2, 3));
     assert_eq!(levels.raise(2).await, Ok(()));
     assert_eq!(map.map().level(), 2);
-    map.does(&join("older", 1, 4));
+    map.apply_command(&join("older", 1, 4));
     assert!(map.life("older").is_none(), "an older release must not join: it would misread stored data");
 }
 
 #[tokio::test]
 async fn a_level_waits_for_the_first_node() {
-    let map = Agreed::new();
+    let map = LocalLog::new();
     let levels = Levels::of(Real::start(), map.clone());
     let (raised, ()) = futures_util::future::join(levels.raise(2), async {
         tokio::task::yield_now().await;
-        map.does(&join("first", 2, 1));
+        map.apply_command(&join("first", 2, 1));
     })
     .await;
     assert_eq!(raised, Ok(()));

@@ -1,5 +1,5 @@
 //! Membership tests, with an in-process map and an in-memory store.
 
-mod ground;
+mod fixtures;
+mod incarnations;
 mod levels;
-mod lives;

@@ -1,11 +1,12 @@
-//! Days of an agent at a takeover: the one before is removed to its end, and what it held is held by the next.
+//! Tests of an agent's days across a takeover: an ended day is removed completely, and its reservations carry
+//! over.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::future::{join, try_join_all};
 
-use super::slow::{Oddities, next_owner};
+use super::slow::{Faults, next_owner};
 use super::{reads, reads_list, row, sessions, write};
 use crate::agent::AgentDay;
 use crate::agent::event::{AgentAct, AgentEvent, AgentEventKind, Held, Stage};
@@ -31,55 +32,55 @@ fn shard() -> u16 {
     place::shard_of_agent(&ann(), SHARDS)
 }
 
-/// A life in which the agent came and went, and a session began; then the row of the agent's day is there again, for its delete
-/// was lost.
-fn a_day_that_is_over_and_listed(clock: &Arc<Clock>, disk: &Disk, lives: SessionId) {
+/// Runs a node on which the agent signs in and out, and a session starts. Then restores the ended day's
+/// active-list row, as if its delete had been lost.
+fn leave_ended_day_listed(clock: &Arc<Clock>, disk: &Disk, live_session: SessionId) {
     live(async {
         let node = Node::start(disk, clock).await.unwrap();
-        accepted(&node.create(lives).await);
+        accepted(&node.create(live_session).await);
         let (device, queues) = (String::from("d"), vec!["support".into()]);
         let sign_in = AgentAct::SignIn { device: device.clone(), capacity: 2, queues };
         for (id, act) in [("in", sign_in), ("out", AgentAct::SignOut { device })] {
             node.router.ask_agent(ann(), MessageId(id.into()), act).await.unwrap();
         }
-        let only = JournalId::Session(lives);
+        let only = JournalId::Session(live_session);
         until_listed(&node, &[only]).await;
         write(&node, vec![row(shard(), &day(1))]).await;
     });
     disk.kill();
 }
 
-/// Waits until the agent's shard lists these and nobody else.
+/// Waits until the agent's shard lists exactly these journals.
 async fn until_listed(node: &Node, who: &[JournalId]) {
     let wanted = who.to_vec();
     until((node, shard()), move |active, _| active.rows.iter().map(|(_, id)| id).eq(&wanted)).await;
 }
 
 #[test]
-fn a_day_that_is_over_is_taken_off_the_list_though_the_agent_asks_first() {
-    let (clock, disk, [lives]) = (Clock::new(), Disk::new(), sessions(shard()));
-    a_day_that_is_over_and_listed(&clock, &disk, lives);
-    let lives = JournalId::Session(lives);
+fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
+    let (clock, disk, [live_session]) = (Clock::new(), Disk::new(), sessions(shard()));
+    leave_ended_day_listed(&clock, &disk, live_session);
+    let live_session = JournalId::Session(live_session);
     let order = vec![
-        // The list names the day before while the present one is being opened.
+        // The list returns the previous day while the current one is being opened.
         (reads_list(shard()), reads(Table::RecordHeads, &day(0), 1)),
-        (reads(Table::Heads, &day(2), 1), reads(Table::Heads, &lives, 1)),
+        (reads(Table::Heads, &day(2), 1), reads(Table::Heads, &live_session, 1)),
     ];
     live(async {
-        let (node, _) = next_owner((&clock, &disk), Oddities { order, ..Oddities::default() }).await;
+        let (node, _) = next_owner((&clock, &disk), Faults { order, ..Faults::default() }).await;
         assert_eq!(node.agent("ann").await.devices, Vec::<String>::new());
-        until_listed(&node, &[lives]).await;
+        until_listed(&node, &[live_session]).await;
     });
 }
 
 #[test]
-fn a_day_that_is_over_is_taken_off_the_list_though_it_could_not_be_read_at_once() {
-    let (clock, disk, [lives]) = (Clock::new(), Disk::new(), sessions(shard()));
-    a_day_that_is_over_and_listed(&clock, &disk, lives);
+fn an_ended_day_is_unlisted_even_if_its_first_read_fails() {
+    let (clock, disk, [live_session]) = (Clock::new(), Disk::new(), sessions(shard()));
+    leave_ended_day_listed(&clock, &disk, live_session);
     live(async {
         let fails = vec![reads(Table::Heads, &day(1), 1)];
-        let (node, _) = next_owner((&clock, &disk), Oddities { fails, ..Oddities::default() }).await;
-        until_listed(&node, &[JournalId::Session(lives)]).await;
+        let (node, _) = next_owner((&clock, &disk), Faults { fails, ..Faults::default() }).await;
+        until_listed(&node, &[JournalId::Session(live_session)]).await;
     });
 }
 
@@ -102,9 +103,9 @@ fn a_sign_in_at_the_end_of_a_day_starts_the_next_one() {
     });
 }
 
-const PROMISE: ReservationId = ReservationId(7);
+const RESERVATION: ReservationId = ReservationId(7);
 
-/// The record of a day that ended while a chat went on.
+/// The record of a day that ended during a chat.
 fn ended_in_a_chat() -> Mutation {
     let session = SessionId([3; 16]);
     let held = Held {
@@ -114,7 +115,7 @@ fn ended_in_a_chat() -> Mutation {
         stage: Stage::Engaged,
         terms: Default::default(),
     };
-    let held = BTreeMap::from([(PROMISE, held)]);
+    let held = BTreeMap::from([(RESERVATION, held)]);
     let mut ended = AgentDay::new(ann(), 1);
     let whats = [
         AgentEventKind::Opened { agent: ann(), held: held.clone(), work: BTreeMap::new() },
@@ -128,36 +129,36 @@ fn ended_in_a_chat() -> Mutation {
     RecordHead { parts: 0, last: Seq(2), state }.put(&day(1))
 }
 
-/// A life that has left these rows behind.
+/// Runs a node that writes these rows, and kills it.
 fn left_behind(clock: &Arc<Clock>, disk: &Disk, rows: Vec<Mutation>) {
     live(async { write(&Node::start(disk, clock).await.unwrap(), rows).await });
     disk.kill();
 }
 
 #[test]
-fn what_an_agent_held_is_held_by_the_next_day_though_only_the_note_of_it_was_stored() {
+fn reservations_carry_over_if_only_the_next_days_number_was_stored() {
     let (clock, disk) = (Clock::new(), Disk::new());
     let note = put_head(&day(0), 2_u32.to_be_bytes().to_vec(), 2);
     left_behind(&clock, &disk, vec![ended_in_a_chat(), note]);
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        assert!(node.agent("ann").await.held.contains_key(&PROMISE));
+        assert!(node.agent("ann").await.held.contains_key(&RESERVATION));
     });
 }
 
 #[test]
-fn what_an_agent_held_is_held_by_the_next_day_though_only_its_row_on_the_list_was_stored() {
+fn reservations_carry_over_if_only_the_next_days_list_row_was_stored() {
     let (clock, disk, [nobody]) = (Clock::new(), Disk::new(), sessions(shard()));
     left_behind(&clock, &disk, vec![ended_in_a_chat(), row(shard(), &day(2))]);
-    // The agent asks while the day that the list names is being read.
+    // The agent's request arrives while the listed day is being read.
     let order =
         vec![(reads(Table::Records, &day(2), 1), reads(Table::Heads, &JournalId::Session(nobody), 1))];
     live(async {
-        let (node, done) = next_owner((&clock, &disk), Oddities { order, ..Oddities::default() }).await;
+        let (node, done) = next_owner((&clock, &disk), Faults { order, ..Faults::default() }).await;
         done.until(&reads(Table::Heads, &day(2), 1)).await;
         let asks = async { node.say(&customer(), nobody, ("m", None, "hello?")).await };
         let (agent, refused) = join(node.agent("ann"), asks).await;
         assert!(matches!(refused, Err(RequestError::Refused(_))), "{refused:?}");
-        assert!(agent.held.contains_key(&PROMISE), "the agent holds {:?}", agent.held);
+        assert!(agent.held.contains_key(&RESERVATION), "the agent holds {:?}", agent.held);
     });
 }

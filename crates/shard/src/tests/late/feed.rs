@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::FutureExt as _;
 
-use super::slow::{Oddities, Step, next_owner};
+use super::slow::{Faults, Step, next_owner};
 use super::{one_lives_one_ended, row, sessions};
 use crate::agent::event::AgentAct;
 use crate::api::request::Request;
@@ -99,7 +99,7 @@ fn a_session_stays_listed_until_a_row_covers_it_and_loading_it_writes_no_further
     let id = JournalId::Session(session);
     let before = live(async {
         let fails = (1..=3).map(|nth| (Step::Wrote(Table::Changes, quarter.clone()), nth)).collect();
-        let (node, _) = next_owner((&clock, &disk), Oddities { fails, ..Oddities::default() }).await;
+        let (node, _) = next_owner((&clock, &disk), Faults { fails, ..Faults::default() }).await;
         let center = center().replace("[service.support]\n", "[service.support]\nflow = 'main'\n");
         node.router.apply_center(0, center + WAITING_FLOW).await.unwrap();
         accepted(&node.create(session).await);
@@ -162,7 +162,7 @@ fn a_row_that_is_confirmed_late_is_followed_by_a_new_one() {
             (Step::Wrote(Table::Changes, quarter), 1),
             (Step::Reads(Table::Config, signal.clone()), 1),
         )];
-        let (node, _) = next_owner((&clock, &disk), Oddities { order, ..Oddities::default() }).await;
+        let (node, _) = next_owner((&clock, &disk), Faults { order, ..Faults::default() }).await;
         let (rows, runtime) = (node.router.journals().rows(), clock.runtime());
         let (subject, state) = (Subject::Journal(id.clone()), ChangeState::Archived);
         let change = Change { at: Time(0), subject, seq: Seq(3), state, unit: "demo".into() };

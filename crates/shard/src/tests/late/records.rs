@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use futures_util::future::{Either, select};
 
-use super::slow::{Oddities, next_owner};
+use super::slow::{Faults, next_owner};
 use super::{reads, sessions};
 use crate::api::RecordQuery;
 use crate::runtime::Real;
@@ -27,7 +27,7 @@ fn a_list_reads_several_heads_at_once() {
         // Neither read ends before the other has begun.
         let [a, b] = ids.map(|id| reads(Table::RecordHeads, &JournalId::Session(id), 1));
         let order = vec![(a.clone(), b.clone()), (b, a)];
-        let (node, _) = next_owner((&clock, &disk), Oddities { order, ..Oddities::default() }).await;
+        let (node, _) = next_owner((&clock, &disk), Faults { order, ..Faults::default() }).await;
         let list = node.router.records(auditor(), RecordQuery { limit: 10, ..RecordQuery::default() });
         let Either::Left((page, _)) = select(list, Real::start().sleep(Duration::from_secs(30))).await else {
             panic!("the heads are read one at a time");

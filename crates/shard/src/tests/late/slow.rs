@@ -1,4 +1,4 @@
-//! A store in memory on which steps wait for others, or fail once. Never changes what is stored.
+//! An in-memory store whose operations can be made to wait for others, or to fail once.
 
 use std::sync::Arc;
 
@@ -14,40 +14,40 @@ use crate::store::rows::{
 };
 use crate::tests::life::{Clock, Node, SHARDS};
 
-/// What happens in a partition.
+/// An operation on a partition.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Step {
-    /// A reading begins.
+    /// A read starts.
     Reads(Table, Bytes),
-    /// The deletion of single rows begins.
+    /// A delete of single rows starts.
     Deletes(Table, Bytes),
-    /// Any other write has ended.
+    /// Any other write completes.
     Wrote(Table, Bytes),
 }
 
-/// A step, at its so-manieth time.
+/// The nth occurrence of a step.
 pub type Nth = (Step, usize);
 
-/// What is out of the ordinary.
+/// The faults to inject.
 #[derive(Default)]
-pub struct Oddities {
-    /// The first waits until the second was done.
+pub struct Faults {
+    /// In each pair, the first step waits until the second has happened.
     pub order: Vec<(Nth, Nth)>,
-    /// These fail.
+    /// The steps that fail.
     pub fails: Vec<Nth>,
 }
 
-/// What was done so far. Clones are the same.
+/// The steps that have happened so far. Clones share the log.
 #[derive(Clone)]
 pub struct Done(Arc<watch::Sender<Vec<Step>>>);
 
 impl Done {
-    /// How often a step was done.
+    /// How often a step has happened.
     pub fn times(&self, step: &Step) -> usize {
         times(&self.0.borrow(), step)
     }
 
-    /// Ends when a step was done so often.
+    /// Completes when the nth occurrence of a step has happened.
     pub async fn until(&self, (step, count): &Nth) {
         self.0.subscribe().wait_for(|done| times(done, step) >= *count).await.unwrap();
     }
@@ -59,24 +59,24 @@ fn times(done: &[Step], step: &Step) -> usize {
 
 struct Slow {
     inner: Arc<Embedded>,
-    odd: Oddities,
+    faults: Faults,
     done: Done,
 }
 
-/// The next owner of what the disk holds.
-pub async fn next_owner((clock, disk): (&Arc<Clock>, &Disk), odd: Oddities) -> (Node, Done) {
+/// Starts a new node on this disk, with these faults.
+pub async fn next_owner((clock, disk): (&Arc<Clock>, &Disk), faults: Faults) -> (Node, Done) {
     let options =
         Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") };
     let store = open_at(Box::new(disk.clone()), options).unwrap();
     let done = Done(Arc::new(watch::channel(Vec::new()).0));
-    let rows = Arc::new(Slow { inner: store.clone(), odd, done: done.clone() });
+    let rows = Arc::new(Slow { inner: store.clone(), faults, done: done.clone() });
     (Node { router: start(clock.runtime(), rows, SHARDS).await.unwrap().router, store }, done)
 }
 
 impl Slow {
-    /// Ends when steps may go on.
+    /// Completes when these steps may proceed.
     fn turn(&self, steps: &[Nth]) -> Pending<()> {
-        let waits = self.odd.order.iter().filter(|(first, _)| steps.contains(first));
+        let waits = self.faults.order.iter().filter(|(first, _)| steps.contains(first));
         let waits: Vec<_> = waits.map(|(_, then)| then.clone()).collect();
         let done = self.done.clone();
         Box::pin(async move {
@@ -87,7 +87,7 @@ impl Slow {
     }
 
     fn fails(&self, steps: &[Nth]) -> bool {
-        self.odd.fails.iter().any(|step| steps.contains(step))
+        self.faults.fails.iter().any(|step| steps.contains(step))
     }
 }
 

@@ -3,7 +3,7 @@
 use futures_util::future::join;
 
 use super::super::life::{Answer, Clock, Node, accepted, center, session, staff};
-use super::fleet::{Fleet, Ship};
+use super::fleet::{Fleet, Member};
 use super::{fleet, node, play};
 use crate::agent::PULL_TIMEOUT;
 use crate::agent::event::{AgentAct, Stage};
@@ -26,16 +26,16 @@ async fn allow_pulls(node: &Node) {
 }
 
 /// Three nodes, and a waiting customer on node `c`.
-async fn start() -> (Fleet, Vec<Ship>, Node, SessionId) {
-    let (fleet, store, ships) = fleet(&["a", "b", "c"]).await;
-    let here = node(&ships[0], &store);
+async fn start() -> (Fleet, Vec<Member>, Node, SessionId) {
+    let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
+    let here = node(&members[0], &store);
     allow_pulls(&here).await;
-    while ships.iter().any(|ship| ship.router.center().version < 2) {
+    while members.iter().any(|member| member.router.center().version < 2) {
         tokio::task::yield_now().await;
     }
     let id = (0..).map(session).find(|id| fleet.has("c", *id)).expect("some session is");
     accepted(&here.create(id).await);
-    (fleet, ships, here, id)
+    (fleet, members, here, id)
 }
 
 /// Performs an act as the API does, and retries as a client does.
@@ -53,13 +53,13 @@ async fn perform(node: &Node, agent: &str, session: SessionId, (id, act): (&str,
 /// Kills node `c` once it has stored the session's next decision, and before it has published it.
 async fn with_failover(
     fleet: &Fleet,
-    owner: &Ship,
+    owner: &Member,
     id: SessionId,
     act: impl Future<Output = Answer>,
 ) -> Answer {
-    owner.strait().hold_answers(Some(id));
+    owner.store_link().hold_responses(Some(id));
     let dies = async {
-        owner.strait().unanswered(1).await;
+        owner.store_link().unanswered(1).await;
         owner.kill();
         fleet.depose(&owner.name);
     };
@@ -117,8 +117,8 @@ async fn ben_accepts(node: &Node, id: SessionId) {
 #[test]
 fn a_pull_whose_owner_dies_assigns_once() {
     play(async {
-        let (fleet, ships, here, id) = start().await;
-        accepted(&with_failover(&fleet, &ships[2], id, perform(&here, "ann", id, pull())).await);
+        let (fleet, members, here, id) = start().await;
+        accepted(&with_failover(&fleet, &members[2], id, perform(&here, "ann", id, pull())).await);
         holds(&here, "ann", &[Stage::Engaged]).await;
         assert_eq!(assignments(&here, id).await, [("ann".to_owned(), Via::Pull)]);
     });
@@ -127,10 +127,10 @@ fn a_pull_whose_owner_dies_assigns_once() {
 #[test]
 fn a_consult_whose_owner_dies_is_offered_by_the_next_one() {
     play(async {
-        let (fleet, ships, here, id) = start().await;
+        let (fleet, members, here, id) = start().await;
         accepted(&perform(&here, "ann", id, pull()).await);
         settled(&here, id, 1).await;
-        let invited = with_failover(&fleet, &ships[2], id, perform(&here, "ann", id, consult_ben())).await;
+        let invited = with_failover(&fleet, &members[2], id, perform(&here, "ann", id, consult_ben())).await;
         ben_accepts(&here, id).await;
         let consults = here.router.summary(staff("ann"), id).await.unwrap().staffing.consults;
         assert_eq!(consults.iter().map(|consult| consult.seq.0).collect::<Vec<_>>(), [accepted(&invited).0]);
@@ -140,13 +140,13 @@ fn a_consult_whose_owner_dies_is_offered_by_the_next_one() {
 #[test]
 fn a_warm_transfer_whose_owner_dies_moves_the_capacity() {
     play(async {
-        let (fleet, ships, here, id) = start().await;
+        let (fleet, members, here, id) = start().await;
         accepted(&perform(&here, "ann", id, pull()).await);
         accepted(&perform(&here, "ann", id, consult_ben()).await);
         ben_accepts(&here, id).await;
         settled(&here, id, 2).await;
         let transfer = ("transfer", Act::Transfer { target: Target::Agent(AgentId("ben".into())) });
-        accepted(&with_failover(&fleet, &ships[2], id, perform(&here, "ann", id, transfer)).await);
+        accepted(&with_failover(&fleet, &members[2], id, perform(&here, "ann", id, transfer)).await);
         holds(&here, "ann", &[]).await;
         holds(&here, "ben", &[Stage::Engaged]).await;
         assert_eq!(

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::super::life::center;
-use super::fleet::{Fleet, Ship};
+use super::fleet::{Fleet, Member};
 use super::{play, store};
 use crate::api::ApplyError;
 
@@ -15,19 +15,19 @@ fn with_service_key(line: &str) -> String {
 
 /// The level of the new version. A node's view of the membership lags, so tests of levels apply through the
 /// node that joined last.
-async fn apply(ship: &Ship, text: String) -> Result<u32, ApplyError> {
-    ship.router.apply_center(ship.router.center().version, text).await?;
-    Ok(ship.router.center().level)
+async fn apply(member: &Member, text: String) -> Result<u32, ApplyError> {
+    member.router.apply_center(member.router.center().version, text).await?;
+    Ok(member.router.center().level)
 }
 
 /// Adds a node, with its own directory that holds `key` if there is one.
-async fn join(fleet: &mut Fleet, name: &str, key: Option<&str>) -> (Ship, tempfile::TempDir) {
+async fn join(fleet: &mut Fleet, name: &str, key: Option<&str>) -> (Member, tempfile::TempDir) {
     let directory = tempfile::tempdir().unwrap();
     key.iter().for_each(|key| std::fs::write(directory.path().join("key"), key).unwrap());
     fleet.secret_directory = Some(directory.path().to_owned());
-    let ship = fleet.join(name).await;
+    let member = fleet.join(name).await;
     fleet.until(|shares| shares.contains_key(name)).await;
-    (ship, directory)
+    (member, directory)
 }
 
 async fn until(is_so: impl Fn() -> bool) {

@@ -1,130 +1,130 @@
-//! Nodes that are cut off: from the store while others reach it, and from the others while they go on.
+//! Tests of nodes that are cut off from the store, or from the other nodes.
 
 use super::super::life::{accepted, session};
-use super::fleet::Ship;
+use super::fleet::Member;
 use super::{Acked, even, fleet, node, play, talk_everywhere};
 use crate::limits;
 
 const SESSIONS: u64 = 12;
 
-/// Milliseconds in which a node finds out that the store does not answer it, and has asked the others.
-const fn noticed() -> u64 {
+/// Milliseconds until a node has detected that the store does not respond, and has asked the other nodes.
+const fn detection_time() -> u64 {
     limits::IDLE_LOOK_MS + limits::STORE_SILENT + limits::STORE_ASKED
 }
 
-/// The store stands still for everybody, and then answers the first alone.
-async fn back_for_one(ships: &[Ship]) {
-    ships.iter().for_each(|ship| ship.strait().cut(true));
-    ships[0].pass(2 * noticed()).await;
-    ships[0].strait().cut(false);
+/// The store hangs for all nodes, and then responds only to the first.
+async fn recover_for_first_node(members: &[Member]) {
+    members.iter().for_each(|member| member.store_link().cut(true));
+    members[0].pass(2 * detection_time()).await;
+    members[0].store_link().cut(false);
 }
 
 #[test]
-fn an_owner_that_the_store_does_not_answer_leaves_its_sessions_to_others() {
+fn an_owner_cut_off_from_the_store_gives_up_its_shards() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
         let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
         for id in &sessions {
-            accepted(&node(&ships[0], &store).create(*id).await);
+            accepted(&node(&members[0], &store).create(*id).await);
         }
         let acked = Acked::default();
         let cutting = async {
             acked.grows_by(200).await;
-            ships[1].strait().cut(true);
+            members[1].store_link().cut(true);
             fleet.until(|shares| shares.get("a") == Some(&16)).await;
             acked.grows_by(200).await;
-            assert!(!*ships[1].isolated().borrow(), "others are reached: its clients stay");
-            ships[1].strait().cut(false);
+            assert!(!*members[1].isolated().borrow(), "it reaches other nodes, so it keeps its clients");
+            members[1].store_link().cut(false);
         };
-        talk_everywhere((&ships, &store), (&sessions, 60), &acked, cutting).await;
-        acked.holds(&node(&ships[0], &store), &sessions).await;
+        talk_everywhere((&members, &store), (&sessions, 60), &acked, cutting).await;
+        acked.holds(&node(&members[0], &store), &sessions).await;
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
     });
 }
 
 #[test]
-fn nobody_gives_up_when_the_store_answers_nobody() {
+fn no_node_gives_up_its_shards_when_the_store_is_down_for_all() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
-        accepted(&node(&ships[0], &store).create(session(1)).await);
-        ships.iter().for_each(|ship| ship.strait().cut(true));
-        ships[0].pass(2 * noticed()).await;
-        assert_eq!(fleet.shares().len(), 2, "both keep what they have");
-        assert_eq!(fleet.lives(), 2, "and nobody began another life");
-        ships.iter().for_each(|ship| ship.strait().cut(false));
-        accepted(&node(&ships[1], &store).create(session(2)).await);
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        accepted(&node(&members[0], &store).create(session(1)).await);
+        members.iter().for_each(|member| member.store_link().cut(true));
+        members[0].pass(2 * detection_time()).await;
+        assert_eq!(fleet.shares().len(), 2, "both keep their shards");
+        assert_eq!(fleet.lives(), 2, "no new incarnation started");
+        members.iter().for_each(|member| member.store_link().cut(false));
+        accepted(&node(&members[1], &store).create(session(2)).await);
     });
 }
 
 #[test]
-fn a_store_that_stands_still_for_a_moment_costs_nobody_a_life() {
+fn a_brief_store_hang_ends_no_incarnation() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
-        accepted(&node(&ships[0], &store).create(session(1)).await);
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        accepted(&node(&members[0], &store).create(session(1)).await);
         for hang in (450..1_300).step_by(100) {
-            ships.iter().for_each(|ship| ship.strait().cut(true));
-            ships[0].pass(hang).await;
-            for ship in &ships {
-                ship.strait().cut(false);
-                ships[0].pass(20).await;
+            members.iter().for_each(|member| member.store_link().cut(true));
+            members[0].pass(hang).await;
+            for member in &members {
+                member.store_link().cut(false);
+                members[0].pass(20).await;
             }
-            ships[0].pass(noticed()).await;
+            members[0].pass(detection_time()).await;
             assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2), "after {hang} ms");
         }
     });
 }
 
 #[test]
-fn who_reaches_a_store_that_was_away_a_moment_later_than_others_keeps_its_life() {
+fn a_node_that_reconnects_to_the_store_slightly_later_keeps_its_incarnation() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
-        accepted(&node(&ships[0], &store).create(session(1)).await);
-        back_for_one(&ships).await;
-        ships[0].pass(noticed()).await;
-        assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2), "it has a moment to connect again");
-        ships[1].strait().cut(false);
-        ships[0].pass(2 * noticed()).await;
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        accepted(&node(&members[0], &store).create(session(1)).await);
+        recover_for_first_node(&members).await;
+        members[0].pass(detection_time()).await;
+        assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2), "it has time to reconnect");
+        members[1].store_link().cut(false);
+        members[0].pass(2 * detection_time()).await;
         assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2));
-        ships[1].strait().cut(true);
+        members[1].store_link().cut(true);
         fleet.until(|shares| shares.get("a") == Some(&16)).await;
     });
 }
 
 #[test]
-fn who_does_not_reach_a_store_that_came_back_for_others_leaves_its_sessions_to_them() {
+fn a_node_gives_up_its_shards_if_the_store_returns_only_for_others() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
-        back_for_one(&ships).await;
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
+        recover_for_first_node(&members).await;
         fleet.until(|shares| shares.get("a") == Some(&16)).await;
     });
 }
 
 #[test]
-fn who_was_deposed_does_not_join_again_before_the_store_answers() {
+fn an_evicted_node_rejoins_only_when_the_store_responds() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
-        ships.iter().for_each(|ship| ship.strait().cut(true));
-        ships[0].pass(noticed()).await;
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
+        members.iter().for_each(|member| member.store_link().cut(true));
+        members[0].pass(detection_time()).await;
         fleet.depose("b");
-        ships[0].strait().cut(false);
-        ships[0].pass(3 * noticed()).await;
-        ships[1].strait().cut(false);
+        members[0].store_link().cut(false);
+        members[0].pass(3 * detection_time()).await;
+        members[1].store_link().cut(false);
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
         assert_eq!(fleet.lives(), 3, "it would take shards that it cannot read, and lose them again");
     });
 }
 
 #[test]
-fn who_lost_everything_to_nodes_out_of_reach_sends_clients_away_until_it_is_back() {
+fn an_evicted_node_without_peers_is_isolated_until_it_rejoins() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
-        let mut isolated = ships[1].isolated();
-        ships[1].cut(true);
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
+        let mut isolated = members[1].isolated();
+        members[1].cut(true);
         fleet.depose("b");
-        isolated.wait_for(|isolated| *isolated).await.expect("it says so");
-        ships[1].cut(false);
-        isolated.wait_for(|isolated| !isolated).await.expect("it is back");
+        isolated.wait_for(|isolated| *isolated).await.expect("the node is running");
+        members[1].cut(false);
+        isolated.wait_for(|isolated| !isolated).await.expect("the node is running");
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
-        assert!(!*ships[0].isolated().borrow());
+        assert!(!*members[0].isolated().borrow());
     });
 }

@@ -1,5 +1,5 @@
-//! Edges in front of the nodes: customers talk through them and notice no death of a node; whoever holds one can do what
-//! customers do, and nothing else.
+//! Tests of edges. Their customers are not affected by a node's failure, and a compromised edge can do only
+//! what customers can.
 
 use bytes::Bytes;
 use futures_util::StreamExt as _;
@@ -31,14 +31,14 @@ fn owned_by(fleet: &Fleet, name: &str) -> SessionId {
     let is = |id: &SessionId| {
         fleet.owner(place::shard_of_session(*id, super::fleet::SHARDS)).as_deref() == Some(name)
     };
-    (0..).map(session).find(is).expect("some session is")
+    (0..).map(session).find(is).expect("the node owns a session")
 }
 
 fn asked(by: Actor, id: &str, act: Act) -> ActRequest {
     ActRequest { by, id: MessageId(id.into()), after: None, act }
 }
 
-fn words(text: &str) -> Act {
+fn text_message(text: &str) -> Act {
     Act::say(text, Audience::All)
 }
 
@@ -51,15 +51,15 @@ async fn ask(
     edge.router.ask(who.clone(), id, asked(who.by, name, act)).await
 }
 
-/// Shows what comes, attached again whenever it is told to.
+/// Forwards a session's messages to `shown`, and attaches again whenever the stream ends.
 async fn follow(edge: &Edge, id: SessionId, shown: mpsc::Sender<String>) {
     let (mailbox, mut inbox) = Mailbox::open(1024);
     let mut last = Seq(0);
-    edge.router.attach(customer(), id, last, mailbox.clone()).await.expect("it is there");
+    edge.router.attach(customer(), id, last, mailbox.clone()).await.expect("the session exists");
     while let Some(delivery) = inbox.recv().await {
         match delivery {
             Delivery::Event { event, .. } => {
-                assert!(event.seq > last, "never backward, never twice");
+                assert!(event.seq > last, "events are in order and unique");
                 last = event.seq;
                 if let (EventKind::Message { text, .. }, Some(_)) = (&event.what, &event.id)
                     && shown.send(text.clone()).await.is_err()
@@ -76,96 +76,98 @@ async fn follow(edge: &Edge, id: SessionId, shown: mpsc::Sender<String>) {
 }
 
 #[test]
-fn a_customer_of_an_edge_notices_no_death_of_a_node() {
+fn an_edges_customer_is_unaffected_by_node_failures() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b", "c"]).await;
+        let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
         let edge = fleet.edge("dmz").await;
         let id = owned_by(&fleet, "c");
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
-            // Its owner dies, and then the next one: each time somebody goes on, and whom the edge listened to is gone.
+            // Its owner is killed, and then a second node. Each time, the edge also loses one of its feeds.
             for number in 0..30 {
-                if let Some(ship) =
-                    [(10, 2), (20, 1)].iter().find(|(at, _)| *at == number).map(|(_, ship)| &ships[*ship])
+                if let Some(member) = [(10, 2), (20, 1)]
+                    .iter()
+                    .find(|(at, _)| *at == number)
+                    .map(|(_, member)| &members[*member])
                 {
-                    ship.kill();
-                    fleet.depose(&ship.name);
+                    member.kill();
+                    fleet.depose(&member.name);
                 }
                 let text = format!("m{number}");
-                accepted(&ask(&edge, customer(), id, (&text, words(&text))).await);
-                assert_eq!(seen.recv().await, Some(text), "shown in its turn");
+                accepted(&ask(&edge, customer(), id, (&text, text_message(&text))).await);
+                assert_eq!(seen.recv().await, Some(text), "delivered in order");
             }
         };
         tokio::select! {
             () = talk => {}
-            () = follow(&edge, id, shown) => panic!("it follows for as long as somebody talks"),
+            () = follow(&edge, id, shown) => panic!("the follower ended early"),
         }
         assert!(!*edge.heard.isolated().borrow(), "one node is left, and that is enough");
-        let all = node(&ships[0], &store).all(id).await.expect("it can be read");
-        let said =
+        let all = node(&members[0], &store).all(id).await.expect("it can be read");
+        let outcome =
             all.iter().filter(|event| matches!(&event.what, EventKind::Message { .. }) && event.id.is_some());
-        assert_eq!(said.count(), 30, "each once");
+        assert_eq!(outcome.count(), 30, "each once");
     });
 }
 
 #[test]
-fn an_owner_that_stands_still_holds_nobody_up_once_it_is_deposed() {
+fn requests_to_a_frozen_owner_continue_once_it_is_evicted() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b", "c"]).await;
+        let (fleet, _store, members) = fleet(&["a", "b", "c"]).await;
         let edge = fleet.edge("dmz").await;
         let id = owned_by(&fleet, "c");
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
-            accepted(&ask(&edge, customer(), id, ("m0", words("m0"))).await);
+            accepted(&ask(&edge, customer(), id, ("m0", text_message("m0"))).await);
             assert_eq!(seen.recv().await.as_deref(), Some("m0"));
-            ships[2].stands_still();
-            let mut said = Box::pin(ask(&edge, customer(), id, ("m1", words("m1"))));
-            assert!(futures_util::poll!(&mut said).is_pending(), "nobody answers");
+            members[2].freeze();
+            let mut outcome = Box::pin(ask(&edge, customer(), id, ("m1", text_message("m1"))));
+            assert!(futures_util::poll!(&mut outcome).is_pending(), "the frozen owner does not respond");
             fleet.depose("c");
-            // Long before whoever asks would have given up.
-            let answered = tokio::time::timeout(WITHIN / 4, said).await;
+            // Well before the request's timeout.
+            let answered = tokio::time::timeout(WITHIN / 4, outcome).await;
             accepted(&answered.expect("the next owner answers"));
-            assert_eq!(seen.recv().await.as_deref(), Some("m1"), "and whoever follows goes on");
+            assert_eq!(seen.recv().await.as_deref(), Some("m1"), "the subscription continues");
         };
         tokio::select! {
             () = talk => {}
-            () = follow(&edge, id, shown) => panic!("it follows for as long as somebody talks"),
+            () = follow(&edge, id, shown) => panic!("the follower ended early"),
         }
     });
 }
 
 #[test]
-fn an_edge_that_hears_nobody_sends_its_clients_elsewhere_until_it_does() {
+fn an_edge_is_isolated_while_it_reaches_no_node() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let edge = fleet.edge("dmz").await;
         let mut isolated = edge.heard.isolated();
-        ships[0].cut(true);
+        members[0].cut(true);
         accepted(&ask(&edge, customer(), owned_by(&fleet, "b"), ("create", birth())).await);
-        assert!(!*isolated.borrow(), "one is heard");
+        assert!(!*isolated.borrow(), "one node is still reachable");
         edge.cut(true);
         tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| *isolated))
             .await
             .expect("soon")
-            .expect("it lives");
+            .expect("still running");
         edge.cut(false);
         tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| !isolated))
             .await
             .expect("soon")
-            .expect("it lives");
+            .expect("still running");
     });
 }
 
 #[test]
-fn an_edge_hears_of_the_contact_center_what_its_door_needs() {
+fn an_edge_receives_only_the_public_configuration() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let edge = fleet.edge("dmz").await;
-        let known = ships[0].router.center();
-        let text = ships[0].router.center_text(None).await.expect("it is stored").expect("there is one").1;
-        ships[0].router.apply_center(known.version, text).await.expect("applied");
+        let known = members[0].router.center();
+        let text = members[0].router.center_text(None).await.expect("it is stored").expect("there is one").1;
+        members[0].router.apply_center(known.version, text).await.expect("applied");
         while edge.router.center().version == known.version {
             tokio::task::yield_now().await;
         }
@@ -186,10 +188,10 @@ fn an_edge_offers_push_without_its_secrets_and_registers_devices() {
     const PUSH: &str = "[push.web]\nkey = '-----BEGIN PRIVATE KEY-----'\nsubject = 'mailto:ops@example.com'\n\
                         hosts = ['push.example.com']\n";
     play(async {
-        let (fleet, _store, ships) = fleet(&["a"]).await;
+        let (fleet, _store, members) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
-        let (version, text) = ships[0].router.center_text(None).await.expect("stored").expect("a version");
-        ships[0].router.apply_center(version, format!("{text}\n{PUSH}")).await.expect("applied");
+        let (version, text) = members[0].router.center_text(None).await.expect("stored").expect("a version");
+        members[0].router.apply_center(version, format!("{text}\n{PUSH}")).await.expect("applied");
         while edge.router.center().version <= version {
             tokio::task::yield_now().await;
         }
@@ -215,9 +217,9 @@ fn an_edge_offers_push_without_its_secrets_and_registers_devices() {
     });
 }
 
-/// What whoever holds an edge gets for a call.
+/// Makes a raw call, as a compromised edge could.
 async fn call(edge: &Edge, node: &str, call: &Request) -> Answer {
-    let answer = edge.ways.call(node, Method::Call, call.encode(), WITHIN).await.expect("an answer");
+    let answer = edge.network.call(node, Method::Call, call.encode(), WITHIN).await.expect("an answer");
     Answer::decode(&answer).expect("it can be read")
 }
 
@@ -235,7 +237,7 @@ fn program() -> Principal {
 }
 
 #[test]
-fn an_edge_may_ask_for_nothing_of_staff() {
+fn an_edge_cannot_make_staff_requests() {
     play(async {
         let (fleet, _store, _ships) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
@@ -254,40 +256,44 @@ fn an_edge_may_ask_for_nothing_of_staff() {
         let note =
             PeerNote::Session(id, ann(), FromAgent::GaveUp { reservation: ReservationId(1), agent: ann() });
         assert!(
-            edge.ways.call("a", Method::Note, note.encode(), WITHIN).await.is_err(),
-            "nobody takes its notes"
+            edge.network.call("a", Method::Note, note.encode(), WITHIN).await.is_err(),
+            "an edge's notes are rejected"
         );
         let open = Open::Agent { agent: ann(), device: "desk".into() }.encode();
         let opening = StreamOpen { token: 7, epoch: 0, open }.encode();
-        let mut lane = edge.ways.open("a", opening).expect("there is a way");
-        assert!(lane.next().await.is_none(), "no lane to an agent");
+        let mut stream = edge.network.open("a", opening).expect("the node is reachable");
+        assert!(stream.next().await.is_none(), "no stream to an agent");
         let up = StreamFrame { token: 7, number: 0, up: Up::Attach { from: Seq(0) }.encode() };
-        assert!(edge.ways.call("a", Method::Up, up.encode(), WITHIN).await.is_err());
+        assert!(edge.network.call("a", Method::Up, up.encode(), WITHIN).await.is_err());
     });
 }
 
 #[test]
-fn an_edge_may_speak_as_a_customer_and_as_nobody_else() {
+fn an_edge_can_act_only_as_a_customer() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a"]).await;
+        let (fleet, store, members) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
         let id = session(1);
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
-        accepted(&node(&ships[0], &store).join("ann", id, "join").await);
+        accepted(&node(&members[0], &store).join("ann", id, "join").await);
         let supervisor = Principal { roles: vec![StaffRole::Supervisor], ..customer() };
         let of_unit = Principal { units: vec!["demo".into()], ..customer() };
         let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
         for who in [staff("ann"), program(), system.clone(), supervisor, of_unit] {
             let of = format!("{who:?}");
             let by = who.by.clone();
-            let asks = Request::Change { who: who.clone(), session: id, ask: asked(by, "x", words("x")) };
+            let asks =
+                Request::Change { who: who.clone(), session: id, ask: asked(by, "x", text_message("x")) };
             refused(&call(&edge, "a", &asks).await, &of);
             let page = Request::Page { who: who.clone(), session: id, from: Seq(0), limit: 9 };
             refused(&call(&edge, "a", &page).await, &of);
             refused(&call(&edge, "a", &Request::Summary { who: who.clone(), session: id }).await, &of);
             let opening =
                 StreamOpen { token: 8, epoch: 0, open: Open::Session { who, session: id }.encode() };
-            assert!(edge.ways.open("a", opening.encode()).expect("a way").next().await.is_none(), "{of}");
+            assert!(
+                edge.network.open("a", opening.encode()).expect("reachable").next().await.is_none(),
+                "{of}"
+            );
         }
         let agents_join = Act::Join {
             role: Role::Agent,
@@ -304,7 +310,7 @@ fn an_edge_may_speak_as_a_customer_and_as_nobody_else() {
             holder: None,
         };
         for (by, act) in [
-            (Actor::Staff(ann()), words("as another")),
+            (Actor::Staff(ann()), text_message("as another")),
             (Actor::System, agents_join),
             (Actor::System, silent),
             (customer().by, Act::Accept { reservation: ReservationId(1) }),
@@ -316,7 +322,7 @@ fn an_edge_may_speak_as_a_customer_and_as_nobody_else() {
             let asks = Request::Change { who, session: id, ask: asked(by, "x", act) };
             refused(&call(&edge, "a", &asks).await, &of);
         }
-        // A customer's invitation is the one thing that nobody's party asks for.
+        // Joining by invitation is the only act that an edge may send without a party.
         let join = Act::Join {
             role: Role::Customer,
             nick: "Di".into(),
@@ -329,20 +335,20 @@ fn an_edge_may_speak_as_a_customer_and_as_nobody_else() {
 }
 
 #[test]
-fn the_number_of_an_agents_party_opens_nothing() {
+fn an_edge_cannot_use_an_agents_party_id() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a"]).await;
+        let (fleet, store, members) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
         let id = session(1);
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
-        let here = node(&ships[0], &store);
+        let here = node(&members[0], &store);
         let joined = here.join("ann", id, "join").await.expect("she joins");
         let party = joined.party.expect("a party of hers");
         let whisper = Act::say("whisper", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("whisper", None, whisper)).await);
         let as_ann = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
-        let said = ask(&edge, as_ann.clone(), id, ("x", words("it is I"))).await;
-        assert_eq!(said, Err(Refusal::NoSession.into()));
+        let outcome = ask(&edge, as_ann.clone(), id, ("x", text_message("it is I"))).await;
+        assert_eq!(outcome, Err(Refusal::NoSession.into()));
         let paged = edge.router.page(as_ann.clone(), id, Seq(0), 100).await;
         assert_eq!(paged, Err(Refusal::NoSession.into()));
         let (mailbox, _inbox) = Mailbox::open(8);
@@ -351,17 +357,14 @@ fn the_number_of_an_agents_party_opens_nothing() {
         let own = edge.router.page(customer(), id, Seq(0), 100).await.expect("the customer's own");
         let whispered =
             |what: &EventKind| matches!(what, EventKind::Message { text, .. } if text == "whisper");
-        assert!(
-            !own.events.iter().any(|event| whispered(&event.what)),
-            "and a customer is shown what is theirs"
-        );
+        assert!(!own.events.iter().any(|event| whispered(&event.what)), "a customer sees no staff message");
     });
 }
 
 #[test]
-fn an_edge_says_no_unit_and_is_shown_nothing_of_the_person() {
+fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a"]).await;
+        let (fleet, store, members) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
         let Act::Create { mut birth, customer: nick, text } = birth() else { unreachable!("it is a create") };
         birth.unit = "another".into();
@@ -369,10 +372,13 @@ fn an_edge_says_no_unit_and_is_shown_nothing_of_the_person() {
         birth.identity = Some("cleo".into());
         let act = Act::Create { birth: birth.clone(), customer: nick.clone(), text: text.clone() };
         accepted(&ask(&edge, customer(), session(1), ("create", act)).await);
-        let summary =
-            ships[0].router.summary(super::super::life::auditor(), session(1)).await.expect("it is there");
+        let summary = members[0]
+            .router
+            .summary(super::super::life::auditor(), session(1))
+            .await
+            .expect("the session exists");
         assert_eq!((summary.head.unit.as_str(), summary.head.contact.len()), ("demo", 1));
-        let shown = edge.router.summary(customer(), session(1)).await.expect("it is there");
+        let shown = edge.router.summary(customer(), session(1)).await.expect("the session exists");
         assert_eq!(shown.identity_hash(), summary.identity_hash());
         let shown = shown.head;
         assert_eq!((shown.service.as_str(), shown.state), ("support", summary.head.state));
@@ -395,25 +401,26 @@ fn an_edge_says_no_unit_and_is_shown_nothing_of_the_person() {
 }
 
 #[test]
-fn what_goes_up_a_lane_of_an_edge_is_looked_at_too() {
+fn requests_on_an_edges_stream_are_checked_too() {
     play(async {
         let (fleet, _store, _ships) = fleet(&["a"]).await;
         let edge = fleet.edge("dmz").await;
         let id = session(1);
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let open = Open::Session { who: customer(), session: id }.encode();
-        let mut lane = edge.ways.open("a", StreamOpen { token: 9, epoch: 0, open }.encode()).expect("a way");
-        let opened = lane.next().await.expect("the lane is served");
+        let mut stream =
+            edge.network.open("a", StreamOpen { token: 9, epoch: 0, open }.encode()).expect("reachable");
+        let opened = stream.next().await.expect("the stream opens");
         assert_eq!(Down::decode(&opened), Ok(Down::Opened));
         let asks = [
-            asked(Actor::Staff(ann()), "1", words("as another")),
-            asked(Actor::System, "2", words("as nobody")),
+            asked(Actor::Staff(ann()), "1", text_message("as another")),
+            asked(Actor::System, "2", text_message("as nobody")),
             asked(customer().by, "3", Act::Accept { reservation: ReservationId(1) }),
         ];
         for (tag, ask) in (0..).zip(asks) {
             let up = StreamFrame { token: 9, number: tag, up: Up::Submit { tag, ask }.encode() };
-            edge.ways.call("a", Method::Up, up.encode(), WITHIN).await.expect("it has its place");
-            let answer: Bytes = lane.next().await.expect("an answer");
+            edge.network.call("a", Method::Up, up.encode(), WITHIN).await.expect("the frame is accepted");
+            let answer: Bytes = stream.next().await.expect("an answer");
             let result = Err(PeerError::Refused(Refusal::NotAllowed.into()));
             assert_eq!(Down::decode(&answer), Ok(Down::Answer { tag, result }));
         }
@@ -423,10 +430,10 @@ fn what_goes_up_a_lane_of_an_edge_is_looked_at_too() {
 #[test]
 fn devices_reopen_into_one_session_through_an_edge_and_any_node() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let text = super::center().replace("[service.support]\n", "[service.support]\nasync = true\n");
-        ships[0].router.apply_center(1, text).await.expect("applied");
-        ships[1].router.look_for_center().await;
+        members[0].router.apply_center(1, text).await.expect("applied");
+        members[1].router.look_for_center().await;
         let (edge, first) = (fleet.edge("dmz").await, owned_by(&fleet, "b"));
         assert!(edge.router.center().services["support"].asynchronous.reopens());
         accepted(&ask(&edge, customer(), first, ("create", birth())).await);
@@ -435,8 +442,11 @@ fn devices_reopen_into_one_session_through_an_edge_and_any_node() {
         let mut last = first;
         for _ in 0..3 {
             accepted(&ask(&edge, customer(), last, ("bye", Act::Close)).await);
-            let sent =
-                [edge.router.send(reopen()), ships[0].router.send(reopen()), ships[1].router.send(reopen())];
+            let sent = [
+                edge.router.send(reopen()),
+                members[0].router.send(reopen()),
+                members[1].router.send(reopen()),
+            ];
             let responses = futures_util::future::join_all(sent).await.into_iter();
             let all: Vec<_> = responses.map(|it| it.and_then(|it| it.into_reopened()).unwrap()).collect();
             assert!(all.iter().all(|(session, _)| *session == all[0].0 && *session != last), "{all:?}");
@@ -447,7 +457,7 @@ fn devices_reopen_into_one_session_through_an_edge_and_any_node() {
         assert_eq!((summary.head.thread, summary.parties[0].nick.as_str()), (Some(first), "Cleo"));
 
         // Only a node may name a thread, or the contact that a session inherits.
-        let created = ships[0].router.page(super::life::auditor(), last, Seq(0), 1).await.unwrap().events;
+        let created = members[0].router.page(super::life::auditor(), last, Seq(0), 1).await.unwrap().events;
         let EventKind::Created(init) = created[0].what.clone() else { panic!("{created:?}") };
         let create = Act::Create { birth: Box::new(init), customer: Some("Cleo".into()), text: None };
         let denied = ask(&edge, customer(), session(77_777), ("create", create)).await;

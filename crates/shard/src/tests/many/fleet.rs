@@ -1,10 +1,7 @@
-//! Several nodes in one process, on one store in memory: real workers, routers and tenures; the agreement on the map is a table
-//! that they share, and the way between them is a call. A node is killed, cut off, or told to drain. Never sleeps.
+//! A cluster in one process, with real workers, routers and membership on one in-memory store. A shared table
+//! replaces Raft, and direct calls replace the network. Nodes can be killed, cut off or drained.
 
-#![expect(
-    clippy::disallowed_methods,
-    reason = "a node that is killed takes its tasks with it, so they are kept here"
-)]
+#![expect(clippy::disallowed_methods, reason = "tasks are tracked here, so that killing a node aborts them")]
 
 use std::collections::BTreeMap;
 use std::pin::Pin;
@@ -21,7 +18,7 @@ use holdfast_ownership::{
 use parking_lot::Mutex;
 use tokio::task::AbortHandle;
 
-use super::strait::Strait;
+use super::store_link::StoreLink;
 use crate::api::nodes::{Lost, Method, Peers};
 use crate::api::outbound::{NoOutbound, OutboundPort};
 use crate::api::ownership::{OwnershipLog, ProposalUnknown};
@@ -39,11 +36,11 @@ use crate::store::rows::embedded::Embedded;
 use crate::takeovers::TakeoverLog;
 use crate::types::{SessionId, Time};
 
-/// Shards of the fleet.
+/// The number of shards.
 pub const SHARDS: u16 = 16;
 
 /// A runtime whose tasks end when its node is killed.
-struct Mortal {
+struct Killable {
     real: Arc<dyn Runtime>,
     tasks: Mutex<Vec<AbortHandle>>,
     spawned: AtomicUsize,
@@ -51,7 +48,7 @@ struct Mortal {
     gave_up: AtomicBool,
 }
 
-impl Mortal {
+impl Killable {
     fn new() -> Arc<Self> {
         let (tasks, spawned) = (Mutex::default(), AtomicUsize::new(0));
         let (dead, gave_up) = (AtomicBool::new(false), AtomicBool::new(false));
@@ -66,7 +63,7 @@ impl Mortal {
     }
 }
 
-impl Runtime for Mortal {
+impl Runtime for Killable {
     fn now(&self) -> Time {
         self.real.now()
     }
@@ -101,7 +98,7 @@ impl Runtime for Mortal {
     }
 }
 
-/// The agreement: one map, changed by whoever proposes.
+/// Replaces Raft: one ownership map, to which proposals apply immediately.
 struct Table {
     now: Mutex<Arc<View>>,
     changed: watch::Sender<u64>,
@@ -116,14 +113,15 @@ impl Table {
             *now = Arc::new(View { map: Arc::new(map), applied: index });
             (answer, index)
         };
-        // Whoever waits looks at the map while it is told.
+        // Notify after releasing the lock, because waiters read the map.
         self.changed.send_modify(|known| *known = index.max(*known));
         answer
     }
 }
 
-/// One node's seat at the table. While it is cut off or stands still it sees what it saw, and nobody hears it.
-struct Seat {
+/// One node's view of the [`Table`]. While the node is cut off or frozen, its view is stale and its proposals
+/// wait.
+struct MapView {
     table: Arc<Table>,
     cut: Arc<watch::Sender<bool>>,
     held: Arc<watch::Sender<bool>>,
@@ -131,7 +129,7 @@ struct Seat {
     changed: watch::Sender<u64>,
 }
 
-impl Seat {
+impl MapView {
     fn new(
         table: Arc<Table>,
         (cut, held): (Arc<watch::Sender<bool>>, Arc<watch::Sender<bool>>),
@@ -140,8 +138,8 @@ impl Seat {
         Arc::new(Self { table, cut, held, seen, changed: watch::channel(0).0 })
     }
 
-    /// Sees what there is to see, again and again.
-    async fn look(self: Arc<Self>) {
+    /// Keeps the view current.
+    async fn follow(self: Arc<Self>) {
         let (mut table, mut cut) = (self.table.changed.subscribe(), self.cut.subscribe());
         let mut held = self.held.subscribe();
         loop {
@@ -158,7 +156,7 @@ impl Seat {
     }
 }
 
-impl OwnershipLog for Seat {
+impl OwnershipLog for MapView {
     fn view(&self) -> Arc<View> {
         self.seen.lock().clone()
     }
@@ -181,10 +179,10 @@ impl OwnershipLog for Seat {
     }
 }
 
-/// A node that others can reach.
+/// A node as its peers reach it.
 #[derive(Clone)]
-struct Reached {
-    runtime: Arc<Mortal>,
+struct Endpoint {
+    runtime: Arc<Killable>,
     serve: PeerServer,
     for_edges: PeerServer,
     edge_feed: EdgeFeed,
@@ -192,43 +190,43 @@ struct Reached {
     held: Arc<watch::Sender<bool>>,
 }
 
-impl Reached {
-    /// Ends when it takes what comes.
-    async fn takes(&self) {
+impl Endpoint {
+    /// Completes when the node is not frozen.
+    async fn unfrozen(&self) {
         let _ = self.held.subscribe().wait_for(|held| !held).await;
     }
 }
 
-/// The way to the nodes, as one of them or an edge goes it.
-pub struct Ways {
+/// The network as one node or edge sees it.
+pub struct Network {
     name: String,
     is_edge: bool,
-    nodes: Arc<Mutex<BTreeMap<String, Reached>>>,
+    nodes: Arc<Mutex<BTreeMap<String, Endpoint>>>,
     own: Arc<watch::Sender<bool>>,
 }
 
-impl Ways {
-    fn serve(&self, reached: &Reached) -> PeerServer {
-        if self.is_edge { reached.for_edges.clone() } else { reached.serve.clone() }
+impl Network {
+    fn serve(&self, endpoint: &Endpoint) -> PeerServer {
+        if self.is_edge { endpoint.for_edges.clone() } else { endpoint.serve.clone() }
     }
 
-    fn to(&self, node: &str) -> Result<Reached, Lost> {
-        let reached = self.nodes.lock().get(node).cloned().ok_or(Lost)?;
-        let cut = *self.own.borrow() || *reached.cut.borrow() || reached.runtime.dead.load(SeqCst);
-        if cut { Err(Lost) } else { Ok(reached) }
+    fn to(&self, node: &str) -> Result<Endpoint, Lost> {
+        let endpoint = self.nodes.lock().get(node).cloned().ok_or(Lost)?;
+        let cut = *self.own.borrow() || *endpoint.cut.borrow() || endpoint.runtime.dead.load(SeqCst);
+        if cut { Err(Lost) } else { Ok(endpoint) }
     }
 }
 
-impl Peers for Ways {
+impl Peers for Network {
     fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>> {
-        let (reached, from) = (self.to(node), self.name.clone());
-        let reached = reached.map(|reached| (self.serve(&reached), reached));
+        let (endpoint, from) = (self.to(node), self.name.clone());
+        let endpoint = endpoint.map(|endpoint| (self.serve(&endpoint), endpoint));
         Box::pin(async move {
-            let (serve, reached) = reached?;
-            let mut cut = reached.cut.subscribe();
+            let (serve, endpoint) = endpoint?;
+            let mut cut = endpoint.cut.subscribe();
             tokio::select! {
                 answer = tokio::time::timeout(within, async {
-                    reached.takes().await;
+                    endpoint.unfrozen().await;
                     serve.call(&from, method, body).await
                 }) => answer.map_err(|_| Lost)?,
                 _ = cut.wait_for(|cut| *cut) => Err(Lost),
@@ -237,14 +235,14 @@ impl Peers for Ways {
     }
 
     fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
-        let reached = self.to(node)?;
+        let endpoint = self.to(node)?;
         let (down, downs) = mpsc::channel(64);
-        let (serve, mut cut) = (self.serve(&reached), reached.cut.subscribe());
-        let (from, held) = (self.name.clone(), reached.clone());
-        reached.runtime.spawn(Box::pin(async move {
+        let (serve, mut cut) = (self.serve(&endpoint), endpoint.cut.subscribe());
+        let (from, held) = (self.name.clone(), endpoint.clone());
+        endpoint.runtime.spawn(Box::pin(async move {
             tokio::select! {
                 () = async {
-                    held.takes().await;
+                    held.unfrozen().await;
                     serve.stream(&from, open, down).await;
                 } => {}
                 _ = cut.wait_for(|cut| *cut) => {}
@@ -255,38 +253,35 @@ impl Peers for Ways {
 }
 
 /// A node of the fleet.
-pub struct Ship {
-    /// Its name.
+pub struct Member {
     pub name: String,
-    /// The router of its edges.
     pub router: Arc<dyn StaffRouter>,
     many: Option<Many>,
-    runtime: Arc<Mortal>,
+    runtime: Arc<Killable>,
     cut: Arc<watch::Sender<bool>>,
     held: Arc<watch::Sender<bool>>,
-    strait: Arc<Strait>,
+    store_link: Arc<StoreLink>,
     isolated: Isolated,
 }
 
 /// An edge in front of the fleet.
 pub struct Edge {
-    /// The router of its customers.
     pub router: Arc<dyn SessionRouter>,
-    /// What it knows.
+    /// Its view of the cluster.
     pub heard: Arc<EdgeView>,
-    /// Its way to the nodes, as a thief would go it.
-    pub ways: Arc<Ways>,
+    /// Raw access to the nodes, as a compromised edge would have.
+    pub network: Arc<Network>,
     cut: Arc<watch::Sender<bool>>,
-    _runtime: Arc<Mortal>,
+    _runtime: Arc<Killable>,
 }
 
 /// Nodes on one store.
 pub struct Fleet {
     store: Arc<Embedded>,
     table: Arc<Table>,
-    nodes: Arc<Mutex<BTreeMap<String, Reached>>>,
+    nodes: Arc<Mutex<BTreeMap<String, Endpoint>>>,
     secret: [u8; 32],
-    /// The way of all nodes to systems outside.
+    /// The client for external systems, which all nodes share.
     pub outside: Arc<dyn OutboundPort>,
     /// The level of the next node that joins.
     pub level: u32,
@@ -295,7 +290,7 @@ pub struct Fleet {
 }
 
 impl Fleet {
-    /// A founded cluster without nodes.
+    /// Bootstraps a cluster that has no nodes yet.
     pub async fn found(store: Arc<Embedded>) -> Self {
         let born = generation::generation(&*store, SHARDS, [7; 32]).await.expect("a generation");
         let view = Arc::new(View { map: Arc::default(), applied: 0 });
@@ -306,12 +301,12 @@ impl Fleet {
         Self { store, table, nodes, secret, outside, level: NEWEST, secret_directory: None }
     }
 
-    /// A node joins.
-    pub async fn join(&self, name: &str) -> Ship {
-        let (runtime, cut) = (Mortal::new(), Arc::new(watch::channel(false).0));
+    /// Starts a node, which joins the cluster.
+    pub async fn join(&self, name: &str) -> Member {
+        let (runtime, cut) = (Killable::new(), Arc::new(watch::channel(false).0));
         let held = Arc::new(watch::channel(false).0);
-        let seat = Seat::new(self.table.clone(), (cut.clone(), held.clone()));
-        runtime.spawn(Box::pin(seat.clone().look()));
+        let map_view = MapView::new(self.table.clone(), (cut.clone(), held.clone()));
+        runtime.spawn(Box::pin(map_view.clone().follow()));
         let me = Join {
             node: NodeName::from(name),
             addresses: Addresses::default(),
@@ -319,23 +314,23 @@ impl Fleet {
             level: self.level,
             nonce: Nonce(0),
         };
-        let peers = Arc::new(Ways {
+        let peers = Arc::new(Network {
             name: name.to_owned(),
             is_edge: false,
             nodes: self.nodes.clone(),
             own: cut.clone(),
         });
         let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
-        let member =
+        let identity =
             NodeIdentity { shards: SHARDS, secret: self.secret, customers: [9; 32], me, fence_checks };
         let takeover_log = TakeoverLog::new(runtime.clone());
         let (outside, secret_directory) = (self.outside.clone(), self.secret_directory.clone());
         let local = crate::LocalSettings { secret_directory, public_url: None };
-        let ports = Ports { ownership_log: seat, peers, takeover_log, outside, local };
-        let strait = Strait::new(self.store.clone());
-        let many = start_many((runtime.clone(), strait.clone()), ports, member).await;
+        let ports = Ports { ownership_log: map_view, peers, takeover_log, outside, local };
+        let store_link = StoreLink::new(self.store.clone());
+        let many = start_many((runtime.clone(), store_link.clone()), ports, identity).await;
         let many = many.expect("the node starts");
-        let reached = Reached {
+        let endpoint = Endpoint {
             runtime: runtime.clone(),
             serve: many.serve.clone(),
             for_edges: many.serve.for_edges(),
@@ -343,32 +338,32 @@ impl Fleet {
             cut: cut.clone(),
             held: held.clone(),
         };
-        self.nodes.lock().insert(name.to_owned(), reached);
+        self.nodes.lock().insert(name.to_owned(), endpoint);
         let (name, router, isolated) = (name.to_owned(), many.router.clone(), many.isolated.clone());
-        Ship { name, router, many: Some(many), runtime, cut, held, strait, isolated }
+        Member { name, router, many: Some(many), runtime, cut, held, store_link, isolated }
     }
 
-    /// An edge begins to listen to all nodes there are, and serves as soon as it has heard enough.
+    /// Starts an edge that follows all current nodes, and waits until it can serve.
     pub async fn edge(&self, name: &str) -> Edge {
-        let runtime = Mortal::new();
+        let runtime = Killable::new();
         let heard = EdgeView::start(runtime.clone());
         let own = Arc::new(watch::channel(false).0);
-        let ways = Arc::new(Ways {
+        let network = Arc::new(Network {
             name: name.to_owned(),
             is_edge: true,
             nodes: self.nodes.clone(),
             own: own.clone(),
         });
-        for (node, reached) in &*self.nodes.lock() {
-            let listening = listen(heard.clone(), (node.clone(), reached.clone()), own.clone());
+        for (node, endpoint) in &*self.nodes.lock() {
+            let listening = listen(heard.clone(), (node.clone(), endpoint.clone()), own.clone());
             runtime.spawn(Box::pin(listening));
         }
         let shards = heard.ready().await;
-        let router = start_edge(runtime.clone(), shards, (&heard, ways.clone()));
-        Edge { router, heard, ways, cut: own, _runtime: runtime }
+        let router = start_edge(runtime.clone(), shards, (&heard, network.clone()));
+        Edge { router, heard, network, cut: own, _runtime: runtime }
     }
 
-    /// The map says that a node's life is over.
+    /// Evicts a node's incarnation in the map.
     pub fn depose(&self, name: &str) {
         let life = self.life(name).expect("it has joined");
         let depose = Command::Depose { incarnation: life, reason: Reason::Silent };
@@ -385,7 +380,7 @@ impl Fleet {
         self.owner(crate::api::place::shard_of_session(session, SHARDS)).as_deref() == Some(name)
     }
 
-    /// How many lives there were.
+    /// The number of incarnations so far.
     pub fn lives(&self) -> usize {
         self.table.now.lock().map.incarnations().len()
     }
@@ -397,14 +392,14 @@ impl Fleet {
         up.map(|(name, node)| (name.0.clone(), map.owned_by(node.incarnation).count())).collect()
     }
 
-    /// Waits until the shares are as they should be.
+    /// Waits until the nodes' shard counts satisfy a condition.
     pub async fn until(&self, so: impl Fn(&BTreeMap<String, usize>) -> bool) {
         let mut changed = self.table.changed.subscribe();
         let within = tokio::time::timeout(Duration::from_secs(30), changed.wait_for(|_| so(&self.shares())));
         within
             .await
             .unwrap_or_else(|_| panic!("the shares stay {:?}", self.shares()))
-            .expect("the table stands");
+            .expect("the table exists");
     }
 
     /// The node that owns a shard now.
@@ -415,18 +410,18 @@ impl Fleet {
     }
 }
 
-/// Listens to a node again and again, for as long as there is a way to it.
-async fn listen(heard: Arc<EdgeView>, (node, reached): (String, Reached), own: Arc<watch::Sender<bool>>) {
+/// Follows a node's edge feed, and reconnects whenever the node is reachable.
+async fn listen(heard: Arc<EdgeView>, (node, endpoint): (String, Endpoint), own: Arc<watch::Sender<bool>>) {
     loop {
-        let (mut off, mut own) = (reached.cut.subscribe(), own.subscribe());
+        let (mut off, mut own) = (endpoint.cut.subscribe(), own.subscribe());
         let _ = off.wait_for(|off| !off).await;
         let _ = own.wait_for(|off| !off).await;
         let (down, downs) = mpsc::channel(64);
-        let edge_feed = reached.edge_feed.clone();
-        reached.runtime.spawn(Box::pin(async move { edge_feed.serve(down).await }));
-        let told = stream::unfold(downs, |mut downs| async move { Some((downs.recv().await?, downs)) });
+        let edge_feed = endpoint.edge_feed.clone();
+        endpoint.runtime.spawn(Box::pin(async move { edge_feed.serve(down).await }));
+        let feed = stream::unfold(downs, |mut downs| async move { Some((downs.recv().await?, downs)) });
         tokio::select! {
-            () = heard.listen(&node, told.boxed()) => {}
+            () = heard.listen(&node, feed.boxed()) => {}
             _ = off.wait_for(|off| *off) => {}
             _ = own.wait_for(|off| *off) => {}
         }
@@ -435,56 +430,56 @@ async fn listen(heard: Arc<EdgeView>, (node, reached): (String, Reached), own: A
 }
 
 impl Edge {
-    /// Cut off from all nodes.
+    /// Cuts the edge off from all nodes, or reconnects it.
     pub fn cut(&self, off: bool) {
         self.cut.send_replace(off);
     }
 }
 
-impl Ship {
-    /// Everything of it ends, in the middle of whatever it does.
+impl Member {
+    /// Aborts all of the node's tasks.
     pub fn kill(&self) {
         self.runtime.kill();
     }
 
-    /// Cut off from the map and from the other nodes, not from the store.
+    /// Cuts the node off from the map and its peers, but not from the store; or reconnects it.
     pub fn cut(&self, off: bool) {
         self.cut.send_replace(off);
     }
 
-    /// It takes nothing that comes any more, and says nothing to it: a process that stands still.
-    pub fn stands_still(&self) {
+    /// Freezes the node for its peers: it neither accepts nor answers their calls.
+    pub fn freeze(&self) {
         self.held.send_replace(true);
     }
 
-    /// Its way to the store.
-    pub fn strait(&self) -> Arc<Strait> {
-        self.strait.clone()
+    /// Its connection to the store.
+    pub fn store_link(&self) -> Arc<StoreLink> {
+        self.store_link.clone()
     }
 
-    /// Whether it sends its clients away.
+    /// Whether it is isolated.
     pub fn isolated(&self) -> Isolated {
         self.isolated.clone()
     }
 
-    /// So many milliseconds pass.
+    /// Sleeps on this node's runtime.
     pub async fn pass(&self, milliseconds: u64) {
         self.runtime.sleep(Duration::from_millis(milliseconds)).await;
     }
 
-    /// How many tasks it has begun.
+    /// The number of tasks that it has spawned.
     pub fn spawned(&self) -> usize {
         self.runtime.spawned.load(SeqCst)
     }
 
-    /// Gives everything away and ends.
+    /// Hands over all shards and stops.
     pub async fn drain(&mut self) {
         if let Some(many) = self.many.take() {
             many.stop(Duration::from_secs(30)).await;
         }
     }
 
-    /// Whether it has found that it must not go on.
+    /// Whether it has reported a fatal error.
     pub fn gave_up(&self) -> bool {
         self.runtime.gave_up.load(SeqCst)
     }

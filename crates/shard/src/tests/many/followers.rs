@@ -1,4 +1,4 @@
-//! Whoever follows a session or an agent across a change of owner, and what waits in a stream meanwhile.
+//! Tests of subscriptions and pending requests across a change of owner.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,7 +7,7 @@ use std::time::Duration;
 use futures_util::future::join;
 
 use super::super::life::{accepted, customer, session, staff};
-use super::fleet::{Fleet, Ship};
+use super::fleet::{Fleet, Member};
 use super::{fleet, node, play};
 use crate::api::place;
 use crate::api::{Delivery, Mailbox, RequestError};
@@ -27,12 +27,12 @@ fn owned_by(fleet: &Fleet, name: &str) -> SessionId {
     let is = |id: &SessionId| {
         fleet.owner(place::shard_of_session(*id, super::fleet::SHARDS)).as_deref() == Some(name)
     };
-    (0..).map(session).find(is).expect("some session is")
+    (0..).map(session).find(is).expect("the node owns a session")
 }
 
-/// One connection: it follows again when it is told to, as edges do, and keeps what it was shown.
+/// A client connection. It attaches again when told to resume, and records what it receives.
 struct Connection<'f> {
-    ship: &'f Ship,
+    member: &'f Member,
     id: SessionId,
     mailbox: Mailbox,
     inbox: mpsc::Receiver<Delivery>,
@@ -42,16 +42,18 @@ struct Connection<'f> {
 }
 
 impl<'f> Connection<'f> {
-    async fn open(ship: &'f Ship, id: SessionId) -> Self {
+    async fn open(member: &'f Member, id: SessionId) -> Self {
         let (mailbox, inbox) = Mailbox::open(1024);
-        let connection = Self { ship, id, mailbox, inbox, last: 0, shown: Vec::new(), answered: Vec::new() };
+        let connection =
+            Self { member, id, mailbox, inbox, last: 0, shown: Vec::new(), answered: Vec::new() };
         connection.attach().await;
         connection
     }
 
     async fn attach(&self) {
         loop {
-            let attached = self.ship.router.attach(customer(), self.id, Seq(self.last), self.mailbox.clone());
+            let attached =
+                self.member.router.attach(customer(), self.id, Seq(self.last), self.mailbox.clone());
             match attached.await {
                 Ok(_) => return,
                 Err(error) => eprintln!("attaches again: {error}"),
@@ -62,17 +64,17 @@ impl<'f> Connection<'f> {
     fn submit(&self, tag: u64) {
         let act = Act::say(format!("t{tag}"), Audience::All);
         let ask = ActRequest { by: customer().by, id: MessageId(format!("m{tag}")), after: None, act };
-        self.ship.router.submit(customer(), self.id, ask, (self.mailbox.clone(), tag));
+        self.member.router.submit(customer(), self.id, ask, (self.mailbox.clone(), tag));
     }
 
-    /// Hears until so many are answered and so many messages shown.
-    async fn hear(&mut self, answers: usize, shown: usize) {
+    /// Receives until it has this many responses and messages.
+    async fn receive(&mut self, answers: usize, shown: usize) {
         while self.answered.len() < answers || self.shown.len() < shown {
             match self.inbox.recv().await.expect("the mailbox is open") {
                 Delivery::Event { event, .. } => {
-                    assert!(event.seq.0 > self.last, "never backward, never twice");
+                    assert!(event.seq.0 > self.last, "events are in order and unique");
                     self.last = event.seq.0;
-                    // What the flow says besides is not asked for.
+                    // Ignore the flow's messages.
                     if let (Actor::Party(_), EventKind::Message { text, .. }) = (&event.by, &event.what)
                         && event.id.is_some()
                     {
@@ -98,18 +100,18 @@ impl<'f> Connection<'f> {
 }
 
 #[test]
-fn what_waits_in_a_lane_goes_to_the_next_owner_in_order() {
+fn pending_requests_reach_the_next_owner_in_order() {
     play(async {
         for kill in [true, false] {
-            let (fleet, store, mut ships) = fleet(&["a", "b", "c"]).await;
+            let (fleet, store, mut members) = fleet(&["a", "b", "c"]).await;
             let id = owned_by(&fleet, "c");
-            accepted(&node(&ships[0], &store).create(id).await);
-            let (first, rest) = ships.split_at_mut(1);
+            accepted(&node(&members[0], &store).create(id).await);
+            let (first, rest) = members.split_at_mut(1);
             let mut connection = Connection::open(&first[0], id).await;
             for tag in 1..=20 {
                 connection.submit(tag);
             }
-            connection.hear(5, 5).await;
+            connection.receive(5, 5).await;
             for tag in 21..=40 {
                 connection.submit(tag);
             }
@@ -122,14 +124,14 @@ fn what_waits_in_a_lane_goes_to_the_next_owner_in_order() {
             for tag in 41..=60 {
                 connection.submit(tag);
             }
-            connection.hear(60, 60).await;
+            connection.receive(60, 60).await;
             let expected: Vec<_> = (1..=60).map(|tag| format!("t{tag}")).collect();
-            assert_eq!(connection.shown, expected, "in the order of their sending, once each; kill: {kill}");
+            assert_eq!(connection.shown, expected, "each once, in sending order; kill: {kill}");
             let mut answered = connection.answered.clone();
             answered.sort_unstable();
             assert!(
                 answered.is_sorted_by_key(|(_, seq)| *seq),
-                "acknowledged where they are shown: {answered:?}"
+                "acknowledged in sending order: {answered:?}"
             );
             assert_eq!(
                 answered.iter().map(|(tag, _)| *tag).collect::<Vec<_>>(),
@@ -140,18 +142,18 @@ fn what_waits_in_a_lane_goes_to_the_next_owner_in_order() {
 }
 
 #[test]
-fn who_follows_a_worker_that_has_ended_waits_for_the_next_one() {
+fn an_attach_to_an_ended_worker_waits_without_spinning() {
     play(async {
-        let (fleet, store, mut ships) = fleet(&["a", "b"]).await;
-        // The one that it gives away first.
+        let (fleet, store, mut members) = fleet(&["a", "b"]).await;
+        // The shard that the node hands over first.
         let last = (0..super::fleet::SHARDS).rev().find(|shard| fleet.owner(*shard).as_deref() == Some("b"));
         let is_there = |id: &SessionId| Some(place::shard_of_session(*id, super::fleet::SHARDS)) == last;
-        let id = (0..).map(session).find(is_there).expect("some session is");
-        accepted(&node(&ships[0], &store).create(id).await);
-        let mut owner = ships.remove(1);
+        let id = (0..).map(session).find(is_there).expect("the node owns a session");
+        accepted(&node(&members[0], &store).create(id).await);
+        let mut owner = members.remove(1);
         let connection = Connection::open(&owner, id).await;
         let Connection { mut inbox, mailbox, .. } = connection;
-        // Its workers end and nobody hears that it gives its shards away: the map says what it said.
+        // Its workers stop, but the handover cannot reach the map, which still lists it as the owner.
         owner.cut(true);
         let router = owner.router.clone();
         let leaving = owner.drain();
@@ -160,81 +162,82 @@ fn who_follows_a_worker_that_has_ended_waits_for_the_next_one() {
             router.attach(customer(), id, Seq(0), mailbox).await
         };
         let nobody = tokio::time::timeout(Duration::from_millis(500), join(leaving, following)).await;
-        assert!(nobody.is_err(), "nobody is there to answer");
-        assert!(owner.spawned() < 1_000, "it was asked for {} times", owner.spawned());
+        assert!(nobody.is_err(), "the shard has no worker");
+        assert!(owner.spawned() < 1_000, "it spawned {} tasks", owner.spawned());
     });
 }
 
 #[test]
-fn a_follower_goes_on_wherever_it_is() {
+fn subscriptions_on_any_node_continue_after_a_takeover() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b", "c"]).await;
+        let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
         let id = owned_by(&fleet, "c");
-        accepted(&node(&ships[0], &store).create(id).await);
-        let mut following = [Connection::open(&ships[0], id).await, Connection::open(&ships[1], id).await];
+        accepted(&node(&members[0], &store).create(id).await);
+        let mut following =
+            [Connection::open(&members[0], id).await, Connection::open(&members[1], id).await];
         for number in 0..20 {
             let text = format!("m{number}");
             if number == 10 {
-                ships[2].kill();
+                members[2].kill();
                 fleet.depose("c");
             }
-            let said = node(&ships[number % 2], &store).say(&customer(), id, (&text, None, &text)).await;
-            accepted(&said);
+            let result = node(&members[number % 2], &store).say(&customer(), id, (&text, None, &text)).await;
+            accepted(&result);
             for connection in &mut following {
-                connection.hear(0, number + 1).await;
+                connection.receive(0, number + 1).await;
                 assert_eq!(connection.shown.last(), Some(&text));
             }
         }
     });
 }
 
-/// Owners that have taken a session.
-async fn takes(store: &Arc<Embedded>, id: SessionId) -> usize {
+/// The number of owners that have claimed a session.
+async fn claims(store: &Arc<Embedded>, id: SessionId) -> usize {
     let slice = whole(Table::Heads, &keys::journal(&JournalId::Session(id)).into());
     let rows = store.read(slice).await.expect("it answers").rows;
     rows.iter().filter(|row| !row.clustering.is_empty()).count()
 }
 
-/// When a node dies, most of those who followed its sessions have nothing to say.
+/// Most subscribers of a failed node's sessions send nothing, so resuming must not cost a write.
 #[test]
-fn who_knows_everything_follows_the_next_owner_without_a_write() {
+fn an_up_to_date_subscriber_resumes_without_a_write() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
-        let (id, here) = (owned_by(&fleet, "b"), node(&ships[0], &store));
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        let (id, here) = (owned_by(&fleet, "b"), node(&members[0], &store));
         accepted(&here.create(id).await);
-        let mut connection = Connection::open(&ships[0], id).await;
+        let mut connection = Connection::open(&members[0], id).await;
         accepted(&here.join("ann", id, "join").await);
         accepted(&here.say(&customer(), id, ("m1", None, "first")).await);
-        connection.hear(0, 1).await;
+        connection.receive(0, 1).await;
         let known = here.all(id).await.expect("it can be read").len() as u64;
-        // What customers are not shown is no news to them.
+        // An event that the customer cannot see needs no claim either.
         let aside = Act::say("between us", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("aside", None, aside)).await);
         while connection.last < known {
             let Some(Delivery::Event { event, .. }) = connection.inbox.recv().await else { continue };
             connection.last = event.seq.0;
         }
-        ships[1].kill();
+        members[1].kill();
         fleet.depose("b");
         while !matches!(connection.inbox.recv().await, Some(Delivery::Ended { resume: true, .. })) {}
         connection.attach().await;
-        assert_eq!(takes(&store, id).await, 1, "only its first owner has");
+        assert_eq!(claims(&store, id).await, 1, "only its first owner has claimed it");
         accepted(&here.say(&customer(), id, ("m2", None, "second")).await);
-        connection.hear(0, 2).await;
-        assert_eq!((connection.shown, takes(&store, id).await), (vec!["first".into(), "second".into()], 2));
+        connection.receive(0, 2).await;
+        assert_eq!((connection.shown, claims(&store, id).await), (vec!["first".into(), "second".into()], 2));
     });
 }
 
-/// The way to another node sleeps while nothing is asked; who asks something is answered in the end all the same.
+/// An idle stream to another node has no timer, but a request on it must still time out.
 #[test]
-fn who_is_not_answered_is_told_so_though_the_way_stands() {
+fn an_unanswered_request_times_out_on_an_open_stream() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
         let id = owned_by(&fleet, "b");
-        accepted(&node(&ships[0], &store).create(id).await);
-        let mut connection = Connection::open(&ships[0], id).await;
-        // Where nobody can look, nobody is better off, and the owner stays.
-        ships.iter().for_each(|ship| ship.strait().hold_looks(true));
+        accepted(&node(&members[0], &store).create(id).await);
+        let mut connection = Connection::open(&members[0], id).await;
+        // Fence checks hang on all nodes, so none gives up its shards.
+        members.iter().for_each(|member| member.store_link().hold_fence_checks(true));
         connection.submit(1);
         let answered = async {
             loop {
@@ -244,91 +247,93 @@ fn who_is_not_answered_is_told_so_though_the_way_stands() {
             }
         };
         let wait = Duration::from_millis(limits::REQUEST_WAIT + 5_000);
-        let answer = tokio::time::timeout(wait, answered).await.expect("nobody waits for ever");
+        let answer = tokio::time::timeout(wait, answered).await.expect("the request times out");
         assert_eq!(answer, RequestError::Unknown);
     });
 }
 
-/// Who reads from the beginning does not say what they know, and may have been shown all of it.
+/// A reader that starts at 0 does not state its position, and may already have seen every event.
 #[test]
 fn the_first_page_of_the_next_owner_has_what_was_shown_before() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
-        let (id, here) = (owned_by(&fleet, "b"), node(&ships[0], &store));
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        let (id, here) = (owned_by(&fleet, "b"), node(&members[0], &store));
         accepted(&here.create(id).await);
         accepted(&here.say(&customer(), id, ("m1", None, "hello")).await);
         let read =
-            async || ships[0].router.page(customer(), id, Seq(0), 100).await.expect("read").events.len();
+            async || members[0].router.page(customer(), id, Seq(0), 100).await.expect("read").events.len();
         let shown = read().await;
-        ships[0].strait().hold_looks(true);
-        ships[1].kill();
+        members[0].store_link().hold_fence_checks(true);
+        members[1].kill();
         fleet.depose("b");
         let (first, ()) = join(read(), async {
-            while takes(&store, id).await < 2 {}
-            // The claim is stored, and nothing of it may be shown: whoever is answered now must not miss anything.
+            while claims(&store, id).await < 2 {}
+            // The claim is stored but not checked. A response at this point must still contain all earlier
+            // events.
             for _ in 0..20 {
                 let early = tokio::time::timeout(Duration::from_millis(10), read()).await;
                 assert!(early.is_err() || early == Ok(shown), "{early:?} of {shown} events");
             }
-            ships[0].strait().hold_looks(false);
+            members[0].store_link().hold_fence_checks(false);
         })
         .await;
         assert_eq!((first, read().await), (shown, shown));
     });
 }
 
-/// An owner that knows less may be one that was deposed; a look at its fence tells, long before the wait for an answer is over.
+/// An owner with fewer events than the client may have been evicted. A fence check settles that long before
+/// the request times out.
 #[test]
-fn who_knows_more_than_there_is_is_told_so_soon() {
+fn a_client_ahead_of_the_journal_is_rejected_quickly() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
         for owner in ["a", "b"] {
-            let (id, here) = (owned_by(&fleet, owner), node(&ships[0], &store));
+            let (id, here) = (owned_by(&fleet, owner), node(&members[0], &store));
             accepted(&here.create(id).await);
-            let said = here.say(&customer(), id, ("m", Some(1_000), "hello")).await;
-            assert_eq!(said, Err(Refusal::Rewound.into()), "{owner}");
+            let result = here.say(&customer(), id, ("m", Some(1_000), "hello")).await;
+            assert_eq!(result, Err(Refusal::Rewound.into()), "{owner}");
             let (mailbox, _inbox) = Mailbox::open(1);
-            let followed = ships[0].router.attach(customer(), id, Seq(1_000), mailbox).await;
+            let followed = members[0].router.attach(customer(), id, Seq(1_000), mailbox).await;
             assert_eq!(followed, Err(Refusal::Rewound.into()), "{owner}");
-            let read = ships[0].router.page(customer(), id, Seq(1_000), 10).await;
+            let read = members[0].router.page(customer(), id, Seq(1_000), 10).await;
             assert_eq!(read.expect_err("there is nothing"), Refusal::Rewound.into(), "{owner}");
         }
     });
 }
 
 #[test]
-fn nothing_is_kept_of_a_connection_that_is_gone() {
+fn a_closed_connection_leaves_no_state() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
         for owner in ["a", "b"] {
             let id = owned_by(&fleet, owner);
-            accepted(&node(&ships[0], &store).create(id).await);
-            let mut connection = Connection::open(&ships[0], id).await;
+            accepted(&node(&members[0], &store).create(id).await);
+            let mut connection = Connection::open(&members[0], id).await;
             for tag in 1..=3 {
                 connection.submit(tag);
             }
-            connection.hear(3, 3).await;
-            ships[0].router.detach(id, &connection.mailbox);
+            connection.receive(3, 3).await;
+            members[0].router.detach(id, &connection.mailbox);
             let Connection { mailbox, mut inbox, .. } = connection;
             drop(mailbox);
-            // It ends when nobody holds a way into it any more.
+            // The inbox closes when its last sender is dropped.
             let gone = async { while inbox.recv().await.is_some() {} };
-            tokio::time::timeout(Duration::from_secs(10), gone).await.expect("nobody keeps the mailbox");
+            tokio::time::timeout(Duration::from_secs(10), gone).await.expect("the mailbox is released");
         }
     });
 }
 
 #[test]
-fn an_offer_outlives_the_owners_of_everything() {
+fn assignments_and_routing_survive_the_loss_of_two_nodes() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b", "c"]).await;
+        let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
         let id = session(1);
-        let here = node(&ships[0], &store);
+        let here = node(&members[0], &store);
         accepted(&here.create(id).await);
         here.serve("ann", id).await;
-        // Whoever owns the agent, the session or the matchmaker: two nodes of three go.
-        for (ship, name) in [(&ships[1], "b"), (&ships[2], "c")] {
-            ship.kill();
+        // Two of the three nodes are killed, whichever own the agent, the session and the matchmaker.
+        for (member, name) in [(&members[1], "b"), (&members[2], "c")] {
+            member.kill();
             fleet.depose(name);
             let held = here.agent("ann").await.held;
             assert_eq!(
@@ -346,6 +351,6 @@ fn an_offer_outlives_the_owners_of_everything() {
         };
         tokio::time::timeout(Duration::from_secs(20), offered).await.expect("the next one is offered");
         let agents: BTreeMap<_, _> = here.agent("ann").await.held;
-        assert_eq!(agents.len(), 2, "as many as she may have");
+        assert_eq!(agents.len(), 2, "she is at her capacity");
     });
 }

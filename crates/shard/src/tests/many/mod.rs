@@ -1,6 +1,7 @@
-//! Nodes that take over from each other: what was acknowledged by one is there at the next, once, in order; whoever waits is
-//! answered by the next owner; whoever follows goes on.
+//! Tests of takeovers in a cluster. The next owner has every acknowledged message once and in order, answers
+//! pending requests, and continues subscriptions.
 
+mod claims;
 mod collaboration;
 mod configuration;
 mod cuts;
@@ -12,17 +13,16 @@ mod offers;
 mod outbound;
 mod overview;
 mod people;
-mod strait;
+mod recovery;
+mod store_link;
 mod takeovers;
-mod takes;
-mod turns;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use parking_lot::Mutex;
 
-use self::fleet::{Fleet, Ship};
+use self::fleet::{Fleet, Member};
 use super::life::{self, Node, center};
 use crate::api::outbound::{NoOutbound, OutboundPort};
 use crate::api::{RequestError, StaffRouter};
@@ -38,48 +38,48 @@ fn store() -> Arc<Embedded> {
     open_at(Box::new(Disk::new()), options).expect("an empty disk opens")
 }
 
-/// A fleet with nodes of these names, and a contact center.
-async fn fleet(names: &[&str]) -> (Fleet, Arc<Embedded>, Vec<Ship>) {
+/// A configured cluster with nodes of these names.
+async fn fleet(names: &[&str]) -> (Fleet, Arc<Embedded>, Vec<Member>) {
     fleet_with(names, Arc::new(NoOutbound)).await
 }
 
-/// The same with a way to systems outside.
-async fn fleet_with(names: &[&str], outside: Arc<dyn OutboundPort>) -> (Fleet, Arc<Embedded>, Vec<Ship>) {
+/// Like [`fleet`], with a client for external systems.
+async fn fleet_with(names: &[&str], outside: Arc<dyn OutboundPort>) -> (Fleet, Arc<Embedded>, Vec<Member>) {
     let store = store();
     let mut fleet = Fleet::found(store.clone()).await;
     fleet.outside = outside;
-    let mut ships = Vec::new();
+    let mut members = Vec::new();
     for name in names {
-        ships.push(fleet.join(name).await);
+        members.push(fleet.join(name).await);
     }
     let nodes = names.len();
     fleet.until(|shares| shares.len() == nodes && even(shares)).await;
-    ships[0].router.apply_center(0, center()).await.expect("applied");
-    for ship in &ships {
-        while ship.router.center().version == 0 {
+    members[0].router.apply_center(0, center()).await.expect("applied");
+    for member in &members {
+        while member.router.center().version == 0 {
             tokio::task::yield_now().await;
         }
     }
-    (fleet, store, ships)
+    (fleet, store, members)
 }
 
-/// Whether nobody has more than one shard more than another.
+/// Whether the shard counts differ by at most one.
 fn even(shares: &BTreeMap<String, usize>) -> bool {
     let (most, least) = (shares.values().max(), shares.values().min());
     most.zip(least).is_some_and(|(most, least)| most - least <= 1)
 }
 
-/// A node as the helpers of other tests take it.
-fn node(ship: &Ship, store: &Arc<Embedded>) -> Node {
-    Node { router: ship.router.clone(), store: store.clone() }
+/// Wraps a cluster node for the single-node helpers.
+fn node(member: &Member, store: &Arc<Embedded>) -> Node {
+    Node { router: member.router.clone(), store: store.clone() }
 }
 
-/// What was acknowledged: of which session, under which id, at which seq.
+/// The acknowledged messages, each with its session, id and seq.
 #[derive(Clone, Default)]
 struct Acked(Arc<Mutex<Vec<(SessionId, String, u64)>>>);
 
 impl Acked {
-    /// Waits until so many more are acknowledged.
+    /// Waits until `count` more messages are acknowledged.
     async fn grows_by(&self, count: usize) {
         let before = self.0.lock().len();
         while self.0.lock().len() < before + count {
@@ -91,12 +91,12 @@ impl Acked {
         self.0.lock().push((session, id.to_owned(), seq));
     }
 
-    /// Everything is there, once, where it was said to be, and nothing is missing between.
+    /// Asserts that the journals have no gaps, and have each acknowledged message once, at its seq.
     async fn holds(&self, node: &Node, sessions: &[SessionId]) {
         for session in sessions {
             let events = node.all(*session).await.expect("it can be read");
             let seqs: Vec<u64> = events.iter().map(|event| event.seq.0).collect();
-            assert_eq!(seqs, (1..=seqs.len() as u64).collect::<Vec<_>>(), "no gap, no repeat");
+            assert_eq!(seqs, (1..=seqs.len() as u64).collect::<Vec<_>>(), "no gaps or duplicates");
             let at = |id: &str| -> Vec<u64> {
                 let is = |event: &&Arc<Event>| event.id == Some(MessageId(id.to_owned()));
                 events.iter().filter(is).map(|event| event.seq.0).collect()
@@ -108,22 +108,22 @@ impl Acked {
     }
 }
 
-/// Everybody says so many things by way of each of these nodes, while something is done to them.
+/// Sends `count` messages to each session through each node, while `meanwhile` runs.
 async fn talk_everywhere(
-    (ships, store): (&[Ship], &Arc<Embedded>),
+    (members, store): (&[Member], &Arc<Embedded>),
     (sessions, count): (&[SessionId], u64),
     acked: &Acked,
     meanwhile: impl Future<Output = ()>,
 ) {
-    let all = ships.iter().zip((0_u64..).step_by(1_000)).flat_map(|(ship, from)| {
+    let all = members.iter().zip((0_u64..).step_by(1_000)).flat_map(|(member, from)| {
         sessions
             .iter()
-            .map(move |id| talk((ship.router.clone(), store.clone()), *id, (from, count), acked.clone()))
+            .map(move |id| talk((member.router.clone(), store.clone()), *id, (from, count), acked.clone()))
     });
     futures_util::future::join(futures_util::future::join_all(all), meanwhile).await;
 }
 
-/// Says so many things one after the other, each until it is answered, and notes what was acknowledged.
+/// Sends `count` messages in turn, retries each until it is acknowledged, and records it.
 async fn talk(
     (router, store): (Arc<dyn StaffRouter>, Arc<Embedded>),
     session: SessionId,
@@ -154,5 +154,5 @@ fn play(test: impl Future<Output = ()>) {
         .build()
         .expect("a runtime");
     let limit = std::time::Duration::from_secs(120);
-    runtime.block_on(async { tokio::time::timeout(limit, test).await.expect("it comes to an end") });
+    runtime.block_on(async { tokio::time::timeout(limit, test).await.expect("the test finishes in time") });
 }

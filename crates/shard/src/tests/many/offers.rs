@@ -1,9 +1,9 @@
-//! Who is offered a customer when a word between an agent's journal and the matchmaker is lost, on the way or with a node.
+//! Tests that routing recovers when a message between an agent's journal and the matchmaker is lost.
 
 use std::time::Duration;
 
 use super::super::life::{Node, accepted, session, staff};
-use super::fleet::{Fleet, SHARDS, Ship};
+use super::fleet::{Fleet, Member, SHARDS};
 use super::{fleet, node, play};
 use crate::agent::event::{AgentAct, Stage};
 use crate::api::Mailbox;
@@ -12,20 +12,22 @@ use crate::limits;
 use crate::session::input::Act;
 use crate::types::{AgentId, MessageId, SessionId};
 
-/// The node that runs the matchmaker, another one, and an agent whose journal that one owns.
-fn apart<'s>(fleet: &Fleet, ships: &'s [Ship]) -> (&'s Ship, &'s Ship, String) {
-    let owned = |ship: &Ship, shard: u16| fleet.owner(shard).as_deref() == Some(&ship.name);
-    let matchmaker =
-        ships.iter().find(|ship| owned(ship, place::shard_of_matchmaker(SHARDS))).expect("somebody has it");
-    let other = ships.iter().find(|ship| ship.name != matchmaker.name).expect("there are several");
+/// The matchmaker's node, another node, and an agent whose journal the other node owns.
+fn apart<'s>(fleet: &Fleet, members: &'s [Member]) -> (&'s Member, &'s Member, String) {
+    let owned = |member: &Member, shard: u16| fleet.owner(shard).as_deref() == Some(&member.name);
+    let matchmaker = members
+        .iter()
+        .find(|member| owned(member, place::shard_of_matchmaker(SHARDS)))
+        .expect("a node runs the matchmaker");
+    let other = members.iter().find(|member| member.name != matchmaker.name).expect("there are several");
     let is_there = |agent: &String| owned(other, place::shard_of_agent(&AgentId(agent.clone()), SHARDS));
-    let agent = (0..).map(|number| format!("agent-{number}")).find(is_there).expect("some agent is");
+    let agent = (0..).map(|number| format!("agent-{number}")).find(is_there).expect("the node owns an agent");
     (matchmaker, other, agent)
 }
 
 /// A session whose journal the matchmaker's node owns.
-fn beside(fleet: &Fleet, matchmaker: &Ship, from: u64) -> SessionId {
-    (from..).map(session).find(|id| fleet.has(&matchmaker.name, *id)).expect("some session is")
+fn beside(fleet: &Fleet, matchmaker: &Member, from: u64) -> SessionId {
+    (from..).map(session).find(|id| fleet.has(&matchmaker.name, *id)).expect("the node owns a session")
 }
 
 async fn ready(node: &Node, agent: &str) {
@@ -35,8 +37,8 @@ async fn ready(node: &Node, agent: &str) {
     act("ready", AgentAct::State { ready: true, reason: None }).await.unwrap();
 }
 
-/// Waits until the agent has the session, not longer than so many milliseconds.
-async fn is_offered(node: &Node, (agent, session): (&str, SessionId), within: u64) {
+/// Waits up to `within` milliseconds until the agent is offered the session.
+async fn is_offered(node: &Node, agent: &str, session: SessionId, within: u64) {
     let offered = async {
         while !node
             .agent(agent)
@@ -53,69 +55,69 @@ async fn is_offered(node: &Node, (agent, session): (&str, SessionId), within: u6
 }
 
 #[test]
-fn an_agent_whose_announcement_was_lost_is_announced_again_though_nothing_happens() {
+fn a_lost_announcement_of_an_idle_agent_is_resent() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
-        let (matchmaker, other, agent) = apart(&fleet, &ships);
-        // Whoever has just been given a shard says everything twice.
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        let (matchmaker, other, agent) = apart(&fleet, &members);
+        // A node that has just gained a shard sends its announcements twice, so wait until that is over.
         other.pass(2 * limits::MOVED_AGAIN).await;
         matchmaker.cut(true);
         ready(&node(other, &store), &agent).await;
-        // Somebody sits there and looks: the journal has nothing to do, and does not leave memory either.
+        // An attached device keeps the idle journal in memory.
         let (mailbox, _inbox) = Mailbox::open(64);
         other.router.attach_agent(AgentId(agent.clone()), "d".into(), mailbox).await.unwrap();
-        // Whoever is asked has said before what it had to say.
+        // Once the journal responds to this, it has sent its announcement.
         node(other, &store).agent(&agent).await;
         matchmaker.cut(false);
         let id = beside(&fleet, matchmaker, 0);
         accepted(&node(matchmaker, &store).create(id).await);
-        is_offered(&node(other, &store), (&agent, id), 3 * limits::ANNOUNCE_AFTER).await;
+        is_offered(&node(other, &store), &agent, id, 3 * limits::ANNOUNCE_AFTER).await;
     });
 }
 
 #[test]
 fn a_proposal_that_was_lost_with_the_agents_owner_is_made_to_the_next_one() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b", "c"]).await;
-        let (matchmaker, other, agent) = apart(&fleet, &ships);
+        let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
+        let (matchmaker, other, agent) = apart(&fleet, &members);
         let here = node(matchmaker, &store);
         ready(&here, &agent).await;
         let first = beside(&fleet, matchmaker, 0);
         accepted(&here.create(first).await);
-        is_offered(&here, (&agent, first), limits::PROPOSAL_MAX).await;
-        other.stands_still();
+        is_offered(&here, &agent, first, limits::PROPOSAL_MAX).await;
+        other.freeze();
         let second = beside(&fleet, matchmaker, 1_000);
         accepted(&here.create(second).await);
-        // By then it is proposed, and nobody has heard it.
+        // By then the proposal has been sent to the frozen node.
         matchmaker.pass(200).await;
         other.kill();
         fleet.depose(&other.name);
-        is_offered(&here, (&agent, second), limits::PROPOSAL_MAX / 2).await;
+        is_offered(&here, &agent, second, limits::PROPOSAL_MAX / 2).await;
     });
 }
 
 #[test]
-fn whoever_declines_after_a_takeover_makes_room_for_the_next_at_once() {
+fn a_decline_after_a_takeover_is_rerouted_immediately() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b", "c"]).await;
-        let (matchmaker, other, first) = apart(&fleet, &ships);
+        let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
+        let (matchmaker, other, first) = apart(&fleet, &members);
         let here = node(matchmaker, &store);
         let next = "the-next";
         let id = beside(&fleet, other, 0);
         accepted(&here.create(id).await);
-        // The offer is stored, and its owner dies before it can tell the matchmaker that nobody is sought any more.
-        other.strait().hold_answers(Some(id));
+        // The offer is stored, and its owner dies before it can withdraw the routing request.
+        other.store_link().hold_responses(Some(id));
         ready(&here, &first).await;
-        other.strait().unanswered(1).await;
+        other.store_link().unanswered(1).await;
         other.kill();
         fleet.depose(&other.name);
-        is_offered(&here, (&first, id), limits::PROPOSAL_MAX).await;
+        is_offered(&here, &first, id, limits::PROPOSAL_MAX).await;
         ready(&here, next).await;
         let held = here.agent(&first).await.held;
         let reservation =
             held.iter().find(|(_, held)| held.session == id).map(|(reservation, _)| *reservation);
         let act = Act::Decline { reservation: reservation.expect("it is offered") };
         accepted(&here.ask(&staff(&first), id, ("no", None, act)).await);
-        is_offered(&here, (next, id), limits::PROPOSAL_MAX / 2).await;
+        is_offered(&here, next, id, limits::PROPOSAL_MAX / 2).await;
     });
 }

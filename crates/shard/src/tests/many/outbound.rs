@@ -1,6 +1,6 @@
-//! Systems outside while owners die: a call is heard at least once and always the same, one answer is recorded; a bot answers each message once
-//! and in order, or hands the customer over.
-#![expect(clippy::disallowed_methods, reason = "systems outside are slow by the clock of the test")]
+//! Tests of external calls while owners are killed. A call arrives at least once, always with the same body,
+//! and one response is recorded. A bot answers each message once and in order, or hands the customer over.
+#![expect(clippy::disallowed_methods, reason = "the mock's delays use real time")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 
 use super::super::life::{accepted, auditor, center, customer, session};
-use super::{Fleet, Node, Ship, fleet_with, node, play};
+use super::{Fleet, Member, Node, fleet_with, node, play};
 use crate::api::outbound::{Answer, OutboundPort, Request};
 use crate::session::event::{Actor, Event, EventKind, StepState};
 use crate::session::input::{Act, BotAct};
@@ -17,11 +17,11 @@ use crate::session::outbound::{OutboundRequest, Turn};
 use crate::store::rows::Pending;
 use crate::types::{Audience, PartyId, SessionId};
 
-/// Owners that die in a test, and conversations meanwhile.
+/// The numbers of killed owners and of conversations.
 const KILLS: usize = 6;
-const TALKS: u64 = 24;
-/// What each customer says.
-const SAID: usize = 4;
+const CONVERSATIONS: u64 = 24;
+/// The number of messages from each customer.
+const MESSAGES: usize = 4;
 
 const FLOW: &str = r#"
 [service.shop]
@@ -50,61 +50,61 @@ step = "agent"
 queue = "support"
 "#;
 
-/// A system outside that notes what it hears, and is slow, fails and repeats itself by turns.
+/// A mock webhook and bot, which records its requests. It is sometimes slow, fails or responds twice.
 #[derive(Default)]
-struct Station {
-    heard: Mutex<BTreeMap<String, (BTreeSet<String>, usize)>>,
-    /// Answers that are given twice, the second time by another way and in other words.
+struct Mock {
+    received: Mutex<BTreeMap<String, (BTreeSet<String>, usize)>>,
+    /// The turns that are answered a second time, through the API and with another text.
     again: Mutex<Vec<(SessionId, PartyId, crate::types::Seq)>>,
 }
 
-impl Station {
-    /// How often this id was heard so far, with this body.
-    fn hear(&self, id: &str, body: String) -> usize {
-        let mut heard = self.heard.lock();
-        let (bodies, times) = heard.entry(id.to_owned()).or_default();
+impl Mock {
+    /// Records a request, and returns how often its id has arrived.
+    fn record(&self, id: &str, body: String) -> usize {
+        let mut received = self.received.lock();
+        let (bodies, times) = received.entry(id.to_owned()).or_default();
         bodies.insert(body);
         *times += 1;
         *times
     }
 
-    fn judge(&self, steps: usize) {
-        let heard = self.heard.lock();
-        assert!(heard.values().all(|(bodies, _)| bodies.len() == 1), "an id has one content");
-        let times: usize = heard.values().map(|(_, times)| times).sum();
-        println!("{KILLS} owners died; {steps} calls, {} ids, heard {times} times", heard.len());
+    fn verify(&self, steps: usize) {
+        let received = self.received.lock();
+        assert!(received.values().all(|(bodies, _)| bodies.len() == 1), "an id has one content");
+        let times: usize = received.values().map(|(_, times)| times).sum();
+        println!("{KILLS} owners died; {steps} calls, {} ids, heard {times} times", received.len());
     }
 
     fn turn(&self, session: SessionId, turn: &Turn) -> Answer {
-        let Some(said) = turn.transcript.last().filter(|said| said.seq == turn.seq) else {
+        let Some(message) = turn.transcript.last().filter(|message| message.seq == turn.seq) else {
             return Answer::Turn(Vec::new(), None);
         };
-        if said.text.ends_with("fail") {
+        if message.text.ends_with("fail") {
             return Answer::Refused;
         }
         self.again.lock().push((session, turn.party, turn.seq));
-        Answer::Turn(vec![BotAct::Say(format!("re: {}", said.text))], None)
+        Answer::Turn(vec![BotAct::Say(format!("re: {}", message.text))], None)
     }
 }
 
-struct StationPort(Arc<Station>);
+struct MockPort(Arc<Mock>);
 
-impl OutboundPort for StationPort {
+impl OutboundPort for MockPort {
     fn ask(&self, request: Request) -> Pending<Answer> {
-        let station = self.0.clone();
+        let mock = self.0.clone();
         Box::pin(async move {
             let slow =
                 u64::try_from(request.id.len() + request.id.bytes().map(usize::from).sum::<usize>()).unwrap();
             tokio::time::sleep(Duration::from_millis(slow % 40)).await;
             let answer = match &request.what {
                 OutboundRequest::Call { data, .. } => {
-                    let times = station.hear(&request.id, format!("{data:?}"));
+                    let times = mock.record(&request.id, format!("{data:?}"));
                     let ticket = format!("{}-{times}", request.id);
                     Answer::Done([("system.ticket".to_owned(), ticket)].into())
                 }
                 OutboundRequest::Turn(turn) => {
-                    station.hear(&request.id, format!("{:?}", turn.transcript.last()));
-                    station.turn(request.session, turn)
+                    mock.record(&request.id, format!("{:?}", turn.transcript.last()));
+                    mock.turn(request.session, turn)
                 }
                 OutboundRequest::Email(_) => Answer::Refused,
             };
@@ -114,16 +114,16 @@ impl OutboundPort for StationPort {
     }
 }
 
-/// One owner after the other dies and another node comes, until nobody talks any more.
-async fn kill_owners(fleet: &Fleet, ships: &Mutex<Vec<Ship>>, kills: usize) {
+/// Repeatedly adds a node and kills an owner.
+async fn kill_owners(fleet: &Fleet, members: &Mutex<Vec<Member>>, kills: usize) {
     for number in 0..kills {
         tokio::time::sleep(Duration::from_millis(150)).await;
         let new = fleet.join(&format!("n{number}")).await;
-        // The first is the one by which clients come.
+        // The first node stays, because the clients use it.
         let victim = {
-            let mut ships = ships.lock();
-            ships.push(new);
-            ships.remove(1)
+            let mut members = members.lock();
+            members.push(new);
+            members.remove(1)
         };
         victim.kill();
         fleet.depose(&victim.name);
@@ -144,21 +144,21 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
         has_excerpt: false,
     };
     let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
-    insist(node, id, "create", create).await;
-    // The bot is there once the call was answered.
+    ask_until_accepted(node, id, "create", create).await;
+    // The bot joins once the call has been answered.
     while !node.all(id).await.is_ok_and(|events| events.iter().any(|event| is_bot(event))) {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
-    for number in 0..SAID {
+    for number in 0..MESSAGES {
         let text = if fails && number == 2 { "2 fail".to_owned() } else { number.to_string() };
         let act = Act::say(text, Audience::All);
-        insist(node, id, &format!("m{number}"), act).await;
+        ask_until_accepted(node, id, &format!("m{number}"), act).await;
         tokio::time::sleep(Duration::from_millis(60)).await;
     }
 }
 
-/// Asks until there is an answer.
-async fn insist(node: &Node, id: SessionId, name: &str, act: Act) {
+/// Retries an act until it is accepted.
+async fn ask_until_accepted(node: &Node, id: SessionId, name: &str, act: Act) {
     loop {
         match node.ask(&customer(), id, (name, None, act.clone())).await {
             Err(crate::api::RequestError::Unknown | crate::api::RequestError::Busy { .. }) => {}
@@ -185,7 +185,7 @@ async fn ends(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
             let answers = events.iter().filter(
                 |event| matches!(&event.what, EventKind::Message { text, .. } if text.starts_with("re: ")),
             );
-            if answers.count() >= SAID || is_handed_over(&events) {
+            if answers.count() >= MESSAGES || is_handed_over(&events) {
                 return events;
             }
         }
@@ -193,18 +193,19 @@ async fn ends(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
     }
 }
 
-/// What must be so of one conversation.
-fn judge(events: &[Arc<Event>]) {
-    let said = |is: fn(&str) -> bool| -> Vec<String> {
+/// Checks one conversation.
+fn verify(events: &[Arc<Event>]) {
+    let message = |is: fn(&str) -> bool| -> Vec<String> {
         let text = events.iter().filter_map(|event| match &event.what {
             EventKind::Message { text, .. } if is(text) => Some(text.trim_start_matches("re: ").to_owned()),
             _ => None,
         });
         text.collect()
     };
-    let (asked, answered) = (said(|text| !text.starts_with("re: ")), said(|text| text.starts_with("re: ")));
+    let (asked, answered) =
+        (message(|text| !text.starts_with("re: ")), message(|text| text.starts_with("re: ")));
     assert_eq!(asked[..answered.len()], answered, "each once, in order");
-    assert!(answered.len() == SAID || is_handed_over(events), "answered or handed over");
+    assert!(answered.len() == MESSAGES || is_handed_over(events), "answered or handed over");
     let tickets = events.iter().filter(
         |event| matches!(&event.what, EventKind::Data { set, .. } if set.contains_key("system.ticket")),
     );
@@ -212,47 +213,49 @@ fn judge(events: &[Arc<Event>]) {
 }
 
 #[test]
-fn owners_die_and_everybody_outside_hears_it_once_more_at_most_in_the_same_words() {
+fn external_calls_survive_takeovers_and_retries_have_the_same_body() {
     play(async {
-        let station = Arc::new(Station::default());
-        let (fleet, store, ships) =
-            fleet_with(&["a", "b", "c", "d"], Arc::new(StationPort(station.clone()))).await;
-        ships[0].router.apply_center(1, format!("{}{FLOW}", center())).await.expect("applied");
-        for ship in &ships {
-            ship.router.look_for_center().await;
+        let mock = Arc::new(Mock::default());
+        let (fleet, store, members) =
+            fleet_with(&["a", "b", "c", "d"], Arc::new(MockPort(mock.clone()))).await;
+        members[0].router.apply_center(1, format!("{}{FLOW}", center())).await.expect("applied");
+        for member in &members {
+            member.router.look_for_center().await;
         }
-        let door = node(&ships[0], &store);
-        let ships = Mutex::new(ships);
-        let talks = (0..TALKS).map(|number| talk(&door, session(number), number % 4 == 3));
+        let entry_node = node(&members[0], &store);
+        let members = Mutex::new(members);
+        let talks = (0..CONVERSATIONS).map(|number| talk(&entry_node, session(number), number % 4 == 3));
         let talking = futures_util::future::join_all(talks);
-        futures_util::future::join(talking, kill_owners(&fleet, &ships, KILLS)).await;
+        futures_util::future::join(talking, kill_owners(&fleet, &members, KILLS)).await;
         let mut steps = 0;
-        for number in 0..TALKS {
-            let events = ends(&door, session(number)).await;
-            judge(&events);
-            steps += heard_all(&station, session(number), &events);
+        for number in 0..CONVERSATIONS {
+            let events = ends(&entry_node, session(number)).await;
+            verify(&events);
+            steps += count_received_calls(&mock, session(number), &events);
         }
-        station.judge(steps);
-        answered_twice(&station, &door).await;
+        mock.verify(steps);
+        answered_twice(&mock, &entry_node).await;
     });
 }
 
-/// Every call that was begun was heard.
-fn heard_all(station: &Station, id: SessionId, events: &[Arc<Event>]) -> usize {
+/// Asserts that every started call arrived, and returns their number.
+fn count_received_calls(mock: &Mock, id: SessionId, events: &[Arc<Event>]) -> usize {
     let begun = events.iter().filter(|event| {
         matches!(&event.what, EventKind::Step { state: StepState::Entered(step), .. } if !step.request.is_empty())
     });
-    let heard = station.heard.lock();
-    begun.map(|event| assert!(heard.contains_key(&format!("{id}.0.{}", event.seq)), "it was heard")).count()
+    let received = mock.received.lock();
+    begun
+        .map(|event| assert!(received.contains_key(&format!("{id}.0.{}", event.seq)), "the call arrived"))
+        .count()
 }
 
-/// A bot that answers again by another way changes nothing.
-async fn answered_twice(station: &Station, door: &Node) {
-    let again = station.again.lock().clone();
+/// A bot's second response to a turn changes nothing.
+async fn answered_twice(mock: &Mock, entry_node: &Node) {
+    let again = mock.again.lock().clone();
     for (number, (id, party, seq)) in again.into_iter().enumerate() {
-        let before = door.all(id).await.expect("it can be read").len();
+        let before = entry_node.all(id).await.expect("it can be read").len();
         let act = Act::Turn { party, seq, acts: vec![BotAct::Say("again".into())], done: None };
-        accepted(&door.ask(&auditor(), id, (&format!("again{number}"), None, act)).await);
-        assert_eq!(door.all(id).await.expect("it can be read").len(), before);
+        accepted(&entry_node.ask(&auditor(), id, (&format!("again{number}"), None, act)).await);
+        assert_eq!(entry_node.all(id).await.expect("it can be read").len(), before);
     }
 }

@@ -1,4 +1,5 @@
-//! Who signs in at one node by the company's identity provider is an agent on all of them, and on those that come later.
+//! Tests that single sign-on accounts, revocations and identity bindings apply on all nodes, including those
+//! that join later.
 
 use super::super::life::center;
 use super::{fleet, play};
@@ -7,9 +8,9 @@ use crate::center::sign_in::{Binding, Revocation};
 use crate::types::{AgentId, Time};
 
 #[test]
-fn whoever_is_known_by_their_groups_is_an_agent_on_every_node() {
+fn a_single_sign_on_user_is_an_agent_on_every_node() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let unit = center()
             .lines()
             .find_map(|line| line.strip_prefix("[unit.")?.strip_suffix(']'))
@@ -20,19 +21,19 @@ fn whoever_is_known_by_their_groups_is_an_agent_on_every_node() {
              [sign_in.company.group.sales]\nunits = [\"{unit}\"]\nroles = [\"agent\"]\ncapacity = 4\n",
             center()
         );
-        ships[0].router.apply_center(1, way).await.expect("applied");
+        members[0].router.apply_center(1, way).await.expect("applied");
         let lea = AgentId("lea@example.com".into());
         let person = Person { nick: "Lea".into(), way: "company".into(), groups: vec!["sales".into()] };
-        ships[0].router.put_person(lea.clone(), person.clone()).await.expect("written down");
-        // The same again is no change.
-        ships[0].router.put_person(lea.clone(), person).await.expect("known");
-        ships[1].router.look_for_center().await;
+        members[0].router.put_person(lea.clone(), person.clone()).await.expect("stored");
+        // Storing it again changes nothing.
+        members[0].router.put_person(lea.clone(), person).await.expect("known");
+        members[1].router.look_for_center().await;
         let later = fleet.join("c").await;
-        for ship in [&ships[0], &ships[1], &later] {
-            let center = ship.router.center();
+        for member in [&members[0], &members[1], &later] {
+            let center = member.router.center();
             let agent = center.agents.get(&lea).expect("an agent");
             assert_eq!((agent.nick.as_str(), agent.capacity, agent.password.as_str()), ("Lea", 4, ""));
-            assert!(ship.router.is_person(&lea));
+            assert!(member.router.is_person(&lea));
         }
     });
 }
@@ -40,12 +41,16 @@ fn whoever_is_known_by_their_groups_is_an_agent_on_every_node() {
 #[test]
 fn a_revocation_reaches_every_node_and_those_that_start_later() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let (ann, cutoff) = (AgentId("ann".into()), Time(u64::MAX / 2));
-        let revoke = |ship: usize, device: &str| {
-            ships[ship].router.revoke(Revocation { agent: ann.clone(), device: Some(device.into()), cutoff })
+        let revoke = |member: usize, device: &str| {
+            members[member].router.revoke(Revocation {
+                agent: ann.clone(),
+                device: Some(device.into()),
+                cutoff,
+            })
         };
-        let remote = ships[1].router.access().expect("a node");
+        let remote = members[1].router.access().expect("a node");
         let woken = remote.changed();
         revoke(0, "desk").await.expect("stored");
         woken.await;
@@ -54,8 +59,8 @@ fn a_revocation_reaches_every_node_and_those_that_start_later() {
         let (first, second) = futures_util::future::join(revoke(0, "laptop"), revoke(1, "tablet")).await;
         first.and(second).expect("concurrent writes are both stored");
         let later = fleet.join("c").await;
-        for ship in [&ships[0], &ships[1], &later] {
-            let access = ship.router.access().expect("a node");
+        for member in [&members[0], &members[1], &later] {
+            let access = member.router.access().expect("a node");
             while ["desk", "laptop", "tablet"].iter().any(|device| access.cutoff(&ann, device).is_none()) {
                 tokio::task::yield_now().await;
             }
@@ -67,18 +72,19 @@ fn a_revocation_reaches_every_node_and_those_that_start_later() {
 #[test]
 fn only_one_of_two_identities_can_bind_an_account() {
     play(async {
-        let (_fleet, _store, ships) = fleet(&["a", "b"]).await;
+        let (_fleet, _store, members) = fleet(&["a", "b"]).await;
         let ann = AgentId("ann".into());
         let identity =
             |subject: &str| Binding { issuer: "https://example.com".into(), subject: subject.into() };
-        let bind =
-            |ship: usize, subject| ships[ship].router.rebind(ann.clone(), None, Some(identity(subject)));
+        let bind = |member: usize, subject| {
+            members[member].router.rebind(ann.clone(), None, Some(identity(subject)))
+        };
         let (first, second) = futures_util::future::join(bind(0, "1"), bind(1, "2")).await;
         let (first, second) = (first.expect("answered"), second.expect("answered"));
         assert_ne!(first, second);
         let (winner, loser) =
             if first { (identity("1"), identity("2")) } else { (identity("2"), identity("1")) };
-        let router = &ships[1].router;
+        let router = &members[1].router;
         assert_eq!(router.bound_account(winner.clone()).await, Ok(Some(ann.clone())));
         assert_eq!(router.bound_account(loser).await, Ok(None));
 

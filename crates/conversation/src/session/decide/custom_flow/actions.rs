@@ -1,4 +1,4 @@
-//! What each kind of step does when the flow enters it. Never decides which step comes next.
+//! What each kind of step does when the flow enters it.
 
 use std::collections::BTreeMap;
 
@@ -38,7 +38,7 @@ impl<'a> DecisionBuilder<'a> {
         let bot = entered.bot.clone();
         self.push_entered(position, place, entered);
         if let Some(bot) = bot {
-            self.let_in(&bot);
+            self.join_bot(&bot);
         }
         match &step.verb {
             StepAction::Pass
@@ -46,21 +46,21 @@ impl<'a> DecisionBuilder<'a> {
             | StepAction::Bot(_)
             | StepAction::Call(_)
             | StepAction::Mail(_) => {}
-            StepAction::Say(say) => self.tell(say),
+            StepAction::Say(say) => self.send_step_message(say),
             StepAction::Set(set) => self.set(set),
             StepAction::Ask(_) if self.state.phase == Phase::Offline && self.state.surveyed().is_none() => {}
             StepAction::Ask(ask) => self.put_question(ask, false),
             StepAction::Queue(_) if self.state.phase == Phase::Offline => {}
             StepAction::Queue(line) => self.queue_up(line),
-            StepAction::Close(said) => {
-                let text = self.message(said);
+            StepAction::Close(closing) => {
+                let text = self.message(closing);
                 self.say(&text);
                 self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow, verdict: None });
             }
         }
     }
 
-    fn let_in(&mut self, bot: &str) {
+    fn join_bot(&mut self, bot: &str) {
         let nick = self
             .rules
             .center
@@ -89,7 +89,7 @@ impl<'a> DecisionBuilder<'a> {
             .into()
     }
 
-    fn tell(&mut self, say: &Say) {
+    fn send_step_message(&mut self, say: &Say) {
         let text = self.message(&say.text);
         let audience = if say.to_staff { Audience::Staff } else { Audience::All };
         if !text.trim().is_empty() && validate::text("text", &text).is_ok() {
@@ -185,17 +185,17 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     pub(super) fn line_up(&mut self, line: &QueueStep) {
-        let usual = self.rules.center.queues.get(&line.queue).map_or(0, |queue| queue.priority);
-        let priority = self.priority(line).unwrap_or(usual);
+        let queue_priority = self.rules.center.queues.get(&line.queue).map_or(0, |queue| queue.priority);
+        let priority = self.priority(line).unwrap_or(queue_priority);
         self.wait_in(line.queue.clone(), priority);
     }
 
-    /// The priority that a step names.
+    /// The priority that a queue step sets, if any.
     pub(in crate::session::decide) fn priority(&mut self, line: &QueueStep) -> Option<i32> {
         self.text(line.priority.as_deref()?).trim().parse().ok()
     }
 
-    /// Tells those who wait in line how it stands.
+    /// Sends the queue step's announcement to the waiting customer.
     pub(in crate::session::decide) fn announce(&mut self) {
         let Some(step) = self.state.custom_step(self.rules).filter(|_| !self.state.is_on_email()) else {
             return;
@@ -205,7 +205,7 @@ impl<'a> DecisionBuilder<'a> {
         self.say(&text);
     }
 
-    /// The same when its time has come; an event is made in any case, so that the next one is later.
+    /// Repeats the announcement. It always adds an event, even for an empty text, so that the timer advances.
     pub(in crate::session::decide) fn announce_again(&mut self) {
         let before = self.drafts.len();
         self.announce();

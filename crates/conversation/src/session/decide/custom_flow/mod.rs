@@ -19,29 +19,29 @@ use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{DecisionContext, Phase, SPAM, Session};
 use crate::types::{Audience, PartyId, Role, Time};
 
-/// How long a system outside may take, unless the step says otherwise: while somebody waits, and after the chat.
+/// The default timeouts of an external call in milliseconds: during the chat, and after it.
 const CALL: (u64, u64) = (10_000, 43_200_000);
 
-/// What a flow of one's own does next.
+/// What a custom flow does next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Move {
-    /// Go on behind the step that it stands at.
+    /// Advance from the current step.
     On,
-    /// The conversation is with agents: rest in this step.
+    /// Agents have the conversation, so wait in this step.
     Rest(usize),
-    /// The agent is gone: in line again.
+    /// The agent has left, so queue again.
     Again,
-    /// The chat is over and wrapped up: in line for whoever sees to the rest.
+    /// The chat has ended and is wrapped up, so queue its follow-up work.
     FollowUp,
-    /// An agent talks now: the bot goes.
+    /// An agent has joined, so remove the bot.
     Relieve,
     /// The customer does not get or answer the flow's messages, so an agent takes over from this step.
     HandOver(usize),
-    /// The step is over.
+    /// End the step with this result.
     Done(&'static str),
 }
 
-/// Where a session stands in a flow of its own.
+/// A session's position in a custom flow.
 #[derive(Clone, Copy)]
 pub(super) struct FlowPosition<'a> {
     pub(super) name: &'a str,
@@ -51,8 +51,8 @@ pub(super) struct FlowPosition<'a> {
 }
 
 impl Session {
-    /// The flow of one's own that the session goes through; `None` when it is the one that every service has, or the configuration has
-    /// lost the step that it stood at.
+    /// The session's position in its custom flow. `None` if it uses the built-in flow, or if its step was
+    /// removed from the configuration.
     pub(super) fn flow_position<'a>(&self, rules: &DecisionContext<'a>) -> Option<FlowPosition<'a>> {
         let Some(at) = &self.flow else {
             let answers = || rules.center.flow(answers::NAME).filter(|_| self.starts_with_answer_bot(rules));
@@ -63,14 +63,14 @@ impl Session {
         Some(FlowPosition { name, flow, place: Some(flow.find(&at.step)?) })
     }
 
-    /// The step that it stands at, entered and not left.
+    /// The custom step that the session has entered and not yet left.
     pub(crate) fn custom_step<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a Step> {
         let begun = self.flow.as_ref().is_some_and(|at| at.begun);
         let position = self.flow_position(rules).filter(|_| begun)?;
         position.flow.steps.get(position.place?)
     }
 
-    /// What follows from the state; `None` waits for an event or a deadline.
+    /// The flow's next move; `None` if it waits for an event or a deadline.
     pub(super) fn custom_move(
         &self,
         position: FlowPosition<'_>,
@@ -117,7 +117,7 @@ impl Session {
             (false, true) if self.needs_message() && self.line.place.is_none() => None,
             (false, true) => Some(Move::Again),
             (false, false) if self.is_flow_muted() => Some(Move::HandOver(place)),
-            // Somebody has sent the bot away.
+            // The step fails if its bot was removed.
             (false, false) if begun && matches!(step.verb, StepAction::Bot(_)) => {
                 self.flow_bot().is_none().then_some(Move::Done("failed"))
             }
@@ -125,7 +125,8 @@ impl Session {
         }
     }
 
-    /// The step whose question or bot an email's sender has left unanswered, unless it has a limit of its own.
+    /// The step whose question or bot an email's sender has left unanswered, unless that step has its own
+    /// timeout.
     pub(super) fn ignored_email_step(&self, rules: &DecisionContext<'_>) -> Option<usize> {
         let step = self
             .custom_step(rules)
@@ -146,7 +147,7 @@ impl Session {
         place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))
     }
 
-    /// The customer around whom the chat ended: they may still answer.
+    /// The customer who was present when the chat ended, and so may answer a survey.
     fn surveyed(&self) -> Option<PartyId> {
         let customer = self.past.iter().rev().find(|gone| gone.role == Role::Customer)?;
         (customer.until.is_none()
@@ -155,33 +156,33 @@ impl Session {
         .then_some(customer.id)
     }
 
-    /// Whether this party may answer what is asked after the chat.
+    /// Whether this party may answer the question that is asked after the chat.
     pub(super) fn is_surveyed(&self, party: PartyId, rules: &DecisionContext<'_>) -> bool {
         let asks = || matches!(self.custom_step(rules), Some(Step { verb: StepAction::Ask(_), .. }));
         self.phase == Phase::Offline && self.surveyed() == Some(party) && asks()
     }
 
-    /// When the step ends by itself, and with which result.
+    /// The step's deadline, and its result at that time.
     pub(crate) fn step_deadline(&self, rules: &DecisionContext<'_>) -> Option<(Time, &'static str)> {
         let step = self.custom_step(rules)?;
         let since = self.flow.as_ref()?.own.as_ref()?.since;
         match &step.verb {
             StepAction::Ask(_) => {
-                let usual = (self.phase == Phase::Offline).then(|| self.survey_wait(rules));
-                step.within.or(usual).map(|millis| (since.plus(millis), "timeout"))
+                let fallback = (self.phase == Phase::Offline).then(|| self.survey_wait(rules));
+                step.within.or(fallback).map(|millis| (since.plus(millis), "timeout"))
             }
             StepAction::Queue(_) if self.phase == Phase::Offline => {
                 self.follow_up_due(step, since).map(|at| (at, "timeout"))
             }
-            // An open offer is let run out first.
+            // An open offer is allowed to finish first.
             StepAction::Queue(_) => {
                 let waits = self.line.waiting && self.line.offer.is_none() && !self.served_but(None);
                 self.wait_ends_at(step.within, rules).filter(|_| waits).map(|at| (at, "timeout"))
             }
             StepAction::Bot(_) => step.within.map(|millis| (since.plus(millis), "timeout")),
             StepAction::Call(_) | StepAction::Mail(_) => {
-                let usual = if self.phase == Phase::Offline { CALL.1 } else { CALL.0 };
-                Some((since.plus(step.within.unwrap_or(usual)), "timeout"))
+                let fallback = if self.phase == Phase::Offline { CALL.1 } else { CALL.0 };
+                Some((since.plus(step.within.unwrap_or(fallback)), "timeout"))
             }
             StepAction::Wait(Pause::For(millis)) => Some((since.plus(*millis), "done")),
             StepAction::Wait(Pause::WrapUp)
@@ -192,7 +193,7 @@ impl Session {
         }
     }
 
-    /// When those who wait in line are told something again.
+    /// When the queue announcement is due again.
     pub(super) fn announce_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let Some(Step { verb: StepAction::Queue(line), .. }) = self.custom_step(rules) else { return None };
         let waits = self.line.waiting && self.line.offer.is_none() && !line.announce.0.is_empty();
@@ -200,13 +201,13 @@ impl Session {
         if self.deferral().is_some() || self.is_on_email() {
             return None;
         }
-        let told = at.said_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
-        Some(told.plus(line.every))
+        let announced_at = at.said_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
+        Some(announced_at.plus(line.every))
     }
 }
 
 impl<'a> DecisionBuilder<'a> {
-    /// Lets the flow of one's own go on.
+    /// Performs a move of the custom flow.
     pub(super) fn go_on(&mut self, next: Move) {
         match next {
             Move::Done(result) => self.end_step(result),
@@ -236,15 +237,16 @@ impl<'a> DecisionBuilder<'a> {
         }
     }
 
-    /// The step that it stands at is over.
+    /// Ends the current step with this result.
     pub(super) fn end_step(&mut self, result: &str) {
         self.remove_bot();
         let asks =
             self.state.custom_step(self.rules).is_some_and(|step| matches!(step.verb, StepAction::Ask(_)));
-        self.at_step_for(seen(asks), self.step_name(), StepState::Done(result.to_owned()));
+        self.at_step_for(step_audience(asks), self.step_name(), StepState::Done(result.to_owned()));
     }
 
-    /// Enters the next step whose condition holds. At the end the chat is closed, and once it is, the rest is as in every service.
+    /// Enters the next step whose condition holds. After the last one, the chat closes, and then continues as
+    /// in the built-in flow.
     fn advance(&mut self) {
         let Some(position) = self.state.flow_position(self.rules) else { return self.start_after_chat(None) };
         let (flow, is_online) = (position.flow, self.state.phase == Phase::Online);
@@ -322,12 +324,12 @@ impl<'a> DecisionBuilder<'a> {
     fn push_entered(&mut self, position: FlowPosition<'_>, place: usize, entered: Entered) {
         let entered = Entered { flow: position.name.to_owned(), ..entered };
         let step = &position.flow.steps[place];
-        let audience = seen(matches!(step.verb, StepAction::Ask(_)));
+        let audience = step_audience(matches!(step.verb, StepAction::Ask(_)));
         self.at_step_for(audience, step.name.clone(), StepState::Entered(Box::new(entered)));
     }
 }
 
-/// Who learns where the flow stands: customers only whether it asks them something.
-const fn seen(asks: bool) -> Audience {
+/// The audience of a step event. Customers see it only if the step asks them a question.
+const fn step_audience(asks: bool) -> Audience {
     if asks { Audience::All } else { Audience::Staff }
 }

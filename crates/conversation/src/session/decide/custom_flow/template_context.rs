@@ -1,4 +1,4 @@
-//! The variables that flow templates and service texts see. Never renders a template.
+//! The variables that flow templates and service texts see.
 
 use jiff::Timestamp;
 use jiff::tz::TimeZone;

@@ -28,8 +28,9 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    /// Says a text of the service. An email gets at most one acknowledgement, and no notice about agents or
-    /// the queue. Such a text is stored for nobody, because the flow waits until it has been said.
+    /// Sends a text of the service. An email gets at most one acknowledgement, and no notice about agents or
+    /// the queue. A suppressed text is still stored, with the audience `Nobody`, because the flow waits for
+    /// its event.
     pub(in crate::session::decide) fn say_notice(&mut self, which: ServiceText, text: &str) {
         use ServiceText::{Again, ClosedReply, Closing, Greeting, Nobody, Unavailable};
         let is_unsuitable = matches!(which, Again | Closing | Nobody | Unavailable)

@@ -24,7 +24,7 @@ pub struct PendingAttachment {
     /// Its `AttachmentPending` event.
     #[store(1)]
     pub seq: Seq,
-    /// Where it is.
+    /// Its location at the provider.
     #[store(5)]
     pub media: MediaRef,
     /// Who sent it.

@@ -11,7 +11,8 @@ use crate::session::{OpenConsult, Phase, Refusal};
 use crate::stored::{decode_session, encode_session};
 use crate::types::{AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Seq, Terms};
 
-/// What the property test adds to its scripts. Some lines take several steps, which chance would rarely find.
+/// What the property test adds to its scripts. Some lines combine several steps that random choice would
+/// rarely produce.
 pub const COLLABORATION: &[&str] = &[
     "eve consults adam",
     "eve confers adam",

@@ -239,7 +239,7 @@ fn invalid_requests_change_nothing() {
 }
 
 #[test]
-fn whoever_may_open_the_workbin_reads_it_and_parks_it_again() {
+fn staff_with_access_to_the_workbin_can_read_and_repark_it() {
     let mut play = parked();
     let adam_reads = |play: &Play| play.session.reader(&play.by("adam"), false).is_ok();
     park(&mut play, "adam", in_workbin("agent:adam"));

@@ -1,4 +1,4 @@
-//! What a chat leaves to do goes to people, and is never forgotten.
+//! Tests that follow-up work after a chat is routed to agents, and is never dropped.
 
 use super::{Play, with};
 use crate::session::{Effect, Phase};
@@ -13,11 +13,11 @@ main = [
 ]
 "#;
 
-/// Eve has served, the customer has closed, and she has wrapped it up.
+/// A chat that the customer has closed and eve has wrapped up.
 fn left_over() -> Play {
     let mut play = with(FLOW);
     play.script("0:00 customer creates\n0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer\n1:00 customer closes");
-    assert_eq!(sought(&play), None, "not while it is wrapped up");
+    assert_eq!(sought(&play), None, "not queued during wrap-up");
     play.script("2:00 eve concludes solved\n2:00 journals answer");
     play
 }
@@ -34,7 +34,7 @@ fn result(play: &Play) -> Option<&str> {
 }
 
 #[test]
-fn it_waits_over_a_weekend_and_a_takeover_and_the_customer_learns_nothing() {
+fn follow_up_work_survives_a_weekend_and_a_takeover_unseen_by_the_customer() {
     let mut play = left_over();
     let seen = play.view("customer");
     play.script("60:00:00 clock");
@@ -49,7 +49,7 @@ fn it_waits_over_a_weekend_and_a_takeover_and_the_customer_learns_nothing() {
 }
 
 #[test]
-fn what_is_declined_or_taken_and_forgotten_is_offered_again() {
+fn declined_or_abandoned_work_is_offered_again() {
     let mut play = left_over();
     play.script("3:00 eve reserved billing\n3:01 eve declines\n3:01 journals answer");
     play.script("4:00 adam reserved billing\n4:01 adam accepts\n4:01 journals answer");
@@ -59,7 +59,7 @@ fn what_is_declined_or_taken_and_forgotten_is_offered_again() {
 }
 
 #[test]
-fn the_steps_below_have_their_time_when_nobody_came() {
+fn later_steps_run_after_the_follow_up_times_out() {
     let mut play = left_over();
     play.script("72:30:00 clock");
     assert_eq!((result(&play), sought(&play), play.session.phase()), (Some("timeout"), None, Phase::Offline));

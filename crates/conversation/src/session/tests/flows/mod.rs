@@ -1,4 +1,4 @@
-//! Flows of one's own, as they are written in the file, played against the clock.
+//! Tests of custom flows, parsed from TOML and run on a simulated clock.
 
 mod follow_up;
 mod leave_message;
@@ -12,7 +12,7 @@ use crate::session::event::{Actor, EventKind, StepState};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::types::{Audience, MessageId, PartyId, Seq, Time};
 
-/// A flow and a script, and what must happen.
+/// Runs a script with this flow, and compares the transcript.
 #[track_caller]
 fn check(flow: &str, script: &str, expected: &str) {
     with(flow).script(script).assert(expected);
@@ -126,7 +126,7 @@ fn the_wait_ends_and_nobody_answers_the_survey() {
 }
 
 #[test]
-fn who_left_is_asked_nothing() {
+fn a_customer_who_left_gets_no_survey() {
     check(
         &SURVEY.replace("why != 'empty'", "true"),
         "0:00 customer creates
@@ -146,7 +146,7 @@ fn who_left_is_asked_nothing() {
 }
 
 #[test]
-fn an_agent_who_comes_early_ends_the_questions_and_who_goes_leaves_the_place_in_line() {
+fn staff_who_join_early_end_the_questions_and_the_customer_is_queued_when_they_leave() {
     check(
         SURVEY,
         "0:00 customer creates
@@ -173,7 +173,7 @@ fn an_agent_who_comes_early_ends_the_questions_and_who_goes_leaves_the_place_in_
 }
 
 #[test]
-fn words_from_before_the_question_are_no_answer() {
+fn a_message_written_before_the_question_does_not_answer_it() {
     let mut play = with(SURVEY);
     play.script("0:00 customer creates");
     let say = |after: u64, id: &str, text: &str| {
@@ -189,7 +189,7 @@ fn words_from_before_the_question_are_no_answer() {
 }
 
 #[test]
-fn says_it_to_staff_opens_a_page_and_sets_other_idle_times() {
+fn steps_notify_staff_open_a_page_and_set_idle_timers() {
     check(
         r#"
 [[flow.main]]
@@ -244,7 +244,7 @@ every = "1m"
 }
 
 #[test]
-fn a_takeover_goes_on_where_it_was() {
+fn a_flow_continues_at_its_step_after_a_takeover() {
     let mut play = with(SURVEY);
     let next_owner = |play: &mut Play| {
         play.take_over();
@@ -262,7 +262,7 @@ fn a_takeover_goes_on_where_it_was() {
 }
 
 #[test]
-fn a_flow_that_is_gone_strands_nobody() {
+fn the_customer_is_queued_when_the_flow_is_removed() {
     let mut play = with(SURVEY);
     play.script("0:00 customer creates");
     play.center.flows.clear();
@@ -271,7 +271,7 @@ fn a_flow_that_is_gone_strands_nobody() {
 }
 
 #[test]
-fn what_costs_too_much_is_false_and_empty() {
+fn a_template_over_its_budget_is_false_or_empty() {
     let mut play = with(
         "[[flow.main]]\nstep = \"a\"\nif = \"range(nick | length * 5000) | list | length > 5\"\nclose = \"no\"\n\
          [[flow.main]]\nstep = \"b\"\nsay = \"{% for i in range(nick | length * 5000) %}xx{% endfor %}\"\n\

@@ -271,7 +271,7 @@ fn played(setup: &Setup, script: Vec<(u64, &str)>) -> Result<Play, TestCaseError
 fn every_question_is_dealt_with_still_open_or_listed() {
     let (rng_seed, failure_persistence) = (RngSeed::Fixed(63), None);
     let config = ProptestConfig { cases: 1_200, rng_seed, failure_persistence, ..ProptestConfig::default() };
-    // Chance alone would rarely get as far as a delivered reply.
+    // Random steps alone would rarely get as far as a delivered reply.
     let served = "serves eve,eve says answer,delivers";
     let helped = "bot answers,writes thanks,bot ignores,customer leaves";
     let moved_on = "bot misses,requests,bot answers,writes thanks,bot ignores,customer leaves";

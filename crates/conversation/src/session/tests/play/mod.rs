@@ -1,8 +1,9 @@
-//! The driver: plays a script against one session as a shard worker would, and prints what happened.
+//! The test harness: runs a script against one session as a shard worker would, and prints the events.
 //!
-//! A line is `WHEN WHO VERB REST`. WHEN is `m:ss` or `h:mm:ss` from the start, or `+30s`, `+5ms`; the wake-ups that come due before it
-//! are fed one by one, each at its time. WHO is `customer`, `eve` and `adam` (agents), `sam` (supervisor), `crm` (an
-//! integration), `system`, or `clock`, which only lets time pass. `journals answer` settles every errand.
+//! A line is `WHEN WHO VERB REST`. WHEN is `m:ss` or `h:mm:ss` since the start, or a delay such as `+30s` or
+//! `+5ms`. Timers that are due before a line fire first, each at its deadline. WHO is `customer`, `eve` or
+//! `adam` (agents), `sam` (a supervisor), `crm` (an integration), `system`, or `clock`, which only advances
+//! the time. `journals answer` confirms all pending reservation commands.
 
 mod render;
 
@@ -19,7 +20,7 @@ use crate::session::input::*;
 use crate::session::*;
 use crate::types::*;
 
-/// A session and its small world.
+/// A session with its configuration, queue state and clock.
 pub struct Play {
     pub session: Session,
     pub presence: Presence,
@@ -33,9 +34,9 @@ pub struct Play {
     pub waiting: u32,
     pub events: Vec<Event>,
     pub now: Time,
-    /// Where the start's events end.
+    /// The number of setup events, which transcripts omit.
     from: usize,
-    /// Refusals, answers and typing, which leave no event.
+    /// A log of what leaves no event: rejections, replies to agents' journals, and typing.
     pub said: String,
     customer: Option<PartyId>,
     inputs: u64,
@@ -62,7 +63,7 @@ pub fn service() -> Service {
     }
 }
 
-/// The center of all tests.
+/// The configuration of all tests.
 pub fn center(service: &Service, queue: &Queue) -> Center {
     let mut center = Center { version: 7, ..Center::default() };
     center.services.insert("chat".into(), service.clone());
@@ -86,17 +87,17 @@ pub fn center(service: &Service, queue: &Queue) -> Center {
     center
 }
 
-/// Where a script begins.
+/// The state in which a script starts.
 pub enum Start {
-    /// Nothing has happened.
+    /// The session does not exist yet.
     Unborn,
-    /// A customer waits in line.
+    /// A customer is queued.
     Waiting,
-    /// A customer, party 1, talks with eve, party 2; her journal has answered.
+    /// A customer (party 1) is chatting with eve (party 2), whose journal has confirmed the assignment.
     Served,
 }
 
-/// Plays a script and compares what happened after its start.
+/// Runs a script, and compares the events after the setup.
 #[track_caller]
 pub fn check(start: Start, script: &str, expected: &str) {
     let mut play = Play::at(start);
@@ -185,7 +186,7 @@ impl Play {
         Time(START + seconds * 1000)
     }
 
-    /// Lets time pass, with every wake-up at its time.
+    /// Advances the clock, and fires each timer at its deadline.
     pub fn pass(&mut self, until: Time) {
         for _ in 0..100 {
             let wake = self.session.next_wake(&self.presence, &self.rules());
@@ -245,7 +246,7 @@ impl Play {
         }
     }
 
-    /// Another owner reads the journal and knows of nobody.
+    /// Simulates a takeover: replays the journal, and loses all presence.
     pub fn take_over(&mut self) {
         self.session = replay(&self.events);
         self.presence = Presence::opened(self.now);
@@ -256,7 +257,7 @@ impl Play {
         let _ = writeln!(self.said, "{} {line}", stamp(self.now));
     }
 
-    /// People who join hold a stream open until the script says otherwise.
+    /// A party that joins stays connected until the script disconnects it.
     fn notice(&mut self, event: &Event) {
         if let EventKind::Joined(party) = &event.what {
             self.presence.connected(party.id, self.now);
@@ -353,7 +354,7 @@ impl Play {
         self.ask(by, Act::Join { role, nick, agent, audience, holder: None });
     }
 
-    /// Verbs that are no requests: connections, agents' journals.
+    /// The verbs that are not requests: connection changes, and messages from agents' journals.
     fn world(&mut self, who: &str, verb: &str, first: &str) {
         let agent = AgentId(who.into());
         let reservation = ReservationId(self.reservations);
@@ -382,7 +383,7 @@ impl Play {
         }
     }
 
-    /// Every agent's journal answers.
+    /// Confirms all pending reservation commands.
     pub fn answer(&mut self) {
         for effect in self.session.effects() {
             assert!(effect.after <= self.session.seq());
@@ -398,12 +399,12 @@ impl Play {
             .collect();
     }
 
-    /// Everything after the start, as nobody ever sees it. Flow steps and settled errands are left out.
+    /// The events after the setup, for every audience. Flow steps and `Settled` events are omitted.
     pub fn transcript(&self) -> String {
         self.events[self.from..].iter().filter(|event| !bookkeeping(event)).map(render).collect()
     }
 
-    /// What one of them sees.
+    /// The transcript as `who` sees it.
     pub fn view(&self, who: &str) -> String {
         let reader = self.session.reader(&self.by(who), who == "sam").expect("may read");
         self.events[self.from..]
@@ -414,7 +415,7 @@ impl Play {
     }
 }
 
-/// The state that these events make.
+/// Rebuilds a session from its events.
 pub fn replay(events: &[Event]) -> Session {
     let mut session = Session::new(SessionId([7; 16]));
     events.iter().for_each(|event| session.apply(event));

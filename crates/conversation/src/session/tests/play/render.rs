@@ -12,7 +12,7 @@ pub(super) fn stamp(at: Time) -> String {
     }
 }
 
-/// One event as a line; its position is left out, so that scripts stay readable when steps are added.
+/// One event as a line. Its seq is omitted, so that added flow steps do not change the expected lines.
 pub fn render(event: &Event) -> String {
     let by = match &event.by {
         Actor::Party(party) => format!("{}", party.0),

@@ -71,9 +71,9 @@ fn assert_serial(decisions: BTreeMap<u128, (u64, ContactId)>) {
 #[test]
 fn concurrent_identifications_under_a_takeover_equal_a_serial_replay() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b", "c"]).await;
+        let (fleet, _store, members) = fleet(&["a", "b", "c"]).await;
         let owner = fleet.owner(shard_of_directory(SHARDS)).unwrap();
-        let (lost, others): (Vec<_>, Vec<_>) = ships.iter().partition(|ship| ship.name == owner);
+        let (lost, others): (Vec<_>, Vec<_>) = members.iter().partition(|member| member.name == owner);
         let (done, others) = (&AtomicU64::new(0), &others);
         let callers = join_all((0..CALLERS).map(|caller| async move {
             let mut acknowledged = Vec::new();
@@ -87,7 +87,7 @@ fn concurrent_identifications_under_a_takeover_equal_a_serial_replay() {
             while done.load(SeqCst) < CALLERS {
                 tokio::task::yield_now().await;
             }
-            lost[0].strait().cut(true);
+            lost[0].store_link().cut(true);
             lost[0].cut(true);
             fleet.depose(&owner);
         };

@@ -65,10 +65,10 @@ fn check(id: SessionId, seqs: &[u64], calls: &[Call], records: &[DeliveryRecorde
 fn deliveries_survive_takeovers_in_order_and_every_duplicate_is_marked() {
     play(async {
         let receiver = Receiver::new();
-        let (fleet, store, mut ships) = fleet_with(&["a", "b", "c", "d"], receiver.clone()).await;
-        let entry = node(&ships[0], &store);
+        let (fleet, store, mut members) = fleet_with(&["a", "b", "c", "d"], receiver.clone()).await;
+        let entry = node(&members[0], &store);
         configure(&entry, &[CHANNEL, WEBHOOK].concat()).await;
-        join_all(ships.iter().map(|ship| ship.router.look_for_center())).await;
+        join_all(members.iter().map(|member| member.router.look_for_center())).await;
         let ids = join_all((0..CONVERSATIONS).map(|number| open_on_channel(&*entry.router, number))).await;
 
         // Every conversation has a request in flight when one owner crashes and another is evicted unawares.
@@ -79,12 +79,12 @@ fn deliveries_survive_takeovers_in_order_and_every_duplicate_is_marked() {
         };
         until("the first requests", async || in_flight() == ids.len()).await;
         let orphans = ids.iter().filter(|id| fleet.has("b", **id) || fleet.has("c", **id)).count();
-        ships[1].kill();
-        ships[2].cut(true);
+        members[1].kill();
+        members[2].cut(true);
         ["b", "c"].into_iter().for_each(|name| fleet.depose(name));
         receiver.hold(false);
         let late = join_all(ids.iter().map(|id| reply(&entry, *id, REPLIES / 2..REPLIES)));
-        let (late, ()) = join(late, ships[3].drain()).await;
+        let (late, ()) = join(late, members[3].drain()).await;
 
         let mut duplicates = 0;
         for ((id, early), late) in ids.iter().zip(early).zip(late) {

@@ -39,8 +39,8 @@ async fn resolve(node: &Node, id: SessionId, key: &str, resolved: FollowUpResolv
 #[test]
 fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b", "c", "d"]).await;
-        let [first, second] = [0, 1].map(|ship| node(&ships[ship], &store));
+        let (fleet, store, members) = fleet(&["a", "b", "c", "d"]).await;
+        let [first, second] = [0, 1].map(|member| node(&members[member], &store));
         let owned_by = |name| (0..1_000).map(session).filter(|id| fleet.has(name, *id)).take(4).collect();
         let owned: [Vec<SessionId>; 2] = ["c", "d"].map(owned_by);
         let mut open = BTreeSet::new();
@@ -52,7 +52,7 @@ fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
             open.insert(id);
         }
         // The owner may not have listed or archived the last conversation yet.
-        ships[3].kill();
+        members[3].kill();
         fleet.depose("d");
         lists(&second, &open).await;
 
@@ -68,7 +68,7 @@ fn a_follow_up_outlives_its_owners_and_is_resolved_once() {
         };
         let crash = async {
             until("a resolution", async || resolutions(owned[0][0]).await > 0).await;
-            ships[2].kill();
+            members[2].kill();
             fleet.depose("c");
         };
         join(races(), crash).await;

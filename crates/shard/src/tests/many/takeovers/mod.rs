@@ -1,4 +1,4 @@
-//! Owners that die, are cut off, hand over and drain while clients talk.
+//! Tests of owners that are killed, cut off or drained while clients send messages.
 
 mod contacts;
 mod deliveries;
@@ -16,14 +16,14 @@ const SESSIONS: u64 = 12;
 #[test]
 fn every_node_reaches_every_session() {
     play(async {
-        let (_fleet, store, ships) = fleet(&["a", "b", "c"]).await;
+        let (_fleet, store, members) = fleet(&["a", "b", "c"]).await;
         for number in 0..SESSIONS {
             let id = session(number);
-            let [first, second, third] = [0, 1, 2].map(|ship| node(&ships[ship], &store));
+            let [first, second, third] = [0, 1, 2].map(|member| node(&members[member], &store));
             accepted(&first.create(id).await);
-            let said = second.say(&super::life::customer(), id, ("m", None, "hello")).await;
+            let sent = second.say(&super::life::customer(), id, ("m", None, "hello")).await;
             let again = third.say(&super::life::customer(), id, ("m", None, "hello")).await;
-            let ((seq, repeated), (same, known)) = (accepted(&said), accepted(&again));
+            let ((seq, repeated), (same, known)) = (accepted(&sent), accepted(&again));
             assert_eq!((repeated, known, seq), (false, true, same), "once, whichever node is asked");
             assert_eq!(first.all(id).await, third.all(id).await);
         }
@@ -31,68 +31,68 @@ fn every_node_reaches_every_session() {
 }
 
 #[test]
-fn an_owner_that_dies_takes_nothing_with_it() {
+fn a_killed_owner_loses_no_acknowledged_message() {
     play(async {
-        let (fleet, store, mut ships) = fleet(&["a", "b", "c", "d"]).await;
+        let (fleet, store, mut members) = fleet(&["a", "b", "c", "d"]).await;
         let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
         for id in &sessions {
-            accepted(&node(&ships[0], &store).create(*id).await);
+            accepted(&node(&members[0], &store).create(*id).await);
         }
         let acked = Acked::default();
         let mut from = 0;
-        // Twice an owner dies while everybody talks; clients are on a node that lives.
+        // Two owners are killed in turn while clients send through a surviving node.
         for victim in ["d", "c"] {
             let talking = sessions
                 .iter()
-                .map(|id| talk((ships[0].router.clone(), store.clone()), *id, (from, 40), acked.clone()));
+                .map(|id| talk((members[0].router.clone(), store.clone()), *id, (from, 40), acked.clone()));
             let dying = async {
-                // In the middle of it.
+                // Wait until the sending is well under way.
                 while acked.0.lock().len() < usize::try_from(from * SESSIONS + 60).expect("few") {
                     tokio::task::yield_now().await;
                 }
-                ships.iter().find(|ship| ship.name == victim).expect("it lives").kill();
+                members.iter().find(|member| member.name == victim).expect("it lives").kill();
                 fleet.depose(victim);
             };
             join(join_all(talking), dying).await;
-            ships.retain(|ship| ship.name != victim);
+            members.retain(|member| member.name != victim);
             from += 40;
         }
-        acked.holds(&node(&ships[1], &store), &sessions).await;
+        acked.holds(&node(&members[1], &store), &sessions).await;
     });
 }
 
 #[test]
 fn an_owner_that_is_cut_off_acknowledges_nothing_that_is_lost() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
         let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
         for id in &sessions {
-            accepted(&node(&ships[0], &store).create(*id).await);
+            accepted(&node(&members[0], &store).create(*id).await);
         }
         let acked = Acked::default();
-        // Clients on both sides; the one that is cut off reaches the store all the while.
+        // Both nodes have clients. The one that is cut off can still reach the store.
         let cutting = async {
             acked.grows_by(200).await;
-            ships[1].cut(true);
+            members[1].cut(true);
             fleet.depose("b");
             fleet.until(|shares| shares.get("a") == Some(&16)).await;
             acked.grows_by(200).await;
-            ships[1].cut(false);
+            members[1].cut(false);
         };
-        talk_everywhere((&ships, &store), (&sessions, 60), &acked, cutting).await;
-        acked.holds(&node(&ships[0], &store), &sessions).await;
+        talk_everywhere((&members, &store), (&sessions, 60), &acked, cutting).await;
+        acked.holds(&node(&members[0], &store), &sessions).await;
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
-        assert!(!ships[1].gave_up(), "it joins again and goes on");
+        assert!(!members[1].gave_up(), "it joins again and goes on");
     });
 }
 
 #[test]
-fn a_node_comes_and_one_goes_and_nobody_notices() {
+fn a_join_and_a_drain_lose_no_message() {
     play(async {
-        let (fleet, store, mut ships) = fleet(&["a", "b", "c"]).await;
+        let (fleet, store, mut members) = fleet(&["a", "b", "c"]).await;
         let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
         for id in &sessions {
-            accepted(&node(&ships[0], &store).create(*id).await);
+            accepted(&node(&members[0], &store).create(*id).await);
         }
         let acked = Acked::default();
         let owners = || -> BTreeMap<u16, _> {
@@ -100,7 +100,7 @@ fn a_node_comes_and_one_goes_and_nobody_notices() {
         };
         let talking = sessions
             .iter()
-            .map(|id| talk((ships[0].router.clone(), store.clone()), *id, (0, 120), acked.clone()));
+            .map(|id| talk((members[0].router.clone(), store.clone()), *id, (0, 120), acked.clone()));
         let before = owners();
         let moving = async {
             let fourth = fleet.join("d").await;
@@ -110,25 +110,26 @@ fn a_node_comes_and_one_goes_and_nobody_notices() {
         let (_, fourth) = join(join_all(talking), moving).await;
         let moved = owners().iter().filter(|(shard, owner)| before.get(*shard) != Some(*owner)).count();
         assert!(moved <= 4, "only what the new node needs has moved: {moved}");
-        let mut leaving = ships.remove(1);
+        let mut leaving = members.remove(1);
         let talking = sessions
             .iter()
-            .map(|id| talk((ships[0].router.clone(), store.clone()), *id, (120, 120), acked.clone()));
+            .map(|id| talk((members[0].router.clone(), store.clone()), *id, (120, 120), acked.clone()));
         join(join_all(talking), leaving.drain()).await;
         fleet.until(|shares| !shares.contains_key("b") && even(shares)).await;
         acked.holds(&node(&fourth, &store), &sessions).await;
     });
 }
 
-/// Each ends the other's life by joining. Whoever has lost two short ones rests, or they would do nothing else.
+/// Each process evicts the other by joining. They back off after two short incarnations, or they would do
+/// nothing else.
 #[test]
-fn two_processes_of_one_name_leave_the_others_in_peace() {
+fn two_processes_with_the_same_name_back_off() {
     play(async {
-        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let _other = fleet.join("b").await;
         let before = fleet.lives();
-        ships[0].pass(2_000).await;
+        members[0].pass(2_000).await;
         let lives = fleet.lives() - before;
-        assert!((1..20).contains(&lives), "{lives} lives in two seconds");
+        assert!((1..20).contains(&lives), "{lives} incarnations in two seconds");
     });
 }

@@ -1,4 +1,4 @@
-//! Who reads page by page learns who speaks and who types, and counts as somebody who is there.
+//! Tests for clients that poll: pages name their authors and who is typing, and polling counts as presence.
 
 use super::life::{Clock, Node, accepted, customer, live, session, staff};
 use crate::api::{EventPage, PartyInfo};
@@ -17,7 +17,7 @@ fn named<'a>(page: &'a EventPage, nick: &str) -> Option<&'a PartyInfo> {
 }
 
 #[test]
-fn a_page_names_who_speaks_also_when_they_have_left() {
+fn a_page_names_its_authors_even_after_they_have_left() {
     let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
     let left = live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
@@ -30,12 +30,12 @@ fn a_page_names_who_speaks_also_when_they_have_left() {
         assert!(ann.role == Role::Agent && ann.is_here && ann.types, "{ann:?}");
         assert!(named(&before, "Cleo").unwrap().is_here);
         clock.advance(limits::TYPING_LASTS);
-        assert!(!named(&page(&node, id, before.next.0).await, "ann").unwrap().types, "nobody types for ever");
+        assert!(!named(&page(&node, id, before.next.0).await, "ann").unwrap().types, "typing expires");
         let typing = Act::Typing { on: true, preview: None };
         accepted(&node.ask(&staff("ann"), id, ("t", None, typing)).await);
         accepted(&node.say(&staff("ann"), id, ("a1", None, "Hello")).await);
-        assert!(!named(&page(&node, id, before.next.0).await, "ann").unwrap().types, "it was said");
-        // More than is kept in memory lies between her coming and her leaving.
+        assert!(!named(&page(&node, id, before.next.0).await, "ann").unwrap().types, "a message ends typing");
+        // Put more events between her joining and leaving than the owner keeps in memory.
         for at in 0..limits::RECENT_EVENTS {
             accepted(&node.say(&customer(), id, (&format!("c{at}"), None, "and")).await);
         }
@@ -52,7 +52,7 @@ fn a_page_names_who_speaks_also_when_they_have_left() {
 }
 
 #[test]
-fn who_reads_page_by_page_is_not_away() {
+fn a_polling_customer_is_not_away() {
     let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();

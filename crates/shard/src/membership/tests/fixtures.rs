@@ -24,7 +24,7 @@ use crate::wire::Answer as Read;
 use crate::{Many, NodeIdentity, Ports, start_many};
 
 /// An ownership log that applies proposals immediately, without Raft.
-pub struct Agreed {
+pub struct LocalLog {
     view: Mutex<Arc<View>>,
     changed: watch::Sender<u64>,
     /// While set, joins fail with an unknown outcome.
@@ -33,17 +33,17 @@ pub struct Agreed {
     pub alone: Mutex<bool>,
 }
 
-impl Agreed {
+impl LocalLog {
     pub fn new() -> Arc<Self> {
         let view = Mutex::new(Arc::new(View { map: Arc::new(Map::default()), applied: 0 }));
         let (changed, closed, alone) = (watch::channel(0).0, Mutex::new(false), Mutex::new(false));
         let agreed = Arc::new(Self { view, changed, closed, alone });
-        agreed.does(&Command::Found { generation: 1, shards: SHARDS });
+        agreed.apply_command(&Command::Found { generation: 1, shards: SHARDS });
         agreed
     }
 
     /// Applies a command. A rejection is returned as `Unchanged`.
-    pub fn does(&self, command: &Command) -> Answer {
+    pub fn apply_command(&self, command: &Command) -> Answer {
         let mut view = self.view.lock();
         let (mut map, applied) = ((*view.map).clone(), view.applied + 1);
         let answer = apply(&mut map, command, applied).unwrap_or(Answer::Unchanged);
@@ -84,7 +84,7 @@ impl Agreed {
     }
 }
 
-impl OwnershipLog for Agreed {
+impl OwnershipLog for LocalLog {
     fn view(&self) -> Arc<View> {
         self.view.lock().clone()
     }
@@ -96,7 +96,7 @@ impl OwnershipLog for Agreed {
     fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>> {
         let answer = match command {
             Command::Join(_) if *self.closed.lock() => Err(ProposalUnknown("closed".into())),
-            command => Ok(self.does(&command)),
+            command => Ok(self.apply_command(&command)),
         };
         Box::pin(std::future::ready(answer))
     }
@@ -107,9 +107,9 @@ impl OwnershipLog for Agreed {
 }
 
 /// Peers that are all unreachable.
-struct Nobody;
+struct NoPeers;
 
-impl Peers for Nobody {
+impl Peers for NoPeers {
     fn call(&self, _: &str, _: Method, _: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
         Box::pin(std::future::ready(Err(Lost)))
     }
@@ -138,9 +138,9 @@ impl Slow {
 }
 
 /// Adapts `Slow` to `Peers`.
-struct Slowly(Arc<Slow>);
+struct SlowPeers(Arc<Slow>);
 
-impl Peers for Slowly {
+impl Peers for SlowPeers {
     fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
         let Ok(Request::Recovered { .. }) = Request::decode(&body) else {
             return Box::pin(std::future::ready(Err(Lost)));
@@ -177,23 +177,23 @@ pub struct Node {
 }
 
 /// Starts a node; it joins in the background.
-pub async fn node(name: &str, ownership_log: &Arc<Agreed>, store: &Arc<Embedded>) -> Node {
-    node_by(name, ownership_log, store, Arc::new(Nobody)).await
+pub async fn node(name: &str, ownership_log: &Arc<LocalLog>, store: &Arc<Embedded>) -> Node {
+    node_by(name, ownership_log, store, Arc::new(NoPeers)).await
 }
 
 /// Starts a node whose handovers wait for `slow`.
 pub async fn slow_node(
     name: &str,
-    ownership_log: &Arc<Agreed>,
+    ownership_log: &Arc<LocalLog>,
     store: &Arc<Embedded>,
     slow: &Arc<Slow>,
 ) -> Node {
-    node_by(name, ownership_log, store, Arc::new(Slowly(slow.clone()))).await
+    node_by(name, ownership_log, store, Arc::new(SlowPeers(slow.clone()))).await
 }
 
 async fn node_by(
     name: &str,
-    ownership_log: &Arc<Agreed>,
+    ownership_log: &Arc<LocalLog>,
     store: &Arc<Embedded>,
     peers: Arc<dyn Peers>,
 ) -> Node {

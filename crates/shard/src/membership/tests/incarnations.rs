@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use holdfast_ownership::{Command, Reason, State};
 
-use super::ground::{Agreed, Node, Slow, node, slow_node, store};
+use super::fixtures::{LocalLog, Node, Slow, node, slow_node, store};
 use crate::api::place;
 use crate::limits::{self, HANDED_OVER_AT_ONCE};
 use crate::takeovers::{SeenTakeover, What};
@@ -13,11 +13,11 @@ use crate::tests::life::{self, SHARDS, accepted, live, session};
 use crate::types::SessionId;
 
 /// Two nodes with half of the shards each.
-async fn two(ownership_log: &Arc<Agreed>) -> (Node, Node) {
+async fn two(ownership_log: &Arc<LocalLog>) -> (Node, Node) {
     let store = store();
     let one = node("one", ownership_log, &store).await;
     let owns = |name: &'static str, count: u16| {
-        move |ownership_log: &Agreed| ownership_log.shards(name).len() == usize::from(count)
+        move |ownership_log: &LocalLog| ownership_log.shards(name).len() == usize::from(count)
     };
     ownership_log.until("node one owns all shards", owns("one", SHARDS)).await;
     let two = node("two", ownership_log, &store).await;
@@ -26,13 +26,13 @@ async fn two(ownership_log: &Arc<Agreed>) -> (Node, Node) {
 }
 
 /// Creates a session in each shard that a node owns.
-async fn create_everywhere(node: &Node, ownership_log: &Agreed, name: &str) {
-    let there = |shard: &holdfast_ownership::Shard| -> SessionId {
+async fn create_everywhere(node: &Node, ownership_log: &LocalLog, name: &str) {
+    let session_in = |shard: &holdfast_ownership::Shard| -> SessionId {
         let all = (1..10_000).map(session);
         let mut here = all.filter(|id| place::shard_of_session(*id, SHARDS) == shard.0);
         here.next().expect("some session id should map to this shard")
     };
-    for id in ownership_log.shards(name).iter().map(there) {
+    for id in ownership_log.shards(name).iter().map(session_in) {
         let asked = crate::session::input::ActRequest {
             by: life::customer().by,
             id: crate::types::MessageId("create".into()),
@@ -46,7 +46,7 @@ async fn create_everywhere(node: &Node, ownership_log: &Agreed, name: &str) {
 /// Polls the takeover log for a matching entry.
 async fn until(node: &Node, what: &str, is_so: impl Fn(&SeenTakeover) -> bool) -> SeenTakeover {
     let runtime = crate::runtime::Real::start();
-    let looking = async {
+    let polling = async {
         loop {
             if let Some(entry) = node.takeover_log.entries().into_iter().find(&is_so) {
                 return entry;
@@ -54,34 +54,34 @@ async fn until(node: &Node, what: &str, is_so: impl Fn(&SeenTakeover) -> bool) -
             runtime.sleep(Duration::from_millis(5)).await;
         }
     };
-    let found = tokio::time::timeout(Duration::from_secs(10), looking).await;
+    let found = tokio::time::timeout(Duration::from_secs(10), polling).await;
     found.unwrap_or_else(|_| panic!("timed out waiting until {what}; {:?}", node.takeover_log.entries()))
 }
 
 #[test]
 fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
     live(async {
-        let ownership_log = Agreed::new();
+        let ownership_log = LocalLog::new();
         let (one, two) = two(&ownership_log).await;
-        let (aside, _) = ownership_log.life("one").expect("the node should have joined");
-        ownership_log.does(&Command::Drain { incarnation: aside });
+        let (drained, _) = ownership_log.life("one").expect("the node should have joined");
+        ownership_log.apply_command(&Command::Drain { incarnation: drained });
         ownership_log.until("one is drained", |ownership_log| ownership_log.shards("one").is_empty()).await;
         assert_eq!(
             ownership_log.life("one"),
-            Some((aside, State::Draining)),
+            Some((drained, State::Draining)),
             "the drained node remains a member"
         );
         create_everywhere(&two, &ownership_log, "two").await;
         let entry = until(&two, "the hand-over is acknowledged", |entry| {
-            entry.what == What::HandOver && entry.life == aside && entry.phases.acknowledged.is_some()
+            entry.what == What::HandOver && entry.life == drained && entry.phases.acknowledged.is_some()
         });
         let entry = entry.await;
         assert!(entry.gained >= 1 && entry.phases.read.is_some(), "{entry:?}");
 
-        ownership_log.does(&Command::Depose { incarnation: aside, reason: Reason::Operator });
-        let back = |ownership_log: &Agreed| {
+        ownership_log.apply_command(&Command::Depose { incarnation: drained, reason: Reason::Operator });
+        let back = |ownership_log: &LocalLog| {
             let life = ownership_log.life("one");
-            life.is_some_and(|(life, state)| life != aside && state == State::Up)
+            life.is_some_and(|(life, state)| life != drained && state == State::Up)
                 && ownership_log.shards("one").len() == usize::from(SHARDS / 2)
         };
         ownership_log.until("node one owns half of the shards again", back).await;
@@ -92,16 +92,16 @@ fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
 #[test]
 fn handovers_wait_for_the_next_owner_to_read_its_journals() {
     live(async {
-        let (ownership_log, store, slow) = (Agreed::new(), store(), Slow::new());
+        let (ownership_log, store, slow) = (LocalLog::new(), store(), Slow::new());
         let _one = slow_node("one", &ownership_log, &store, &slow).await;
         let all = |name: &'static str, count: usize| {
-            move |ownership_log: &Agreed| ownership_log.shards(name).len() == count
+            move |ownership_log: &LocalLog| ownership_log.shards(name).len() == count
         };
         ownership_log.until("node one owns all shards", all("one", usize::from(SHARDS))).await;
         let _two = node("two", &ownership_log, &store).await;
         ownership_log.until("node two owns the first shards", all("two", HANDED_OVER_AT_ONCE)).await;
-        let (aside, _) = ownership_log.life("one").expect("the node should have joined");
-        ownership_log.does(&Command::Drain { incarnation: aside });
+        let (drained, _) = ownership_log.life("one").expect("the node should have joined");
+        ownership_log.apply_command(&Command::Drain { incarnation: drained });
         slow.open();
         ownership_log.until("node two owns all shards", all("two", usize::from(SHARDS))).await;
         assert_eq!(slow.waiting.lock().1, HANDED_OVER_AT_ONCE);
@@ -111,12 +111,12 @@ fn handovers_wait_for_the_next_owner_to_read_its_journals() {
 #[test]
 fn a_drained_node_can_still_be_stopped() {
     live(async {
-        let ownership_log = Agreed::new();
+        let ownership_log = LocalLog::new();
         let (one, _two) = two(&ownership_log).await;
-        let (aside, _) = ownership_log.life("one").expect("the node should have joined");
-        ownership_log.does(&Command::Drain { incarnation: aside });
+        let (drained, _) = ownership_log.life("one").expect("the node should have joined");
+        ownership_log.apply_command(&Command::Drain { incarnation: drained });
         one.many.stop(Duration::from_secs(10)).await;
-        let ended = |ownership_log: &Agreed| ownership_log.life("one") == Some((aside, State::Gone));
+        let ended = |ownership_log: &LocalLog| ownership_log.life("one") == Some((drained, State::Gone));
         ownership_log.until("the incarnation is evicted and fenced", ended).await;
         assert_eq!(ownership_log.shards("two").len(), usize::from(SHARDS));
     });
@@ -125,12 +125,12 @@ fn a_drained_node_can_still_be_stopped() {
 #[test]
 fn a_takeover_is_logged_from_detection_to_acknowledgement() {
     live(async {
-        let ownership_log = Agreed::new();
+        let ownership_log = LocalLog::new();
         let (_one, two) = two(&ownership_log).await;
         let (lost, _) = ownership_log.life("one").expect("the node should have joined");
         *ownership_log.closed.lock() = true;
         two.takeover_log.found(lost);
-        ownership_log.does(&Command::Depose { incarnation: lost, reason: Reason::Silent });
+        ownership_log.apply_command(&Command::Depose { incarnation: lost, reason: Reason::Silent });
         let of = move |entry: &SeenTakeover| entry.what == What::Takeover && entry.life == lost;
         until(&two, "all journals are read", |entry| of(entry) && entry.phases.read.is_some()).await;
         create_everywhere(&two, &ownership_log, "two").await;
@@ -147,16 +147,16 @@ fn a_takeover_is_logged_from_detection_to_acknowledgement() {
 #[test]
 fn an_evicted_node_without_peers_is_isolated_immediately() {
     live(async {
-        let ownership_log = Agreed::new();
+        let ownership_log = LocalLog::new();
         let (one, _two) = two(&ownership_log).await;
         let (lost, _) = ownership_log.life("one").expect("the node should have joined");
         (*ownership_log.closed.lock(), *ownership_log.alone.lock()) = (true, true);
-        ownership_log.does(&Command::Depose { incarnation: lost, reason: Reason::Silent });
+        ownership_log.apply_command(&Command::Depose { incarnation: lost, reason: Reason::Silent });
         let mut isolated = one.many.isolated.clone();
         // Shorter than the grace period of a node that still reaches its peers.
         let soon = Duration::from_millis(limits::ADRIFT_AFTER * 3 / 4);
-        let told = tokio::time::timeout(soon, isolated.wait_for(|isolated| *isolated)).await;
-        assert!(told.is_ok_and(|told| told.is_ok()));
+        let notified = tokio::time::timeout(soon, isolated.wait_for(|isolated| *isolated)).await;
+        assert!(notified.is_ok_and(|notified| notified.is_ok()));
         *ownership_log.closed.lock() = false;
         assert!(isolated.wait_for(|isolated| !isolated).await.is_ok(), "rejoining should end the isolation");
     });

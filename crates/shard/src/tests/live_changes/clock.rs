@@ -1,4 +1,5 @@
-//! Somebody sets the clock, or it was wrong when the node began: nobody is thrown out, no offer ends early or late, and no time runs backward.
+//! Tests of a wall clock that jumps, or was wrong at startup. No party is removed, offers keep their
+//! duration, and event times never decrease.
 
 use std::time::Duration;
 
@@ -10,7 +11,7 @@ use crate::types::{AgentId, MessageId, SessionId};
 
 const HOUR: i64 = 3_600_000;
 
-/// How long an offer lasts here.
+/// The offer timeout in these tests.
 const OFFER: Duration = Duration::from_secs(1);
 
 async fn node(disk: &Disk, clock: &std::sync::Arc<Clock>) -> Node {
@@ -28,11 +29,11 @@ async fn waits_for(node: &Node, id: SessionId, what: impl Fn(&Event) -> bool) {
             tokio::task::yield_now().await;
         }
     };
-    assert!(tokio::time::timeout(OFFER * 5, so).await.is_ok(), "it does not come");
+    assert!(tokio::time::timeout(OFFER * 5, so).await.is_ok(), "the event did not arrive");
 }
 
-/// Nobody has left, and no time has run backward.
-async fn all_are_there(node: &Node, id: SessionId) {
+/// Asserts that no absence or idle timer has fired, and that event times are in order.
+async fn assert_undisturbed(node: &Node, id: SessionId) {
     let events = node.all(id).await.unwrap();
     assert!(events.is_sorted_by_key(|event| event.at), "time ran backward");
     let gone = |event: &&std::sync::Arc<Event>| {
@@ -47,7 +48,7 @@ async fn all_are_there(node: &Node, id: SessionId) {
     assert!(events.iter().find(gone).is_none(), "{events:?}");
 }
 
-async fn is_set(by: i64) {
+async fn jump_clock(by: i64) {
     let (clock, disk) = (Clock::new(), Disk::new());
     let node = node(&disk, &clock).await;
     let (talks, waits) = (session(1), session(2));
@@ -57,13 +58,13 @@ async fn is_set(by: i64) {
     node.router.ask_agent(AgentId("ann".into()), MessageId("busy".into()), busy).await.unwrap();
     accepted(&node.create(waits).await);
     clock.set(by);
-    // Not long enough to be away.
+    // Too short for a party to count as away.
     clock.advance(10_000);
     accepted(&node.say(&staff("ann"), talks, ("a", None, "here I am")).await);
     accepted(&node.say(&customer(), talks, ("c", None, "so am I")).await);
-    all_are_there(&node, talks).await;
-    all_are_there(&node, waits).await;
-    // An offer that is made now lasts as long as any other.
+    assert_undisturbed(&node, talks).await;
+    assert_undisturbed(&node, waits).await;
+    // An offer after the jump has the normal duration.
     node.router
         .ask_agent(
             AgentId("ben".into()),
@@ -88,18 +89,18 @@ async fn is_set(by: i64) {
 }
 
 #[test]
-fn a_clock_that_is_set_forward_throws_nobody_out() {
-    live(is_set(HOUR));
+fn a_forward_clock_jump_removes_no_party() {
+    live(jump_clock(HOUR));
 }
 
 #[test]
-fn a_clock_that_is_set_back_stops_nothing() {
-    live(is_set(-HOUR));
+fn a_backward_clock_jump_delays_no_timer() {
+    live(jump_clock(-HOUR));
 }
 
-/// A machine begins with a clock that is ahead, and is started again when it is right.
+/// A node starts with a clock that is ahead, and restarts after it was corrected.
 #[test]
-fn what_began_with_a_clock_that_was_ahead_goes_on_at_its_pace() {
+fn timers_keep_running_in_a_session_created_under_a_fast_clock() {
     let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
     clock.set(HOUR);
     let before = live(async {
@@ -125,13 +126,13 @@ fn what_began_with_a_clock_that_was_ahead_goes_on_at_its_pace() {
         let new = session(2);
         accepted(&node.create(new).await);
         let began = node.all(new).await.unwrap()[0].at;
-        assert!(began < before, "who begins now begins at the right time");
+        assert!(began < before, "a new session uses the corrected time");
     });
 }
 
-/// A clock that was behind is set right: with the next thing that is said, a conversation has the true time, too.
+/// When a slow clock is corrected, a conversation adopts the correct time with its next message.
 #[test]
-fn a_conversation_comes_to_the_true_time_with_the_next_words() {
+fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
     live(async {
         let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
         clock.set(-HOUR);
@@ -146,7 +147,7 @@ fn a_conversation_comes_to_the_true_time_with_the_next_words() {
         let (first, last) = (events[0].at, events.last().unwrap().at);
         assert!(last.since(first) >= 3_600_000, "{} ms", last.since(first));
         clock.advance(10_000);
-        all_are_there(&node, id).await;
+        assert_undisturbed(&node, id).await;
     });
 }
 
@@ -165,6 +166,6 @@ fn a_corrected_clock_does_not_remove_an_agent_who_has_yet_to_reply() {
         let events = node.all(id).await.unwrap();
         assert!(events.last().unwrap().at.since(events[0].at) < 600_000, "{events:?}");
         accepted(&node.say(&staff("ann"), id, ("a", None, "hello")).await);
-        all_are_there(&node, id).await;
+        assert_undisturbed(&node, id).await;
     });
 }

@@ -1,4 +1,5 @@
-//! What is said first after a takeover: it travels behind the claim, and nothing is answered before that is stored.
+//! The first write after a takeover is sent right behind the claim, and nothing is acknowledged before the
+//! claim is stored.
 
 use std::time::Duration;
 
@@ -9,43 +10,43 @@ use super::super::life::{accepted, customer, session};
 use super::{fleet, node, play};
 
 #[test]
-fn what_is_said_first_travels_with_the_take_and_is_answered_after_it() {
+fn the_first_write_is_sent_with_the_claim_and_acknowledged_after_it() {
     play(async {
-        let (fleet, store, ships) = fleet(&["a", "b"]).await;
-        let owner = node(&ships[0], &store);
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        let owner = node(&members[0], &store);
         let lost: Vec<_> = (0..64).map(session).filter(|id| fleet.has("b", *id)).take(2).collect();
         let [silent, other] = lost[..] else { panic!("b owns some of them") };
         for id in [silent, other] {
             accepted(&owner.create(id).await);
             accepted(&owner.say(&customer(), id, ("m", None, "hello")).await);
         }
-        let strait = ships[0].strait();
-        strait.hold_answers(Some(silent));
-        ships[1].kill();
+        let store_link = members[0].store_link();
+        store_link.hold_responses(Some(silent));
+        members[1].kill();
         fleet.depose("b");
-        // A repeat needs nothing but the claim; the new word is written before that is answered.
+        // The duplicate needs only the claim. The new message is written before the claim is confirmed.
         let by = customer();
         let repeat = owner.say(&by, silent, ("m", None, "hello")).boxed_local();
         let new = owner.say(&by, silent, ("n", None, "still here")).boxed_local();
         let asking = select(repeat, new);
         let looking = async {
-            let both = tokio::time::timeout(Duration::from_secs(5), strait.unanswered(2)).await;
-            both.expect("the word waits for the take to be answered");
-            // Whoever else is answered has had looks that began after that.
+            let both = tokio::time::timeout(Duration::from_secs(5), store_link.unanswered(2)).await;
+            both.expect("the message is written without waiting for the claim");
+            // These acknowledgements prove that later fence checks have completed.
             for id in ["n", "o", "p"] {
                 accepted(&owner.say(&by, other, (id, None, "hello")).await);
             }
         };
         let asking = match select(asking, looking.boxed_local()).await {
-            Either::Left(_) => panic!("one was answered before the take was stored"),
+            Either::Left(_) => panic!("a request was answered before the claim was stored"),
             Either::Right(((), asking)) => asking,
         };
-        strait.hold_answers(None);
+        store_link.hold_responses(None);
         let (repeat, new) = match asking.await {
             Either::Left((repeat, new)) => (repeat, new.await),
             Either::Right((new, repeat)) => (repeat.await, new),
         };
-        assert!(accepted(&repeat).1, "it was known");
+        assert!(accepted(&repeat).1, "it is a duplicate");
         assert!(!accepted(&new).1, "it was new");
     });
 }

@@ -1,4 +1,4 @@
-//! Another configuration is applied while people are at work: it reaches them at once, without a sign-in or a new conversation.
+//! Tests that a new configuration applies immediately to signed-in agents and open conversations.
 
 use std::time::Duration;
 
@@ -9,50 +9,50 @@ use crate::session::input::Act;
 use crate::store::rows::embedded::disk::Disk;
 use crate::types::{AgentId, MessageId, SessionId};
 
-/// How soon it reaches everybody.
+/// The time within which a change must apply.
 const SOON: Duration = Duration::from_secs(1);
 
-/// Waits until something is so, not longer than it may take.
+/// Waits up to [`SOON`] for a condition.
 async fn soon(mut is_so: impl AsyncFnMut() -> bool) {
     let so = async {
         while !is_so().await {
             tokio::task::yield_now().await;
         }
     };
-    assert!(tokio::time::timeout(SOON, so).await.is_ok(), "it did not come to that within a second");
+    assert!(tokio::time::timeout(SOON, so).await.is_ok(), "the change did not apply within a second");
 }
 
 async fn apply(node: &Node, change: impl FnOnce(String) -> String) {
     let version = node.router.center().version;
     let text = change(center());
-    node.router.apply_center(version, text).await.expect("it is in force");
+    node.router.apply_center(version, text).await.expect("the configuration is applied");
 }
 
 async fn has(node: &Node, id: SessionId, what: impl Fn(&Event) -> bool) -> bool {
     node.all(id).await.unwrap().iter().any(|event| what(event))
 }
 
-/// The agents' queue is another one, and so is the service's.
+/// Adds the queue `billing`, and a service that uses it.
 fn with_billing(text: String) -> String {
     text + "[queue.billing]\nunit = \"demo\"\npriority = 4\n[service.bills]\nunit = \"demo\"\nqueue = \"billing\"\n"
 }
 
 #[test]
-fn an_agent_at_work_has_the_new_capacity_and_queues() {
+fn a_signed_in_agent_gets_the_new_capacity_and_queues() {
     live(async {
         let node = Node::start(&Disk::new(), &Clock::new()).await.unwrap();
         accepted(&node.create(session(1)).await);
         node.serve("ann", session(1)).await;
         apply(&node, |text| {
             let ann = "[agent.ann]\nnick = \"ann\"\nunits = [\"demo\"]\nroles = [\"agent\"]\nqueues = [";
-            let (before, after) = text.split_once(ann).expect("she is there");
+            let (before, after) = text.split_once(ann).expect("ann is configured");
             let after =
                 after.replacen("\"support\"", "\"billing\"", 1).replacen("capacity = 2", "capacity = 5", 1);
             with_billing(format!("{before}{ann}{after}"))
         })
         .await;
         soon(async || node.agent("ann").await.capacity == 5).await;
-        assert_eq!(node.agent("ann").await.held.len(), 1, "what she is busy with is hers to finish");
+        assert_eq!(node.agent("ann").await.held.len(), 1, "she keeps her current chat");
         accepted(&node.create(session(2)).await);
         apply(&node, |text| with_billing(text).replace("queue = \"support\"", "queue = \"billing\"")).await;
         let billing =
@@ -62,7 +62,7 @@ fn an_agent_at_work_has_the_new_capacity_and_queues() {
 }
 
 #[test]
-fn who_signs_out_or_is_taken_out_hands_on_their_conversation() {
+fn sign_out_or_removal_requeues_at_the_original_position() {
     live(async {
         let node = Node::start(&Disk::new(), &Clock::new()).await.unwrap();
         let id = session(1);
@@ -82,13 +82,13 @@ fn who_signs_out_or_is_taken_out_hands_on_their_conversation() {
         let since: Vec<_> = since.collect();
         assert!(
             since.len() == 3 && since.iter().all(|at| *at == since[0]),
-            "the place in line is the old one: {since:?}"
+            "the queue position is kept: {since:?}"
         );
     });
 }
 
 #[test]
-fn a_conversation_lives_by_the_new_timers_texts_and_codes() {
+fn an_open_conversation_uses_the_new_timers_texts_and_codes() {
     live(async {
         let node = Node::start(&Disk::new(), &Clock::new()).await.unwrap();
         let id = session(1);
@@ -106,9 +106,9 @@ fn a_conversation_lives_by_the_new_timers_texts_and_codes() {
             |event: &Event| matches!(&event.what, EventKind::Notice(Notice::Nick(nick)) if nick == "Anna");
         soon(async || has(&node, id, is_named).await).await;
         let says = |event: &Event| matches!(&event.what, EventKind::Message { text, .. } if text == "Hello?");
-        tokio::time::timeout(SOON * 3, async { soon_or_later(&node, id, says).await })
+        tokio::time::timeout(SOON * 3, async { until_event(&node, id, says).await })
             .await
-            .expect("the new silence");
+            .expect("the new idle timer fires");
         let file = |code: &str| Act::Disposition { code: code.into() };
         assert!(node.ask(&staff("ann"), id, ("f1", None, file("odd"))).await.is_err());
         accepted(&node.ask(&auditor(), id, ("f2", None, file("sold"))).await);
@@ -116,7 +116,7 @@ fn a_conversation_lives_by_the_new_timers_texts_and_codes() {
     });
 }
 
-async fn soon_or_later(node: &Node, id: SessionId, what: impl Fn(&Event) -> bool) {
+async fn until_event(node: &Node, id: SessionId, what: impl Fn(&Event) -> bool) {
     while !has(node, id, &what).await {
         tokio::task::yield_now().await;
     }

@@ -1,0 +1,252 @@
+//! Tests of recovery after a takeover. Journals with a request are read immediately, and the others wait for
+//! permits that all shards share.
+
+use std::pin::pin;
+use std::time::Duration;
+
+use futures_util::future::{join, join_all, select};
+
+use super::super::life::{Node, accepted, customer, session};
+use super::fleet::SHARDS;
+use super::{fleet, node, play};
+use crate::api::place::{shard_of_agent, shard_of_session};
+use crate::api::{Delivery, Mailbox};
+use crate::limits;
+use crate::session::input::{Act, ActRequest};
+use crate::types::{AgentId, Audience, MessageId, Seq, SessionId};
+
+const SESSIONS: u64 = 192;
+/// The number of recovery permits on a busy node with two processors.
+const PERMITS: usize = 2 * limits::RECOVERIES;
+
+/// Runs `what` while a client keeps sending, because a node with traffic has few recovery permits.
+async fn with_traffic(owner: &Node, id: SessionId, what: impl Future<Output = ()>) {
+    // With `after`, the owner need not search earlier events for a duplicate.
+    let say = async |after: Option<u64>| {
+        let name = format!("t{after:?}");
+        accepted(&owner.say(&customer(), id, (&name, after, "hello")).await).0
+    };
+    let mut last = say(None).await;
+    let talking = async {
+        loop {
+            last = say(Some(last)).await;
+        }
+    };
+    select(pin!(what), pin!(talking)).await;
+}
+
+/// One connection both subscribes and sends to sessions that another node owns.
+#[test]
+fn a_send_does_not_wait_for_the_same_connections_subscriptions() {
+    play(async {
+        let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
+        let sessions: Vec<_> = (0..3 * SESSIONS).map(session).collect();
+        for id in &sessions {
+            accepted(&node(&members[0], &store).create(*id).await);
+        }
+        let own = sessions.iter().copied().find(|id| fleet.has("b", *id)).expect("b has some");
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("c", *id)).collect();
+        let store_link = members[1].store_link();
+        store_link.hold_openings(true);
+        members[2].kill();
+        let owner = node(&members[1], &store);
+        with_traffic(&owner, own, async {
+            fleet.depose("c");
+        })
+        .await;
+        let taken: Vec<_> = lost.into_iter().filter(|id| fleet.has("b", *id)).collect();
+        assert!(taken.len() > PERMITS + 1, "{} sessions of c are not enough", taken.len());
+        let (mailbox, mut inbox) = Mailbox::open(1024);
+        let attach = |id: &SessionId| members[0].router.attach(customer(), *id, Seq(0), mailbox.clone());
+        let following = join_all(taken.iter().map(attach));
+        let sending = async {
+            store_link.held(PERMITS).await;
+            let asked =
+                taken.iter().copied().find(|id| !store_link.holds(*id)).expect("not all have a permit");
+            let act = Act::say("hello", Audience::All);
+            let ask = ActRequest { by: customer().by, id: MessageId("m".into()), after: None, act };
+            members[0].router.submit(customer(), asked, ask, (mailbox.clone(), 7));
+            store_link.until_held(asked).await;
+            store_link.hold_openings(false);
+        };
+        // The traffic ends with the hold, or it would throttle recovery until the followers time out.
+        let (attached, ()) = join(following, with_traffic(&owner, own, sending)).await;
+        assert!(attached.iter().all(Result::is_ok), "every subscriber attaches: {attached:?}");
+        loop {
+            if let Delivery::Answer { tag, result } = inbox.recv().await.expect("the mailbox is open") {
+                break assert!(tag == 7 && result.is_ok(), "{tag}: {result:?}");
+            }
+        }
+    });
+}
+
+#[test]
+fn a_request_does_not_wait_for_background_recovery() {
+    play(async {
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
+        for id in &sessions {
+            accepted(&node(&members[0], &store).create(*id).await);
+        }
+        let own = sessions.iter().copied().find(|id| fleet.has("a", *id)).expect("a has some");
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
+        assert!(lost.len() > PERMITS + 1, "{} sessions of b are not enough", lost.len());
+        let store_link = members[0].store_link();
+        store_link.hold_openings(true);
+        members[1].kill();
+        with_traffic(&node(&members[0], &store), own, async {
+            fleet.depose("b");
+            store_link.held(PERMITS).await;
+            // Many journals wait for a permit, but one with a request does not.
+            let asked = lost.into_iter().find(|id| !store_link.holds(*id)).expect("not all have a permit");
+            let owner = node(&members[0], &store);
+            let sending = async { owner.say(&customer(), asked, ("m", None, "hello")).await };
+            let opening = async {
+                store_link.until_held(asked).await;
+                store_link.hold_openings(false);
+            };
+            let (sent, ()) = join(sending, opening).await;
+            accepted(&sent);
+            assert!(store_link.most() < limits::RECOVERIES_UNASKED, "the others waited for permits");
+        })
+        .await;
+    });
+}
+
+#[test]
+fn recovery_concurrency_grows_with_store_latency() {
+    play(async {
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        for id in (0..2 * SESSIONS).map(session) {
+            accepted(&node(&members[0], &store).create(id).await);
+        }
+        let store_link = members[0].store_link();
+        store_link.delay_openings(30);
+        members[1].kill();
+        fleet.depose("b");
+        while store_link.most() < 4 * PERMITS {
+            tokio::task::yield_now().await;
+        }
+    });
+}
+
+#[test]
+fn a_sender_does_not_wait_for_subscribers() {
+    play(async {
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
+        for id in &sessions {
+            accepted(&node(&members[0], &store).create(*id).await);
+        }
+        let own = sessions.iter().copied().find(|id| fleet.has("a", *id)).expect("a has some");
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
+        let store_link = members[0].store_link();
+        store_link.hold_openings(true);
+        members[1].kill();
+        with_traffic(&node(&members[0], &store), own, async {
+            fleet.depose("b");
+            // All subscribers reconnect at once.
+            let (mailbox, _inbox) = Mailbox::open(1024);
+            let attach = |id: &SessionId| members[0].router.attach(customer(), *id, Seq(0), mailbox.clone());
+            let listening = join_all(lost.iter().map(attach));
+            let asking = async {
+                store_link.held(PERMITS).await;
+                let asked =
+                    lost.iter().copied().find(|id| !store_link.holds(*id)).expect("not all have a permit");
+                let owner = node(&members[0], &store);
+                let sending = async { owner.say(&customer(), asked, ("m", None, "hello")).await };
+                let opening = async {
+                    store_link.until_held(asked).await;
+                    store_link.hold_openings(false);
+                };
+                accepted(&join(sending, opening).await.0);
+            };
+            let (attached, ()) = join(listening, asking).await;
+            assert!(attached.iter().all(Result::is_ok), "every subscriber attaches: {attached:?}");
+            assert!(store_link.most() < limits::RECOVERIES_UNASKED, "subscribers waited for permits");
+        })
+        .await;
+    });
+}
+
+#[test]
+fn reconnecting_desks_do_not_read_their_journals_ahead_of_a_sender() {
+    play(async {
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
+        for id in &sessions {
+            accepted(&node(&members[0], &store).create(*id).await);
+        }
+        let own = sessions.iter().copied().find(|id| fleet.has("a", *id)).expect("a has some");
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
+        let store_link = members[0].store_link();
+        store_link.hold_openings(true);
+        members[1].kill();
+        with_traffic(&node(&members[0], &store), own, async {
+            fleet.depose("b");
+            store_link.held(PERMITS).await;
+            let asked = lost.into_iter().find(|id| !store_link.holds(*id)).expect("not all have a permit");
+            // The agents share its shard, which is therefore still recovering.
+            let agents = (0..10_000).map(|number| AgentId(format!("desk-{number}")));
+            let agents =
+                agents.filter(|agent| shard_of_agent(agent, SHARDS) == shard_of_session(asked, SHARDS));
+            let summaries = join_all(agents.take(30).map(|agent| members[0].router.agent(agent)));
+            let (owner, who) = (node(&members[0], &store), customer());
+            let opening = async {
+                store_link.until_held(asked).await;
+                members[0].pass(50).await;
+                let reads = store_link.most();
+                store_link.hold_openings(false);
+                reads
+            };
+            let sending = join(owner.say(&who, asked, ("m", None, "hello")), opening);
+            let (summaries, (sent, reads)) = join(summaries, sending).await;
+            accepted(&sent);
+            assert!(summaries.iter().all(Result::is_ok), "{summaries:?}");
+            assert!(reads < summaries.len(), "{reads} journals were read at once");
+        })
+        .await;
+    });
+}
+
+#[test]
+fn retries_after_an_overload_have_limited_concurrency() {
+    play(async {
+        let (fleet, store, members) = fleet(&["a", "b"]).await;
+        let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
+        for id in &sessions {
+            accepted(&node(&members[0], &store).create(*id).await);
+        }
+        let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
+        let capacity = limits::READ_AGAIN_AT_ONCE + limits::RECOVERIES_UNASKED;
+        assert!(lost.len() > 2 * capacity, "{} sessions are not too many", lost.len());
+        let store_link = members[0].store_link();
+        store_link.delay_openings(20);
+        store_link.limit_openings(capacity);
+        members[1].kill();
+        fleet.depose("b");
+        let owner = node(&members[0], &store);
+        let say = async |id| accepted(&owner.say(&customer(), id, ("m", None, "hello")).await);
+        let all = join_all(lost.iter().map(|id| say(*id)));
+        tokio::time::timeout(Duration::from_secs(30), all).await.expect("all requests are answered");
+        assert!(store_link.most() > capacity, "the store was overloaded at first");
+    });
+}
+
+#[test]
+fn wakeups_are_read_only_after_active_journals_had_time_to_recover() {
+    play(async {
+        let (fleet, _store, members) = fleet(&["a", "b"]).await;
+        // Let the nodes finish reading the wake-ups of their initial shards.
+        members[0].pass(2 * limits::SLEEPERS_AFTER).await;
+        let store_link = members[0].store_link();
+        let before = store_link.wakeup_reads();
+        members[1].kill();
+        fleet.depose("b");
+        members[0].pass(limits::SLEEPERS_AFTER / 2).await;
+        assert_eq!(store_link.wakeup_reads(), before, "it is too early");
+        while store_link.wakeup_reads() == before {
+            tokio::task::yield_now().await;
+        }
+    });
+}
