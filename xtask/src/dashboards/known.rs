@@ -1,5 +1,5 @@
-//! Which metrics there are, as `docs/reference/metrics.md` says, which a test keeps equal to the code; and whether rules and dashboards
-//! name others. Never asks a server.
+//! Checks that rules and dashboards use only metrics that exist. The list comes from
+//! `docs/reference/metrics.md`, which another test compares with the code.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use crate::step;
 
 /// Labels that the scrape adds.
 const SCRAPED: [&str; 3] = ["namespace", "job", "instance"];
-/// Those of the process collector that we use.
+/// The metrics of the process collector that we use.
 const PROCESS: [&str; 4] =
     ["process_cpu_seconds_total", "process_resident_memory_bytes", "process_open_fds", "process_max_fds"];
 
@@ -19,7 +19,7 @@ const PROCESS: [&str; 4] =
 pub struct Known(BTreeMap<String, BTreeSet<String>>);
 
 impl Known {
-    /// Metrics, and what rules record.
+    /// Reads the documented metrics and the names of the recording rules.
     pub fn read() -> anyhow::Result<Self> {
         let page = std::fs::read_to_string(step::root().join("docs/reference/metrics.md"))
             .context("docs/reference/metrics.md")?;
@@ -35,7 +35,7 @@ impl Known {
         Ok(Self(known))
     }
 
-    /// What is wrong with a selector.
+    /// An error message if the selector uses an unknown metric or label.
     pub fn misses(&self, selector: Selector<'_>) -> Option<String> {
         let Some(labels) = self.0.get(selector.name) else {
             return Some(format!("there is no {}", selector.name));
@@ -50,7 +50,7 @@ fn words<'a>(words: impl IntoIterator<Item = &'a str>) -> BTreeSet<String> {
     words.into_iter().map(ToOwned::to_owned).collect()
 }
 
-/// The series of one line of the table.
+/// The series that one row of the metrics table defines.
 fn series(line: &str) -> Vec<(String, BTreeSet<String>)> {
     let cells: Vec<&str> = line.split(" | ").collect();
     let [name, kind, labels, ..] = cells[..] else { return Vec::new() };
@@ -67,13 +67,13 @@ fn series(line: &str) -> Vec<(String, BTreeSet<String>)> {
     ]
 }
 
-/// The files of rules with their text, tests apart.
+/// The path and text of each rule file, excluding test files.
 pub fn yaml() -> anyhow::Result<Vec<(String, String)>> {
     let files = super::promtool::yaml(false)?;
     files.into_iter().map(|file| Ok((file.display().to_string(), std::fs::read_to_string(&file)?))).collect()
 }
 
-/// What rules and dashboards name and what there is not.
+/// One message for each unknown metric or label in the rules and dashboards.
 pub fn wrong() -> anyhow::Result<Vec<String>> {
     let known = Known::read()?;
     let misses = |place: &str, text: &str| -> Vec<String> {

@@ -1,5 +1,5 @@
-//! `cargo xtask dashboards`: what Grafana and Prometheus are told about Holdfast, as code. The files lie in the Helm chart, and
-//! serve without it as well. Never talks to a Grafana.
+//! `cargo xtask dashboards`: generates the Grafana dashboards and the Prometheus SLO rules. The files are
+//! stored in the Helm chart, but also work without it.
 
 mod boards;
 mod faults;
@@ -31,11 +31,11 @@ Examples:
 )]
 pub struct Args {
     #[command(subcommand)]
-    what: What,
+    what: Action,
 }
 
 #[derive(Debug, clap::Subcommand)]
-enum What {
+enum Action {
     /// Regenerate the dashboard and SLO files
     Write,
     /// Check all rules and run their tests with promtool
@@ -46,22 +46,21 @@ enum What {
     Alerts(faults::Args),
 }
 
-/// Does it.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     match &args.what {
-        What::Write => write(),
-        What::Rules => promtool::rules(),
-        What::Live(args) => live::run(args),
-        What::Alerts(args) => faults::run(args),
+        Action::Write => write(),
+        Action::Rules => promtool::rules(),
+        Action::Live(args) => live::run(args),
+        Action::Alerts(args) => faults::run(args),
     }
 }
 
-/// Where the rules lie.
+/// The directory of the Prometheus rules.
 fn rules() -> PathBuf {
     step::root().join("helm/holdfast/rules")
 }
 
-/// Every file that is made from code, with its text.
+/// The path and content of every generated file.
 fn files() -> Vec<(PathBuf, String)> {
     let folder = step::root().join("helm/holdfast/dashboards");
     let boards = boards::ALL.iter().map(|board| (folder.join(board.file()), format!("{:#}\n", board.json())));

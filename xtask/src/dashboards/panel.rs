@@ -1,4 +1,4 @@
-//! What a dashboard is made of, and its form for Grafana. Never knows what a metric means.
+//! The types that describe a dashboard, and their conversion to Grafana's JSON.
 
 use serde_json::{Value, json};
 
@@ -6,64 +6,58 @@ use super::query;
 
 /// Width of a dashboard in Grafana's grid.
 const COLUMNS: usize = 24;
-/// The version of the form, that of Grafana 11.
+/// The dashboard schema version of Grafana 11.
 const SCHEMA: u32 = 41;
-/// How a panel names the data source that is chosen above.
+/// The variable by which panels refer to the selected data source.
 const SOURCE: &str = "${datasource}";
 
-/// A dashboard.
 #[derive(Debug, Clone, Copy)]
 pub struct Board {
-    /// Of its file and its address.
+    /// Used in the file name and the UID.
     pub name: &'static str,
-    /// For people.
     pub title: &'static str,
-    /// What it is for.
+    /// The description.
     pub about: &'static str,
-    /// Whether one node or several can be chosen.
+    /// Whether the dashboard has a node selector.
     pub by_node: bool,
-    /// From symptoms to causes.
+    /// Ordered from symptoms to causes.
     pub rows: &'static [Row],
 }
 
-/// Panels beside each other, under a heading.
+/// Panels side by side, under a heading.
 #[derive(Debug, Clone, Copy)]
 pub struct Row {
-    /// The heading.
     pub title: &'static str,
-    /// What stands there, of equal width.
+    /// All have the same width.
     pub panels: &'static [Panel],
 }
 
 /// How a panel shows its queries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Shape {
-    /// A line each.
+    /// One line per series.
     Lines,
-    /// Areas on top of each other.
+    /// Stacked areas.
     Stack,
-    /// The last value, large.
+    /// The last value, in large type.
     Number,
-    /// When something was 1.
+    /// A timeline of the periods in which a series was 1.
     Times,
 }
 
-/// A panel.
 #[derive(Debug, Clone, Copy)]
 pub struct Panel {
-    /// For people.
     pub title: &'static str,
-    /// What it tells, and what is bad.
+    /// The description: what the panel shows, and which values indicate a problem.
     pub about: &'static str,
-    /// One of Grafana's.
+    /// A Grafana unit id.
     pub unit: &'static str,
-    /// How it is shown.
     pub shape: Shape,
-    /// Each with the name of its series; labels of the cluster are put in.
+    /// Pairs of query and legend. The labels that select a cluster are added later.
     pub queries: &'static [(&'static str, &'static str)],
-    /// From here on a number is red; below it, when it is negative.
+    /// The threshold from which a value is shown in red.
     pub red: Option<f64>,
-    /// Why a healthy cluster has no data for it.
+    /// The reason why a healthy cluster has no data for this panel, if that is expected.
     pub quiet: Option<&'static str>,
 }
 
@@ -78,33 +72,33 @@ const fn panel(
     Panel { title, about, unit, shape, queries, red: None, quiet: None }
 }
 
-/// Lines.
+/// A line graph. `name` is the title and the unit.
 pub const fn lines(name: (&'static str, &'static str), about: &'static str, queries: Queries) -> Panel {
     panel(Shape::Lines, name, about, queries)
 }
 
-/// Areas on top of each other.
+/// A stacked area graph.
 pub const fn stack(name: (&'static str, &'static str), about: &'static str, queries: Queries) -> Panel {
     panel(Shape::Stack, name, about, queries)
 }
 
-/// The last value.
+/// A panel that shows the last value.
 pub const fn number(name: (&'static str, &'static str), about: &'static str, queries: Queries) -> Panel {
     panel(Shape::Number, name, about, queries)
 }
 
-/// When something was 1.
+/// A timeline of the periods in which each series was 1.
 pub const fn times(title: &'static str, about: &'static str, queries: Queries) -> Panel {
     panel(Shape::Times, (title, "none"), about, queries)
 }
 
 impl Panel {
-    /// Red from this value on.
+    /// Shows values of at least `value` in red.
     pub const fn red_from(self, value: f64) -> Self {
         Self { red: Some(value), ..self }
     }
 
-    /// Has no data as long as all is well.
+    /// Marks a panel that has no data while the cluster is healthy.
     pub const fn quiet(self, why: &'static str) -> Self {
         Self { quiet: Some(why), ..self }
     }
@@ -179,7 +173,7 @@ impl Panel {
         }
     }
 
-    /// Rows of Grafana's grid.
+    /// In rows of Grafana's grid.
     fn height(&self) -> usize {
         if self.shape == Shape::Number { 4 } else { 8 }
     }
@@ -190,17 +184,16 @@ fn source() -> Value {
 }
 
 impl Board {
-    /// Of its file.
+    /// The file name.
     pub fn file(&self) -> String {
         format!("{}.json", self.name)
     }
 
-    /// All of its panels.
     pub fn panels(&self) -> impl Iterator<Item = &'static Panel> {
         self.rows.iter().flat_map(|row| row.panels)
     }
 
-    /// What Grafana chooses by in each selector.
+    /// The label matchers that are added to each selector, so that it follows the dashboard's variables.
     pub fn labels(&self) -> &'static str {
         if self.by_node {
             r#"namespace="$namespace", job="$job", instance=~"$instance""#
@@ -209,7 +202,7 @@ impl Board {
         }
     }
 
-    /// Its form for Grafana.
+    /// The dashboard in Grafana's format.
     pub fn json(&self) -> Value {
         let (mut panels, mut id, mut y) = (Vec::new(), 0, 0);
         let mut place = |mut panel: Value, (x, y): (usize, usize), (w, h): (usize, usize)| {
@@ -243,12 +236,12 @@ impl Board {
         let of = |label: &str, among: &str| format!("label_values(holdfast_build_info{among}, {label})");
         let mut all = vec![
             json!({"name": "datasource", "label": "Data source", "type": "datasource", "query": "prometheus"}),
-            variable(("namespace", "Namespace"), &of("namespace", "")),
-            variable(("job", "Cluster"), &of("job", r#"{namespace="$namespace"}"#)),
+            variable("namespace", "Namespace", &of("namespace", "")),
+            variable("job", "Cluster", &of("job", r#"{namespace="$namespace"}"#)),
         ];
         if self.by_node {
             let among = r#"{namespace="$namespace", job="$job"}"#;
-            let mut nodes = variable(("instance", "Node"), &of("instance", among));
+            let mut nodes = variable("instance", "Node", &of("instance", among));
             nodes["multi"] = json!(true);
             nodes["includeAll"] = json!(true);
             nodes["allValue"] = json!(".*");
@@ -259,15 +252,15 @@ impl Board {
     }
 }
 
-/// Filled again when the time range changes.
-fn variable((name, label): (&str, &str), query: &str) -> Value {
+/// A query variable, which Grafana refreshes when the time range changes.
+fn variable(name: &str, label: &str, query: &str) -> Value {
     json!({
         "name": name, "label": label, "type": "query", "datasource": source(), "refresh": 2, "sort": 1,
         "query": {"query": query, "refId": name}, "definition": query,
     })
 }
 
-/// To the others, with the same choices.
+/// Links to the other dashboards, which keep the variables and the time range.
 fn links() -> Value {
     json!({
         "type": "dashboards", "title": "Holdfast", "tags": ["holdfast"], "asDropdown": true,

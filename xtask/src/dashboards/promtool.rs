@@ -1,4 +1,4 @@
-//! promtool of Prometheus: checks rules and queries, and runs the tests of the rules. Never interprets what it says.
+//! Runs Prometheus's `promtool` to check the rules and the dashboards' queries, and to test the rules.
 
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -10,10 +10,9 @@ use serde_json::json;
 use super::{boards, query};
 use crate::step;
 
-/// The program.
 pub const PROMTOOL: &str = "promtool";
 
-/// The files of rules, or of their tests.
+/// The rule files, or their test files if `tests` is set.
 pub fn yaml(tests: bool) -> anyhow::Result<Vec<PathBuf>> {
     let folder = super::rules();
     let entries = std::fs::read_dir(&folder).with_context(|| format!("cannot read {}", folder.display()))?;
@@ -25,7 +24,7 @@ pub fn yaml(tests: bool) -> anyhow::Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// Checks the rules, runs their tests, and checks what dashboards ask.
+/// Checks the rules, runs their tests, and checks the dashboards' queries.
 pub fn rules() -> anyhow::Result<()> {
     ensure!(step::installed(PROMTOOL), "promtool is missing: apt-get install prometheus");
     let run = |what: &str, arguments: &[&str], files: Vec<PathBuf>| {
@@ -36,14 +35,14 @@ pub fn rules() -> anyhow::Result<()> {
     run("check the queries of the dashboards", &["check", "rules"], vec![queries()?])
 }
 
-/// Every query of a panel as a rule, for promtool reads nothing else.
+/// Writes every panel query as a recording rule, because `promtool` checks only rule files.
 fn queries() -> anyhow::Result<PathBuf> {
     let mut rules = String::from("groups:\n");
     for board in boards::ALL {
         let _ = writeln!(rules, "  - name: {}\n    rules:", board.name);
         for (at, (text, _)) in board.panels().flat_map(|panel| panel.queries).enumerate() {
             let text = query::chosen(&query::within(text, board.labels()), "holdfast", 60.0);
-            // A text of JSON is one of YAML.
+            // A JSON string is also valid YAML.
             let _ = writeln!(rules, "      - record: {}_{at}\n        expr: {}", board.name, json!(text));
         }
     }

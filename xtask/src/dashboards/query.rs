@@ -1,27 +1,27 @@
-//! Queries of Prometheus as text: which metrics they name, and how labels are put into each selector. Never parses more than
-//! that; promtool does.
+//! Finds the selectors in PromQL text and adds label matchers to them. This is not a full parser; `promtool`
+//! checks the syntax.
 
-/// One selector of a query: a metric, and the labels that it is chosen by.
+/// A metric name with its label matchers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Selector<'a> {
-    /// The metric, with the ending of its series.
+    /// The metric name, including a suffix such as `_count`.
     pub name: &'a str,
-    /// What stands in its braces.
+    /// The text between the braces.
     pub matchers: &'a str,
-    /// Where the braces stand, or would.
+    /// The offset just after the name, where the braces start if there are any.
     at: usize,
 }
 
 impl<'a> Selector<'a> {
     /// The names of the labels.
     pub fn labels(self) -> impl Iterator<Item = &'a str> {
-        // No value in our queries holds a comma.
+        // No label value in our queries contains a comma.
         let matchers = self.matchers.split(',').filter(|matcher| !matcher.trim().is_empty());
         matchers.map(|matcher| matcher.split(['=', '!']).next().unwrap_or_default().trim())
     }
 }
 
-/// Whether a word is a metric: ours, what our rules record, the process's, or the alerts of Prometheus.
+/// Whether a word names a Holdfast metric, a recording rule, a process metric or Prometheus's `ALERTS`.
 fn is_metric(word: &str) -> bool {
     word == "ALERTS" || ["holdfast_", "holdfast:", "process_"].iter().any(|begin| word.starts_with(begin))
 }
@@ -44,7 +44,7 @@ pub fn selectors(query: &str) -> Vec<Selector<'_>> {
     found
 }
 
-/// The query with more labels in each selector.
+/// Adds the matchers in `labels` to each selector of the query.
 pub fn within(query: &str, labels: &str) -> String {
     let mut out = String::with_capacity(query.len() + 100);
     let mut from = 0;
@@ -62,10 +62,10 @@ pub fn within(query: &str, labels: &str) -> String {
     out
 }
 
-/// What Grafana makes of its own interval where everything is scraped each second.
+/// Grafana's `$__rate_interval` for a scrape interval of one second.
 const RATE: &str = "15s";
 
-/// A query of a dashboard as if somebody had chosen a cluster and a time, seconds, in Grafana.
+/// Replaces Grafana's variables, as if a user had selected the cluster `job` and a time range of `seconds`.
 pub fn chosen(query: &str, job: &str, seconds: f64) -> String {
     let range = format!("{}s", seconds.ceil());
     let choices = [
@@ -94,10 +94,10 @@ mod tests {
     }
 
     #[test]
-    fn labels_come_into_each_selector() {
+    fn labels_are_added_to_each_selector() {
         let all = within(QUERY, "job=\"a\"");
-        let wanted = "sum by (kind) (rate(holdfast_a_total{job=\"a\", kind=~\"x|y\", le!=\"1\"}[5m])) / on (job) \
+        let expected = "sum by (kind) (rate(holdfast_a_total{job=\"a\", kind=~\"x|y\", le!=\"1\"}[5m])) / on (job) \
                       holdfast:b{job=\"a\"}";
-        assert_eq!(all, wanted);
+        assert_eq!(all, expected);
     }
 }

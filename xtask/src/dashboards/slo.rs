@@ -1,29 +1,28 @@
-//! What is promised to people, as objectives, and the rules of Prometheus that are made of each: how many were missed over
-//! several windows, and alerts when a month's budget of misses is used too fast. Written by `cargo xtask dashboards write`.
+//! The service level objectives, and the Prometheus rules that `cargo xtask dashboards write` generates from
+//! them: error ratios over several windows, and alerts for an error budget that burns too fast.
 
 use std::fmt::Write as _;
 
-/// A promise that is kept for a share of all cases, over 30 days.
+/// An objective for the share of good events over 30 days.
 struct Slo {
-    /// The label `slo` of everything that is recorded for it.
+    /// The value of the `slo` label on its recording rules.
     name: &'static str,
-    /// Of its alerts; a heading of the runbook.
+    /// The name of its alerts, which is also a heading in the runbook.
     alert: &'static str,
-    /// What the alert says.
     summary: &'static str,
-    /// The share that must be good.
+    /// The share of events that must be good.
     objective: f64,
-    /// What counts at all; a counter.
+    /// The counter of all events.
     all: &'static str,
-    /// What counts as good.
+    /// The counter of good events.
     good: &'static str,
-    /// So many misses are an accident and call nobody, whatever their share is.
-    accidents: u32,
-    /// Whether somebody is woken when the budget is used very fast.
-    wakes: bool,
+    /// Up to this many bad events do not raise an alert, whatever their share.
+    tolerated_errors: u32,
+    /// Whether a very fast burn pages the on-call engineer.
+    pages: bool,
 }
 
-/// Bounds of buckets are chosen by both ways in which releases of Prometheus write them: 1 and 1.0.
+/// Bucket bounds match both `1` and `1.0`, because Prometheus releases format them differently.
 const ALL: [Slo; 4] = [
     Slo {
         name: "sends",
@@ -32,8 +31,8 @@ const ALL: [Slo; 4] = [
         objective: 0.999,
         all: r#"holdfast_send_seconds_count{drill="", outcome!="refused"}"#,
         good: r#"holdfast_send_seconds_count{drill="", outcome="ok"}"#,
-        accidents: 20,
-        wakes: true,
+        tolerated_errors: 20,
+        pages: true,
     },
     Slo {
         name: "latency",
@@ -42,8 +41,8 @@ const ALL: [Slo; 4] = [
         objective: 0.995,
         all: r#"holdfast_send_seconds_count{drill="", outcome="ok"}"#,
         good: r#"holdfast_send_seconds_bucket{drill="", outcome="ok", le="0.5"}"#,
-        accidents: 20,
-        wakes: true,
+        tolerated_errors: 20,
+        pages: true,
     },
     Slo {
         name: "takeover",
@@ -52,9 +51,9 @@ const ALL: [Slo; 4] = [
         objective: 0.95,
         all: r#"holdfast_takeover_seconds_count{drill="", phase="read"}"#,
         good: r#"holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}"#,
-        accidents: 0,
-        // It is over before anybody is awake.
-        wakes: false,
+        tolerated_errors: 0,
+        // A slow takeover is over before anyone could react.
+        pages: false,
     },
     Slo {
         name: "queue",
@@ -63,29 +62,30 @@ const ALL: [Slo; 4] = [
         objective: 0.9,
         all: r#"holdfast_queue_wait_seconds_count{queue!="drill"}"#,
         good: r#"holdfast_queue_wait_seconds_bucket{queue!="drill", outcome="answered", le=~"60|60.0"}"#,
-        accidents: 5,
-        // More agents are a matter of the next hour, not of whoever keeps the machines.
-        wakes: false,
+        tolerated_errors: 5,
+        // This is a staffing problem, which the on-call engineer cannot fix.
+        pages: false,
     },
 ];
 
-/// How fast a budget may be used: seen over a short and a long window, so many times faster than what lasts 30 days.
-/// 14.4 uses a fiftieth of it in an hour, 6 a twentieth in six hours, 3 a tenth in a day, 1 a tenth in three days.
+/// Burn-rate alerts: the short window, the long window, the burn rate, and whether it is urgent. At a rate of
+/// 1, the budget lasts 30 days. 14.4 uses 2% of it in an hour, 6 uses 5% in six hours, 3 uses 10% in a day,
+/// and 1 uses 10% in three days.
 const BURNS: [(&str, &str, f64, bool); 4] =
     [("5m", "1h", 14.4, true), ("30m", "6h", 6.0, true), ("2h", "1d", 3.0, false), ("6h", "3d", 1.0, false)];
 
-/// What Prometheus evaluates as often as everything else, and what it evaluates every two minutes.
+/// `QUICK` windows are evaluated at the default interval, and `SLOW` windows every two minutes.
 const QUICK: [&str; 5] = ["5m", "30m", "1h", "2h", "6h"];
 const SLOW: [&str; 3] = ["1d", "3d", "30d"];
 
-/// Looks at whether a cluster was there, within each window. Of a young one nothing is known of most of a window, and one bad minute
-/// of five is not one of an hour: nobody is woken for what would not wake them a week later.
-const LOOKS: u32 = 60;
+/// Samples per window that measure how much of it has data. Paging alerts are scaled by that share, so that
+/// one bad minute in a new cluster does not count as a bad hour.
+const COVERAGE_SAMPLES: u32 = 60;
 
-/// A cluster is what has one namespace and one job.
+/// A namespace and a job identify a cluster.
 const BY: &str = "sum by (namespace, job)";
 
-/// The file of rules.
+/// The content of the rule file.
 pub fn rules() -> String {
     let mut out = String::from(
         "# Service level objectives (SLOs) and error budget burn-rate alerts.\n# Generated from \
@@ -110,7 +110,7 @@ pub fn rules() -> String {
 }
 
 impl Slo {
-    fn misses(&self) -> f64 {
+    fn error_budget(&self) -> f64 {
         1.0 - self.objective
     }
 
@@ -119,7 +119,8 @@ impl Slo {
         let _ = writeln!(out, "        expr: |-\n          {expr}");
     }
 
-    /// The share of misses over a window; where an alert asks for them, their number, and how much of the window is known.
+    /// Records the error ratio over a window. For an alert's long window, it also records the error count,
+    /// and the share of the window that has data.
     fn record(&self, out: &mut String, window: &str) {
         let (all, good) = (self.all, self.good);
         let ratio = format!("1 - {BY} (rate({good}[{window}]))\n            / {BY} (rate({all}[{window}]))");
@@ -129,21 +130,22 @@ impl Slo {
                 format!("{BY} (increase({all}[{window}]))\n            - {BY} (increase({good}[{window}]))");
             self.rule(out, &format!("holdfast:slo_errors:increase{window}"), &count);
         }
-        if self.wakes && BURNS.iter().any(|(_, long, ..)| *long == window) {
+        if self.pages && BURNS.iter().any(|(_, long, ..)| *long == window) {
             let known = format!(
-                "count_over_time(holdfast:slo_errors:ratio_rate5m{{slo=\"{}\"}}[{window}:{}s]) / {LOOKS}",
+                "count_over_time(holdfast:slo_errors:ratio_rate5m{{slo=\"{}\"}}[{window}:{}s]) / {COVERAGE_SAMPLES}",
                 self.name,
-                seconds(window) / LOOKS
+                seconds(window) / COVERAGE_SAMPLES
             );
             self.rule(out, &format!("holdfast:slo_known:ratio{window}"), &known);
         }
     }
 
-    /// For dashboards: how fast the budget is used, and what is left of it.
+    /// Records the burn rate and the remaining budget, for the dashboards.
     fn budget(&self, out: &mut String) {
-        let (name, misses) = (self.name, short(self.misses()));
-        let of =
-            |window: &str| format!("holdfast:slo_errors:ratio_rate{window}{{slo=\"{name}\"}} / {misses}");
+        let (name, error_budget) = (self.name, short(self.error_budget()));
+        let of = |window: &str| {
+            format!("holdfast:slo_errors:ratio_rate{window}{{slo=\"{name}\"}} / {error_budget}")
+        };
         self.rule(out, "holdfast:slo_burn:rate1h", &of("1h"));
         self.rule(out, "holdfast:slo_budget:left30d", &format!("1 - {}", of("30d")));
     }
@@ -151,18 +153,18 @@ impl Slo {
     fn alerts(&self, out: &mut String) {
         let (urgent, later): (Vec<_>, Vec<_>) = BURNS
             .iter()
-            // More than everything cannot be missed.
-            .filter(|(_, _, factor, _)| factor * self.misses() < 1.0)
-            .partition(|(.., urgent)| *urgent && self.wakes);
+            // Omit burn rates that would need an error ratio of 100% or more.
+            .filter(|(_, _, factor, _)| factor * self.error_budget() < 1.0)
+            .partition(|(.., urgent)| *urgent && self.pages);
         for (severity, burns) in [("critical", urgent), ("warning", later)] {
             if burns.is_empty() {
                 continue;
             }
             let conditions: Vec<String> =
-                burns.iter().map(|(short, long, factor, _)| self.burns((short, long), *factor)).collect();
+                burns.iter().map(|(short, long, factor, _)| self.burns(short, long, *factor)).collect();
             let _ = writeln!(out, "      - alert: {}\n        expr: |-", self.alert);
             let _ = writeln!(out, "          {}", conditions.join("\n          or\n          "));
-            if self.wakes {
+            if self.pages {
                 // The alert for the cause, such as a store outage, fires first.
                 out.push_str("        for: 1m\n");
             }
@@ -171,37 +173,38 @@ impl Slo {
             let _ = writeln!(
                 out,
                 "          description: '{{{{ $labels.job }}}} recently missed the objective for {{{{ $value | humanizePercentage }}}} of events; the 30-day error budget is {}.'",
-                percent(self.misses())
+                percent(self.error_budget())
             );
             let _ =
                 writeln!(out, "          runbook_url: docs/runbook/alerts.md#{}", self.alert.to_lowercase());
         }
     }
 
-    /// Over both windows, and not by accident.
-    fn burns(&self, (quick, long): (&str, &str), factor: f64) -> String {
-        let (name, bound) = (self.name, short(factor * self.misses()));
+    /// The alert condition: both windows exceed the burn rate, and the error count exceeds
+    /// `tolerated_errors`.
+    fn burns(&self, quick: &str, long: &str, factor: f64) -> String {
+        let (name, bound) = (self.name, short(factor * self.error_budget()));
         let of = |record: &str| format!("holdfast:{record}{{slo=\"{name}\"}}");
         let known =
-            if self.wakes { format!(" * {}", of(&format!("slo_known:ratio{long}"))) } else { String::new() };
+            if self.pages { format!(" * {}", of(&format!("slo_known:ratio{long}"))) } else { String::new() };
         format!(
             "({} > {bound}\n            and {}{known} > {bound}\n            and {} > {})",
             of(&format!("slo_errors:ratio_rate{quick}")),
             of(&format!("slo_errors:ratio_rate{long}")),
             of(&format!("slo_errors:increase{long}")),
-            self.accidents
+            self.tolerated_errors
         )
     }
 }
 
-/// Of a window as Prometheus writes it.
+/// The length of a window such as `6h` or `3d`.
 fn seconds(window: &str) -> u32 {
     let (count, unit) = window.split_at(window.len() - 1);
     let unit = if unit == "d" { 86_400 } else { 3_600 };
     count.parse::<u32>().expect("a number of days or hours") * unit
 }
 
-/// Without the noise of binary fractions.
+/// Rounds to six decimals, to hide floating-point error.
 fn short(number: f64) -> String {
     ((number * 1e6).round() / 1e6).to_string()
 }

@@ -1,4 +1,4 @@
-//! That files, code and documents tell of the same metrics and alerts.
+//! Checks that the generated files, the code and the documentation agree on metrics and alerts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +10,7 @@ fn text(path: &str) -> String {
     std::fs::read_to_string(step::root().join(path)).unwrap()
 }
 
-/// Alerts, each with the address of its page.
+/// The name and runbook URL of each alert.
 fn alerts() -> Vec<(String, String)> {
     let all = yaml().unwrap().into_iter().map(|(_, text)| text).collect::<String>();
     let of = |rule: &str| {
@@ -22,10 +22,10 @@ fn alerts() -> Vec<(String, String)> {
 }
 
 #[test]
-fn files_are_what_the_code_gives() {
+fn generated_files_are_up_to_date() {
     for (file, text) in files() {
-        let stands = std::fs::read_to_string(&file).unwrap_or_default();
-        assert!(stands == text, "{} is out of date: cargo xtask dashboards write", file.display());
+        let stored = std::fs::read_to_string(&file).unwrap_or_default();
+        assert!(stored == text, "{} is out of date: cargo xtask dashboards write", file.display());
     }
 }
 
@@ -46,7 +46,7 @@ fn a_wrong_metric_or_label_is_found() {
 }
 
 #[test]
-fn every_alert_leads_to_what_it_means_and_what_to_do() {
+fn every_alert_has_a_complete_runbook_section() {
     let page = text("docs/runbook/alerts.md");
     let sections: BTreeMap<&str, &str> =
         page.split("\n### ").skip(1).filter_map(|section| section.split_once('\n')).collect();
@@ -66,7 +66,7 @@ fn every_alert_leads_to_what_it_means_and_what_to_do() {
 }
 
 #[test]
-fn every_panel_says_what_it_tells() {
+fn every_panel_has_a_description_and_a_unique_title() {
     for board in boards::ALL {
         let mut titles = BTreeSet::new();
         for panel in board.panels() {

@@ -1,4 +1,4 @@
-//! The store as nodes see it: Apache Cassandra, and the looks at the own fence.
+//! Cassandra as the nodes see it: requests, retries and fence checks.
 
 use crate::dashboards::panel::{Board, Row, lines, number, stack};
 

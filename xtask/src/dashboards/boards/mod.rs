@@ -1,5 +1,6 @@
-//! The dashboards, each in a file that reads as it looks: rows from top to bottom, panels from left to right. A panel is a name
-//! with its unit, what it tells, and its queries with the names of their lines. Labels of the cluster are put in later.
+//! The dashboards, one per file, in display order: rows from top to bottom, panels from left to right. A
+//! panel has a title with a unit, a description, and queries with their legends. The labels that select a
+//! cluster are added when the JSON is generated.
 
 mod cassandra;
 mod messaging;
@@ -12,7 +13,7 @@ mod sends;
 
 use super::panel::Board;
 
-/// All of them, in the order of the documentation.
+/// In the order of the documentation.
 pub const ALL: [Board; 8] = [
     overview::BOARD,
     sends::BOARD,

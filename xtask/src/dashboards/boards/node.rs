@@ -1,4 +1,4 @@
-//! One process: what it uses of its machine, its embedded store if it has one, its certificates.
+//! One process: its resource usage, embedded store and certificates.
 
 use crate::dashboards::panel::{Board, Row, lines, times};
 

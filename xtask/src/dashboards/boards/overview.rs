@@ -1,4 +1,4 @@
-//! Whether all is well, and where to look if not.
+//! Overall health, and the likely causes of a problem.
 
 use super::{messaging, records, routing};
 use crate::dashboards::panel::{Board, Row, lines, number, stack, times};

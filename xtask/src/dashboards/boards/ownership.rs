@@ -1,4 +1,4 @@
-//! Who owns what, how takeovers went phase by phase, and how nodes hear each other.
+//! Shard ownership, the phases of takeovers, Raft and heartbeats.
 
 use crate::dashboards::panel::{Board, Row, lines, stack, times};
 

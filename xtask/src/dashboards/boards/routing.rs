@@ -1,4 +1,4 @@
-//! How long customers wait for an agent, and what becomes of offers.
+//! Queue wait times and the outcomes of offers.
 
 use crate::dashboards::panel::{Board, Panel, Row, lines, number, stack};
 

@@ -1,4 +1,4 @@
-//! What clients ask for, how long it takes, and what they are refused.
+//! Client request rates, latency and rejections.
 
 use crate::dashboards::panel::{Board, Row, lines, stack};
 

@@ -1,16 +1,16 @@
-//! Graphs in the frame of a panel: lines, areas, times. Never knows which panel it is.
+//! Draws line graphs, stacked areas and state timelines as SVG, within a panel's frame.
 
 use std::fmt::Write as _;
 
 use super::picture::text;
 use super::seen::Line;
 
-/// Colours of series, in turn.
+/// Series colors, which are used in rotation.
 const COLORS: [&str; 8] =
     ["#73bf69", "#f2cc0c", "#5794f2", "#ff780a", "#f2495c", "#b877d9", "#8ab8ff", "#c0d8ff"];
 const DIM: &str = "#8e8e99";
 
-/// Where a panel lies, and the time that it shows.
+/// A panel's position and size, and the time range that it shows.
 #[derive(Debug, Clone, Copy)]
 pub struct Frame {
     pub x: f64,
@@ -22,7 +22,7 @@ pub struct Frame {
 }
 
 impl Frame {
-    /// What is left for the graph between title, scale and legend.
+    /// The plot area, without the title, axes and legend.
     fn inner(self) -> Self {
         let (left, top, bottom) = (66.0, 34.0, 40.0);
         Self {
@@ -41,7 +41,7 @@ impl Frame {
     }
 }
 
-/// A number as people write it, in one of Grafana's units.
+/// Formats a number in one of Grafana's units.
 pub fn value(number: f64, unit: &str) -> String {
     let scaled = |steps: &[(f64, &str)]| {
         let (by, name) =
@@ -76,10 +76,10 @@ fn short(number: f64) -> String {
     format!("{number:.digits$}")
 }
 
-/// A line for each series.
+/// Draws a line for each series.
 pub fn lines(out: &mut String, lines: &[Line], (unit, frame): (&str, Frame)) {
     let inner = frame.inner();
-    let top = scale(out, (highest(lines), unit), inner);
+    let top = scale(out, highest(lines), unit, inner);
     for (line, color) in lines.iter().zip(COLORS.iter().cycle()) {
         let points = path(line.points.iter().map(|point| inner.at(*point, top)));
         let _ = writeln!(out, "<path d=\"{points}\" fill=\"none\" stroke=\"{color}\" stroke-width=\"1.3\"/>");
@@ -87,7 +87,7 @@ pub fn lines(out: &mut String, lines: &[Line], (unit, frame): (&str, Frame)) {
     legend(out, lines, frame);
 }
 
-/// Each series on top of those before it.
+/// Draws the series as stacked areas.
 pub fn stack(out: &mut String, lines: &[Line], (unit, frame): (&str, Frame)) {
     let inner = frame.inner();
     let mut times: Vec<f64> =
@@ -102,7 +102,7 @@ pub fn stack(out: &mut String, lines: &[Line], (unit, frame): (&str, Frame)) {
         let above: Vec<f64> = times.iter().zip(&below).map(|(time, below)| below + value(time)).collect();
         layers.push((std::mem::replace(&mut below, above.clone()), above));
     }
-    let top = scale(out, (below.iter().copied().fold(0.0, f64::max), unit), inner);
+    let top = scale(out, below.iter().copied().fold(0.0, f64::max), unit, inner);
     for ((below, above), color) in layers.iter().zip(COLORS.iter().cycle()) {
         let at = |(time, value): (&f64, &f64)| inner.at((*time, *value), top);
         let edge = path(times.iter().zip(above).map(at));
@@ -113,7 +113,7 @@ pub fn stack(out: &mut String, lines: &[Line], (unit, frame): (&str, Frame)) {
     legend(out, lines, frame);
 }
 
-/// A bar for each series, wherever it was 1.
+/// Draws bars for the periods in which each series was 1.
 pub fn times(out: &mut String, lines: &[Line], frame: Frame) {
     let inner = Frame { x: frame.x + 130.0, width: frame.width - 142.0, ..frame.inner() };
     let height = inner.height / lines.len().max(1) as f64;
@@ -129,15 +129,15 @@ pub fn times(out: &mut String, lines: &[Line], frame: Frame) {
             );
         }
     }
-    clock(out, inner);
+    time_axis(out, inner);
 }
 
-/// From when until when a series was 1. A point holds until the next one, or for as long as points are apart.
+/// The periods in which a series was 1. Each point lasts for the shortest interval between two points.
 fn spans(line: &Line, end: f64) -> Vec<(f64, f64)> {
-    let apart = line.points.windows(2).map(|pair| pair[1].0 - pair[0].0).fold(f64::MAX, f64::min);
+    let interval = line.points.windows(2).map(|pair| pair[1].0 - pair[0].0).fold(f64::MAX, f64::min);
     let mut spans: Vec<(f64, f64)> = Vec::new();
     for (time, _) in line.points.iter().filter(|(_, value)| *value >= 1.0) {
-        let until = (time + apart).min(end);
+        let until = (time + interval).min(end);
         match spans.last_mut().filter(|(_, to)| *to >= *time) {
             Some((_, to)) => *to = until,
             None => spans.push((*time, until)),
@@ -158,8 +158,8 @@ fn path(points: impl Iterator<Item = (f64, f64)>) -> String {
     path
 }
 
-/// Lines of the scale with their values; the value at its top.
-fn scale(out: &mut String, (highest, unit): (f64, &str), inner: Frame) -> f64 {
+/// Draws the grid lines with their labels, and returns the value at the top.
+fn scale(out: &mut String, highest: f64, unit: &str, inner: Frame) -> f64 {
     let power = 10.0_f64.powf(highest.max(1e-9).log10().floor());
     let steps = [0.5, 0.75, 1.0, 1.5, 2.0, 2.5, 5.0].map(|step| step * power / 2.0);
     let step = steps.into_iter().find(|step| step * 4.0 >= highest).unwrap_or(power * 2.5);
@@ -171,12 +171,12 @@ fn scale(out: &mut String, (highest, unit): (f64, &str), inner: Frame) -> f64 {
         let _ = writeln!(out, "<path d=\"M{x:.0} {y:.1}L{right:.0} {y:.1}\" stroke=\"#2a2d33\"/>");
         text(out, (inner.x - 58.0, y + 4.0), (11, DIM), &self::value(value, unit));
     }
-    clock(out, inner);
+    time_axis(out, inner);
     step * 4.0
 }
 
-/// The time since the beginning.
-fn clock(out: &mut String, inner: Frame) {
+/// Labels the time axis with the elapsed time.
+fn time_axis(out: &mut String, inner: Frame) {
     let length = inner.time.1 - inner.time.0;
     for part in 0..4 {
         let time = length * f64::from(part) / 4.0;
@@ -207,14 +207,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_goes_on_is_one_bar() {
+    fn consecutive_points_form_one_bar() {
         let points = [(1.0, 1.0), (2.0, 1.0), (3.0, 0.0), (4.0, 1.0), (9.0, 1.0)].to_vec();
         let line = Line { name: String::new(), points };
         assert_eq!(spans(&line, 9.5), [(1.0, 3.0), (4.0, 5.0), (9.0, 9.5)]);
     }
 
     #[test]
-    fn numbers_are_written_as_people_write_them() {
+    fn values_are_formatted_with_their_units() {
         let all = [
             (0.0123, "s"),
             (90.0, "s"),

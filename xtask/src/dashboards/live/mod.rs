@@ -1,5 +1,5 @@
-//! Each panel's query against a real Prometheus that scrapes a real cluster, while people chat and a node is killed. Judges
-//! whether there is data; whether a figure is right is the tests' part.
+//! Runs each panel's queries on a real Prometheus, which scrapes a real cluster under load while a node is
+//! killed. It checks only that the queries return data; other tests check the values.
 
 pub mod graph;
 mod messaging;
@@ -25,9 +25,9 @@ use crate::providers::Simulator;
 use crate::step;
 use prometheus::{PROMETHEUS, Prometheus};
 
-/// The last number of the first address of its own server of Cassandra.
+/// The last octet of the address of the Cassandra server that this command starts.
 const FIRST: u8 = 181;
-/// What its keyspace is named after.
+/// The keyspace name is derived from this.
 const NAME: &str = "dashboards";
 /// The node that is killed.
 const VICTIM: u8 = 2;
@@ -47,12 +47,12 @@ pub struct Args {
     program: Program,
 }
 
-/// Where it leaves what it saw.
+/// The directory for logs and results.
 fn folder() -> PathBuf {
     step::target().join("dashboards")
 }
 
-/// Starts everything, plays, kills a node, asks, and stops everything.
+/// Starts the cluster, runs the load, kills a node, runs the queries, and stops everything.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     ensure!(step::installed(PROMETHEUS), "prometheus is missing: apt-get install prometheus");
     let (binary, folder) = (args.program.get()?, folder());
@@ -62,13 +62,13 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let people = people();
     let simulator = Simulator::start(&args.program.simulator()?, 0, 1)?;
     let plan = Plan::draw(folder.join("cluster"), (binary, store), 3)?;
-    let cluster = start((&folder, &people), plan, &messaging::configuration(&simulator)?)?;
+    let cluster = start(&folder, &people, plan, &messaging::configuration(&simulator)?)?;
     simulator.connect(cluster.0.edges().map(|edge| edge.slot.public()))?;
     let nodes = cluster.0.nodes().chain(cluster.0.edges());
     let targets: Vec<_> = nodes.map(|node| (node.slot.name(), node.slot.ops())).collect();
     let prometheus = Prometheus::start(&folder, &targets, 1)?;
     let from = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
-    converse(args, &cluster.0, (&people, &folder), &simulator)?;
+    converse(args, &cluster.0, &people, &folder, &simulator)?;
     prometheus.comes("holdfast:slo_budget:left30d")?;
     let to = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
     let seen = seen::judge(&prometheus, (from, to))?;
@@ -94,7 +94,7 @@ pub(super) fn people() -> People {
     }
 }
 
-/// A Cassandra that is named, or a server of our own that stops with us.
+/// Uses the configured Cassandra cluster if there is one. Otherwise starts a server, which the guard stops.
 fn store() -> anyhow::Result<(Store, Option<holdfast_testkit::cassandra::Guard>)> {
     if let Some(store) = Store::named(NAME) {
         return Ok((store, None));
@@ -104,13 +104,13 @@ fn store() -> anyhow::Result<(Store, Option<holdfast_testkit::cassandra::Guard>)
     Ok((Store::at(guard.contact_points(), 1, NAME), Some(guard)))
 }
 
-/// Three nodes that speak TLS to each other, and an edge in front of them.
-fn start((folder, people): (&Path, &People), mut plan: Plan, tables: &str) -> anyhow::Result<Guard> {
-    if let Some(left) = Plan::kept(&plan.folder)? {
-        // Of a run that was killed.
-        let left = Cluster::of(left, true);
-        left.kill_all()?;
-        left.erase()?;
+/// Starts three nodes with TLS between them, and one edge.
+fn start(folder: &Path, people: &People, mut plan: Plan, tables: &str) -> anyhow::Result<Guard> {
+    if let Some(leftover) = Plan::kept(&plan.folder)? {
+        // Clean up after a run that was killed.
+        let leftover = Cluster::of(leftover, true);
+        leftover.kill_all()?;
+        leftover.erase()?;
     }
     plan.tls = true;
     plan.put_in_front(1);
@@ -126,11 +126,12 @@ fn start((folder, people): (&Path, &People), mut plan: Plan, tables: &str) -> an
     Ok(guard)
 }
 
-/// People chat, a node is killed and comes back, and they end.
+/// Runs the load through a provider outage and the kill and restart of a node, and checks its verdict.
 fn converse(
     args: &Args,
     cluster: &Cluster,
-    (people, folder): (&People, &Path),
+    people: &People,
+    folder: &Path,
     simulator: &Simulator,
 ) -> anyhow::Result<()> {
     let time = Duration::from_secs(args.seconds);

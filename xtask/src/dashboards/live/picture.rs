@@ -1,5 +1,4 @@
-//! A dashboard as a picture for the documentation: the same panels, queries and order as Grafana has, drawn by ourselves. Never
-//! asks for data.
+//! Renders a dashboard as SVG for the documentation, with the same panels, queries and order as in Grafana.
 
 use std::fmt::Write as _;
 
@@ -7,16 +6,16 @@ use super::graph::{self, Frame};
 use super::seen::{Line, Seen};
 use crate::dashboards::panel::{Panel, Shape};
 
-/// Width of the picture, and of what lies between panels.
+/// The width of the picture, and the gap between panels.
 const WIDTH: f64 = 1440.0;
 const GAP: f64 = 8.0;
-/// Height of the heading, of a row's heading, of a number and of a graph.
+/// The heights of the title, a row heading, a number panel and a graph panel.
 const HEADING: f64 = 44.0;
 const ROW: f64 = 30.0;
 const NUMBER: f64 = 92.0;
 const GRAPH: f64 = 220.0;
 
-/// Draws it, for a time from and to.
+/// Renders the dashboard for a time range.
 pub fn draw(seen: &Seen, time: (f64, f64)) -> String {
     let (mut body, mut y) = (String::new(), HEADING);
     let mut panels = seen.panels.iter();
@@ -28,7 +27,7 @@ pub fn draw(seen: &Seen, time: (f64, f64)) -> String {
         for (at, (panel, lines)) in row.panels.iter().zip(panels.by_ref()).enumerate() {
             let frame =
                 Frame { x: GAP + width * at as f64, y, width: width - GAP, height, time, time_unit: "s" };
-            one(&mut body, panel, lines, frame);
+            draw_panel(&mut body, panel, lines, frame);
         }
         y += height + GAP;
     }
@@ -40,7 +39,7 @@ pub fn draw(seen: &Seen, time: (f64, f64)) -> String {
     out + &body + "</svg>\n"
 }
 
-fn one(out: &mut String, panel: &Panel, lines: &[Line], frame: Frame) {
+fn draw_panel(out: &mut String, panel: &Panel, lines: &[Line], frame: Frame) {
     let Frame { x, y, width, height, .. } = frame;
     let _ = writeln!(
         out,
@@ -62,7 +61,7 @@ fn one(out: &mut String, panel: &Panel, lines: &[Line], frame: Frame) {
     }
 }
 
-/// A line of text.
+/// Draws a line of text.
 pub fn text(out: &mut String, (x, y): (f64, f64), (size, color): (u8, &str), words: &str) {
     let words = words.replace('&', "&amp;").replace('<', "&lt;");
     let _ =

@@ -1,4 +1,4 @@
-//! A real Prometheus of our own, with our rules, that scrapes a cluster on this machine. Never listens beyond it.
+//! A private Prometheus on loopback, which scrapes a local cluster and evaluates our rules.
 
 use std::fs::File;
 use std::net::SocketAddr;
@@ -13,30 +13,29 @@ use holdfast_testkit::http::probe;
 use holdfast_testkit::ports;
 use holdfast_testkit::wait::Wait;
 
-/// The program.
 pub const PROMETHEUS: &str = "prometheus";
-/// The job of all targets.
+/// The `job` label of all targets.
 pub const JOB: &str = "holdfast";
-/// Longest wait for data: some rules are evaluated every two minutes.
-const PATIENCE: Duration = Duration::from_secs(150);
+/// How long to wait for data. Some rules are evaluated only every two minutes.
+const DATA_TIMEOUT: Duration = Duration::from_secs(150);
 
-/// One that runs; killed when this value goes.
+/// A running Prometheus, which is killed on drop.
 pub struct Prometheus {
     process: Child,
     pub address: SocketAddr,
 }
 
-/// What is scraped: its name and its ops listener.
+/// A scrape target: its name and the address of its ops listener.
 pub type Target = (String, SocketAddr);
 
-/// A point of a series: seconds of unix time, and the value.
+/// A sample: Unix time in seconds, and the value.
 pub type Point = (f64, f64);
 
-/// A series: its labels, and its points that are numbers.
+/// A series: its labels and its finite samples.
 pub type Series = (Value, Vec<Point>);
 
 impl Prometheus {
-    /// Starts one on `targets` and waits until each of them has been scraped.
+    /// Starts Prometheus, and waits until it has scraped every target.
     pub fn start(folder: &Path, targets: &[Target], scrape_seconds: u32) -> anyhow::Result<Self> {
         let data = folder.join("prometheus");
         if data.exists() {
@@ -63,21 +62,21 @@ impl Prometheus {
             .spawn()
             .context("cannot run setpriv (package util-linux)")?;
         let prometheus = Self { process, address };
-        prometheus.scrapes(targets.len())?;
+        prometheus.wait_for_scrapes(targets.len())?;
         Ok(prometheus)
     }
 
-    fn scrapes(&self, targets: usize) -> anyhow::Result<()> {
+    fn wait_for_scrapes(&self, targets: usize) -> anyhow::Result<()> {
         self.comes(&format!("count(up == 1) == {targets}")).context("not all targets are scraped")
     }
 
     /// Waits until a query has a result.
     pub fn comes(&self, query: &str) -> anyhow::Result<()> {
-        let wait = Wait::within(PATIENCE).every(200);
+        let wait = Wait::within(DATA_TIMEOUT).every(200);
         wait.retry(query, || self.instant(query)?.map(drop).context("no data; see the Prometheus log"))
     }
 
-    /// What it answers to one of its routes.
+    /// Calls a route of the HTTP API, and returns the result.
     pub fn ask(&self, route: &str, parameters: &[(&str, &str)]) -> anyhow::Result<Value> {
         let parameters: Vec<_> =
             parameters.iter().map(|(name, value)| format!("{name}={}", encoded(value))).collect();
@@ -87,15 +86,15 @@ impl Prometheus {
         Ok(answer["data"]["result"].take())
     }
 
-    /// A number now, if there is one.
+    /// The current value of a query, if it has one.
     pub fn instant(&self, query: &str) -> anyhow::Result<Option<f64>> {
         let found = self.ask("query", &[("query", query)])?;
-        // A scalar is a point, a vector a list of series.
+        // A scalar result is one sample; a vector result is a list of series.
         let point = if found[0].is_object() { &found[0]["value"] } else { &found };
         Ok(number(&point[1]))
     }
 
-    /// All series of a query over a time, those without a number left out.
+    /// Runs a range query. Omits series that have no finite sample.
     pub fn range(&self, query: &str, (from, to, step): (f64, f64, u32)) -> anyhow::Result<Vec<Series>> {
         let (from, to, step) = (from.to_string(), to.to_string(), step.to_string());
         let parameters = [("query", query), ("start", &from), ("end", &to), ("step", &step)];
@@ -112,7 +111,7 @@ impl Prometheus {
 
 impl Drop for Prometheus {
     fn drop(&mut self) {
-        // It may have ended by itself.
+        // The process may already have exited.
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
@@ -136,7 +135,7 @@ fn settings(targets: &[Target], scrape_seconds: u32) -> String {
     )
 }
 
-/// As a part of an address.
+/// Percent-encodes a query parameter.
 fn encoded(text: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
     text.bytes()

@@ -1,4 +1,4 @@
-//! What panels show of a run: asked as Grafana asks, and told as a table. Never starts anything.
+//! Runs the panels' queries as Grafana would, and prints a table of the results.
 
 use std::collections::BTreeSet;
 
@@ -9,40 +9,39 @@ use crate::dashboards::boards;
 use crate::dashboards::panel::{Board, Panel};
 use crate::dashboards::query;
 
-/// Points of a graph.
+/// The number of points in a graph.
 const POINTS: f64 = 100.0;
 
 /// One series of a panel.
 #[derive(Debug, Clone)]
 pub struct Line {
-    /// As Grafana would call it.
+    /// The legend, with label values substituted as in Grafana.
     pub name: String,
-    /// In the order of time.
+    /// In time order.
     pub points: Vec<Point>,
 }
 
-/// A dashboard with what each of its panels shows.
+/// A dashboard with the series of each panel.
 pub struct Seen {
-    /// Which.
     pub board: Board,
-    /// Its panels, from the first row to the last.
+    /// The series of each panel, in display order.
     pub panels: Vec<Vec<Line>>,
 }
 
-/// Asks every panel's queries; fails when one has no data and no reason to have none.
+/// Runs every panel's queries. Fails if one returns no data, unless its panel is marked as quiet.
 pub fn judge(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<Seen>> {
     let (mut wrong, mut all) = (Vec::new(), Vec::new());
     for board in boards::ALL {
         println!("{}", board.title);
         let mut panels = Vec::new();
         for panel in board.panels() {
-            let (lines, findings) = ask(prometheus, (&board, panel), time);
-            let said = match (findings.first(), panel.quiet) {
+            let (lines, findings) = query_panel(prometheus, &board, panel, time);
+            let summary = match (findings.first(), panel.quiet) {
                 (None, _) => format!("{} series", lines.len()),
                 (Some(_), Some(why)) => format!("no data: {why}"),
                 (Some(finding), None) => finding.clone(),
             };
-            println!("  {:<36} {said}", panel.title);
+            println!("  {:<36} {summary}", panel.title);
             if panel.quiet.is_none() {
                 wrong.extend(
                     findings.into_iter().map(|one| format!("{}, {}: {one}", board.title, panel.title)),
@@ -60,10 +59,11 @@ pub fn judge(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<Se
     Ok(all)
 }
 
-/// The series of a panel, and what is wrong with each query that has none.
-fn ask(
+/// A panel's series, and an error message for each query that returned none.
+fn query_panel(
     prometheus: &Prometheus,
-    (board, panel): (&Board, &Panel),
+    board: &Board,
+    panel: &Panel,
     (from, to): (f64, f64),
 ) -> (Vec<Line>, Vec<String>) {
     let (mut lines, mut findings) = (Vec::new(), Vec::new());
