@@ -133,12 +133,12 @@ impl Takeover {
     }
 }
 
-/// Where a drill puts its files.
+/// The directory for the drills' files.
 fn folder() -> PathBuf {
     step::target().join("drill")
 }
 
-/// Does it; exits with 1 when something that was promised did not hold.
+/// Exits with 1 if a limit was missed.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let report = match &args.what {
         What::Takeover(args) => takeover(args)?,
@@ -157,7 +157,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 fn takeover(args: &Takeover) -> anyhow::Result<Report> {
-    // It is built first: both are built under one name.
+    // Build the later release first, because both builds have the same path.
     let upgrades = args.scenarios().contains(&Scenario::Upgrade);
     let next = match &args.later {
         Some(later) => {
@@ -175,7 +175,7 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
         eprintln!("=== cluster setup \"{}\", for {}", stage.ground.name(), scenarios.join(", "));
         let played = stage.play(args, (&binary, next.as_deref()));
         let played = played.with_context(|| format!("in cluster setup {}", stage.ground.name()))?;
-        tell(&mut report, &stage, &played)?;
+        add_stage(&mut report, &stage, &played)?;
         chart::write(&stage.folder().join("takeover.svg"), &played)?;
         all.push(played);
     }
@@ -188,8 +188,8 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-/// Adds what was seen on one stage.
-fn tell(report: &mut Report, stage: &Stage, played: &Played) -> anyhow::Result<()> {
+/// Adds the results of one stage to the report.
+fn add_stage(report: &mut Report, stage: &Stage, played: &Played) -> anyhow::Result<()> {
     let ground = stage.ground.name();
     if let Some(error) = &played.broken {
         report.note(format!("ABORTED: {ground}: {error:#}"));

@@ -1,4 +1,5 @@
-//! The people of a drill: one `holdfast load` from before the first fault to after the last. Never judges: its verdict does.
+//! The load of a drill: one `holdfast load` process, which runs through all faults and then gives its
+//! verdict.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -12,19 +13,19 @@ use holdfast_testkit::wait::{now, pause};
 use super::address::Address;
 use crate::load::center;
 
-/// Longer than any drill: it is told when to end.
+/// Seconds; longer than any drill, because a signal ends the run.
 const DURATION: &str = "86400";
-/// Longest wait for the first acknowledgements, and for transcripts and verdict at the end.
-const PATIENCE: Duration = Duration::from_secs(300);
+/// How long to wait for the first acknowledgements, and for progress with the transcripts at the end.
+const TIMEOUT: Duration = Duration::from_secs(300);
 
 /// The file with the progress lines, beside the history.
 const PROGRESS: &str = "load.log";
 
-/// Lines of what a broken run found that are shown.
-const SHOWN: usize = 80;
+/// The number of output lines that are printed for a failed run.
+const PRINTED_LINES: usize = 80;
 
-/// Until all clients that were called home are there: one looks up once a second.
-const HOMECOMING: Duration = Duration::from_secs(3);
+/// The time that clients need to return to their first nodes. Each checks for that request once a second.
+const RETURN_TIME: Duration = Duration::from_secs(3);
 
 /// Who they are.
 #[derive(Debug, Clone, clap::Args)]
@@ -52,20 +53,21 @@ pub struct People {
     pub transport: String,
 }
 
-/// `holdfast load` that goes on until it is told to end, against all nodes or one address; what is said is left to be told.
+/// A `holdfast load` command that runs until it is signalled, against all nodes or the load balancer `one`.
+/// The caller adds the options that select the conversations.
 pub fn load(cluster: &Cluster, one: Option<&Address>) -> Command {
     let mut load = Command::new("setpriv");
-    // Ctrl-C reaches us, and the end of us reaches it.
+    // Kill the load run when this process exits, for example after Ctrl-C.
     load.args(["--pdeathsig", "KILL"]).arg(&cluster.plan.binary).arg("load");
     let each = cluster.plan.nodes.iter().map(|slot| (slot.public(), slot.staff()));
-    let doors: Vec<_> = one.map_or_else(|| each.collect(), |one| vec![(one.public, one.staff)]);
-    for (public, staff) in doors {
+    let listeners: Vec<_> = one.map_or_else(|| each.collect(), |one| vec![(one.public, one.staff)]);
+    for (public, staff) in listeners {
         load.args(["--url", &format!("http://{public}"), "--staff-url", &format!("http://{staff}")]);
     }
     load.args(["--duration", DURATION, "--agents-prefix", center::PREFIX]);
     load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
     if let Some(key) = &cluster.plan.key {
-        // A shard with two owners breaks the verdict.
+        // Lets the run poll shard ownership, and fail if a shard has two owners.
         let nodes = cluster.plan.nodes.iter();
         load.args(nodes.flat_map(|slot| ["--ops-url".to_owned(), format!("http://{}", slot.ops())]));
         load.env("HOLDFAST_ADMIN_KEY", key);
@@ -73,18 +75,18 @@ pub fn load(cluster: &Cluster, one: Option<&Address>) -> Command {
     load
 }
 
-/// A load run under way; killed when it is dropped.
+/// A running `holdfast load`, which is killed on drop.
 pub struct Play {
     process: Child,
-    said: PathBuf,
+    output_file: PathBuf,
     history: PathBuf,
     ended: bool,
-    /// The nodes that clients begin at, in turn.
+    /// The nodes to which clients first connect, in rotation.
     pub homes: Vec<u8>,
 }
 
 impl Play {
-    /// Starts one whose clients are spread over all nodes, or know one address only; its history goes to `history`.
+    /// Starts a synthetic load on all nodes, or through the load balancer `one`, and records it in `history`.
     pub fn start(
         cluster: &Cluster,
         (people, one): (&People, Option<&Address>),
@@ -98,7 +100,7 @@ impl Play {
         if let Some(talkers) = people.talkers {
             // More than 200 new conversations a second overload two cores.
             let ramp = people.sessions.div_ceil(200);
-            // Who only listens is no conversation that is stuck.
+            // A conversation that only listens must not be reported as stuck.
             load.args([
                 "--talkers",
                 &talkers.to_string(),
@@ -112,35 +114,35 @@ impl Play {
         Self::of(load, homes, history)
     }
 
-    /// Starts one that [`load`] has begun and somebody has told what is said.
+    /// Starts a command from [`load`], to which the caller has added the conversation options.
     pub fn of(mut load: Command, homes: Vec<u8>, history: &Path) -> anyhow::Result<Self> {
-        let (said, progress) = (history.with_file_name("load.out"), history.with_file_name(PROGRESS));
+        let (output_file, progress) = (history.with_file_name("load.out"), history.with_file_name(PROGRESS));
         eprintln!("    progress: {}", progress.display());
         load.arg("--history").arg(history);
-        load.stdin(Stdio::null()).stdout(File::create(&said)?).stderr(File::create(&progress)?);
+        load.stdin(Stdio::null()).stdout(File::create(&output_file)?).stderr(File::create(&progress)?);
         let process = load.spawn().context("cannot run setpriv (package util-linux)")?;
-        Ok(Self { process, said, history: history.to_owned(), ended: false, homes })
+        Ok(Self { process, output_file, history: history.to_owned(), ended: false, homes })
     }
 
-    /// Waits until so many messages have been acknowledged.
+    /// Waits until at least `least` messages have been acknowledged.
     pub fn acknowledges(&mut self, cluster: &Cluster, least: f64) -> anyhow::Result<()> {
         let (began, name) = (now(), "holdfast_sends_acknowledged_total");
-        let looks = || cluster.nodes().filter_map(|node| node.look().ok());
-        while looks().map(|look| look.sum(name, "")).sum::<f64>() < least {
+        let scrapes = || cluster.nodes().filter_map(|node| node.look().ok());
+        while scrapes().map(|look| look.sum(name, "")).sum::<f64>() < least {
             self.alive()?;
-            ensure!(began.elapsed() < PATIENCE, "nothing was acknowledged within {PATIENCE:?}");
+            ensure!(began.elapsed() < TIMEOUT, "nothing was acknowledged within {TIMEOUT:?}");
             pause(Duration::from_millis(200));
         }
         Ok(())
     }
 
-    /// Waits until so many sessions are there.
+    /// Waits until the public listeners have at least `sessions` connections.
     pub fn gathers(&mut self, cluster: &Cluster, sessions: f64) -> anyhow::Result<()> {
         let (began, name) = (now(), "holdfast_connections");
-        let looks = || cluster.nodes().filter_map(|node| node.look().ok());
-        while looks().map(|look| look.sum(name, "\"public\"")).sum::<f64>() < sessions {
+        let scrapes = || cluster.nodes().filter_map(|node| node.look().ok());
+        while scrapes().map(|look| look.sum(name, "\"public\"")).sum::<f64>() < sessions {
             self.alive()?;
-            ensure!(began.elapsed() < PATIENCE, "{sessions} customers did not connect within {PATIENCE:?}");
+            ensure!(began.elapsed() < TIMEOUT, "{sessions} customers did not connect within {TIMEOUT:?}");
             pause(Duration::from_millis(500));
         }
         eprintln!("    {sessions} customers connected after {:.0} s", began.elapsed().as_secs_f64());
@@ -159,18 +161,19 @@ impl Play {
             if let Some(line) = lines.find(|line| line.contains(" reconnects") && line.ends_with('\n')) {
                 return Ok(parse_second_connections(line));
             }
-            ensure!(began.elapsed() < PATIENCE, "the load run has shown no progress for {PATIENCE:?}");
+            ensure!(began.elapsed() < TIMEOUT, "the load run has shown no progress for {TIMEOUT:?}");
         }
     }
 
-    /// Fails when it has ended.
+    /// Fails if the process has exited.
     pub fn alive(&mut self) -> anyhow::Result<()> {
         let Some(status) = self.process.try_wait()? else { return Ok(()) };
-        let (error, output) = (last_line(&self.history.with_file_name(PROGRESS)), last_line(&self.said));
-        bail!("the load run ended before the drill ({status}): {error}; its output ends with: {output}")
+        let (error, last_output) =
+            (last_line(&self.history.with_file_name(PROGRESS)), last_line(&self.output_file));
+        bail!("the load run ended before the drill ({status}): {error}; its output ends with: {last_output}")
     }
 
-    /// Waits, unless it ends.
+    /// Waits for `time`, and fails if the process exits meanwhile.
     pub fn wait(&mut self, time: Duration) -> anyhow::Result<()> {
         let began = now();
         while began.elapsed() < time {
@@ -180,50 +183,51 @@ impl Play {
         Ok(())
     }
 
-    /// Calls clients back to the nodes that they began at: after a fault they gather on the others.
+    /// Makes the clients return to their first nodes. After a fault they are all connected to the survivors.
     pub fn call_home(&mut self) -> anyhow::Result<()> {
         self.alive()?;
         let asked = Command::new("kill").args(["-USR1", &self.process.id().to_string()]).status()?;
         ensure!(asked.success(), "the load run cannot be signalled");
-        self.wait(HOMECOMING)
+        self.wait(RETURN_TIME)
     }
 
-    /// Tells it to end; whether its verdict is ok, and its last words.
+    /// Ends the run. Returns whether its verdict is ok, and its last line of output.
     pub fn end(mut self) -> anyhow::Result<(bool, String)> {
         eprintln!("--- transcripts and verdict");
         self.alive()?;
         let asked = Command::new("kill").args(["-INT", &self.process.id().to_string()]).status()?;
         ensure!(asked.success(), "cannot signal the load run to stop");
-        let (mut heard, mut length) = (now(), 0);
+        let (mut last_progress, mut length) = (now(), 0);
         loop {
             if let Some(status) = self.process.try_wait()? {
                 self.ended = true;
                 if !status.success() {
-                    self.say_all();
+                    self.print_findings();
                 }
-                return Ok((status.success(), last_line(&self.said)));
+                return Ok((status.success(), last_line(&self.output_file)));
             }
-            // After an hour there are ten thousand transcripts to read, which takes as long as it takes.
+            // An hour's run has ten thousand transcripts to read, so the timeout restarts whenever the
+            // history grows.
             let written = std::fs::metadata(&self.history).map_or(0, |history| history.len());
             if written > length {
-                (heard, length) = (now(), written);
+                (last_progress, length) = (now(), written);
             }
-            ensure!(heard.elapsed() < PATIENCE, "the load run has read no transcript for {PATIENCE:?}");
+            ensure!(last_progress.elapsed() < TIMEOUT, "the load run has read no transcript for {TIMEOUT:?}");
             pause(Duration::from_millis(100));
         }
     }
 
-    /// Shows what it found: where nobody can look at files, that is all there is.
-    fn say_all(&self) {
-        let said = std::fs::read_to_string(&self.said).unwrap_or_default();
-        said.lines().take(SHOWN).for_each(|line| eprintln!("    {line}"));
+    /// Prints the run's findings, because its files may not be accessible, for example in CI.
+    fn print_findings(&self) {
+        let output = std::fs::read_to_string(&self.output_file).unwrap_or_default();
+        output.lines().take(PRINTED_LINES).for_each(|line| eprintln!("    {line}"));
     }
 }
 
 impl Drop for Play {
     fn drop(&mut self) {
         if !self.ended {
-            // It may have ended by itself.
+            // The process may already have exited.
             let _ = self.process.kill();
             let _ = self.process.wait();
         }

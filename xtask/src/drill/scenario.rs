@@ -55,31 +55,31 @@ pub enum Scenario {
     FullLoad,
 }
 
-/// What has to be there for a scenario.
+/// The setup that a scenario needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Ground {
-    /// Nodes, and people who know the addresses of all of them.
+    /// Clients that know the addresses of all nodes.
     People,
-    /// The same, with nodes whose links can be cut.
+    /// Like `People`, with nodes that can be partitioned.
     Cuts,
-    /// Nodes, and people who have fallen silent.
+    /// Idle clients.
     Silence,
-    /// Nodes behind one address, and people who know no other.
+    /// Clients that know only the address of a load balancer.
     Address,
-    /// Nodes, and many people of whom few say anything.
+    /// Many clients, of which few send.
     Crowd,
-    /// Nodes on three servers of Cassandra, which fail with them.
+    /// Three Cassandra servers, which fail together with the nodes.
     Zone,
-    /// Nodes that lose what they have agreed on.
+    /// Nodes whose Raft disks are wiped.
     Wiped,
-    /// Nodes, and people who say as much as they can.
+    /// Clients that send at the full rate.
     Load,
-    /// The same as the first, with two nodes more.
+    /// Like `People`, with five nodes.
     Five,
 }
 
 impl Ground {
-    /// What its folder is called.
+    /// The name of its directory.
     pub fn name(self) -> &'static str {
         match self {
             Self::People => "people",
@@ -101,7 +101,6 @@ impl Scenario {
         self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
     }
 
-    /// What has to be there for it.
     pub fn ground(self) -> Ground {
         match self {
             Self::CutPeers | Self::CutStore => Ground::Cuts,
@@ -118,7 +117,7 @@ impl Scenario {
         }
     }
 
-    /// Whether it is about the node that clients are connected to.
+    /// Whether the fault hits the node that the clients are connected to.
     pub fn is_edge(self) -> bool {
         matches!(self, Self::AddressEdge | Self::AddressEdgeStop | Self::AddressEdgeCut)
     }
@@ -128,7 +127,7 @@ impl Scenario {
         matches!(self, Self::Busy | Self::StoreHangs)
     }
 
-    /// The fewest nodes that it makes sense with.
+    /// The minimum number of nodes.
     pub fn nodes(self) -> u8 {
         match self {
             Self::TwoInARow => 5,
@@ -137,7 +136,8 @@ impl Scenario {
         }
     }
 
-    /// How long what it does is looked at, when a window is this long: a start of everything takes its time.
+    /// How long the fault is observed, given the default `window`. Some scenarios need longer, such as a
+    /// restart of all nodes.
     pub fn window(self, window: Duration) -> Duration {
         match self {
             Self::RestartAll | Self::Wiped => window.max(Duration::from_secs(30)),
@@ -149,7 +149,7 @@ impl Scenario {
             | Self::AddressEdgeStop
             | Self::AddressEdgeCut
             | Self::Crowd => window.max(STOPPED),
-            // A node that finds out that it is cut off does so after the store is back.
+            // A node detects that it was cut off only after the store is available again.
             Self::StoreHangs => window.max(STOPPED * 2),
             _ => window,
         }
@@ -158,7 +158,7 @@ impl Scenario {
 
 /// How long a node is stopped or cut off.
 pub const STOPPED: Duration = Duration::from_secs(10);
-/// Between the two kills of two in a row.
+/// The interval between the two kills of `TwoInARow`.
 pub const BETWEEN: Duration = Duration::from_millis(50);
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! A cluster with a Cassandra and people of its own, for all scenarios that want the same. Never judges what they noticed.
+//! One cluster, Cassandra and load, shared by the scenarios with equal requirements.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -28,44 +28,45 @@ use super::scene::{Scene, crowd, growth};
 use super::{Takeover, folder, silent};
 use crate::load::center;
 
-/// The last number of the first address of a drill's own servers of Cassandra.
+/// The last octet of the address of the first Cassandra server that a drill starts.
 const FIRST: u8 = 171;
-/// From here on, servers of Cassandra are worth starting with both compilers.
+/// With a warm-up of at least this length, Cassandra uses both JIT compilers.
 const LONG: Duration = Duration::from_secs(60);
-/// Servers of Cassandra of which one fails with a zone.
+/// The number of Cassandra servers in the zone scenarios, which lose one.
 const ZONES: u8 = 3;
-/// What its keyspace is named after.
+/// The keyspace name is derived from this.
 const NAME: &str = "drill";
 
-/// Scenarios that want the same.
+/// Scenarios that can run on the same setup.
 #[derive(Debug)]
 pub struct Stage {
-    /// What they want.
+    /// The setup that they need.
     pub ground: Ground,
-    /// They, in the order that they were asked for.
+    /// In the order in which they were requested.
     pub scenarios: Vec<Scenario>,
 }
 
-/// What was seen on a stage.
+/// The results of a stage.
 pub struct Played {
-    /// What was noticed of each round.
+    /// The analysis of each round.
     pub analyses: Vec<RoundAnalysis>,
-    /// What people wrote down.
+    /// What the load run's clients recorded.
     pub history: History,
-    /// Servers of Cassandra.
+    /// The number of Cassandra servers.
     pub servers: u8,
-    /// Whether the verdict of the load was ok, and its words; nothing where nobody sends.
+    /// Whether the load run's verdict was ok, and its text. `None` for the `silent` scenario, which has no
+    /// load run.
     pub verdict: Option<(bool, String)>,
     /// The side traffic that was skipped, and why.
     pub skipped: Vec<String>,
     /// The explanation of each round with a long pause.
     pub slow_rounds: Vec<String>,
-    /// What ended it early.
+    /// The error that aborted the stage.
     pub broken: Option<anyhow::Error>,
 }
 
 impl Stage {
-    /// Scenarios by what they want.
+    /// Groups scenarios by the setup that they need.
     pub fn all(scenarios: &[Scenario]) -> Vec<Self> {
         let mut grounds: Vec<Ground> = scenarios.iter().map(|scenario| scenario.ground()).collect();
         grounds.sort_unstable();
@@ -74,17 +75,17 @@ impl Stage {
         grounds.into_iter().map(|ground| Self { ground, scenarios: of(ground).collect() }).collect()
     }
 
-    /// Where its files lie.
+    /// The directory for its logs and results.
     pub fn folder(&self) -> PathBuf {
         folder().join(self.ground.name())
     }
 
-    /// Plays all rounds of all of its scenarios.
+    /// Runs all rounds of its scenarios.
     pub fn play(&self, args: &Takeover, (binary, next): (&Path, Option<&Path>)) -> anyhow::Result<Played> {
         let folder = self.folder();
         std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
         let least = if self.ground == Ground::Zone { ZONES } else { args.cassandra };
-        // Killed when this value goes, after the nodes.
+        // Dropping `servers` kills them. That happens after the nodes have been dropped.
         let (store, servers) = store(least, Duration::from_secs(args.warm_up))?;
         store.prepare(binary, true)?;
         let people = &self.people(&args.people);
@@ -94,11 +95,11 @@ impl Stage {
         let history = folder.join("history.jsonl");
         if self.ground == Ground::Silence {
             let (guard, key) = self.settle(plan, people, "")?;
-            return Ok(silence(args, (&guard.0, &key)));
+            return Ok(silence(args, &guard.0, &key));
         }
         if self.ground == Ground::Load {
             let (guard, _) = self.settle(plan, people, "")?;
-            return Ok(load(args, &guard.0, (people, &history)));
+            return Ok(load(args, &guard.0, people, &history));
         }
         let side = Side::start(&args.program.simulator()?, binary, &folder)?;
         let tables = (self.ground == Ground::Crowd).then(|| crowd::configuration(binary, args.desks));
@@ -148,22 +149,22 @@ impl Stage {
         Ok(Played { slow_rounds, analyses, history, servers: least, verdict, skipped: side.skipped, broken })
     }
 
-    /// The people who come.
-    fn people(&self, asked: &People) -> People {
-        let mut people = asked.clone();
+    /// The requested load, adjusted for this setup.
+    fn people(&self, requested: &People) -> People {
+        let mut people = requested.clone();
         if self.ground == Ground::Crowd {
-            people.sessions = asked.crowd;
+            people.sessions = requested.crowd;
             // A socket watches at most 256 conversations.
-            people.agents = asked.agents.max(asked.crowd.div_ceil(250));
-            people.talkers = asked.talkers.or(Some(asked.crowd.div_ceil(20)));
+            people.agents = requested.agents.max(requested.crowd.div_ceil(250));
+            people.talkers = requested.talkers.or(Some(requested.crowd.div_ceil(20)));
         }
         if self.ground == Ground::Load {
-            people.rate = asked.full_rate;
+            people.rate = requested.full_rate;
         }
         people
     }
 
-    /// All rounds that could be done, and what ended them early.
+    /// The completed rounds, and the error that prevented the others, if any.
     fn rounds(&self, args: &Takeover, scene: &mut Scene, side: &Side) -> (Vec<Round>, Option<anyhow::Error>) {
         let mut rounds = Vec::new();
         let mut all = || -> anyhow::Result<()> {
@@ -220,19 +221,19 @@ impl Stage {
     }
 }
 
-/// A cluster on paper, in a folder where nothing of an earlier drill is left.
+/// Plans a new cluster in `home`, after removing any cluster that an earlier drill left there.
 pub fn draw(home: PathBuf, program: (PathBuf, Store), nodes: u8) -> anyhow::Result<Plan> {
-    if let Some(left) = Plan::kept(&home)? {
-        // Of a drill that was killed.
-        let left = Cluster::of(left, true);
-        left.kill_all()?;
-        left.erase()?;
+    if let Some(leftover) = Plan::kept(&home)? {
+        // The earlier drill was killed before it could clean up.
+        let leftover = Cluster::of(leftover, true);
+        leftover.kill_all()?;
+        leftover.erase()?;
     }
     Plan::draw(home, program, nodes)
 }
 
-/// Starts a cluster with the contact center in `file` and waits until it has settled; it, and the key of its admin, which the
-/// file gets, too.
+/// Adds an admin key to the configuration in `file`, starts the cluster, and waits until it has settled.
+/// Returns the cluster and the key.
 pub fn settle(mut plan: Plan, file: &Path) -> anyhow::Result<(Guard, String)> {
     let text = std::fs::read_to_string(file)?;
     let key = key::write(&plan.binary, text, file)?;
@@ -246,8 +247,9 @@ pub fn settle(mut plan: Plan, file: &Path) -> anyhow::Result<(Guard, String)> {
     Ok((guard, key))
 }
 
-/// A Cassandra that is named, or servers of the drill's own, as quick as an operator's where there is time `until` the first
-/// figure to get there.
+/// Uses the configured Cassandra cluster if there is one, and otherwise starts servers. They get the
+/// optimizing JIT compiler, as in production, if `until`, the time before the first measurement, is long
+/// enough for it to pay off.
 pub fn store(servers: u8, until: Duration) -> anyhow::Result<(Store, Option<cassandra::Guard>)> {
     if let Some(store) = Store::named(NAME) {
         return Ok((store, None));
@@ -259,8 +261,9 @@ pub fn store(servers: u8, until: Duration) -> anyhow::Result<(Store, Option<cass
     Ok((Store::at(guard.contact_points(), servers, NAME), Some(guard)))
 }
 
-/// All rounds in which nobody sends. The warm-up is made of the same, for nothing else makes a server of Cassandra quick at it.
-fn silence(args: &Takeover, (cluster, key): (&Cluster, &str)) -> Played {
+/// Runs the rounds of the `silent` scenario. The warm-up uses the same rounds, because no other load makes
+/// Cassandra's JIT compile these code paths.
+fn silence(args: &Takeover, cluster: &Cluster, key: &str) -> Played {
     let warm = unix() + micros(Duration::from_secs(args.warm_up));
     let (mut analyses, mut cold) = (Vec::new(), 0);
     let mut all = || -> anyhow::Result<()> {
@@ -288,15 +291,16 @@ fn silence(args: &Takeover, (cluster, key): (&Cluster, &str)) -> Played {
     }
 }
 
-/// All rounds in which nobody is hurt; each ends with a verdict of its own, and the first that is not ok is told.
-fn load(args: &Takeover, cluster: &Cluster, (people, history): (&People, &Path)) -> Played {
+/// Runs the rounds of the scenario without a fault. Each has its own verdict, and the first failing one is
+/// reported.
+fn load(args: &Takeover, cluster: &Cluster, people: &People, history: &Path) -> Played {
     let (mut analyses, mut verdict, mut broken) = (Vec::new(), (true, String::new()), None);
     for number in 1..=args.rounds {
         eprintln!("--- {}, round {number} of {}", Scenario::FullLoad.name(), args.rounds);
         match growth::round((cluster, number), (people, history), Duration::from_secs(args.window)) {
-            Ok((round, said)) => {
+            Ok((round, round_verdict)) => {
                 analyses.push(RoundAnalysis::of(&round, (&History::default(), &[]), &CpuPressure::default()));
-                verdict = if verdict.0 { said } else { verdict };
+                verdict = if verdict.0 { round_verdict } else { verdict };
             }
             Err(error) => {
                 broken = Some(error);

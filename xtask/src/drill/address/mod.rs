@@ -1,4 +1,5 @@
-//! One address in front of all nodes: a stock HAProxy with a configuration of ours. Never outlives the drill.
+//! A load balancer in front of all nodes: a stock HAProxy with our configuration. It exits when the drill
+//! does.
 
 use std::net::SocketAddr;
 use std::path::Path;
@@ -13,12 +14,12 @@ use holdfast_testkit::wait::{now, pause};
 use crate::step::installed;
 
 const CONFIGURATION: &str = include_str!("haproxy.cfg");
-/// Where Debian puts it.
+/// Debian's path.
 const PROGRAM: &str = "/usr/sbin/haproxy";
-/// Longest wait until it takes connections.
-const PATIENCE: Duration = Duration::from_secs(10);
+/// How long HAProxy may take to start.
+const START_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// A HAProxy that runs; killed when it is dropped.
+/// A running HAProxy, which is killed on drop.
 pub struct Address {
     process: Child,
     /// For customers.
@@ -28,7 +29,7 @@ pub struct Address {
 }
 
 impl Address {
-    /// Starts one in front of the nodes of a plan; its files go into a folder.
+    /// Starts HAProxy for the nodes of `plan`. Its configuration and log are written to `folder`.
     pub fn open(plan: &Plan, folder: &Path) -> anyhow::Result<Self> {
         if !installed("haproxy") && !Path::new(PROGRAM).is_file() {
             apt(&["haproxy"]).context("the load balancer scenarios need HAProxy")?;
@@ -39,7 +40,7 @@ impl Address {
             .with_context(|| format!("cannot write {}", file.display()))?;
         let log = std::fs::File::create(folder.join("haproxy.log"))?;
         let mut haproxy = Command::new("setpriv");
-        // In the foreground, so that it is the one process that ends with us.
+        // `-db` keeps it in the foreground, so that the parent-death signal reaches it.
         haproxy.args(["--pdeathsig", "KILL", PROGRAM, "-db", "-f"]).arg(&file);
         haproxy.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
         let process = haproxy.spawn().context("cannot run setpriv (package util-linux)")?;
@@ -48,14 +49,14 @@ impl Address {
         Ok(address)
     }
 
-    /// Until both of its ports answer for a node.
+    /// Waits until both ports forward requests to a node.
     fn wait(&mut self, log: &Path) -> anyhow::Result<()> {
         let began = now();
-        let answers = |address| holdfast_testkit::http::probe(address, "/openapi.json", None);
-        while [self.public, self.staff].into_iter().any(|address| answers(address).is_err()) {
+        let probe = |address| holdfast_testkit::http::probe(address, "/openapi.json", None);
+        while [self.public, self.staff].into_iter().any(|address| probe(address).is_err()) {
             let ended = self.process.try_wait()?;
             ensure!(ended.is_none(), "haproxy exited: {}", log.display());
-            ensure!(began.elapsed() < PATIENCE, "haproxy does not respond: {}", log.display());
+            ensure!(began.elapsed() < START_TIMEOUT, "haproxy does not respond: {}", log.display());
             pause(Duration::from_millis(50));
         }
         Ok(())
@@ -64,7 +65,7 @@ impl Address {
 
 impl Drop for Address {
     fn drop(&mut self) {
-        // It may have ended by itself.
+        // The process may already have exited.
         let _ = self.process.kill();
         let _ = self.process.wait();
     }

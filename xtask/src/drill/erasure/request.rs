@@ -12,7 +12,7 @@ use crate::drill::channels::text;
 use crate::drill::reports::{expect_none, maintenance_node, restart};
 use crate::report::{Bound, Report};
 
-/// After so many kills the request may finish undisturbed.
+/// After this many kills, the request may finish undisturbed.
 const KILLS_MAX: u32 = 12;
 
 /// Requests the erasure, and kills a node whenever it has made progress. Returns the request's path.

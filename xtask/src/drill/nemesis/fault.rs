@@ -1,4 +1,5 @@
-//! What can happen to a cluster, one thing at a time. Each ends before the next one begins, and whoever fell is up again.
+//! The faults that the nemesis injects. Each is undone, and every node is running again, before the next
+//! begins.
 
 use std::fmt;
 use std::time::Duration;
@@ -16,14 +17,13 @@ use crate::drill::observe::window::UnixMicros;
 use crate::drill::play::Play;
 use crate::drill::scene::clock::unix;
 
-/// How long a fault lasts, milliseconds: some are over before anybody has noticed.
-const LASTS: (u64, u64) = (300, 7_000);
-/// How far a clock jumps, either way, milliseconds.
-const JUMPS: u64 = 20_000;
-/// How often a cluster is given the time to settle: a node may give up, as it should, and is started again.
-const SETTLES: u32 = 5;
+/// The range of a fault's duration in milliseconds. The shortest end before the cluster detects them.
+const DURATION_MS: (u64, u64) = (300, 7_000);
+/// The largest clock jump in either direction, in milliseconds.
+const MAX_JUMP_MS: u64 = 20_000;
+/// Attempts to let the cluster settle. A node may correctly exit after a fault, and is then restarted.
+const SETTLE_ATTEMPTS: u32 = 5;
 
-/// What can happen.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fault {
     /// SIGKILL of a node.
@@ -32,18 +32,19 @@ pub enum Fault {
     Stop,
     /// A node is cut off from the other nodes.
     CutPeers,
-    /// What the other nodes say does not reach one; what it says reaches them.
+    /// A node receives nothing from the other nodes, but they still receive its packets.
     OneWay,
     /// A node is cut off from Cassandra.
     CutStore,
-    /// SIGKILL of a server of Cassandra.
+    /// SIGKILL of a Cassandra server.
     StoreNode,
-    /// The clock of a node jumps, and back.
+    /// A node's clock jumps, and later returns.
     ClockJump,
 }
 
 impl Fault {
-    /// Every one, or every one that a single server of Cassandra outlives.
+    /// All faults. `StoreNode` is included only if `servers` is set, because it needs several Cassandra
+    /// servers.
     pub fn all(servers: bool) -> Vec<Self> {
         let all = [
             Self::Kill,
@@ -57,7 +58,7 @@ impl Fault {
         all.into_iter().filter(|fault| servers || *fault != Self::StoreNode).collect()
     }
 
-    /// Its name in ledger and table.
+    /// Its name in the ledger and the table.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Kill => "kill",
@@ -71,18 +72,17 @@ impl Fault {
     }
 }
 
-/// What happened.
+/// A fault that was injected.
 #[derive(Debug, Clone)]
 pub struct Struck {
-    /// What.
     pub fault: Fault,
-    /// The node, or the server of Cassandra.
+    /// The number of the node or the Cassandra server.
     pub victim: u8,
-    /// From when.
+    /// When the fault began.
     pub from: UnixMicros,
-    /// Until when it was undone.
+    /// When it was undone.
     pub to: UnixMicros,
-    /// Who owned what before.
+    /// The shard owners before the fault.
     pub owners: Owners,
 }
 
@@ -93,7 +93,7 @@ impl fmt::Display for Struck {
     }
 }
 
-/// Chance that a seed repeats (splitmix64).
+/// A seeded random number generator (splitmix64).
 pub struct Dice(pub u64);
 
 impl Dice {
@@ -105,12 +105,12 @@ impl Dice {
         mixed ^ (mixed >> 31)
     }
 
-    /// From the first to before the second.
+    /// A number in `from..to`.
     pub fn between(&mut self, (from, to): (u64, u64)) -> u64 {
         from + self.roll() % (to - from).max(1)
     }
 
-    /// In another order.
+    /// A Fisher-Yates shuffle.
     pub fn shuffled<T>(&mut self, mut all: Vec<T>) -> Vec<T> {
         for index in (1..all.len()).rev() {
             all.swap(index, self.between((0, index as u64 + 1)) as usize);
@@ -119,35 +119,35 @@ impl Dice {
     }
 }
 
-/// A cluster with people on it.
+/// A cluster under load.
 pub struct Scene<'a> {
     pub cluster: &'a Cluster,
     pub cuts: Cuts,
-    /// Servers of Cassandra that may be killed.
+    /// The Cassandra servers, if one of them may be killed.
     pub servers: Option<Servers>,
-    /// The key of an admin.
+    /// An admin's API key.
     pub key: String,
     pub play: Play,
     pub dice: Dice,
 }
 
 impl Scene<'_> {
-    /// Whether it may happen now: while one server of Cassandra comes back, the others are needed.
+    /// Whether the fault may be injected now. A Cassandra server is killed only while all of them are up.
     pub fn allows(&self, fault: Fault) -> bool {
         fault != Fault::StoreNode || self.servers.as_ref().is_some_and(Servers::is_whole)
     }
 
-    /// Lets it happen, undoes it, and waits until all is well.
+    /// Waits for the cluster to settle, injects the fault, and undoes it after a random time.
     pub fn strike(&mut self, fault: Fault) -> anyhow::Result<Struck> {
         self.settle()?;
         let asked = self.cluster.plan.nodes.first().context("a cluster has a node")?;
         let owners = Owners::fetch(asked.ops(), &self.key)?;
         let victim = u8::try_from(self.dice.between((1, 4)))?;
-        let lasts = Duration::from_millis(self.dice.between(LASTS));
+        let lasts = Duration::from_millis(self.dice.between(DURATION_MS));
         let from = unix();
         self.begin(fault, victim)?;
         let waited = self.play.wait(lasts);
-        // Whatever went wrong, nothing is left as it was broken.
+        // Undo the fault even if the load run has failed.
         self.undo(fault, victim)?;
         waited?;
         Ok(Struck { fault, victim, from, to: unix(), owners })
@@ -163,7 +163,8 @@ impl Scene<'_> {
             Fault::CutStore => cut(From::Store),
             Fault::StoreNode => self.servers()?.kill(victim),
             Fault::ClockJump => {
-                let ahead = i64::try_from(self.dice.between((0, 2 * JUMPS)))? - i64::try_from(JUMPS)?;
+                let ahead =
+                    i64::try_from(self.dice.between((0, 2 * MAX_JUMP_MS)))? - i64::try_from(MAX_JUMP_MS)?;
                 self.set_clock(victim, ahead)
             }
         }
@@ -173,7 +174,8 @@ impl Scene<'_> {
         match fault {
             Fault::Kill | Fault::Stop => self.cluster.start_all(),
             Fault::CutPeers | Fault::OneWay | Fault::CutStore => self.cuts.heal(),
-            // It takes a minute or more to come back; what happens to nodes meanwhile meets a store that lacks a server.
+            // The server needs a minute or more to start, so the next faults hit a store with one server
+            // down.
             Fault::StoreNode => self.servers()?.start(&[victim]),
             Fault::ClockJump => self.set_clock(victim, 0),
         }
@@ -183,20 +185,20 @@ impl Scene<'_> {
         self.servers.as_ref().context("no Cassandra server can be killed")
     }
 
-    /// It would end by itself.
+    /// Sets the node's clock offset, which also expires by itself.
     fn set_clock(&self, victim: u8, ahead_ms: i64) -> anyhow::Result<()> {
         let clock =
-            json!({ "drill": "nemesis", "harm": { "clock": { "ahead_ms": ahead_ms } }, "for_ms": LASTS.1 })
+            json!({ "drill": "nemesis", "harm": { "clock": { "ahead_ms": ahead_ms } }, "for_ms": DURATION_MS.1 })
                 .to_string();
         let ops = Client::new(self.cluster.node(victim)?.slot.ops());
-        let answer = ops.send("POST", "/v1/drill", (Some(&self.key), Some(&clock)))?;
-        ensure!(answer.status == 204, "the clock of node {victim}: {} {}", answer.status, answer.body);
+        let response = ops.send("POST", "/v1/drill", (Some(&self.key), Some(&clock)))?;
+        ensure!(response.status == 204, "the clock of node {victim}: {} {}", response.status, response.body);
         Ok(())
     }
 
-    /// Whoever gave up is started again, as a supervisor of processes does.
+    /// Restarts nodes that have exited, as a process supervisor would, and waits until the cluster is ready.
     fn settle(&self) -> anyhow::Result<()> {
-        for _ in 1..SETTLES {
+        for _ in 1..SETTLE_ATTEMPTS {
             self.cluster.start_all()?;
             if ready::at_work(self.cluster).is_ok() {
                 return Ok(());
@@ -212,11 +214,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_seed_gives_the_same_row_again_and_leaves_nothing_out() {
-        let row = |seed| Dice(seed).shuffled(Fault::all(true));
-        assert_eq!(row(7), row(7));
-        assert!((1..9).any(|seed| row(seed) != row(7)));
-        let mut sorted = row(3);
+    fn a_seed_determines_the_order_of_all_faults() {
+        let order = |seed| Dice(seed).shuffled(Fault::all(true));
+        assert_eq!(order(7), order(7));
+        assert!((1..9).any(|seed| order(seed) != order(7)));
+        let mut sorted = order(3);
         sorted.sort_unstable();
         assert_eq!(sorted, Fault::all(true));
         assert_eq!(Fault::all(false).len(), 6);

@@ -1,4 +1,5 @@
-//! Every fault of every run as a line of JSON: when, what, to whom, what it met, and whether the run was ok. Only grows.
+//! An append-only JSON Lines file with every fault of every run: its time, kind and victim, the conversation
+//! phases that it hit, and whether the run passed.
 
 use std::io::Write as _;
 use std::path::PathBuf;
@@ -10,16 +11,15 @@ use super::fault::{Fault, Struck};
 use super::matrix::{Matrix, Met};
 use super::phases::Phase;
 
-/// The file.
 pub struct Ledger(PathBuf);
 
 impl Ledger {
-    /// One that is there, or will be.
+    /// The file is created on the first write.
     pub fn at(path: PathBuf) -> Self {
         Self(path)
     }
 
-    /// Adds a line.
+    /// Appends one fault.
     pub fn keep(&self, (struck, seed): (&Struck, u64), met: &Met, is_ok: bool) -> anyhow::Result<()> {
         let met: Value = met.iter().map(|(phase, count)| (phase.name().to_owned(), json!(count))).collect();
         let line = json!({
@@ -31,7 +31,7 @@ impl Ledger {
         Ok(writeln!(file, "{line}")?)
     }
 
-    /// What the faults of all runs met that were ok.
+    /// Sums the hits of all runs that passed.
     pub fn sum(&self) -> anyhow::Result<Matrix> {
         let mut matrix = Matrix::default();
         for line in std::fs::read_to_string(&self.0)?.lines() {

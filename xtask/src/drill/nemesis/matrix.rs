@@ -1,4 +1,4 @@
-//! Which fault met conversations in which phase, and how often. Pure.
+//! Counts how often each kind of fault hit a conversation in each phase. Pure.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -7,14 +7,15 @@ use super::fault::{Fault, Struck};
 use super::phases::{Phase, Talk};
 use crate::drill::scene::clock::micros;
 
-/// After so long a fault is found out, and what comes later meets other owners.
+/// Only the start of a fault counts. After this time the cluster has detected it, and the shards have new
+/// owners.
 const FRESH: std::time::Duration = std::time::Duration::from_secs(1);
 
-/// How many conversations were in which phase.
+/// The number of conversations that were hit in each phase.
 pub type Met = BTreeMap<Phase, u64>;
 
-/// Conversations that a fault met, by the phases that they were in while it was fresh. A node's fault meets those that it owns, and
-/// one of the store everybody's.
+/// Counts the conversations that a fault hit, by their phases during [`FRESH`]. A node fault hits the
+/// conversations that the node owns; a store fault hits all of them.
 pub fn met(struck: &Struck, talks: &[Talk]) -> Met {
     let to = struck.to.min(struck.from + micros(FRESH));
     let is_hit = |talk: &&Talk| {
@@ -34,7 +35,7 @@ pub fn met(struck: &Struck, talks: &[Talk]) -> Met {
 pub struct Matrix(BTreeMap<Fault, Met>);
 
 impl Matrix {
-    /// Adds what one fault met.
+    /// Adds the hits of one fault.
     pub fn add(&mut self, fault: Fault, met: &Met) {
         let row = self.0.entry(fault).or_default();
         met.iter().for_each(|(phase, count)| *row.entry(*phase).or_default() += count);
@@ -71,7 +72,7 @@ mod tests {
     use crate::drill::observe::window::Span;
 
     #[test]
-    fn a_fault_meets_what_its_node_owns_while_it_is_fresh() {
+    fn a_fault_hits_its_nodes_conversations_in_the_first_second() {
         let owners = Owners::parse(
             &json!({ "shards": [{ "shard": 0, "owner": "n2" }, { "shard": 1, "owner": "n1" }] }),
         );

@@ -1,16 +1,17 @@
-//! `cargo xtask nemesis`: breaks a cluster again and again, by chance, while people are in every phase of a conversation, and
-//! counts which fault met which phase. Judges no message: `holdfast check` does, and the sleepers their own.
+//! `cargo xtask nemesis`: injects random faults into a cluster while conversations are in every phase, and
+//! counts which fault hit which phase. `holdfast load` checks the messages of its conversations; `sleepers`
+//! and `visitors` check their own.
 //!
-//! | file | what it does |
+//! | Module | Purpose |
 //! |---|---|
-//! | `fault` | what can happen, and that it ends |
-//! | `people` | short conversations that go through every phase |
-//! | `voices` | people who talk by themselves, and judge |
-//! | `sleepers` | conversations that fall asleep between two words |
-//! | `visitors` | customers who come and go at once |
-//! | `phases` | when a conversation was in which phase |
-//! | `matrix` | how often which fault met which phase |
-//! | `ledger` | every fault of every run, with what it met |
+//! | `fault` | Injects and undoes faults |
+//! | `people` | Short conversations that pass through every phase |
+//! | `voices` | Client threads for `sleepers` and `visitors` |
+//! | `sleepers` | Conversations that become dormant between messages |
+//! | `visitors` | Customers who leave soon after they arrive |
+//! | `phases` | When a conversation was in each phase |
+//! | `matrix` | How often each fault hit each phase |
+//! | `ledger` | The record of all faults of all runs |
 
 mod fault;
 mod ledger;
@@ -38,10 +39,10 @@ use super::stage::{draw, settle, store};
 use crate::cluster::Program;
 use crate::step;
 
-/// Between the first words and the first fault.
+/// The time between the start of the load and the first fault.
 const WARM_UP: Duration = Duration::from_secs(15);
-/// Lines of proof that are shown when a run was broken.
-const PROOF: usize = 80;
+/// The number of lines of evidence that are printed for a failed run.
+const EVIDENCE_LINES: usize = 80;
 
 /// Break a cluster by chance for as long as you like, and see whether any conversation suffers.
 #[derive(Debug, clap::Args)]
@@ -74,12 +75,12 @@ pub struct Args {
     program: Program,
 }
 
-/// Where its files are.
+/// The directory for logs and results.
 fn folder() -> PathBuf {
     step::target().join("nemesis")
 }
 
-/// Does it; exits with 1 when the verdict is not ok.
+/// Fails if the verdict is not ok, or the run was aborted.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let binary = args.program.get()?;
     std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
@@ -100,21 +101,22 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let visitors = visitors::begin(&endpoints, seed);
     let servers = servers.as_deref().cloned().filter(|_| args.cassandra > 1);
     let mut scene = Scene { cluster: &guard.0, cuts, servers, key, play, dice: Dice(seed) };
-    let (struck, broken) = rage(&mut scene, args);
+    let (struck, broken) = inject_faults(&mut scene, args);
     let others = [("sleepers", sleepers.end()?), ("visitors", visitors.end()?)];
     let Scene { play, cuts, .. } = scene;
     let ended = play.end()?;
     if !ended.0 {
         explain(&guard.0.plan.binary, &history);
     }
-    tell((&struck, seed), ended, (&history, &others), args.verbose)?;
+    report(&struck, seed, ended, &history, &others, args.verbose)?;
     drop((guard, cuts));
-    // What was met until then counts all the same.
+    // The faults before an abort have still been recorded.
     broken.map_or(Ok(()), |error| Err(error.context("the run was aborted")))
 }
 
-/// One fault after the other, each as often as the others where it may happen; and what ended it early.
-fn rage(scene: &mut Scene<'_>, args: &Args) -> (Vec<Struck>, Option<anyhow::Error>) {
+/// Injects faults in shuffled rounds, so that each kind is equally frequent. Returns them, and the error that
+/// aborted the run, if any.
+fn inject_faults(scene: &mut Scene<'_>, args: &Args) -> (Vec<Struck>, Option<anyhow::Error>) {
     let mut struck = Vec::new();
     let mut all = || -> anyhow::Result<()> {
         scene.play.wait(WARM_UP)?;
@@ -140,29 +142,31 @@ fn rage(scene: &mut Scene<'_>, args: &Args) -> (Vec<Struck>, Option<anyhow::Erro
     (struck, broken)
 }
 
-/// Shows the few lines of the history that prove what was found, where there are any.
+/// Prints the lines of the history that show each violation.
 fn explain(binary: &std::path::Path, history: &std::path::Path) {
     match Command::new(binary).args(["check", "--explain"]).arg(history).output() {
-        Ok(told) => {
-            String::from_utf8_lossy(&told.stdout)
+        Ok(checked) => {
+            String::from_utf8_lossy(&checked.stdout)
                 .lines()
-                .take(PROOF)
+                .take(EVIDENCE_LINES)
                 .for_each(|line| eprintln!("    {line}"));
         }
         Err(error) => eprintln!("    cannot explain the history: {error}"),
     }
 }
 
-/// Writes down and shows what was met, and says whether all is well.
-fn tell(
-    (struck, seed): (&[Struck], u64),
+/// Records the faults in the ledger and prints the results. Fails if a guarantee was violated.
+fn report(
+    struck: &[Struck],
+    seed: u64,
     (is_ok, verdict): (bool, String),
-    (history, others): (&std::path::Path, &[(&str, Told)]),
+    history: &std::path::Path,
+    others: &[(&str, Told)],
     verbose: bool,
 ) -> anyhow::Result<()> {
     let mut talks = phases::read(history)?;
-    talks.extend(others.iter().flat_map(|(_, told)| &told.talks).cloned());
-    let findings: Vec<_> = others.iter().flat_map(|(_, told)| &told.findings).collect();
+    talks.extend(others.iter().flat_map(|(_, outcome)| &outcome.talks).cloned());
+    let findings: Vec<_> = others.iter().flat_map(|(_, outcome)| &outcome.findings).collect();
     let is_ok = is_ok && findings.is_empty();
     let ledger = Ledger::at(folder().join("ledger.jsonl"));
     let mut matrix = Matrix::default();
@@ -179,8 +183,8 @@ fn tell(
     }
     println!("seed {seed}: {} faults injected", struck.len());
     findings.iter().for_each(|finding| println!("{finding}"));
-    for (who, told) in others {
-        println!("{who}: {} conversations, {} requests compared", told.talks.len(), told.said);
+    for (who, outcome) in others {
+        println!("{who}: {} conversations, {} requests compared", outcome.talks.len(), outcome.said);
     }
     println!("{verdict}");
     ensure!(is_ok, "a guarantee was violated; to reproduce, run: cargo xtask nemesis --seed {seed}");

@@ -1,5 +1,5 @@
-//! The people of a nemesis: short conversations, some of which are handed on, so that at any time somebody is in every phase.
-//! Never talks: `holdfast load` does.
+//! Configures and starts the nemesis's `holdfast load`. Its conversations are short and some are transferred,
+//! so that every phase is occupied at any time.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -12,17 +12,16 @@ use crate::drill::play::{Play, load};
 use crate::drill::silent;
 use crate::load::center;
 
-/// Agents who serve them.
 const AGENTS: u32 = 20;
-/// Different conversations; they are played again and again.
+/// The number of distinct scripts, which are replayed repeatedly.
 const SCRIPTS: u64 = 60;
-/// More conversations than any run has the time for.
-const ENOUGH: &str = "60000";
-/// Nobody who waits between two words is sent away or called absent.
-const PATIENT: &str =
+/// More conversations than any run can finish.
+const CONVERSATIONS: &str = "60000";
+/// Timers that are long enough for dormant customers never to be marked absent or removed.
+const LONG_TIMERS: &str =
     "[service.talk.timers]\nabsent_after = \"1h\"\nleave_after = \"2h\"\nidle_alert_after = \"2h\"\n";
 
-/// Writes the contact center, for so many conversations at once, and for those who sleep.
+/// Writes the configuration for `sessions` concurrent conversations, and for the sleepers and visitors.
 pub fn center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<()> {
     center::write(binary, file, (sessions, AGENTS))?;
     let mut text = std::fs::read_to_string(file)?;
@@ -30,7 +29,7 @@ pub fn center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<()> {
     write!(
         text,
         "\n[queue.talk]\nunit = \"load\"\noffer_timeout = \"30s\"\n\n[service.talk]\nunit = \"load\"\nqueue = \"talk\"\n\
-         anonymous = true\n{PATIENT}\n[agent.{talker}]\nnick = \"Talker\"\nunits = [\"load\"]\nroles = [\"agent\"]\n\
+         anonymous = true\n{LONG_TIMERS}\n[agent.{talker}]\nnick = \"Talker\"\nunits = [\"load\"]\nroles = [\"agent\"]\n\
          queues = [\"talk\"]\ncapacity = 1000\npassword_hash = \"{hash}\"\n",
         talker = silent::people::TALKER
     )?;
@@ -38,7 +37,7 @@ pub fn center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<()> {
     Ok(std::fs::write(file, text)?)
 }
 
-/// A conversation of 4 to 9 turns, each a moment after the one before.
+/// A conversation of 4 to 9 turns, which are 0.7 to 1.6 seconds apart.
 fn script(number: u64) -> serde_json::Value {
     let turn = |at: u64| {
         let side = if at.is_multiple_of(2) { "customer" } else { "agent" };
@@ -47,13 +46,20 @@ fn script(number: u64) -> serde_json::Value {
     json!({ "id": format!("{number:03}"), "turns": (0..4 + number % 6).map(turn).collect::<Vec<_>>() })
 }
 
-/// Lets them begin.
+/// Starts the load run.
 pub fn begin(cluster: &Cluster, sessions: u32, history: &Path) -> anyhow::Result<Play> {
     let corpus = history.with_file_name("corpus.jsonl");
     let lines: String = (0..SCRIPTS).map(|number| format!("{}\n", script(number))).collect();
     std::fs::write(&corpus, lines)?;
     let mut load = load(cluster, None);
-    load.arg("--corpus").arg(&corpus).args(["--pace", "recorded", "--conversations", ENOUGH, "--ramp", "10"]);
+    load.arg("--corpus").arg(&corpus).args([
+        "--pace",
+        "recorded",
+        "--conversations",
+        CONVERSATIONS,
+        "--ramp",
+        "10",
+    ]);
     load.args(["--sessions", &sessions.to_string(), "--agents-count", &AGENTS.to_string()]);
     load.args(["--transfer-every", "3", "--hesitation", "2", "--patience", "120", "--transport", "mixed"]);
     Play::of(load, cluster.numbers(), history)

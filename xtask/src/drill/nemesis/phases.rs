@@ -1,4 +1,4 @@
-//! When a conversation was in which phase, by its transcript as staff read it back. Never asks a node.
+//! Derives each conversation's phases from the staff's transcripts in a load history.
 
 use std::collections::HashMap;
 use std::io::{BufRead as _, BufReader};
@@ -10,31 +10,29 @@ use serde_json::Value;
 use crate::drill::observe::owners::shard;
 use crate::drill::observe::window::{Span, UnixMicros};
 
-/// Phases of a conversation, in the order in which it goes through them.
+/// The phases of a conversation, in order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phase {
-    /// It begins.
     Created,
-    /// It waits for an agent.
+    /// Waiting for an agent.
     Queued,
-    /// An agent was asked.
+    /// Offered to an agent.
     Offered,
-    /// An agent has accepted, and they talk.
+    /// An agent has accepted it.
     Accepted,
-    /// It was handed on, and nobody has accepted yet.
+    /// Transferred, and not yet accepted again.
     Transferred,
-    /// It ends.
+    /// The moment of the close.
     Closed,
-    /// It has ended, and the agent has not concluded.
+    /// Closed, but not yet concluded by the agent.
     WrapUp,
-    /// It has left memory.
+    /// Unloaded from memory.
     Dormant,
-    /// Somebody says something after that.
+    /// A message is loading it into memory again.
     Waking,
 }
 
 impl Phase {
-    /// Every one.
     pub const ALL: [Self; 9] = [
         Self::Created,
         Self::Queued,
@@ -47,7 +45,7 @@ impl Phase {
         Self::Waking,
     ];
 
-    /// Its name in ledger and table.
+    /// Its name in the ledger and the table.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Created => "created",
@@ -63,20 +61,19 @@ impl Phase {
     }
 }
 
-/// A conversation.
+/// The timeline of one conversation.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Talk {
-    /// Its shard.
     pub shard: usize,
-    /// Its phases, each with when.
     pub phases: Vec<(Phase, Span)>,
 }
 
-/// What an event begins after a phase, if it begins anything; the end of the conversation begins no phase.
+/// The phase that an event starts. `None` if the current phase continues, and `Some(None)` if the
+/// conversation is over.
 fn begins(kind: &str, after: Option<Phase>) -> Option<Option<Phase>> {
     Some(Some(match kind {
         "created" => Phase::Created,
-        // Whoever was handed on waits in a queue, too.
+        // A transferred conversation is queued and offered again, but stays in its phase.
         "queued" | "offered" | "offer_ended" if after == Some(Phase::Transferred) => return None,
         "concluded" if after == Some(Phase::WrapUp) => return Some(None),
         "queued" | "offer_ended" => Phase::Queued,
@@ -89,7 +86,7 @@ fn begins(kind: &str, after: Option<Phase>) -> Option<Option<Phase>> {
     }))
 }
 
-/// The phases that events tell of, which are given by time.
+/// The phases of a conversation, from the time and type of each event, in order.
 fn phases(events: &[(UnixMicros, String)]) -> Vec<(Phase, Span)> {
     let mut found: Vec<(Phase, Span)> = Vec::new();
     let mut open: Option<(Phase, UnixMicros)> = None;
@@ -105,7 +102,7 @@ fn phases(events: &[(UnixMicros, String)]) -> Vec<(Phase, Span)> {
     found
 }
 
-/// All conversations of a history that staff have read back.
+/// Reads the conversations whose transcripts staff have fetched.
 pub fn read(history: &Path) -> anyhow::Result<Vec<Talk>> {
     let file = std::fs::File::open(history).with_context(|| format!("cannot read {}", history.display()))?;
     let (mut began, mut shards, mut staff) = (0, HashMap::new(), Vec::new());

@@ -1,5 +1,5 @@
-//! Customers who come, wait in a line that nobody serves, and go again: at any time somebody's conversation is being made, and
-//! somebody's ends. They keep what was acknowledged, and look a while later whether it is still so.
+//! Customers who join a queue without agents and leave again, so that conversations are always being created
+//! and closed. Each visit is later compared with what the cluster has stored.
 
 use std::collections::VecDeque;
 use std::fmt::Write as _;
@@ -16,16 +16,16 @@ use crate::drill::observe::owners::shard;
 use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scene::clock::{micros, unix};
 
-/// How many come and go at once.
+/// The number of concurrent visitors.
 const VISITORS: u64 = 8;
-/// How long they stay, and how long it is until the next one comes, milliseconds.
-const STAYS: (u64, u64) = (100, 1_500);
-/// So long after they left it is compared: a few faults later.
-const LATER: Duration = Duration::from_secs(40);
-/// The service that they come to, and its queue.
+/// The range of a visit's duration, and of the pause before the next visit, in milliseconds.
+const STAY_MS: (u64, u64) = (100, 1_500);
+/// A visit is checked this long after it ended, so that several faults have happened in between.
+const CHECK_AFTER: Duration = Duration::from_secs(40);
+/// The name of the visitors' service and queue.
 const LOBBY: &str = "lobby";
 
-/// Their part of the contact center.
+/// Appends the visitors' service and queue to the configuration.
 pub fn center(text: &mut String) -> std::fmt::Result {
     write!(
         text,
@@ -34,53 +34,54 @@ pub fn center(text: &mut String) -> std::fmt::Result {
     )
 }
 
-/// Lets them come.
+/// Starts the client threads.
 pub fn begin(endpoints: &PublicEndpoints, seed: u64) -> Voices {
-    Voices::begin((0..VISITORS).map(|number| (number, seed)), endpoints, speak)
+    Voices::begin((0..VISITORS).map(|number| (number, seed)), endpoints, run_client)
 }
 
-/// A customer who has gone.
+/// A finished visit.
 struct Visit {
-    /// What makes the creation the same when it is repeated, and the first words.
+    /// The idempotency key of the creation, which is also the text of the first message.
     key: String,
     session: String,
     token: String,
     left: UnixMicros,
 }
 
-/// One after the other, until all is over.
-fn speak((number, seed): (u64, u64), endpoints: &PublicEndpoints, is_over: &AtomicBool) -> Told {
-    let (mut told, mut gone) = (Told::default(), VecDeque::new());
+/// Makes one visit after another until the run ends.
+fn run_client((number, seed): (u64, u64), endpoints: &PublicEndpoints, is_over: &AtomicBool) -> Told {
+    let (mut outcome, mut gone) = (Told::default(), VecDeque::new());
     let mut dice = Dice(seed ^ (number << 32));
     for visit in 0_u64.. {
         if is_over.load(Ordering::Relaxed) {
             break;
         }
         let key = format!("visitor-{seed:016}-{number:02}-{visit:06}");
-        match visits(key, endpoints, (&mut dice, &mut told)) {
+        match make_visit(key, endpoints, &mut dice, &mut outcome) {
             Ok(visit) => gone.push_back(visit),
-            Err(finding) => told.findings.push(finding),
+            Err(finding) => outcome.findings.push(finding),
         }
-        if let Some(old) = gone.pop_front_if(|old: &mut Visit| old.left + micros(LATER) < unix()) {
-            old.compare(endpoints, &mut told);
+        if let Some(old) = gone.pop_front_if(|old: &mut Visit| old.left + micros(CHECK_AFTER) < unix()) {
+            old.compare(endpoints, &mut outcome);
         }
-        pause(Duration::from_millis(dice.between(STAYS)));
+        pause(Duration::from_millis(dice.between(STAY_MS)));
     }
-    gone.iter().for_each(|visit| visit.compare(endpoints, &mut told));
-    told
+    gone.iter().for_each(|visit| visit.compare(endpoints, &mut outcome));
+    outcome
 }
 
-/// Comes, waits and goes.
-fn visits(
+/// Creates a conversation, waits, and closes it.
+fn make_visit(
     key: String,
     endpoints: &PublicEndpoints,
-    (dice, told): (&mut Dice, &mut Told),
+    dice: &mut Dice,
+    outcome: &mut Told,
 ) -> Result<Visit, String> {
     let comes = unix();
     let (session, token) =
         create(&key, endpoints).ok_or_else(|| format!("no node created the session for {key}"))?;
     let is_in = unix();
-    pause(Duration::from_millis(dice.between(STAYS)));
+    pause(Duration::from_millis(dice.between(STAY_MS)));
     let goes = unix();
     let (path, bearer) = (format!("/v1/sessions/{session}/close"), format!("Bearer {token}"));
     let close = json!({ "id": "close" });
@@ -93,43 +94,46 @@ fn visits(
         span(Phase::Queued, is_in, goes),
         span(Phase::Closed, goes, left),
     ];
-    told.talks.extend(shard(&session).map(|shard| Talk { shard, phases }));
+    outcome.talks.extend(shard(&session).map(|shard| Talk { shard, phases }));
     Ok(Visit { key, session, token, left })
 }
 
-/// The session that a key makes, or has made, and a token for it.
+/// Creates or finds the session of an idempotency key, and returns its id and a token.
 fn create(key: &str, endpoints: &PublicEndpoints) -> Option<(String, String)> {
-    let wish = json!({ "service": LOBBY, "nick": "Visitor", "text": key });
-    let made = endpoints.ask(("POST", "/v1/sessions"), (&[("idempotency-key", key)], Some(&wish)))?;
+    let body = json!({ "service": LOBBY, "nick": "Visitor", "text": key });
+    let made = endpoints.ask(("POST", "/v1/sessions"), (&[("idempotency-key", key)], Some(&body)))?;
     let text = |name: &str| made[name].as_str().map(str::to_owned);
     Some((text("session")?, text("token")?))
 }
 
 impl Visit {
-    /// The same key must find the same session, and in it the words and the end are, once.
-    fn compare(&self, endpoints: &PublicEndpoints, told: &mut Told) {
+    /// Checks that the key still returns the same session, whose first message and close are each stored
+    /// once.
+    fn compare(&self, endpoints: &PublicEndpoints, outcome: &mut Told) {
         let Self { key, session, token, .. } = self;
         let again = create(key, endpoints).map(|(again, _)| again);
         if again.as_ref() != Some(session) {
-            told.findings.push(format!("session {session}: its key {key} finds {again:?}"));
+            outcome.findings.push(format!("session {session}: its key {key} finds {again:?}"));
         }
         let (path, bearer) = (format!("/v1/sessions/{session}/transcript"), format!("Bearer {token}"));
         let transcript =
             endpoints.ask(("GET", &path), (&[("authorization", &bearer)], None)).unwrap_or_default();
-        told.findings.extend(wrong(&transcript, key).map(|what| format!("session {session}: {what}")));
-        told.said += 2;
+        outcome
+            .findings
+            .extend(check_transcript(&transcript, key).map(|what| format!("session {session}: {what}")));
+        outcome.said += 2;
     }
 }
 
-/// What a transcript has other than the first words and the end, each once.
-fn wrong(transcript: &Value, key: &str) -> Option<String> {
+/// An error message unless the transcript has the first message and the close exactly once.
+fn check_transcript(transcript: &Value, key: &str) -> Option<String> {
     let count = |field: &str, value: &str| {
         let events = transcript["events"].as_array().into_iter().flatten();
         events.filter(|event| event[field] == value).count()
     };
-    let (words, ends) = (count("text", key), count("type", "closed"));
-    let is_right = (words, ends) == (1, 1);
-    (!is_right).then(|| format!("its first message appears {words} times and its end {ends} times"))
+    let (messages, ends) = (count("text", key), count("type", "closed"));
+    let is_right = (messages, ends) == (1, 1);
+    (!is_right).then(|| format!("its first message appears {messages} times and its end {ends} times"))
 }
 
 #[cfg(test)]
@@ -137,13 +141,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_missing_or_there_twice_is_found() {
-        let (words, end) = (json!({ "type": "message", "text": "key" }), json!({ "type": "closed" }));
-        let finds = |events: &[&Value]| wrong(&json!({ "events": events }), "key").is_some();
-        assert!(!finds(&[&words, &end]));
-        for broken in [&[&words][..], &[&end], &[&words, &words, &end], &[&words, &end, &end], &[]] {
+    fn missing_and_duplicated_events_are_detected() {
+        let (messages, end) = (json!({ "type": "message", "text": "key" }), json!({ "type": "closed" }));
+        let finds = |events: &[&Value]| check_transcript(&json!({ "events": events }), "key").is_some();
+        assert!(!finds(&[&messages, &end]));
+        for broken in
+            [&[&messages][..], &[&end], &[&messages, &messages, &end], &[&messages, &end, &end], &[]]
+        {
             assert!(finds(broken), "{broken:?}");
         }
-        assert!(wrong(&Value::Null, "key").is_some());
+        assert!(check_transcript(&Value::Null, "key").is_some());
     }
 }

@@ -1,5 +1,5 @@
-//! People of a nemesis who talk by themselves: a few threads speak for all of them, through whichever node answers. What they say
-//! and how they judge is their own.
+//! Client threads that run beside `holdfast load`, and send their requests to any node that responds. The
+//! caller supplies the function that sends and checks messages.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,22 +12,22 @@ use serde_json::Value;
 
 use super::phases::Talk;
 
-/// After these, the next node gets the request.
+/// After a timeout, the request is retried on the next node.
 const TIMEOUTS: Timeouts = Timeouts::seconds(1, 4);
 
-/// What they were through.
+/// The results of a group of clients.
 #[derive(Debug, Default)]
 pub struct Told {
-    /// Their conversations, with when they were in which phase.
+    /// The timelines of their conversations.
     pub talks: Vec<Talk>,
-    /// Requests that were acknowledged and compared with what the cluster has.
+    /// The number of acknowledged requests that were compared with the stored events.
     pub said: usize,
-    /// What is wrong.
+    /// The violations found.
     pub findings: Vec<String>,
 }
 
 impl Told {
-    /// Adds what others tell.
+    /// Merges another group's results into these.
     pub fn add(&mut self, other: Self) {
         self.talks.extend(other.talks);
         self.said += other.said;
@@ -44,7 +44,8 @@ impl PublicEndpoints {
         Self(Nodes::new(nodes.iter().map(|node| node.public()).collect(), TIMEOUTS))
     }
 
-    /// Asks one node after the other until somebody takes it; nothing when nobody does. Head fields come before the body.
+    /// Tries the nodes in turn until one accepts the request, and returns its JSON response. `fields` are the
+    /// request headers.
     pub fn ask(
         &self,
         (method, path): (&str, &str),
@@ -57,17 +58,17 @@ impl PublicEndpoints {
     }
 }
 
-/// Those under way.
+/// The running client threads.
 pub struct Voices {
     is_over: Arc<AtomicBool>,
     threads: Vec<JoinHandle<Told>>,
 }
 
 impl Voices {
-    /// Each thread speaks for its share until it is told that all is over, and then tells what it was through.
+    /// Starts a thread for each share. `speak` must return its results once the flag is set.
     #[expect(
         clippy::disallowed_methods,
-        reason = "they talk while the drill does something else; no simulation runs it"
+        reason = "the clients run concurrently with the drill, and never in a simulation"
     )]
     pub fn begin<T: Send + 'static>(
         shares: impl IntoIterator<Item = T>,
@@ -83,13 +84,13 @@ impl Voices {
         Self { is_over, threads }
     }
 
-    /// They say nothing more, and compare what they kept with what the cluster has.
+    /// Stops the threads, waits for their final checks, and merges the results.
     pub fn end(self) -> anyhow::Result<Told> {
         self.is_over.store(true, Ordering::Relaxed);
-        let mut told = Told::default();
+        let mut outcome = Told::default();
         for thread in self.threads {
-            told.add(thread.join().map_err(|_| anyhow!("a client thread panicked"))?);
+            outcome.add(thread.join().map_err(|_| anyhow!("a client thread panicked"))?);
         }
-        Ok(told)
+        Ok(outcome)
     }
 }

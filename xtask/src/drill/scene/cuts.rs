@@ -1,4 +1,5 @@
-//! Nodes that are cut off from somebody. Never leaves a cut behind: [`Cuts`](crate::drill::cut::Cuts) heals when it goes.
+//! The network partition scenarios. [`Cuts`](crate::drill::cut::Cuts) removes its rules on drop, so an error
+//! leaves no partition behind.
 
 use std::time::Duration;
 
@@ -12,7 +13,7 @@ use crate::drill::scenario::{STOPPED, Scenario};
 use crate::report::Bound;
 
 impl Scene {
-    /// Cuts a node off for a while. Its ops listener can be reached all the time, so it can be looked at.
+    /// Partitions the victim for a while, and heals the partition.
     pub(super) fn cut(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let victim = *round.victims.first().context("no node to partition")?;
         let from: &[From] = match round.scenario {
@@ -25,16 +26,16 @@ impl Scene {
         cuts.cut(&self.cluster().plan, victim, from)?;
         self.watch(round)?;
         if from.contains(&From::Clients) {
-            // Nobody can look at it either.
+            // The ops listener is cut off too, so the node's metrics cannot be read.
             self.play.wait(STOPPED.saturating_sub(began.elapsed()))?;
         } else {
-            self.look_at_cut((round, victim), STOPPED.saturating_sub(began.elapsed()))?;
+            self.check_partitioned(round, victim, STOPPED.saturating_sub(began.elapsed()))?;
         }
         self.cuts.as_ref().context("the nodes' links cannot be cut in this setup")?.heal()
     }
 
-    /// What a node does that is cut off from some only: it says so to us.
-    fn look_at_cut(&mut self, (round, victim): (&mut Round, u8), time: Duration) -> anyhow::Result<()> {
+    /// Checks that the partitioned node acknowledges nothing for `time` after the failover.
+    fn check_partitioned(&mut self, round: &mut Round, victim: u8, time: Duration) -> anyhow::Result<()> {
         let counted = |scene: &Self| -> anyhow::Result<f64> {
             let look = scene.cluster().node(victim)?.look()?;
             Ok(look.sum("holdfast_sends_acknowledged_total", ""))

@@ -1,4 +1,4 @@
-//! What is done to the nodes. Never judges.
+//! Injects each scenario's fault, and records its measurements in the round.
 
 use std::time::Duration;
 
@@ -14,13 +14,13 @@ use super::round::Round;
 use crate::drill::scenario::{BETWEEN, STOPPED, Scenario};
 use crate::report::Bound;
 
-/// Between two looks at a node that was just woken.
-const BLINK: Duration = Duration::from_millis(2);
-/// How long a node that was woken is looked at.
-const AWAKE: Duration = Duration::from_secs(5);
+/// The interval between scrapes of a node that has just been resumed.
+const SCRAPE_EVERY: Duration = Duration::from_millis(2);
+/// How long a resumed node is observed.
+const OBSERVE_FOR: Duration = Duration::from_secs(5);
 
 impl Scene {
-    /// Does it.
+    /// Runs the round's scenario.
     pub fn act(&mut self, round: &mut Round) -> anyhow::Result<()> {
         match round.scenario {
             Scenario::KillFollower
@@ -66,30 +66,30 @@ impl Scene {
         self.watch(round)?;
         self.play.wait(STOPPED.saturating_sub(began.elapsed()))?;
         self.cluster().node(victim)?.go_on()?;
-        if let Some(woken) = self.woken(victim, &before)? {
+        if let Some(acks_after_resume) = self.acks_after_resume(victim, &before)? {
             round.fact(
                 "acknowledgements by a resumed node before it saw its eviction",
-                woken,
+                acks_after_resume,
                 ("", Bound::None),
             );
         }
         Ok(())
     }
 
-    /// What a node that was woken acknowledges until it knows that it had been deposed. One that was on its way when the node
-    /// was stopped may be among them.
-    fn woken(&mut self, victim: u8, before: &Look) -> anyhow::Result<Option<f64>> {
+    /// How many sends a resumed node acknowledged before it learned of its eviction. This may include one
+    /// that was in flight when the node was stopped.
+    fn acks_after_resume(&mut self, victim: u8, before: &Look) -> anyhow::Result<Option<f64>> {
         let (began, mut acknowledged) = (now(), None);
-        while began.elapsed() < AWAKE {
+        while began.elapsed() < OBSERVE_FOR {
             self.play.alive()?;
             let Ok(look) = self.cluster().node(victim)?.look() else { continue };
             let grown = |name: &str| look.sum(name, "") - before.sum(name, "");
             if grown("holdfast_lives_ended_total") > 0.0 {
-                // It may have ended that life before the first look.
+                // The incarnation may have ended before the first scrape.
                 return Ok(acknowledged.or(Some(0.0)));
             }
             acknowledged = Some(grown("holdfast_sends_acknowledged_total"));
-            pause(BLINK);
+            pause(SCRAPE_EVERY);
         }
         Ok(acknowledged)
     }
@@ -102,7 +102,7 @@ impl Scene {
         Ok(())
     }
 
-    /// Each node in turn ends in order and starts again.
+    /// Restarts each node gracefully, one at a time.
     pub(super) fn rolling(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let before = self.term();
         for number in round.victims.clone() {
@@ -111,7 +111,7 @@ impl Scene {
             ready::wait(self.cluster())?;
         }
         round.fault.to = unix();
-        // Each may have led, and has handed that on.
+        // Each node may have been the leader when it stopped, which causes one election.
         let most = Bound::Most(round.victims.len() as f64);
         round.fact("elections", self.term() - before, ("", most));
         Ok(())
@@ -133,7 +133,7 @@ impl Scene {
 
     fn busy(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        // A look begins the count of the longest gap anew.
+        // A scrape resets the gauge of the longest gap.
         let _ = self.looks();
         let hogs: Vec<Hog> = (0..cores).map(|_| Hog::start()).collect::<Result<_, _>>()?;
         self.let_pass(round)?;

@@ -1,5 +1,5 @@
-//! Nobody is hurt: what the agreement on the map costs while nobody says anything and while everybody does, and what of it
-//! grows with messages. Never judges a conversation.
+//! The scenario without a fault. It measures Raft traffic, memory and log size when idle and under full load,
+//! to show that Raft's cost does not grow with the number of messages.
 
 use std::path::Path;
 use std::time::Duration;
@@ -16,16 +16,16 @@ use crate::drill::play::{People, Play};
 use crate::drill::scenario::Scenario;
 use crate::report::Bound;
 
-/// Until conversations are begun and their agents found: what comes with them is not of their messages.
+/// The time for conversations to start and find their agents. That work is not part of the cost of messages.
 const SETTLING: Duration = Duration::from_secs(20);
-/// Entries a second that nobody would notice: who leads and who votes is looked at now and then.
-const FEW: f64 = 0.2;
+/// The permitted Raft entries per second. Periodic checks of the leader and the voters may cause a few.
+const MAX_RAFT_RATE: f64 = 0.2;
 
-/// What stands on the nodes' own pages and in the system's at one moment.
-struct Count {
-    /// Entries of the Raft log that the foremost map stands at.
+/// A snapshot of the nodes' metrics and resource usage.
+struct Snapshot {
+    /// The highest Raft log index that any node has applied.
     entries: f64,
-    /// Changes of the map that any node proposed.
+    /// Changes of the ownership map that the nodes have proposed.
     proposals: f64,
     /// Messages acknowledged.
     messages: f64,
@@ -37,7 +37,7 @@ struct Count {
     disk: f64,
 }
 
-impl Count {
+impl Snapshot {
     fn of(cluster: &Cluster) -> Self {
         let looks = looks(cluster);
         let sum = |name: &str| looks.iter().map(|(_, look)| look.sum(name, "")).sum();
@@ -54,7 +54,7 @@ impl Count {
     }
 }
 
-/// Bytes of a folder and all in it; what vanishes meanwhile counts as nothing.
+/// The total size of a directory in bytes. Files that disappear meanwhile count as zero.
 fn size(folder: &Path) -> u64 {
     let Ok(entries) = std::fs::read_dir(folder) else { return 0 };
     let of = |entry: std::fs::DirEntry| match entry.metadata() {
@@ -65,40 +65,40 @@ fn size(folder: &Path) -> u64 {
     entries.flatten().map(of).sum()
 }
 
-/// Looks at both once; the verdict of the load is with it.
+/// Measures the cluster when idle and under load. Also returns the verdict of the load run.
 pub fn round(
     (cluster, number): (&Cluster, u32),
     (people, history): (&People, &Path),
     window: Duration,
 ) -> anyhow::Result<(Round, (bool, String))> {
     ready::wait(cluster)?;
-    let (from, before) = (unix(), Count::of(cluster));
+    let (from, before) = (unix(), Snapshot::of(cluster));
     pause(window);
     let at = unix();
     let mut round = Round::new((Scenario::FullLoad, number), Vec::new(), (Span { from, to: at }, at));
-    tell(&mut round, "0", (&before, &Count::of(cluster), window.as_secs_f64()));
+    add_facts(&mut round, "0", &before, &Snapshot::of(cluster), window.as_secs_f64());
     let mut play = Play::start(cluster, (people, None), history)?;
     play.acknowledges(cluster, f64::from(people.sessions))?;
     play.wait(SETTLING)?;
-    // Twice as long as it takes to see it: what grows, grows in both halves.
+    // Measure two intervals, because real growth shows in both.
     for half in ["full load", "full load, second interval"] {
-        let (began, before) = (now(), Count::of(cluster));
+        let (began, before) = (now(), Snapshot::of(cluster));
         play.wait(window)?;
-        tell(&mut round, half, (&before, &Count::of(cluster), began.elapsed().as_secs_f64()));
+        add_facts(&mut round, half, &before, &Snapshot::of(cluster), began.elapsed().as_secs_f64());
     }
     round.fault.to = round.fault.from + micros(window * 2 + SETTLING);
     round.settled = unix();
     Ok((round, play.end()?))
 }
 
-fn tell(round: &mut Round, load: &str, (before, after, seconds): (&Count, &Count, f64)) {
+fn add_facts(round: &mut Round, load: &str, before: &Snapshot, after: &Snapshot, seconds: f64) {
     let mut rate = |what: &str, grown: f64, bound| {
         round.fact(format!("{what} per second at {load}"), grown / seconds, ("", bound));
     };
     rate("messages", after.messages - before.messages, Bound::None);
     rate("Cassandra requests", after.requests - before.requests, Bound::None);
-    rate("proposals", after.proposals - before.proposals, Bound::Most(FEW));
-    rate("Raft log entries", after.entries - before.entries, Bound::Most(FEW));
+    rate("proposals", after.proposals - before.proposals, Bound::Most(MAX_RAFT_RATE));
+    rate("Raft log entries", after.entries - before.entries, Bound::Most(MAX_RAFT_RATE));
     round.fact(format!("memory of all nodes at {load}"), after.memory, ("MiB", Bound::None));
     round.fact(format!("Raft logs at {load}"), after.disk, ("KiB", Bound::None));
 }

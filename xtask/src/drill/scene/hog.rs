@@ -1,14 +1,13 @@
-//! What keeps cores busy. Never outlives the drill.
+//! CPU load for the `busy` scenario.
 
 use std::process::{Child, Command, Stdio};
 
 use anyhow::Context as _;
 
-/// Something else that keeps a core busy; killed when it is dropped.
+/// A process that keeps one core busy. It is killed on drop, or when the drill exits.
 pub struct Hog(Child);
 
 impl Hog {
-    /// Starts one.
     pub fn start() -> anyhow::Result<Self> {
         let mut hog = Command::new("setpriv");
         hog.args(["--pdeathsig", "KILL", "sh", "-c", "while :; do :; done"]).stdin(Stdio::null());
@@ -18,7 +17,7 @@ impl Hog {
 
 impl Drop for Hog {
     fn drop(&mut self) {
-        // It does not end by itself.
+        // The loop never ends by itself.
         let _ = self.0.kill();
         let _ = self.0.wait();
     }

@@ -1,4 +1,5 @@
-//! A cluster with people on it, and what is done to it round by round. Never judges: it notes when what was done and seen.
+//! A cluster under load, on which the drill runs its rounds. It records when each fault was injected and when
+//! the cluster recovered; the analysis happens elsewhere.
 
 pub mod clock;
 pub mod crowd;
@@ -35,34 +36,34 @@ use clock::{micros, unix};
 use round::Round;
 use side::Side;
 
-/// Between two looks at the nodes that are left.
-const GLANCE: Duration = Duration::from_millis(20);
+/// The interval between scrapes of the surviving nodes.
+const SCRAPE_EVERY: Duration = Duration::from_millis(20);
 
-/// A cluster with people on it.
+/// A cluster under load.
 pub struct Scene {
-    /// The people.
+    /// The load run.
     pub play: Play,
     /// The nodes.
     pub guard: Guard,
-    /// The one address in front of them, where there is one.
+    /// The load balancer, if the scenarios use one.
     pub address: Option<Address>,
-    /// What cuts their links, where that is to be done.
+    /// The partition rules, if the scenarios need them.
     pub cuts: Option<Cuts>,
-    /// Cassandra, where servers of the drill's own are to fail.
+    /// The Cassandra servers, if the drill started them and so may kill them.
     pub servers: Option<Servers>,
-    /// A later release, where one is to come.
+    /// The binary of a later release, for the upgrade scenario.
     pub next: Option<PathBuf>,
-    /// Whether that one writes, on purpose, what no release knows.
+    /// Whether that binary only simulates a later release, by writing events that no release knows.
     pub next_pretends: bool,
     /// Signed-in desks in the `crowd` scenario.
     pub desks: usize,
-    /// The key of an admin.
+    /// An admin's API key.
     pub key: String,
-    /// How long people are looked at before a fault and after it.
+    /// How long clients are observed before and after a fault.
     pub window: Duration,
-    /// In every how many rounds they are looked at before the fault.
+    /// A baseline window without a fault is measured once in this many rounds.
     pub quiet_every: u32,
-    /// When that was done last.
+    /// The latest baseline window.
     pub quiet: Option<Span>,
 }
 
@@ -87,8 +88,8 @@ impl Scene {
     }
 
     fn owners(&self) -> anyhow::Result<Owners> {
-        let asked = self.cluster().plan.nodes.first().context("a cluster has a node")?;
-        Owners::fetch(asked.ops(), &self.key)
+        let node = self.cluster().plan.nodes.first().context("a cluster has a node")?;
+        Owners::fetch(node.ops(), &self.key)
     }
 
     /// Injects the fault, and waits until the cluster has settled.
@@ -125,12 +126,12 @@ impl Scene {
         Ok(round)
     }
 
-    /// Whether people are looked at for a while before anything is done in the round of this number.
+    /// Whether this round starts with a new baseline window.
     fn is_quiet(&self, number: u32) -> bool {
         self.quiet.is_none() || (number - 1).is_multiple_of(self.quiet_every.max(1))
     }
 
-    /// The window of a fault is looked at to its end, also when all is well before.
+    /// Waits for the end of the fault's window, even if the cluster has already recovered.
     fn let_pass(&mut self, round: &Round) -> anyhow::Result<()> {
         let end = round.fault.from + micros(round.scenario.window(self.window));
         self.play.wait(Duration::from_micros(end.saturating_sub(unix())))
@@ -140,32 +141,34 @@ impl Scene {
         looks(self.cluster())
     }
 
-    /// Looks at the nodes that are left until their map has changed and they work on all shards, or the window is over.
+    /// Polls the surviving nodes until their ownership map has changed and they serve all shards, or the
+    /// window ends.
     fn watch(&mut self, round: &mut Round) -> anyhow::Result<()> {
-        let left = self.cluster().numbers();
-        let left: Vec<u8> = left.into_iter().filter(|number| !round.victims.contains(number)).collect();
+        let survivors = self.cluster().numbers();
+        let survivors: Vec<u8> =
+            survivors.into_iter().filter(|number| !round.victims.contains(number)).collect();
         let end = round.fault.from + micros(self.window);
         while round.served.is_none() && unix() < end {
             self.play.alive()?;
             let mut owned = 0;
-            for number in &left {
+            for number in &survivors {
                 let Ok(look) = self.cluster().node(*number)?.look() else { continue };
-                if look.up() <= left.len() {
+                if look.up() <= survivors.len() {
                     round.map_changed.get_or_insert_with(unix);
                 }
                 owned += look.owned();
             }
-            // Before the map has changed the shards of the dead are nobody's.
+            // Until the map changes, the victims' shards have no owner.
             if round.map_changed.is_some() && owned == SHARDS {
                 round.served = Some(unix());
             }
-            pause(GLANCE);
+            pause(SCRAPE_EVERY);
         }
         Ok(())
     }
 }
 
-/// A look at each node that answers.
+/// Scrapes the metrics of each node that responds.
 pub fn looks(cluster: &Cluster) -> Vec<(u8, Look)> {
     cluster.nodes().filter_map(|node| Some((node.slot.number, node.look().ok()?))).collect()
 }

@@ -1,8 +1,9 @@
-//! What nodes measured of their takeovers. Pure.
+//! Extracts takeover measurements from the nodes' metrics. Pure.
 
 use holdfast_testkit::cluster::look::Look;
 
-/// What nodes measured of takeovers meanwhile: the growth of each sum and count; a node that was started anew began at nothing.
+/// The increase of each sum and count of `holdfast_takeover_seconds`, over all nodes. A lower value means
+/// that the node restarted and counted from zero.
 pub fn phases(before: &[(u8, Look)], after: &[(u8, Look)]) -> Vec<(String, f64)> {
     let mut grown = std::collections::BTreeMap::<String, f64>::new();
     for (number, look) in after {

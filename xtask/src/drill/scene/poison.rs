@@ -1,5 +1,5 @@
-//! A conversation of the drill's own whose journal no owner can replay, through three takeovers. Never touches the journal of
-//! anybody else.
+//! The `poison` scenario: corrupts the journal of a canary conversation, and checks over three takeovers that
+//! only this conversation is quarantined.
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::cql::Consistency;
@@ -14,22 +14,27 @@ use super::{Scene, looks};
 use crate::drill::observe::owners::{Owners, shard};
 use crate::report::Bound;
 
-/// How often its owner is killed.
+/// How many times the canary's owner is killed.
 const TAKEOVERS: u32 = 3;
 
-/// The conversation.
+/// The conversation whose journal is corrupted.
 struct Canary {
     session: String,
     token: String,
 }
 
 impl Scene {
-    /// Poisons it, and kills whoever owns it.
+    /// Corrupts a new canary's journal, and repeatedly kills its owner.
     pub(super) fn poison(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let slot = self.cluster().plan.nodes.first().copied().context("a cluster has a node")?;
         let canary = Canary::create(slot)?;
-        let said = canary.send(slot, "before")?;
-        ensure!(said.0 == 200 || said.0 == 201, "the canary cannot send: {} {}", said.0, said.1);
+        let response = canary.send(slot, "before")?;
+        ensure!(
+            response.0 == 200 || response.0 == 201,
+            "the canary cannot send: {} {}",
+            response.0,
+            response.1
+        );
         let row = canary.poison(self)?;
         let shard = shard(&canary.session).context("an id names a shard")?;
         for _ in 0..TAKEOVERS {
@@ -43,8 +48,12 @@ impl Scene {
         let (status, text) = canary.send(slot, "after")?;
         let quarantined: f64 =
             looks(self.cluster()).iter().map(|(_, look)| look.sum("holdfast_sessions_quarantined", "")).sum();
-        let refused = status == 503 && text["code"] == "quarantined";
-        round.fact("sends rejected as quarantined", f64::from(u8::from(refused)), ("", Bound::Least(1.0)));
+        let is_rejected = status == 503 && text["code"] == "quarantined";
+        round.fact(
+            "sends rejected as quarantined",
+            f64::from(u8::from(is_rejected)),
+            ("", Bound::Least(1.0)),
+        );
         let read = canary.events(slot)?;
         round.fact("readable events of the quarantined session", read as f64, ("", Bound::Least(2.0)));
         let others = quarantined - f64::from(round.number);
@@ -57,50 +66,52 @@ impl Scene {
 
 impl Canary {
     fn create(slot: NodeSlot) -> anyhow::Result<Self> {
-        let who = json!({ "service": "default", "nick": "Canary" }).to_string();
-        let answer = Client::new(slot.public()).send("POST", "/v1/sessions", (None, Some(&who)))?;
-        let made: Value = serde_json::from_str(&answer.body).unwrap_or_default();
-        let text = |name: &str| made[name].as_str().map(str::to_owned).context("no session was created");
+        let body = json!({ "service": "default", "nick": "Canary" }).to_string();
+        let response = Client::new(slot.public()).send("POST", "/v1/sessions", (None, Some(&body)))?;
+        let created: Value = serde_json::from_str(&response.body).unwrap_or_default();
+        let text = |name: &str| created[name].as_str().map(str::to_owned).context("no session was created");
         Ok(Self { session: text("session")?, token: text("token")? })
     }
 
-    fn ask(
+    fn request(
         &self,
         slot: NodeSlot,
         method: &str,
-        (rest, body): (&str, Option<&str>),
+        rest: &str,
+        body: Option<&str>,
     ) -> anyhow::Result<(u16, Value)> {
         let path = format!("/v1/sessions/{}/{rest}", self.session);
-        let answer = Client::new(slot.public()).send(method, &path, (Some(&self.token), body))?;
-        Ok((answer.status, serde_json::from_str(&answer.body).unwrap_or_default()))
+        let response = Client::new(slot.public()).send(method, &path, (Some(&self.token), body))?;
+        Ok((response.status, serde_json::from_str(&response.body).unwrap_or_default()))
     }
 
     fn send(&self, slot: NodeSlot, id: &str) -> anyhow::Result<(u16, Value)> {
         let message = json!({ "id": id, "text": "One moment." }).to_string();
-        self.ask(slot, "POST", ("messages", Some(&message)))
+        self.request(slot, "POST", "messages", Some(&message))
     }
 
     fn events(&self, slot: NodeSlot) -> anyhow::Result<usize> {
-        let (status, page) = self.ask(slot, "GET", ("events?from=0&limit=100", None))?;
+        let (status, page) = self.request(slot, "GET", "events?from=0&limit=100", None)?;
         ensure!(status == 200, "the canary cannot be read: {status} {page}");
         Ok(page["events"].as_array().map_or(0, Vec::len))
     }
 
-    /// Puts a row behind the last one that is whole around an event that nobody can read; its length. An owner adopts
-    /// it, for it is next in the owner's epoch.
+    /// Appends a well-formed row with an undecodable event, and returns the row's length. The next owner
+    /// adopts the row, because it has the next seq in the same epoch.
     fn poison(&self, scene: &Scene) -> anyhow::Result<usize> {
-        // `s`, the id, and the first segment: the key of the partition in which its first 1,024 events lie.
+        // The partition key of the first 1,024 events: `s`, the session id, and segment 0.
         let partition = format!("0x73{}00000000", self.session.replace('-', ""));
         let mut store = scene.cluster().plan.store.connect()?;
         let table = scene.cluster().plan.store.table("journal");
         let read = format!("SELECT position FROM {table} WHERE segment = {partition}");
         let rows = store.run(&read, Consistency::One)?;
-        // Epoch and seq, eight bytes each, in hex: their order is the order of the numbers.
+        // A position is the epoch and the seq, eight bytes each. In hex, text order equals numeric order.
         let last = rows.iter().flatten().max().context("the canary has no journal")?;
         let (epoch, seq) = last.split_at_checked(16).context("a position is 16 bytes")?;
         let seq = u64::from_str_radix(seq, 16)?;
         let event = b"no event of any release";
-        // Version 1; a map of two: 0, what its writer knew to be final; 1, the event.
+        // Row version 1, then a CBOR map: key 0 is the last seq that the writer knew to be final, and key 1
+        // the event.
         let mut body = vec![0x01, 0xa2, 0x00, 0x1b];
         body.extend(seq.to_be_bytes());
         body.extend([0x01, 0x40 | u8::try_from(event.len())?]);

@@ -1,60 +1,56 @@
-//! What a round was: what was done, to whom, and what was seen of the nodes meanwhile. Never judges.
+//! The record of one round: its fault, its victims, and what was observed on the nodes.
 
 use crate::drill::observe::owners::Owners;
 use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scenario::Scenario;
 use crate::report::Bound;
 
-/// Something that only one kind of round looks at.
+/// A measurement that is specific to one scenario.
 #[derive(Debug, Clone)]
 pub struct Fact {
-    /// What it is.
     pub name: String,
-    /// The figure.
     pub value: f64,
-    /// Its unit.
     pub unit: &'static str,
-    /// What was promised of it.
+    /// The limit that the value must meet.
     pub bound: Bound,
 }
 
-/// What a round was.
+/// One injection of a fault, and the recovery from it.
 #[derive(Debug, Clone)]
 pub struct Round {
-    /// What was done.
     pub scenario: Scenario,
-    /// Its number among those of its scenario, from 1.
+    /// The round's number within its scenario, from 1.
     pub number: u32,
-    /// To which nodes.
+    /// The nodes that the fault hit.
     pub victims: Vec<u8>,
-    /// Who owned what before.
+    /// The shard owners before the fault.
     pub owners: Owners,
-    /// The nodes that clients begin at, in turn; nobody knows where they are if this is empty.
+    /// The nodes to which clients first connect, in rotation. Empty if the clients' nodes are unknown.
     pub homes: Vec<u8>,
-    /// The latest window in which nothing was done: before this round, or before an earlier one.
+    /// The latest baseline window without a fault, before this round or an earlier one.
     pub quiet: Span,
-    /// The window from its beginning on.
+    /// The window that starts with the fault.
     pub fault: Span,
-    /// When a survivor's map had changed.
+    /// When a survivor's ownership map was first seen to have changed.
     pub map_changed: Option<UnixMicros>,
     /// When all shards had workers again.
     pub served: Option<UnixMicros>,
     /// When the whole cluster had settled again.
     pub settled: UnixMicros,
-    /// The silence after which a node is suspected, milliseconds.
+    /// How long a node may be silent before it is suspected, in milliseconds.
     pub suspect_after: f64,
-    /// Second connections that clients opened during it, if they were counted.
+    /// The second connections that clients opened during the round, if they were counted.
     pub second_connections: Option<usize>,
-    /// Sums of phases of takeovers during it, by label, if nodes measure them: seconds and count.
+    /// The increase of each takeover phase's total seconds and count during the round, by series.
     pub phases: Vec<(String, f64)>,
-    /// Raft terms that began during it.
+    /// The number of Raft terms that began during the round.
     pub new_terms: usize,
-    /// What else was looked at.
+    /// Scenario-specific measurements.
     pub facts: Vec<Fact>,
 }
 
 impl Round {
-    /// One that begins at a moment.
+    /// A round whose fault begins at `at`.
     pub fn new(
         (scenario, number): (Scenario, u32),
         victims: Vec<u8>,
@@ -79,7 +75,7 @@ impl Round {
         }
     }
 
-    /// Keeps something that was looked at.
+    /// Records a measurement.
     pub fn fact(&mut self, name: impl Into<String>, value: f64, (unit, bound): (&'static str, Bound)) {
         self.facts.push(Fact { name: name.into(), value, unit, bound });
     }

@@ -1,5 +1,5 @@
-//! Servers of Cassandra fail: one together with a node of its zone, or all for a moment. Never leaves a server as the fault has
-//! left it.
+//! The scenarios in which Cassandra fails: one server together with a node of its zone, or all servers
+//! briefly.
 
 use std::time::Duration;
 
@@ -12,11 +12,12 @@ use super::round::Round;
 use crate::drill::scenario::STOPPED;
 use crate::report::Bound;
 
-/// How long all servers stand still, in turn: as in a collection of garbage, and longer than a connection survives.
+/// How long all servers hang in successive rounds, in milliseconds. The short times resemble garbage
+/// collection pauses; the long one outlasts the driver's connections.
 const HANGS: [u64; 4] = [750, 1_100, 900, 10_000];
 
 impl Scene {
-    /// Kills both.
+    /// Kills a node and a Cassandra server, and restarts them after the fault's window.
     pub(super) fn kill_zone(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let (victim, server) = self.zone(round)?;
         self.servers()?.kill(server)?;
@@ -28,55 +29,57 @@ impl Scene {
         self.caught_up()
     }
 
-    /// Stops both for a while.
+    /// Freezes a node and a Cassandra server for a while.
     pub(super) fn stop_zone(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let (victim, server) = self.zone(round)?;
         let began = now();
         self.servers()?.pause(server)?;
         self.cluster().node(victim)?.stop()?;
         let seen = self.watch(round);
-        let waited = seen.and_then(|()| self.rest(began.elapsed()));
-        // Whatever went wrong, nobody stays stopped.
+        let waited = seen.and_then(|()| self.wait_remaining(began.elapsed()));
+        // Resume both even after an error.
         self.servers()?.resume(server)?;
         self.cluster().node(victim)?.go_on()?;
         waited?;
         self.caught_up()
     }
 
-    /// All servers stand still for a while. Nobody can go on with anything meanwhile, so nobody is to lose its life.
+    /// Freezes all Cassandra servers for a while. A takeover would not help, so no node may end its
+    /// incarnation.
     pub(super) fn hang_store(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let servers = self.servers()?.clone();
         let each = |act: fn(&Servers, u8) -> anyhow::Result<()>| {
             (1..=servers.settings.nodes).map(|server| act(&servers, server)).fold(Ok(()), Result::and)
         };
         let turn = usize::try_from(round.number - 1)? % HANGS.len();
-        let before = self.ended_lives();
+        let before = self.ended_incarnations();
         let waited = each(Servers::pause).and_then(|()| self.play.wait(Duration::from_millis(HANGS[turn])));
-        // Whatever went wrong, nobody stays stopped.
+        // Resume the servers even after an error.
         each(Servers::resume)?;
         waited?;
         self.let_pass(round)?;
-        let ended = self.ended_lives() - before;
+        let ended = self.ended_incarnations() - before;
         round.fact("nodes whose incarnation ended", ended, ("", Bound::Most(0.0)));
         Ok(())
     }
 
-    fn ended_lives(&self) -> f64 {
+    fn ended_incarnations(&self) -> f64 {
         self.looks().iter().map(|(_, look)| look.sum("holdfast_lives_ended_total", "")).sum()
     }
 
-    /// The next round begins with servers that all have the same.
+    /// Waits until the server has the writes that it missed, so that the next round starts with equal
+    /// replicas.
     fn caught_up(&self) -> anyhow::Result<()> {
         let took = self.servers()?.caught_up()?;
         eprintln!("    the server caught up on missed writes after {:.1} s", took.as_secs_f64());
         Ok(())
     }
 
-    fn rest(&mut self, gone: Duration) -> anyhow::Result<()> {
-        self.play.wait(STOPPED.saturating_sub(gone))
+    fn wait_remaining(&mut self, elapsed: Duration) -> anyhow::Result<()> {
+        self.play.wait(STOPPED.saturating_sub(elapsed))
     }
 
-    /// The node and the server of the zone; another one each round.
+    /// The node and the Cassandra server that fail together. The server rotates with the round.
     fn zone(&self, round: &Round) -> anyhow::Result<(u8, u8)> {
         let victim = *round.victims.first().context("a node of the zone")?;
         let nodes = u32::from(self.servers()?.settings.nodes);

@@ -1,5 +1,5 @@
-//! A later release comes, stays for a while, and goes again: what it has written meanwhile must not disturb this one. Never ends more than one node
-//! at a time.
+//! A rolling upgrade to a later release, and a rollback. The data that the later release wrote must not
+//! disturb this release. Only one node is down at a time.
 
 use std::time::Duration;
 
@@ -9,24 +9,24 @@ use super::Scene;
 use super::round::Round;
 use crate::report::Bound;
 
-/// How long the later release stays.
-const STAYS: Duration = Duration::from_secs(5);
+/// How long the later release runs before the rollback.
+const RUN_TIME: Duration = Duration::from_secs(5);
 
 impl Scene {
-    /// There and back.
+    /// Upgrades and rolls back.
     pub(super) fn upgrade(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let next = self.next.clone().context("there is no later release")?;
-        let known = std::mem::replace(&mut self.guard.0.plan.binary, next);
-        // As the chart's Job does it: tables first.
+        let current = std::mem::replace(&mut self.guard.0.plan.binary, next);
+        // Apply the schema first, as the chart's Job does.
         self.cluster().plan.store.prepare(&self.cluster().plan.binary, false)?;
         self.rolling(round)?;
-        self.play.wait(STAYS)?;
-        self.guard.0.plan.binary = known;
+        self.play.wait(RUN_TIME)?;
+        self.guard.0.plan.binary = current;
         self.rolling(round)?;
-        // Whoever changes a value afterwards has the Job run again, by this release.
+        // The next `helm upgrade` after a rollback runs this release's schema Job on the newer schema.
         self.cluster().plan.store.prepare(&self.cluster().plan.binary, false)?;
-        let passed = |name| self.looks().iter().map(|(_, look)| look.sum(name, "")).sum();
-        let later: f64 = passed("holdfast_events_later_total");
+        let total = |name| self.looks().iter().map(|(_, look)| look.sum(name, "")).sum();
+        let later: f64 = total("holdfast_events_later_total");
         let least = if self.next_pretends { 1.0 } else { 0.0 };
         round.fact("ignored events of the later release", later, ("", Bound::Least(least)));
         Ok(())

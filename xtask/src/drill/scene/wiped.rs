@@ -1,5 +1,5 @@
-//! All Raft disks are wiped while the processes run: one node founds the cluster anew over the conversations that are there, and
-//! the old processes have to find out. Never ends them: they do.
+//! Wipes all Raft disks while the nodes run. One node then bootstraps a new cluster on the existing
+//! conversations, and the old processes must detect this and exit by themselves.
 
 use std::time::Duration;
 
@@ -13,42 +13,43 @@ use super::clock::unix;
 use super::round::Round;
 use crate::report::Bound;
 
-/// Longest wait for the old processes to end, and for a node that has founded the cluster anew.
-const FOUND_OUT: Duration = Duration::from_secs(60);
+/// How long the old processes may take to exit.
+const EXIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 impl Scene {
-    /// Wipes, founds, and starts what has ended.
+    /// Wipes the disks, bootstraps the cluster, and restarts each old process after it has exited.
     pub(super) fn wipe(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let cluster = self.guard.0.clone();
         cluster.nodes().try_for_each(|node| node.wipe_raft())?;
         let founder = *round.victims.first().context("no node to bootstrap the cluster")?;
         cluster.node(founder)?.kill()?;
         cluster.start_founder(founder)?;
-        let founded = unix();
-        let mut left: Vec<u8> = cluster.numbers().into_iter().filter(|number| *number != founder).collect();
-        let old = left.len();
+        let bootstrapped = unix();
+        let mut remaining: Vec<u8> =
+            cluster.numbers().into_iter().filter(|number| *number != founder).collect();
+        let old = remaining.len();
         let began = now();
-        while !left.is_empty() {
+        while !remaining.is_empty() {
             ensure!(
-                began.elapsed() < FOUND_OUT,
-                "old processes still run after {FOUND_OUT:?}: nodes {left:?}"
+                began.elapsed() < EXIT_TIMEOUT,
+                "old processes still run after {EXIT_TIMEOUT:?}: nodes {remaining:?}"
             );
-            for number in left.clone() {
+            for number in remaining.clone() {
                 let node = cluster.node(number)?;
                 if node.state() == State::Gone {
-                    left.retain(|other| *other != number);
-                    // As a supervisor of processes does.
+                    remaining.retain(|other| *other != number);
+                    // Restart it, as a process supervisor would.
                     cluster.start(number)?;
                 }
             }
             self.play.wait(Duration::from_millis(20))?;
         }
-        let found_out = (unix() - founded) as f64 / 1e3;
+        let exit_ms = (unix() - bootstrapped) as f64 / 1e3;
         ready::wait(&cluster)?;
         round.served = Some(unix());
         round.fault.to = unix();
         round.fact("old processes that exited on their own", old as f64, ("", Bound::Least(old as f64)));
-        round.fact("time from the new bootstrap to the last exit", found_out, ("ms", Bound::None));
+        round.fact("time from the new bootstrap to the last exit", exit_ms, ("ms", Bound::None));
         Ok(())
     }
 }

@@ -1,4 +1,4 @@
-//! How late what had to happen happened, by the times in the events themselves. Pure.
+//! Computes how late timers fired, from the timestamps in the events. Pure.
 
 use std::collections::BTreeMap;
 
@@ -9,33 +9,33 @@ use super::people::{ALERT_MS, OFFER_MS, WORD};
 use crate::drill::observe::logs::parse_timestamp;
 use crate::drill::observe::window::{Span, UnixMicros};
 
-/// What has no more time than this before the end may happen after it, microseconds.
+/// A timer that is due this close to the end of the window may fire after it. In microseconds.
 const MARGIN: UnixMicros = 2_000_000;
 
-/// How late anything may be, milliseconds.
+/// The permitted delay of a timer, in milliseconds.
 pub const LATE: f64 = 1_000.0;
 
-/// What was due, and how late it was.
+/// The delays of the timers in a window.
 #[derive(Debug)]
 pub struct Late {
     window: Span,
-    /// By what it is: whether the victim owned the session, and milliseconds.
+    /// For each kind of timer: whether the victim owned the session, and the delay in milliseconds.
     pub found: BTreeMap<&'static str, Vec<(bool, f64)>>,
-    /// What was due in time and is not there.
+    /// The number of timers that were due well within the window, but never fired.
     pub missing: usize,
-    /// What was later than it may be: the session, what, and when.
+    /// A message for each timer that exceeded the permitted delay.
     pub overdue: Vec<String>,
 }
 
 impl Late {
-    /// Of what is due in a window.
+    /// Measures the timers that fire within `window`.
     pub fn new(window: Span) -> Self {
         Self { window, found: BTreeMap::new(), missing: 0, overdue: Vec::new() }
     }
 
-    /// Reads the events of one session; `own` if the victim owned it.
+    /// Reads the events of one session. `own` is whether the victim owned it.
     pub fn read(&mut self, session: &str, events: &[Value], own: bool) -> anyhow::Result<()> {
-        // What the next events of a kind are measured from.
+        // The deadline of each pending timer.
         let mut due: BTreeMap<&'static str, UnixMicros> = BTreeMap::new();
         for event in events {
             let at = time(&event["at"])?;
@@ -44,16 +44,16 @@ impl Late {
                     due.insert("idle alert", at + ALERT_MS * 1_000);
                 }
                 "idle_alert" => {
-                    self.happened("idle alert", (&mut due, at, own), session);
+                    self.record_delay("idle alert", &mut due, at, own, session);
                     due.insert("idle close", time(&event["closes_at"])?);
                 }
-                "closed" => self.happened("idle close", (&mut due, at, own), session),
+                "closed" => self.record_delay("idle close", &mut due, at, own, session),
                 "offered" => {
-                    self.happened("next offer", (&mut due, at, own), session);
+                    self.record_delay("next offer", &mut due, at, own, session);
                     due.insert("offer's end", time(&event["deadline"])?);
                 }
                 "offer_ended" if event["why"] == "timed_out" => {
-                    self.happened("offer's end", (&mut due, at, own), session);
+                    self.record_delay("offer's end", &mut due, at, own, session);
                     due.insert("next offer", at);
                 }
                 "offer_ended" => {
@@ -67,14 +67,16 @@ impl Late {
         Ok(())
     }
 
-    fn happened(
+    fn record_delay(
         &mut self,
         what: &'static str,
-        (due, at, own): (&mut BTreeMap<&str, UnixMicros>, UnixMicros, bool),
+        due: &mut BTreeMap<&str, UnixMicros>,
+        at: UnixMicros,
+        own: bool,
         session: &str,
     ) {
         let Some(due) = due.remove(what) else { return };
-        // What happened before the fault says nothing about it.
+        // Timers that fired before the fault are irrelevant.
         if self.window.contains(at) {
             let late = at.saturating_sub(due) as f64 / 1e3;
             self.found.entry(what).or_default().push((own, late));
@@ -101,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn lateness_is_counted_from_what_was_due() {
+    fn a_delay_is_measured_from_the_deadline() {
         let mut late = Late::new(Span { from: 2_000_000, to: 40_000_000 });
         let events = [
             json!({ "type": "offered", "at": at(1, 0), "deadline": at(4, 0) }),
@@ -115,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn silence_is_counted_from_the_last_word() {
+    fn idle_time_is_measured_from_the_last_message() {
         let mut late = Late::new(Span { from: 0, to: 40_000_000 });
         let alert = 1 + ALERT_MS / 1_000;
         let events = [

@@ -1,5 +1,6 @@
-//! Nobody sends anything while an owner is killed: offers expire, idle timers fire and waiting customers are offered all the
-//! same. Never keeps anything busy that would wake a node by asking.
+//! The `silent` scenario: an owner is killed while no client sends anything. Offers must still expire, idle
+//! timers fire, and waiting customers be offered. The drill makes no request meanwhile, because one could
+//! load a session and so hide a lost timer.
 
 mod late;
 pub mod people;
@@ -23,30 +24,32 @@ use people::{ALERT_MS, Desk};
 
 pub use people::center;
 
-/// Conversations in which everybody falls silent.
+/// Conversations with an agent that then go idle.
 const IDLE: u32 = 60;
-/// Customers whom nobody accepts.
+/// Waiting customers whose offers no agent accepts.
 const WAITING: u32 = 120;
-/// From the kill until everything that is looked at was due.
+/// The time after the kill within which all observed timers are due.
 const WINDOW: Duration = Duration::from_secs(18);
-/// From the first alert to the kill: alerts and offers' ends are due before it, after it, and while nobody owns the shards.
-const AMID: Duration = Duration::from_millis(700);
+/// The time from the first idle alert to the kill. With it, timers are due before, during and after the
+/// failover.
+const KILL_DELAY: Duration = Duration::from_millis(700);
 
-/// Does it once: people come, fall silent, an owner is killed, and what happened when is read from what all agree on.
+/// Runs one round: creates the conversations, kills an owner, and reads the timers' delays from the stored
+/// events.
 pub fn round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Round> {
     ready::wait(cluster)?;
     let before = looks(cluster);
     let victims = who::victims(Scenario::Silent, number, &before);
     let victim = *victims.first().context("no node to kill")?;
-    let asked = cluster.nodes().find(|node| node.slot.number != victim).context("another node")?.slot;
-    let desk = Desk::open(asked, number)?;
+    let survivor = cluster.nodes().find(|node| node.slot.number != victim).context("another node")?.slot;
+    let desk = Desk::open(survivor, number)?;
     let idle = desk.talks(IDLE)?;
     let from = unix();
     desk.words(&idle)?;
     let waiting = desk.line(WAITING)?;
-    let owners = Owners::fetch(asked.ops(), key)?;
-    let amid = from + ALERT_MS * 1_000 + micros(AMID);
-    pause(Duration::from_micros(amid.saturating_sub(unix())));
+    let owners = Owners::fetch(survivor.ops(), key)?;
+    let kill_at = from + ALERT_MS * 1_000 + micros(KILL_DELAY);
+    pause(Duration::from_micros(kill_at.saturating_sub(unix())));
     let at = unix();
     let mut round = Round::new((Scenario::Silent, number), victims, (Span { from, to: at }, at));
     cluster.node(victim)?.kill()?;
@@ -59,7 +62,7 @@ pub fn round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Round>
     }
     late.overdue.iter().for_each(|what| eprintln!("    {what}"));
     desk.close(&waiting)?;
-    tell(&mut round, &late);
+    add_facts(&mut round, &late);
     cluster.start_all()?;
     ready::wait(cluster)?;
     (round.owners, round.settled) = (owners, unix());
@@ -67,7 +70,7 @@ pub fn round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Round>
     Ok(round)
 }
 
-fn tell(round: &mut Round, late: &Late) {
+fn add_facts(round: &mut Round, late: &Late) {
     for (what, values) in &late.found {
         for (whose, is_victims) in [("of the killed owner", true), ("of others", false)] {
             let of = values.iter().filter(|(own, _)| *own == is_victims);

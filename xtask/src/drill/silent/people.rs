@@ -1,5 +1,5 @@
-//! The people of a silent drill: they come, say one thing at most, and fall silent. Never asks anything while it is looked at
-//! what happens without them.
+//! The customers and agents of the `silent` scenario. Each conversation gets at most one message, and then
+//! goes idle.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -13,31 +13,31 @@ use serde_json::{Value, json};
 
 use crate::load::center::{PASSWORD, hash};
 
-/// The agent who accepts everybody.
+/// The agent who accepts every offer.
 pub const TALKER: &str = "talker";
-/// The id of the last word in a conversation.
+/// The id of the last message in a conversation.
 pub const WORD: &str = "word";
-/// How long an offer stands, milliseconds.
+/// The offer timeout in milliseconds.
 pub const OFFER_MS: u64 = 3_000;
-/// Silence until the alert, milliseconds.
+/// The idle time before the alert, in milliseconds.
 pub const ALERT_MS: u64 = 7_000;
-/// From the alert to the close, milliseconds.
+/// The time from the alert to the close, in milliseconds.
 const CLOSE_MS: u64 = 4_000;
-/// Who would be offered waiting customers, and accepts nobody: more than are asked for one customer in a round, for when all have
-/// been asked the matchmaker waits two seconds before it asks them again.
-const DEAF: u32 = 12;
-/// Between two last words, and between two customers in line: what they wait for is due one after the other, too.
-const APART: Duration = Duration::from_millis(20);
-/// Longest wait for all offers.
-const PATIENCE: Duration = Duration::from_secs(30);
+/// The number of agents who ignore their offers. One customer must not be offered to all of them within a
+/// round, because the matchmaker would then pause for two seconds.
+const IGNORING_AGENTS: u32 = 12;
+/// The interval between the last messages, and between the waiting customers, which staggers their timers.
+const STAGGER: Duration = Duration::from_millis(20);
+/// How long to wait for a batch of offers.
+const OFFER_WAIT: Duration = Duration::from_secs(30);
 
-/// Writes the contact center: a queue with somebody who accepts, and one with people who do not.
+/// Writes the configuration: one queue whose agent accepts offers, and one whose agents ignore them.
 pub fn center(binary: &Path, file: &Path) -> anyhow::Result<()> {
     let text = format!("[unit.load]\ntitle = \"Load\"\n\n{}", tables(binary, CLOSE_MS)?);
     std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
 }
 
-/// Its tables, except for the unit.
+/// The configuration's tables, except for the unit.
 pub fn tables(binary: &Path, close_ms: u64) -> anyhow::Result<String> {
     let hash = hash(binary)?;
     let mut text = format!(
@@ -46,8 +46,8 @@ pub fn tables(binary: &Path, close_ms: u64) -> anyhow::Result<String> {
          [service.talk.timers]\nidle_alert_after = \"{ALERT_MS}ms\"\nidle_close_after = \"{close_ms}ms\"\nwrap_up_max = \"1s\"\n\n\
          [service.line]\nunit = \"load\"\nqueue = \"line\"\nanonymous = true\n",
     );
-    let deaf = (1..=DEAF).map(|number| (format!("deaf-{number}"), "line", 100));
-    for (name, queue, capacity) in std::iter::once((TALKER.to_owned(), "talk", 1_000)).chain(deaf) {
+    let ignoring = (1..=IGNORING_AGENTS).map(|number| (format!("deaf-{number}"), "line", 100));
+    for (name, queue, capacity) in std::iter::once((TALKER.to_owned(), "talk", 1_000)).chain(ignoring) {
         write!(
             text,
             "\n[agent.{name}]\nnick = \"{name}\"\nunits = [\"load\"]\nroles = [\"agent\", \"supervisor\"]\n\
@@ -62,11 +62,11 @@ pub fn tables(binary: &Path, close_ms: u64) -> anyhow::Result<String> {
 pub struct Guest {
     /// The session's id.
     pub session: String,
-    /// What proves that it is theirs.
+    /// The customer's bearer token.
     pub token: String,
 }
 
-/// What the people do, through one node that stays.
+/// Acts as the customers and agents, through a node that is not killed.
 pub struct Desk {
     public: Client,
     staff: Client,
@@ -76,16 +76,16 @@ pub struct Desk {
 }
 
 impl Desk {
-    /// Signs everybody in and makes them ready.
+    /// Signs all agents in and makes them ready.
     pub fn open(slot: NodeSlot, round: u32) -> anyhow::Result<Self> {
         let desk = Self { round, ..Self::talker(slot)? };
-        for number in 1..=DEAF {
+        for number in 1..=IGNORING_AGENTS {
             desk.ready(&format!("deaf-{number}"))?;
         }
         Ok(desk)
     }
 
-    /// Signs the one in who accepts, alone.
+    /// Signs in only the agent who accepts offers.
     pub fn talker(slot: NodeSlot) -> anyhow::Result<Self> {
         let public = Client::new(slot.public());
         let staff = Client::new(slot.staff());
@@ -96,36 +96,43 @@ impl Desk {
 
     fn ready(&self, agent: &str) -> anyhow::Result<String> {
         let who = json!({ "agent": agent, "password": PASSWORD, "device": "drill" });
-        let answer = self.ask(&self.staff, ("POST", "/v1/sign-in"), (None, Some(who)))?;
-        let token = answer["token"].as_str().context("no token")?.to_owned();
+        let response = self.request(&self.staff, "POST", "/v1/sign-in", None, Some(who))?;
+        let token = response["token"].as_str().context("no token")?.to_owned();
         let state = json!({ "state": "ready" });
-        self.ask(&self.staff, ("POST", "/v1/agents/me/state"), (Some(&token), Some(state)))?;
+        self.request(&self.staff, "POST", "/v1/agents/me/state", Some(&token), Some(state))?;
         Ok(token)
     }
 
-    fn ask(
+    fn request(
         &self,
         client: &Client,
-        (method, path): (&str, &str),
-        (token, body): (Option<&str>, Option<Value>),
+        method: &str,
+        path: &str,
+        token: Option<&str>,
+        body: Option<Value>,
     ) -> anyhow::Result<Value> {
         let body = body.map(|body| body.to_string());
-        let answer = client.send(method, path, (token, body.as_deref()))?;
-        ensure!((200..300).contains(&answer.status), "{method} {path}: {} {}", answer.status, answer.body);
-        Ok(serde_json::from_str(&answer.body).unwrap_or(Value::Null))
+        let response = client.send(method, path, (token, body.as_deref()))?;
+        ensure!(
+            (200..300).contains(&response.status),
+            "{method} {path}: {} {}",
+            response.status,
+            response.body
+        );
+        Ok(serde_json::from_str(&response.body).unwrap_or(Value::Null))
     }
 
     fn create(&self, service: &str, count: u32) -> anyhow::Result<Vec<Guest>> {
         let one = |number| {
             let who = json!({ "service": service, "nick": format!("{service}-{}-{number}", self.round) });
-            let made = self.ask(&self.public, ("POST", "/v1/sessions"), (None, Some(who)))?;
-            let text = |name: &str| made[name].as_str().map(str::to_owned).context("no session");
+            let created = self.request(&self.public, "POST", "/v1/sessions", None, Some(who))?;
+            let text = |name: &str| created[name].as_str().map(str::to_owned).context("no session");
             Ok(Guest { session: text("session")?, token: text("token")? })
         };
         (0..count).map(one).collect()
     }
 
-    /// Conversations that an agent has taken.
+    /// Creates conversations that an agent has accepted, and returns their ids.
     pub fn talks(&self, count: u32) -> anyhow::Result<Vec<String>> {
         Ok(self.guests(count)?.into_iter().map(|guest| guest.session).collect())
     }
@@ -140,8 +147,8 @@ impl Desk {
                 guests.extend(self.create("talk", missing.min(WAITING))?);
                 began = now();
             }
-            ensure!(began.elapsed() < PATIENCE, "{} of {count} conversations were offered", taken.len());
-            let me = self.ask(&self.staff, ("GET", "/v1/agents/me"), (Some(&self.talker), None))?;
+            ensure!(began.elapsed() < OFFER_WAIT, "{} of {count} conversations were offered", taken.len());
+            let me = self.request(&self.staff, "GET", "/v1/agents/me", Some(&self.talker), None)?;
             for offer in me["offers"].as_array().context("no offers")? {
                 let text = |name: &str| offer[name].as_str().context("no such field");
                 let (session, reservation) = (text("session")?, text("reservation")?);
@@ -150,48 +157,49 @@ impl Desk {
                 }
                 let accept = json!({ "session": session, "id": "accept" });
                 let path = format!("/v1/offers/{reservation}/accept");
-                self.ask(&self.staff, ("POST", &path), (Some(&self.talker), Some(accept)))?;
+                self.request(&self.staff, "POST", &path, Some(&self.talker), Some(accept))?;
             }
             pause(Duration::from_millis(20));
         }
         Ok(guests)
     }
 
-    /// The last word in each conversation, one after the other.
+    /// Sends the last message of each conversation.
     pub fn words(&self, sessions: &[String]) -> anyhow::Result<()> {
         for session in sessions {
-            let word = json!({ "id": WORD, "text": "One moment." });
+            let message = json!({ "id": WORD, "text": "One moment." });
             let path = format!("/v1/sessions/{session}/messages");
-            self.ask(&self.staff, ("POST", &path), (Some(&self.talker), Some(word)))?;
-            pause(APART);
+            self.request(&self.staff, "POST", &path, Some(&self.talker), Some(message))?;
+            pause(STAGGER);
         }
         Ok(())
     }
 
-    /// Customers whom nobody accepts, one after the other.
+    /// Creates customers whose offers no agent accepts.
     pub fn line(&self, count: u32) -> anyhow::Result<Vec<String>> {
         let mut sessions = Vec::new();
         for _ in 0..count {
             sessions.extend(self.create("line", 1)?.into_iter().map(|guest| guest.session));
-            pause(APART);
+            pause(STAGGER);
         }
         Ok(sessions)
     }
 
-    /// All events of a session, as staff see them. The connections of before may be gone.
+    /// All events of a session, as staff see them. Uses a new connection, because the earlier ones may have
+    /// been closed.
     pub fn events(&self, session: &str) -> anyhow::Result<Vec<Value>> {
         let path = format!("/v1/sessions/{session}/events?from=0&limit=500");
         let staff = Client::new(self.slot.staff());
-        let page = self.ask(&staff, ("GET", &path), (Some(&self.talker), None))?;
+        let page = self.request(&staff, "GET", &path, Some(&self.talker), None)?;
         Ok(page["events"].as_array().context("no events")?.clone())
     }
 
-    /// Lets the customers of the line go, so that the next round has a line of its own.
+    /// Closes the waiting conversations, so that the next round starts with an empty queue.
     pub fn close(&self, sessions: &[String]) -> anyhow::Result<()> {
         let staff = Client::new(self.slot.staff());
         for session in sessions {
             let path = format!("/v1/sessions/{session}/close");
-            self.ask(&staff, ("POST", &path), (Some(&self.talker), Some(json!({ "id": "close" }))))?;
+            self.request(&staff, "POST", &path, Some(&self.talker), Some(json!({ "id": "close" })))?;
         }
         Ok(())
     }

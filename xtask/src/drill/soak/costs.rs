@@ -14,9 +14,10 @@ use super::trends::Measure;
 use super::{Soak, checks, lock};
 use crate::report::{Bound, Report};
 
-/// The best of so many requests counts, two on each node.
+/// The lowest result of this many requests counts, two on each node.
 const PROBES: usize = 6;
-/// A busy machine inflates the count, so a result above the limit or an earlier day's gets up to so many.
+/// A busy machine inflates the count, so a result above the limit or above an earlier day's is measured up to
+/// this many times.
 const PROBES_MAX: usize = 30;
 /// After a sign-out, nodes read the configuration through Paxos for ten seconds.
 const SETTLE: Duration = Duration::from_secs(12);

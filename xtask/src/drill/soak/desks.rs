@@ -33,7 +33,7 @@ pub struct Desks {
 }
 
 impl Desks {
-    /// Signs in so many agents of today's shift, runs `work` on this thread, and signs them out.
+    /// Signs in the given number of agents of today's shift, runs `work` on this thread, and signs them out.
     pub fn during<T>(
         soak: &Soak,
         count: u32,
