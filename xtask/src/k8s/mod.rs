@@ -1,5 +1,5 @@
-//! `cargo xtask k8s`: a real Kubernetes of several nodes on this machine, made of namespaces, for tests of the chart and
-//! drills. Stops and removes only what it made, and never listens beyond this machine.
+//! `cargo xtask k8s`: a real multi-node Kubernetes cluster in Linux namespaces, for chart tests and drills.
+//! It is reachable only from this host, and the command removes only what it created.
 
 mod cluster;
 pub mod image;
@@ -105,19 +105,19 @@ struct Which {
     node: u8,
 }
 
-/// Whether somebody has started a cluster.
+/// Whether a cluster exists.
 pub fn is_there() -> bool {
     !Node::all().is_empty()
 }
 
-/// What keeps this machine from having a cluster within minutes.
+/// What this host lacks to start a cluster without a long build, if anything.
 pub fn missing() -> Option<&'static str> {
-    let near =
-        || (!tools::are_near("kubernetes")).then_some("micromamba, or what `cargo xtask k8s build` makes,");
+    let near = || {
+        (!tools::are_available("kubernetes")).then_some("micromamba, or what `cargo xtask k8s build` makes,")
+    };
     cluster::missing().or_else(near)
 }
 
-/// Does it.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     match &args.what {
         What::Build { only, sources } => {

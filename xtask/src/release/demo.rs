@@ -12,7 +12,7 @@ use holdfast_testkit::wait::Wait;
 use serde_json::{Value, json};
 
 use super::{Scratch, VERSION};
-use crate::k8s::image::program::said;
+use crate::k8s::image::program::stdout_of;
 
 /// Longest wait for readiness and for an offer. A debug build generates the sample data slowly.
 const TIMEOUT: Duration = Duration::from_secs(600);
@@ -22,7 +22,7 @@ const REPLY: &str = "It arrives tomorrow.";
 /// Fails unless `binary`, an absolute path, is this version and its demo works.
 pub fn check(binary: &Path) -> anyhow::Result<()> {
     eprintln!("--- run the demo of {}", binary.display());
-    let version = said(Command::new(binary).arg("--version"))?;
+    let version = stdout_of(Command::new(binary).arg("--version"))?;
     ensure!(
         version.split_whitespace().take(2).eq(["holdfast", VERSION]),
         "the binary must be holdfast {VERSION}, but reports {version:?}"

@@ -7,7 +7,7 @@ use std::process::Command;
 use anyhow::{Context as _, ensure};
 
 use super::remove;
-use crate::k8s::image::program::{self, said};
+use crate::k8s::image::program::{self, stdout_of};
 use crate::{bench, step};
 
 /// Both builds use this Cargo profile, because it is part of the function names that the counters refer to.
@@ -34,15 +34,15 @@ pub fn binary() -> anyhow::Result<PathBuf> {
 
 /// Finds the tool in the toolchain or on the `PATH`. The profile format differs between LLVM versions.
 fn find_profdata() -> anyhow::Result<PathBuf> {
-    let rustc = said(Command::new("rustc").arg("-vV"))?;
+    let rustc = stdout_of(Command::new("rustc").arg("-vV"))?;
     let needed = llvm_major(&rustc).context("rustc does not print its LLVM version")?;
-    let libraries = said(Command::new("rustc").args(["--print", "target-libdir"]))?;
+    let libraries = stdout_of(Command::new("rustc").args(["--print", "target-libdir"]))?;
     let bundled = Path::new(libraries.trim()).with_file_name("bin").join(PROFDATA);
     let tool = if bundled.is_file() { bundled } else { PROFDATA.into() };
     let advice = format!(
         "--pgo needs {PROFDATA} of LLVM {needed}: run `rustup component add llvm-tools`, or put it on the PATH"
     );
-    let version = said(Command::new(&tool).arg("--version")).context(advice.clone())?;
+    let version = stdout_of(Command::new(&tool).arg("--version")).context(advice.clone())?;
     ensure!(llvm_major(&version) == Some(needed), "{advice}; found {}", version.trim());
     Ok(tool)
 }

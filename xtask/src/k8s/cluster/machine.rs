@@ -1,5 +1,5 @@
-//! A machine of the cluster: one process that others hang on, in namespaces of its own. When its first process ends, so does
-//! everything on it.
+//! A simulated machine: a process tree in its own namespaces. When its init process exits, all its processes
+//! end.
 
 use std::fs::File;
 use std::path::PathBuf;
@@ -12,10 +12,10 @@ use holdfast_testkit::wait::{now, pause};
 
 use super::place::{folder, log, namespace};
 
-/// Longest wait until the kernel has taken a machine apart.
-pub const TAKING_APART: Duration = Duration::from_secs(30);
+/// How long the kernel may take to tear a machine down.
+pub const TEARDOWN_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A machine, by its name.
+/// A machine, identified by its name.
 #[derive(Debug, Clone)]
 pub struct Machine(pub String);
 
@@ -28,12 +28,12 @@ impl Machine {
         Process::kept(&self.file())
     }
 
-    /// Whether it runs.
+    /// Whether it is running.
     pub fn runs(&self) -> bool {
         self.process().is_some_and(|process| process.state() != State::Gone)
     }
 
-    /// Starts it with a command, which goes on when we end.
+    /// Starts the machine with a command, which keeps running after this process exits.
     pub fn start(&self, command: &mut Command) -> anyhow::Result<()> {
         ensure!(!self.runs(), "{} is already running", self.0);
         std::fs::create_dir_all(folder().join("machines"))?;
@@ -45,21 +45,21 @@ impl Machine {
         Process::of(child.id())?.keep(&self.file())
     }
 
-    /// A command that begins in its network.
+    /// A command that runs in the machine's network namespace.
     pub fn in_network(&self, program: &str) -> Command {
         let mut command = Command::new("setsid");
         command.arg("nsenter").arg(format!("--net=/run/netns/{}", namespace(&self.0))).arg(program);
         command
     }
 
-    /// Its first process, as this machine sees it; `None` before it is there, and after.
+    /// The machine's init process, with its pid on the host. `None` unless it is running.
     pub fn first(&self) -> Option<Process> {
         let pid = self.process().filter(|process| process.state() != State::Gone)?.pid;
         let children = std::fs::read_to_string(format!("/proc/{pid}/task/{pid}/children")).ok()?;
         Process::of(children.split_whitespace().next()?.parse().ok()?).ok()
     }
 
-    /// A command that runs on it.
+    /// A command that runs in all of the machine's namespaces.
     pub fn on(&self, program: &str) -> anyhow::Result<Command> {
         let first = self.first().with_context(|| format!("{} does not run", self.0))?;
         let mut command = Command::new("nsenter");
@@ -67,14 +67,15 @@ impl Machine {
         Ok(command)
     }
 
-    /// Ends it at once. `release` lets go what may keep it from dying.
+    /// Kills the machine and waits for its exit. `release` runs after the signal, to remove anything that
+    /// delays the exit, such as a frozen cgroup.
     pub fn kill(&self, release: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<()> {
         let processes: Vec<_> = self.first().into_iter().chain(self.process()).collect();
         processes.iter().try_for_each(|process| process.signal("KILL"))?;
         release()?;
         let began = now();
         while processes.iter().any(|process| process.state() != State::Gone) {
-            if began.elapsed() > TAKING_APART {
+            if began.elapsed() > TEARDOWN_TIMEOUT {
                 bail!("{} did not exit after SIGKILL", self.0);
             }
             pause(Duration::from_millis(10));

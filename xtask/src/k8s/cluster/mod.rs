@@ -1,4 +1,5 @@
-//! One cluster for this machine: started whole, used from any checkout, removed whole. Never touches what it did not make.
+//! The host's single Kubernetes test cluster, which any checkout can use. Removing it deletes only what it
+//! created.
 
 mod machine;
 mod network;
@@ -22,9 +23,10 @@ use crate::step;
 use crate::test::chart;
 use machine::Machine;
 use node::Node;
-use place::{DOOR, folder, kubeconfig};
+use place::{API_PORT, folder, kubeconfig};
 
-/// Where the scripts of machines lie: a checkout may change while a cluster runs.
+/// The machines' scripts are copied to this directory, because the checkout may change while the cluster
+/// runs.
 const SCRIPTS: &str = "scripts";
 
 const MACHINES: [(&str, &str); 4] = [
@@ -34,7 +36,7 @@ const MACHINES: [(&str, &str); 4] = [
     ("outside.sh", include_str!("../machine/outside.sh")),
 ];
 
-/// What the programs of a node read, as templates.
+/// Templates of the configuration files of a node's programs.
 const SETTINGS: [(&str, &str); 4] = [
     ("cni.json", include_str!("../machine/cni.json")),
     ("containerd.toml", include_str!("../machine/containerd.toml")),
@@ -42,14 +44,14 @@ const SETTINGS: [(&str, &str); 4] = [
     ("proxy.json", include_str!("../machine/proxy.json")),
 ];
 
-/// What every cluster has.
+/// The manifests for DNS and volumes.
 const BASICS: &str = include_str!("../machine/basics.yaml");
 
-/// Names are found from outside as they are in pods.
-const NAMES: &str = "nameserver 10.96.0.10\nsearch svc.cluster.local cluster.local\noptions ndots:5\n";
+/// The `resolv.conf` with which programs outside the cluster resolve names as pods do.
+const RESOLV_CONF: &str = "nameserver 10.96.0.10\nsearch svc.cluster.local cluster.local\noptions ndots:5\n";
 
-/// Folders that programs of a node have built in; each node has its own there.
-const PLACES: [&str; 7] = [
+/// Directories that are hard-coded in a node's programs. Each node mounts its own over them.
+const MOUNT_POINTS: [&str; 7] = [
     "/var/lib/kubelet",
     "/var/lib/containerd",
     "/var/lib/cni",
@@ -59,14 +61,14 @@ const PLACES: [&str; 7] = [
     "/opt/cni/bin",
 ];
 
-/// What this machine lacks for a cluster.
+/// A requirement that this host does not meet, if any.
 pub fn missing() -> Option<&'static str> {
     let cgroups = Path::new("/sys/fs/cgroup/memory").is_dir();
     let lacks = [(!holdfast_testkit::cassandra::is_root(), "root"), (!cgroups, "cgroups v1")];
     lacks.into_iter().find_map(|(lacks, what)| lacks.then_some(what))
 }
 
-/// Says what to do where something is missing.
+/// Fails with instructions if a requirement is not met.
 fn check() -> anyhow::Result<()> {
     let Some(missing) = missing() else { return Ok(()) };
     bail!(
@@ -75,12 +77,12 @@ fn check() -> anyhow::Result<()> {
     )
 }
 
-/// Starts a cluster, or waits for the one that is there.
+/// Starts a cluster unless one exists, and waits until it is ready.
 pub fn up(count: u8) -> anyhow::Result<()> {
     check()?;
     let began = now();
-    let there = Node::all();
-    if there.is_empty() {
+    let existing = Node::all();
+    if existing.is_empty() {
         tools::debian::ensure()?;
         let tools = tools::ensure(&tools::of_a_cluster(), false)?;
         eprintln!("--- start a cluster of {count} nodes; logs: {}/log/*.log", folder().display());
@@ -88,7 +90,7 @@ pub fn up(count: u8) -> anyhow::Result<()> {
         network::make(count)?;
         start()?;
     } else {
-        eprintln!("--- a cluster of {} nodes is running", there.len());
+        eprintln!("--- a cluster of {} nodes is running", existing.len());
     }
     ready::server(began)?;
     let nodes = Node::all();
@@ -100,19 +102,19 @@ pub fn up(count: u8) -> anyhow::Result<()> {
     ready::names(began)
 }
 
-/// What a shell needs to use it.
+/// The shell commands that set `KUBECONFIG` and `PATH` for the cluster.
 pub fn shell() -> String {
     let (bin, helm) = (folder().join("bin"), folder().join("helm"));
     let path = format!("{}:{}:\"$PATH\"", bin.display(), helm.display());
     format!("export KUBECONFIG={}\nexport PATH={path}", kubeconfig().display())
 }
 
-/// Helm, by its main version.
+/// The path of the Helm binary with this major version.
 pub fn helm(version: u8) -> PathBuf {
     folder().join(format!("helm/helm{version}"))
 }
 
-/// Writes all that machines read.
+/// Writes the machines' scripts, settings, certificates and images.
 fn prepare(count: u8, tools: &Path) -> anyhow::Result<()> {
     for inner in ["log", "images", "volumes", SCRIPTS] {
         fs::create_dir_all(folder().join(inner))
@@ -129,18 +131,18 @@ fn prepare(count: u8, tools: &Path) -> anyhow::Result<()> {
         fs::write(&script, text)?;
         fs::set_permissions(&script, fs::Permissions::from_mode(0o755))?;
     }
-    fs::write(folder().join("resolv.conf"), NAMES)?;
-    fs::write(folder().join("places"), PLACES.join("\n") + "\n")?;
-    make_places()?;
+    fs::write(folder().join("resolv.conf"), RESOLV_CONF)?;
+    fs::write(folder().join("places"), MOUNT_POINTS.join("\n") + "\n")?;
+    make_mount_points()?;
     pki::make(count)?;
     image::basics(tools, &folder().join("images"))?;
     (1..=count).try_for_each(|node| Node(node).prepare())
 }
 
-/// Makes the folders that nodes cover with their own, and remembers which were not there.
-fn make_places() -> anyhow::Result<()> {
+/// Creates the nodes' mount points, and records the new directories so that [`down`] can remove them.
+fn make_mount_points() -> anyhow::Result<()> {
     let mut made = Vec::new();
-    for place in PLACES {
+    for place in MOUNT_POINTS {
         let above: Vec<_> = Path::new(place).ancestors().filter(|path| !path.exists()).collect();
         for path in above.into_iter().rev() {
             fs::create_dir(path).with_context(|| format!("cannot create {}", path.display()))?;
@@ -160,19 +162,20 @@ fn start() -> anyhow::Result<()> {
     for node in Node::all() {
         node.start()?;
     }
-    // The way in: the API server's socket, as a port of this machine.
-    let mut door = Command::new("setsid");
-    door.arg("socat")
-        .arg(format!("TCP-LISTEN:{DOOR},bind=127.0.0.1,reuseaddr,fork"))
+    // Forward a loopback port of the host to the API server's Unix socket.
+    let mut forwarder = Command::new("setsid");
+    forwarder
+        .arg("socat")
+        .arg(format!("TCP-LISTEN:{API_PORT},bind=127.0.0.1,reuseaddr,fork"))
         .arg("UNIX-CONNECT:api.sock");
-    Machine("door".to_owned()).start(door.current_dir(folder()))?;
+    Machine("door".to_owned()).start(forwarder.current_dir(folder()))?;
     let outside = Machine("outside".to_owned());
     let mut proxy = outside.in_network(&folder().join("bin/kube-proxy").to_string_lossy());
-    // It is no node: it sees the Services as the first one does.
+    // This machine is not a node, so its kube-proxy uses the first node's settings.
     outside.start(proxy.arg("--config").arg(folder().join("nodes/n1/settings/proxy.json")))
 }
 
-/// Stops the cluster and removes all of it, also half of one.
+/// Stops and removes the cluster, even if it was only partly created.
 pub fn down() -> anyhow::Result<()> {
     if !folder().exists() {
         eprintln!("--- there is no cluster");
@@ -188,7 +191,7 @@ pub fn down() -> anyhow::Result<()> {
     network::remove()?;
     let lines = |file: &str| fs::read_to_string(folder().join(file)).unwrap_or_default();
     for place in lines("made").lines().rev() {
-        // Somebody may have put something there since.
+        // This fails, and keeps the directory, if another program has put files there.
         let _ = fs::remove_dir(place);
     }
     fs::remove_dir_all(folder()).with_context(|| format!("cannot remove {}", folder().display()))?;
@@ -196,7 +199,7 @@ pub fn down() -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Says what each node does.
+/// Prints the state of each node.
 pub fn status() -> anyhow::Result<()> {
     let nodes = Node::all();
     ensure!(!nodes.is_empty(), "there is no cluster: `cargo xtask k8s up`");
@@ -206,7 +209,7 @@ pub fn status() -> anyhow::Result<()> {
     step::run("what Kubernetes says", &mut ready::kubectl(&["get", "nodes", "-o", "wide"])).map(|_| ())
 }
 
-/// Gives an image to every node; those without power find it when they start.
+/// Imports an image into every running node. Nodes that are powered off import it when they start.
 pub fn load(archive: &Path) -> anyhow::Result<()> {
     let nodes = Node::all();
     ensure!(!nodes.is_empty(), "there is no cluster: `cargo xtask k8s up`");
@@ -224,7 +227,7 @@ pub fn load(archive: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A program beside the nodes, which ends with us.
+/// A command that runs in the cluster's network, but not on a node. It is killed when this process exits.
 pub fn beside(program: &Path) -> anyhow::Result<Command> {
     let outside = Machine("outside".to_owned());
     ensure!(outside.runs(), "there is no cluster: `cargo xtask k8s up`");
@@ -235,7 +238,7 @@ pub fn beside(program: &Path) -> anyhow::Result<Command> {
     Ok(run)
 }
 
-/// Becomes a program beside the nodes.
+/// Replaces this process with a command in the cluster's network.
 pub fn outside(command: &[String]) -> anyhow::Result<()> {
     let (program, arguments) = command.split_first().context("a program")?;
     Err(beside(Path::new(program))?.args(arguments).exec()).context("setpriv cannot be run")

@@ -1,5 +1,5 @@
-//! The network of a cluster: a bridge with a cable to each machine, in namespaces of their own. Never touches an interface, an
-//! address or a route of this machine.
+//! The cluster's network: a bridge with a veth pair to each machine, all in separate network namespaces. The
+//! host's interfaces, addresses and routes are never changed.
 
 use std::process::{Command, Stdio};
 
@@ -7,7 +7,7 @@ use anyhow::{Context as _, ensure};
 
 use super::place::{CONTROL, OUTSIDE, address, name, namespace, pods};
 
-/// What `ip` is asked for a new network of so many nodes.
+/// The `ip` commands that create a network of `nodes` nodes.
 fn plan(nodes: u8) -> Vec<String> {
     let control = namespace("control");
     let mut lines = vec![
@@ -29,7 +29,8 @@ fn plan(nodes: u8) -> Vec<String> {
     lines
 }
 
-/// A machine at the other end of a cable that has its name.
+/// The commands that connect a machine to the bridge. The bridge's end of the link is named after the
+/// machine.
 fn machine(name: &str, address: &str) -> [String; 7] {
     let (control, own) = (namespace("control"), namespace(name));
     [
@@ -44,38 +45,38 @@ fn machine(name: &str, address: &str) -> [String; 7] {
 }
 
 fn ip(line: &str) -> anyhow::Result<()> {
-    let said =
+    let output =
         Command::new("ip").args(line.split(' ')).stdin(Stdio::null()).output().context("ip cannot be run")?;
-    ensure!(said.status.success(), "ip {line}: {}", String::from_utf8_lossy(&said.stderr).trim());
+    ensure!(output.status.success(), "ip {line}: {}", String::from_utf8_lossy(&output.stderr).trim());
     Ok(())
 }
 
-/// Makes it.
+/// Creates the network.
 pub fn make(nodes: u8) -> anyhow::Result<()> {
     plan(nodes).iter().try_for_each(|line| ip(line))
 }
 
-/// Pulls the cable of a node, or puts it back.
+/// Sets a node's link up or down.
 pub fn cable(node: u8, is_in: bool) -> anyhow::Result<()> {
     ip(&format!("-n {} link set {} {}", namespace("control"), name(node), if is_in { "up" } else { "down" }))
 }
 
-/// Whether the cable of a node is in.
+/// Whether a node's link is up.
 pub fn is_in(node: u8) -> bool {
     let mut ip = Command::new("ip");
-    let said =
+    let output =
         ip.args(["-n", &namespace("control"), "-o", "link", "show", "up", "dev", &name(node)]).output();
-    said.is_ok_and(|said| !said.stdout.is_empty())
+    output.is_ok_and(|output| !output.stdout.is_empty())
 }
 
-/// Removes every namespace that a cluster made, whatever became of the rest.
+/// Removes all of the cluster's namespaces, even if it was only partly created.
 pub fn remove() -> anyhow::Result<()> {
-    let said = Command::new("ip").args(["netns", "list"]).output().context("ip cannot be run")?;
-    let list = String::from_utf8_lossy(&said.stdout).into_owned();
+    let output = Command::new("ip").args(["netns", "list"]).output().context("ip cannot be run")?;
+    let list = String::from_utf8_lossy(&output.stdout).into_owned();
     ours(&list).try_for_each(|name| ip(&format!("netns delete {name}")))
 }
 
-/// The namespaces of ours in a list.
+/// The cluster's namespaces in the output of `ip netns list`.
 fn ours(list: &str) -> impl Iterator<Item = &str> {
     let begin = "holdfast-";
     let is_ours = move |name: &&str| {
@@ -92,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_machine_knows_the_way_to_the_pods_of_others() {
+    fn every_machine_has_routes_to_the_other_nodes_pods() {
         let plan = plan(3);
         let routes = |machine: &str| {
             let begin = format!("-n holdfast-{machine} route add 10.244.");
@@ -103,16 +104,16 @@ mod tests {
     }
 
     #[test]
-    fn nothing_happens_outside_of_namespaces_of_ours() {
+    fn every_command_stays_within_our_namespaces() {
         let inside =
             |line: &&String| line.starts_with("-n holdfast-") || line.starts_with("netns add holdfast-");
         let others: Vec<_> = plan(2).into_iter().filter(|line| !inside(&line)).collect();
-        // A cable is made from here, with both ends inside.
+        // A veth pair is created from the host, with both ends in our namespaces.
         assert!(others.iter().all(|line| line.matches(" netns holdfast-").count() == 2), "{others:?}");
     }
 
     #[test]
-    fn only_what_is_ours_is_removed() {
+    fn only_our_namespaces_are_removed() {
         let list = "holdfast-n2 (id: 3)\nholdfast-control\nholdfast-nice\nholdfast-drill\nother\n";
         assert_eq!(ours(list).collect::<Vec<_>>(), ["holdfast-n2", "holdfast-control"]);
     }

@@ -1,4 +1,5 @@
-//! One node: a machine that can lose its power, its cable or its time. Its disk stays until the cluster goes.
+//! A Kubernetes node, which can be powered off, disconnected or frozen. Its disk is kept until the cluster is
+//! removed.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -7,16 +8,16 @@ use anyhow::{Context as _, ensure};
 use holdfast_testkit::process::State;
 use holdfast_testkit::wait::{now, pause};
 
-use super::machine::{Machine, TAKING_APART};
+use super::machine::{Machine, TEARDOWN_TIMEOUT};
 use super::place::{address, folder, name, pods};
 use super::{SCRIPTS, network};
 
-/// A node, by its number.
+/// A node, identified by its number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Node(pub u8);
 
 impl Node {
-    /// A node of the cluster that is there.
+    /// The node with this number. Fails if the cluster has none.
     pub fn found(number: u8) -> anyhow::Result<Self> {
         let node = Self(number);
         ensure!(
@@ -26,12 +27,11 @@ impl Node {
         Ok(node)
     }
 
-    /// All nodes of the cluster that is there.
+    /// All nodes of the existing cluster.
     pub fn all() -> Vec<Self> {
         (1..=9).map(Self).filter(|node| node.disk().is_dir()).collect()
     }
 
-    /// Its machine.
     pub fn machine(self) -> Machine {
         Machine(name(self.0))
     }
@@ -40,7 +40,7 @@ impl Node {
         folder().join("nodes").join(name(self.0))
     }
 
-    /// Writes what its programs read.
+    /// Writes the configuration files of its programs.
     pub fn prepare(self) -> anyhow::Result<()> {
         let settings = self.disk().join("settings");
         std::fs::create_dir_all(&settings)?;
@@ -61,21 +61,21 @@ impl Node {
 
     /// Power off.
     pub fn kill(self) -> anyhow::Result<()> {
-        // What is frozen cannot die.
+        // A frozen process does not exit until it is thawed.
         self.machine().kill(|| self.thaw())?;
-        // A kernel that starts has none, and a kubelet looks at each that it finds for three seconds.
+        // Remove the node's cgroups, as a reboot would. The kubelet spends three seconds on each stale one.
         let end = format!("/holdfast-{}", self.machine().0);
         let groups = groups();
         groups.lines().filter(|group| group.ends_with(&end)).try_for_each(|group| remove(Path::new(group)))
     }
 
-    /// Stops its time.
+    /// Freezes all its processes.
     pub fn freeze(self) -> anyhow::Result<()> {
         ensure!(self.machine().runs(), "node {} does not run", self.0);
         self.set("FROZEN")
     }
 
-    /// Lets its time go on.
+    /// Resumes its processes.
     pub fn thaw(self) -> anyhow::Result<()> {
         self.set("THAWED")
     }
@@ -86,22 +86,22 @@ impl Node {
             .with_context(|| format!("{} cannot be set", group.display()))
     }
 
-    /// Its cgroup that stops time.
+    /// Its freezer cgroup.
     fn freezer(self) -> Option<PathBuf> {
         freezer(&groups(), &self.machine().0).map(PathBuf::from).filter(|group| group.is_dir())
     }
 
-    /// Pulls its cable.
+    /// Disconnects it from the network.
     pub fn cut(self) -> anyhow::Result<()> {
         network::cable(self.0, false)
     }
 
-    /// Puts its cable back.
+    /// Reconnects it.
     pub fn heal(self) -> anyhow::Result<()> {
         network::cable(self.0, true)
     }
 
-    /// Whether programs can run on it now.
+    /// Whether it is running and not frozen.
     pub fn is_awake(self) -> bool {
         self.machine().first().is_some_and(|first| first.state() != State::Gone) && !self.is_frozen()
     }
@@ -112,7 +112,7 @@ impl Node {
         state.is_some_and(|state| state.trim() != "THAWED")
     }
 
-    /// What it does, in words.
+    /// A line that describes its state.
     pub fn about(self) -> String {
         let state = match (self.machine().runs(), self.is_frozen()) {
             (false, _) => "is powered off",
@@ -124,21 +124,21 @@ impl Node {
     }
 }
 
-/// Of all nodes.
+/// The cgroup paths of all nodes, one per line.
 fn groups() -> String {
     std::fs::read_to_string(folder().join("cgroups")).unwrap_or_default()
 }
 
-/// Removes a cgroup with those below it, which have no process any more.
+/// Removes a cgroup and its descendants, whose processes must have exited.
 fn remove(group: &Path) -> anyhow::Result<()> {
     let Ok(inner) = std::fs::read_dir(group) else { return Ok(()) };
     let folders = inner.filter_map(Result::ok).map(|entry| entry.path()).filter(|path| path.is_dir());
     folders.collect::<Vec<_>>().iter().try_for_each(|group| remove(group))?;
     let began = now();
-    // The kernel takes a moment longer for the last process than its parent does.
-    while let Err(trouble) = std::fs::remove_dir(group) {
-        if began.elapsed() > TAKING_APART {
-            return Err(trouble).with_context(|| format!("cannot remove {}", group.display()));
+    // A cgroup stays busy for a moment after its last process has exited.
+    while let Err(error) = std::fs::remove_dir(group) {
+        if began.elapsed() > TEARDOWN_TIMEOUT {
+            return Err(error).with_context(|| format!("cannot remove {}", group.display()));
         }
         pause(Duration::from_millis(20));
     }
@@ -150,7 +150,7 @@ fn freezer<'a>(groups: &'a str, node: &str) -> Option<&'a str> {
     groups.lines().find(|group| group.contains("/freezer/") && group.ends_with(&end))
 }
 
-/// A template with what is this node's.
+/// Substitutes the node's values in a template.
 fn fill(text: &str, node: u8) -> String {
     text.replace("%STATE%", &folder().to_string_lossy())
         .replace("%NODE%", &name(node))
@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_is_left_to_fill_in() {
+    fn every_placeholder_is_replaced() {
         for (file, text) in crate::k8s::cluster::SETTINGS {
             let text = fill(text, 2);
             let left = ["%STATE%", "%NODE%", "%PODS%"].iter().find(|name| text.contains(**name));

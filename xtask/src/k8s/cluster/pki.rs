@@ -1,5 +1,5 @@
-//! Who is who in a cluster: one authority, a certificate for each program and node, and what they need to find the API server.
-//! Made for one cluster, gone with it.
+//! The cluster's certificate authority, and a certificate and kubeconfig for each component and node. They
+//! are generated for each new cluster.
 
 use std::path::PathBuf;
 
@@ -7,9 +7,9 @@ use holdfast_testkit::{cluster, tls};
 use rcgen::{CertificateParams, DnType, ExtendedKeyUsagePurpose, KeyPair, KeyUsagePurpose};
 use serde_json::json;
 
-use super::place::{CONTROL, DOOR, KUBERNETES, address, folder, name};
+use super::place::{API_PORT, CONTROL, KUBERNETES, address, folder, name};
 
-/// Whoever is in this group may do everything.
+/// The group with unrestricted access to the API server.
 const MASTERS: &str = "system:masters";
 
 fn file(name: &str) -> PathBuf {
@@ -20,33 +20,33 @@ fn write(name: &str, text: &str) -> anyhow::Result<()> {
     cluster::tls::write(&file(name), text)
 }
 
-/// Makes everything for a cluster of so many nodes.
+/// Generates all keys, certificates and kubeconfigs for `nodes` nodes.
 pub fn make(nodes: u8) -> anyhow::Result<()> {
     std::fs::create_dir_all(file(""))?;
     let authority = Authority::new()?;
-    authority.sign("apiserver", ("kube-apiserver", None), &served())?;
-    authority.sign("front-proxy", ("front-proxy", None), &[])?;
-    authority.sign("admin", ("admin", Some(MASTERS)), &[])?;
-    show("admin", "admin", &format!("127.0.0.1:{DOOR}"))?;
+    authority.sign("apiserver", "kube-apiserver", None, &server_names())?;
+    authority.sign("front-proxy", "front-proxy", None, &[])?;
+    authority.sign("admin", "admin", Some(MASTERS), &[])?;
+    write_kubeconfig("admin", "admin", &format!("127.0.0.1:{API_PORT}"))?;
     let inside = format!("{CONTROL}:6443");
-    show("admin-inside", "admin", &inside)?;
+    write_kubeconfig("admin-inside", "admin", &inside)?;
     for program in ["kube-controller-manager", "kube-scheduler", "kube-proxy"] {
-        authority.sign(program, (&format!("system:{program}"), None), &[])?;
-        show(program, program, &inside)?;
+        authority.sign(program, &format!("system:{program}"), None, &[])?;
+        write_kubeconfig(program, program, &inside)?;
     }
     for node in (1..=nodes).map(|node| (name(node), address(node))) {
         let names = [node.0.clone(), node.1];
-        authority.sign(&node.0, (&format!("system:node:{}", node.0), Some("system:nodes")), &names)?;
-        show(&node.0, &node.0, &inside)?;
+        authority.sign(&node.0, &format!("system:node:{}", node.0), Some("system:nodes"), &names)?;
+        write_kubeconfig(&node.0, &node.0, &inside)?;
     }
-    // Signs the tokens of pods.
+    // The key that signs service account tokens.
     let accounts = KeyPair::generate()?;
     write("accounts.key", &accounts.serialize_pem())?;
     write("accounts.pub", &accounts.public_key_pem())
 }
 
-/// What the API server is called, by anybody.
-fn served() -> Vec<String> {
+/// The names and addresses in the API server's certificate.
+fn server_names() -> Vec<String> {
     let inside = [
         "kubernetes",
         "kubernetes.default",
@@ -56,8 +56,8 @@ fn served() -> Vec<String> {
     inside.into_iter().chain(["localhost", "127.0.0.1", CONTROL, KUBERNETES]).map(ToOwned::to_owned).collect()
 }
 
-/// Says how a program finds the API server, and who it is there.
-fn show(name: &str, who: &str, server: &str) -> anyhow::Result<()> {
+/// Writes the kubeconfig `name`, which connects to `server` with the certificate of `who`.
+fn write_kubeconfig(name: &str, who: &str, server: &str) -> anyhow::Result<()> {
     let cluster = json!({"server": format!("https://{server}"), "certificate-authority": file("ca.pem")});
     let user =
         json!({"client-certificate": file(&format!("{who}.pem")), "client-key": file(&format!("{who}.key"))});
@@ -82,8 +82,8 @@ impl Authority {
         Ok(Self(authority))
     }
 
-    /// A certificate for somebody of a group, who is reached by `names`.
-    fn sign(&self, file: &str, (who, group): (&str, Option<&str>), names: &[String]) -> anyhow::Result<()> {
+    /// Issues a certificate for a user and an optional group, with `names` as its subject alternative names.
+    fn sign(&self, file: &str, who: &str, group: Option<&str>, names: &[String]) -> anyhow::Result<()> {
         let mut params = CertificateParams::new(names.to_vec())?;
         params.distinguished_name = rcgen::DistinguishedName::new();
         params.distinguished_name.push(DnType::CommonName, who);
@@ -106,9 +106,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_api_server_is_called_by_names_and_addresses() {
+    fn the_api_server_certificate_has_names_and_addresses() {
         let (addresses, names): (Vec<_>, Vec<_>) =
-            served().into_iter().partition(|name| name.parse::<IpAddr>().is_ok());
+            server_names().into_iter().partition(|name| name.parse::<IpAddr>().is_ok());
         assert_eq!(addresses, ["127.0.0.1", "10.89.0.1", "10.96.0.1"]);
         assert_eq!(names.len(), 5);
     }

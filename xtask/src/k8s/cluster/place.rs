@@ -1,17 +1,17 @@
-//! Where a cluster is: one for each machine, with one folder and addresses of its own. Knows names only, and starts nothing.
+//! The fixed paths, names and addresses of the cluster. A host has at most one.
 
 use std::path::{Path, PathBuf};
 
-/// The folder of the cluster. Short, since the names of sockets are, and the same for every checkout.
+/// The same for every checkout. It is short because Unix socket paths have a length limit.
 const FOLDER: &str = "/var/lib/holdfast-k8s";
 
-/// Where the API server listens on this machine.
-pub const DOOR: u16 = 16443;
+/// The host's loopback port that is forwarded to the API server.
+pub const API_PORT: u16 = 16443;
 /// The address of the control plane.
 pub const CONTROL: &str = "10.89.0.1";
-/// The address of the machine beside the nodes.
+/// The address of the machine that runs clients outside the nodes.
 pub const OUTSIDE: &str = "10.89.0.2";
-/// The address of the API server for pods.
+/// The API server's Service address, which pods use.
 pub const KUBERNETES: &str = "10.96.0.1";
 
 /// The folder of the cluster.
@@ -19,12 +19,12 @@ pub fn folder() -> &'static Path {
     Path::new(FOLDER)
 }
 
-/// What one of its programs writes.
+/// The log file of a program or machine.
 pub fn log(name: &str) -> PathBuf {
     folder().join("log").join(format!("{name}.log"))
 }
 
-/// The credentials of whoever uses the cluster from this machine.
+/// The admin's kubeconfig, for use on the host.
 pub fn kubeconfig() -> PathBuf {
     folder().join("pki/admin.json")
 }
@@ -44,7 +44,7 @@ pub fn address(node: u8) -> String {
     format!("10.89.0.{}", 10 + node)
 }
 
-/// The addresses of a node's pods.
+/// The address range of a node's pods.
 pub fn pods(node: u8) -> String {
     format!("10.244.{node}.0/24")
 }

@@ -1,4 +1,4 @@
-//! Apache Cassandra in the cluster, for tests: open to everybody who reaches it, and gone with its namespace.
+//! Apache Cassandra in the cluster, for tests. It has no authentication, and is removed with its namespace.
 
 use std::process::Stdio;
 
@@ -20,7 +20,7 @@ pub struct Store {
 }
 
 impl Store {
-    /// Starts it and waits until it serves; answers how a node is told of it.
+    /// Starts Cassandra and waits until it is ready. Returns the environment setting with its contact point.
     pub fn up(&self) -> anyhow::Result<String> {
         load(&Image::Cassandra.make()?)?;
         let in_namespace = |arguments: &[&str]| {

@@ -1,4 +1,5 @@
-//! An image as a docker archive, written without docker: one layer, no shell, no clock. The same files give the same bytes.
+//! Writes a Docker image archive with one layer, without Docker. It has no timestamps, so the same files
+//! always give the same bytes.
 
 use std::path::{Path, PathBuf};
 
@@ -9,7 +10,7 @@ use tar::{Builder, EntryType, Header};
 
 use super::elf::Architecture;
 
-/// Who runs in images: nobody else's number.
+/// The unprivileged user id that runs in the images.
 pub const USER: u64 = 65532;
 
 /// One entry of the layer.
@@ -29,12 +30,12 @@ enum Content {
 }
 
 impl Entry {
-    /// A folder of root's.
+    /// A directory that root owns.
     pub fn folder(path: &str) -> Self {
         Self { path: path.into(), mode: 0o755, owner: 0, content: Content::Folder }
     }
 
-    /// A folder for the data of whoever runs.
+    /// A directory that [`USER`] owns.
     pub fn data(path: &str) -> Self {
         Self { owner: USER, ..Self::folder(path) }
     }
@@ -49,7 +50,7 @@ impl Entry {
         Self { mode: 0o644, content: Content::File(from.into()), ..Self::folder(path) }
     }
 
-    /// A copy of a program.
+    /// A copy of a file, with execute permission.
     pub fn program(path: &str, from: &Path) -> Self {
         Self { mode: 0o755, ..Self::file(path, from) }
     }
@@ -65,8 +66,8 @@ impl Entry {
     }
 }
 
-/// What every image begins with: who there is, and how names are looked up.
-pub fn ground() -> Vec<Entry> {
+/// The entries that every image needs: `/tmp`, the users and groups, and the name lookup settings.
+pub fn base_entries() -> Vec<Entry> {
     let user = format!("root:x:0:0:root:/:\nholdfast:x:{USER}:{USER}::/:\n");
     vec![
         Entry { mode: 0o1777, ..Entry::folder("tmp") },
@@ -76,28 +77,27 @@ pub fn ground() -> Vec<Entry> {
     ]
 }
 
-/// An image.
 #[derive(Debug)]
 pub struct Archive {
     /// Its name and tag.
     pub name: String,
-    /// The entries of its one layer; the folders above them are made.
+    /// The entries of its single layer. Parent directories are added automatically.
     pub entries: Vec<Entry>,
-    /// What a container is told: `Entrypoint`, `Cmd`, `Env` and what else the format knows.
+    /// The container configuration: `Entrypoint`, `Cmd`, `Env` and so on.
     pub config: Value,
 }
 
 impl Archive {
-    /// Writes it; returns the digest that names it.
+    /// Writes the archive, and returns the image's digest.
     pub fn write(&self, file: &Path) -> anyhow::Result<String> {
         self.write_for(Architecture::HOST, file)
     }
 
-    /// The same for programs of any architecture.
+    /// Like [`Self::write`], for a given architecture.
     pub fn write_for(&self, architecture: Architecture, file: &Path) -> anyhow::Result<String> {
         let layer = layer(&self.entries)?;
         let layer_hash = hash(&layer);
-        // The beginning of time, since the image of the same files is the same whenever it is made.
+        // A fixed time keeps the image reproducible.
         let created = "1970-01-01T00:00:00Z";
         let about = json!({
             "architecture": architecture.name(),
@@ -124,7 +124,7 @@ impl Archive {
     }
 }
 
-/// Writes the files where a `Dockerfile` takes them from; whose they are, it says itself.
+/// Writes the files into a directory for a `Dockerfile`, which sets their owners itself.
 pub fn unpack(entries: &[Entry], folder: &Path) -> anyhow::Result<()> {
     let mut archive = tar::Archive::new(std::io::Cursor::new(layer(entries)?));
     archive.set_preserve_permissions(true);
@@ -136,7 +136,7 @@ pub fn hash(bytes: &[u8]) -> String {
     digest(&SHA256, bytes).as_ref().iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
-/// The layer, with each folder before what is in it.
+/// The layer as a tar archive, with each directory before its contents.
 pub fn layer(entries: &[Entry]) -> anyhow::Result<Vec<u8>> {
     let mut layer = Builder::new(Vec::new());
     let mut made = std::collections::BTreeSet::new();
@@ -182,14 +182,14 @@ mod tests {
     }
 
     #[test]
-    fn the_same_files_are_the_same_image() {
-        let entries = |text: &str| [ground(), vec![Entry::text("etc/a/b", text)]].concat();
+    fn the_same_files_give_the_same_image() {
+        let entries = |text: &str| [base_entries(), vec![Entry::text("etc/a/b", text)]].concat();
         assert_eq!(made(entries("1")), made(entries("1")));
         assert_ne!(made(entries("1")).0, made(entries("2")).0);
     }
 
     #[test]
-    fn folders_come_before_what_is_in_them_and_once() {
+    fn each_folder_appears_once_before_its_contents() {
         let layer = layer(&[Entry::text("a/b/c", "x"), Entry::data("a/data"), Entry::folder("a/b")]).unwrap();
         let mut archive = tar::Archive::new(layer.as_slice());
         let seen: Vec<_> = archive

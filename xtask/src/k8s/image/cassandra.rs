@@ -1,5 +1,5 @@
-//! An image of Apache Cassandra for tests: its jars from Maven, the parts of Java that it needs, and the few libraries of
-//! those. Small and open to everybody who reaches it: never for real conversations.
+//! An Apache Cassandra image for tests: the jars from Maven, a minimal Java runtime, and its shared
+//! libraries. It has no authentication, so it must not be used in production.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -12,17 +12,17 @@ use super::archive::{self, Archive, Entry};
 use super::{linked, place};
 use crate::step;
 
-/// Its name; the manifest has it, too.
+/// Must match the image name in the manifest.
 const NAME: &str = "localhost/cassandra:5.0";
-/// Everything of ours in it.
+/// Cassandra's directory in the image.
 const HOME: &str = "/cassandra";
-/// One server is enough for tests; the smallest sensible heap leaves room for nodes.
+/// A small heap, which leaves memory for the nodes.
 const HEAP: &str = "384m";
-/// What Cassandra and its libraries use of Java.
+/// The Java modules that Cassandra and its libraries use.
 const MODULES: &str = "java.se,jdk.attach,jdk.crypto.ec,jdk.management,jdk.management.agent,jdk.naming.dns,\
                        jdk.naming.rmi,jdk.unsupported,jdk.zipfs";
 
-/// Makes it, and returns the archive; one that is there is taken as it is.
+/// Builds the image unless its archive exists, and returns the archive's path.
 pub fn make() -> anyhow::Result<PathBuf> {
     let out = place("cassandra")?;
     if out.is_file() {
@@ -30,7 +30,7 @@ pub fn make() -> anyhow::Result<PathBuf> {
     }
     let (java, library) = cassandra::ensure(Version::V5_0)?;
     let runtime = runtime(&java, &out.with_file_name("java"))?;
-    let mut entries = archive::ground();
+    let mut entries = archive::base_entries();
     entries.extend(copy(&runtime, "java")?);
     entries.extend(libraries(&runtime)?);
     let mut jars = Vec::new();
@@ -55,11 +55,11 @@ pub fn make() -> anyhow::Result<PathBuf> {
     Ok(out)
 }
 
-/// A Java of only what is used.
+/// Builds a Java runtime with only [`MODULES`].
 fn runtime(java: &Path, folder: &Path) -> anyhow::Result<PathBuf> {
-    let said = Command::new(java).args(["-XshowSettings:properties", "-version"]).output()?;
-    let said = String::from_utf8_lossy(&said.stderr).into_owned();
-    let home = said.lines().find_map(|line| line.trim().strip_prefix("java.home = "));
+    let settings = Command::new(java).args(["-XshowSettings:properties", "-version"]).output()?;
+    let settings = String::from_utf8_lossy(&settings.stderr).into_owned();
+    let home = settings.lines().find_map(|line| line.trim().strip_prefix("java.home = "));
     let mut link = Command::new(Path::new(home.context("Java does not say where it is")?).join("bin/jlink"));
     link.args(["--add-modules", MODULES, "--compress=2", "--strip-java-debug-attributes", "--no-man-pages"]);
     link.args(["--no-header-files", "--output"]).arg(folder);
@@ -71,7 +71,7 @@ fn runtime(java: &Path, folder: &Path) -> anyhow::Result<PathBuf> {
     Ok(folder.to_owned())
 }
 
-/// Everything below a folder, in the order of names.
+/// Entries for all files below a directory, sorted by name.
 fn copy(from: &Path, to: &str) -> anyhow::Result<Vec<Entry>> {
     let mut paths: Vec<_> =
         std::fs::read_dir(from)?.map(|entry| Ok(entry?.path())).collect::<std::io::Result<_>>()?;
@@ -81,14 +81,14 @@ fn copy(from: &Path, to: &str) -> anyhow::Result<Vec<Entry>> {
         let inside = format!("{to}/{}", path.file_name().unwrap_or_default().to_string_lossy());
         match path.is_dir() {
             true => entries.extend(copy(&path, &inside)?),
-            // Programs and libraries alike: nothing in it is secret.
+            // Every file is made executable, so programs need not be told apart from libraries.
             false => entries.push(Entry::program(&inside, &path)),
         }
     }
     Ok(entries)
 }
 
-/// The libraries of the system that Java is linked with.
+/// The system libraries that Java is linked with.
 fn libraries(runtime: &Path) -> anyhow::Result<Vec<Entry>> {
     let programs = [
         "bin/java",
@@ -98,7 +98,7 @@ fn libraries(runtime: &Path) -> anyhow::Result<Vec<Entry>> {
         "lib/libzip.so",
         "lib/libjava.so",
     ];
-    let mut wanted = linked::libraries(&programs.map(|program| runtime.join(program)))?;
-    wanted.retain(|path| !path.starts_with(runtime));
-    Ok(linked::entries(&wanted))
+    let mut needed = linked::libraries(&programs.map(|program| runtime.join(program)))?;
+    needed.retain(|path| !path.starts_with(runtime));
+    Ok(linked::entries(&needed))
 }

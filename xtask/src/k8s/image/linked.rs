@@ -1,4 +1,4 @@
-//! The libraries of this machine that a program wants beside it in an image, at the places where it looks for them.
+//! Finds the host's shared libraries that a program needs, so that an image can have them at the same paths.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -8,28 +8,28 @@ use anyhow::{Context as _, ensure};
 
 use super::archive::Entry;
 
-/// Their files, for all of these programs together.
+/// The shared libraries of all the programs.
 pub fn libraries(programs: &[PathBuf]) -> anyhow::Result<BTreeSet<PathBuf>> {
     let mut found = BTreeSet::new();
     for program in programs {
-        let said = Command::new("ldd").arg(program).output().context("ldd cannot be run")?;
-        ensure!(said.status.success(), "{} cannot be read by ldd", program.display());
-        found.extend(paths(&String::from_utf8_lossy(&said.stdout)));
+        let output = Command::new("ldd").arg(program).output().context("ldd cannot be run")?;
+        ensure!(output.status.success(), "{} cannot be read by ldd", program.display());
+        found.extend(paths(&String::from_utf8_lossy(&output.stdout)));
     }
     Ok(found)
 }
 
-/// They, in an image.
+/// Image entries for the libraries.
 pub fn entries(libraries: &BTreeSet<PathBuf>) -> Vec<Entry> {
     let entry =
         |path: &PathBuf| Entry::program(path.to_string_lossy().trim_start_matches('/'), Path::new(path));
     libraries.iter().map(entry).collect()
 }
 
-/// The paths in what `ldd` says.
-fn paths(said: &str) -> Vec<PathBuf> {
+/// The paths in the output of `ldd`.
+fn paths(output: &str) -> Vec<PathBuf> {
     let path = |line: &str| line.split_whitespace().find(|word| word.starts_with('/')).map(PathBuf::from);
-    said.lines().filter_map(path).collect()
+    output.lines().filter_map(path).collect()
 }
 
 #[cfg(test)]
@@ -37,11 +37,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn libraries_are_found_where_they_are() {
-        let said = "\tlinux-vdso.so.1 (0x00007ffd)\n\tlibz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x00007f)\n\t\
+    fn library_paths_are_read_from_ldd_output() {
+        let output = "\tlinux-vdso.so.1 (0x00007ffd)\n\tlibz.so.1 => /lib/x86_64-linux-gnu/libz.so.1 (0x00007f)\n\t\
                     /lib64/ld-linux-x86-64.so.2 (0x00007f)\n";
         assert_eq!(
-            paths(said),
+            paths(output),
             ["/lib/x86_64-linux-gnu/libz.so.1", "/lib64/ld-linux-x86-64.so.2"].map(PathBuf::from)
         );
     }

@@ -1,4 +1,5 @@
-//! Images for the test cluster and for everybody, made without docker. Nothing in them needs root or a shell.
+//! Builds container images without Docker, for the test cluster and for releases. They need neither root nor
+//! a shell.
 
 pub mod archive;
 mod cassandra;
@@ -31,7 +32,7 @@ impl Default for Image {
 }
 
 impl Image {
-    /// Makes it, and returns the archive.
+    /// Builds the image, and returns the path of its archive.
     pub fn make(&self) -> anyhow::Result<PathBuf> {
         match self {
             Self::Holdfast(args) => program::make(args),
@@ -40,15 +41,15 @@ impl Image {
     }
 }
 
-/// Where images are put.
+/// The default path of an image's archive.
 fn place(name: &str) -> anyhow::Result<PathBuf> {
     Ok(std::path::absolute(step::target().join("images").join(format!("{name}.tar")))?)
 }
 
-/// What every cluster needs, from the programs that were built for it.
+/// Writes the `pause` and `coredns` images, which every cluster needs, from the programs in `tools`.
 pub fn basics(tools: &Path, folder: &Path) -> anyhow::Result<()> {
     for name in ["pause", "coredns"] {
-        let mut entries = archive::ground();
+        let mut entries = archive::base_entries();
         entries.push(Entry::program(name, &tools.join(name)));
         let config = json!({"Entrypoint": [format!("/{name}")], "User": archive::USER.to_string()});
         Archive { name: format!("localhost/{name}:1"), entries, config }

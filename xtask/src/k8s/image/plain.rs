@@ -1,5 +1,5 @@
-//! The program as tests have it, for an image that is quick to make: not optimised, and with the libraries of this machine beside
-//! it. Never what anybody else is given.
+//! A dynamically linked binary with the host's libraries, for test images that are quick to build. Releases
+//! do not use it.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,7 +10,7 @@ use super::program::PROGRAM;
 use crate::cluster::Program;
 use crate::step;
 
-/// Builds it; what only a debugger reads is taken out, for it is ten times the rest.
+/// Makes a debug build and strips it, because the debug information is ten times the size of the rest.
 pub fn binary(next: bool) -> anyhow::Result<PathBuf> {
     let built = if next { Program::DEBUG.next()? } else { Program::DEBUG.get()? };
     strip(&built, next)
@@ -25,7 +25,7 @@ pub fn strip(built: &Path, next: bool) -> anyhow::Result<PathBuf> {
     Ok(small)
 }
 
-/// It, and the libraries that it wants.
+/// Image entries for the binary and its shared libraries.
 pub fn entries(binary: &Path) -> anyhow::Result<Vec<Entry>> {
     let mut entries = linked::entries(&linked::libraries(&[binary.to_owned()])?);
     entries.push(Entry::program(PROGRAM, binary));

@@ -1,5 +1,4 @@
-//! The image of Holdfast: the program without any library beside it, built so that the same source gives the same bytes wherever
-//! it lies.
+//! The Holdfast image, with one static binary. The build is reproducible, regardless of the checkout's path.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -36,7 +35,7 @@ pub struct Args {
 }
 
 impl Args {
-    /// This release, and the one that pretends to be later.
+    /// This release, and the build that simulates a later one.
     pub fn both(debug: bool) -> [Self; 2] {
         [false, true].map(|next| Self { debug, next, ..Self::default() })
     }
@@ -54,7 +53,7 @@ impl Args {
     }
 }
 
-/// Where the program is in an image.
+/// The binary's path in the image.
 pub const PROGRAM: &str = "usr/bin/holdfast";
 
 /// Where the image has its root certificates, which every outbound TLS connection needs.
@@ -63,7 +62,7 @@ const AUTHORITIES: &str = "/etc/ssl/certs/ca-certificates.crt";
 const BUNDLES: [&str; 4] =
     [AUTHORITIES, "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"];
 
-/// Builds the program alone, which runs on this machine, too.
+/// Builds or selects the binary, which also runs on the host.
 pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
     if let Some(given) = &args.binary {
         let elf = Elf::read(given)?;
@@ -83,14 +82,14 @@ pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
         (false, true) => {
             let built = build("release", &["--features", "next"], &[])?;
             let next = built.with_file_name("holdfast-next");
-            // Both are built under one name.
+            // Cargo writes both builds to the same path.
             std::fs::rename(built, &next).context("the later release cannot be kept")?;
             Ok(next)
         }
     }
 }
 
-/// Builds program and image.
+/// Builds the binary and the image.
 pub fn make(args: &Args) -> anyhow::Result<PathBuf> {
     let bundle = root_certificates(&BUNDLES.map(Path::new))?;
     let binary = binary(args)?;
@@ -98,7 +97,7 @@ pub fn make(args: &Args) -> anyhow::Result<PathBuf> {
     let target =
         if architecture == Architecture::HOST { target()? } else { architecture.target().to_owned() };
     let bill = serde_json::to_vec_pretty(&sbom::of(&metadata(&target)?, &lock()?)?)?;
-    let mut entries = archive::ground();
+    let mut entries = archive::base_entries();
     entries.extend(if is_static { vec![Entry::program(PROGRAM, &binary)] } else { plain::entries(&binary)? });
     entries.extend([
         Entry::text("usr/share/holdfast/sbom.cdx.json", bill.clone()),
@@ -129,7 +128,7 @@ fn root_certificates<'a>(candidates: &[&'a Path]) -> anyhow::Result<&'a Path> {
     })
 }
 
-/// What a container is told; the `Dockerfile` says the same.
+/// The container configuration, which must match the `Dockerfile`.
 fn config() -> Value {
     json!({
         "User": archive::USER.to_string(),
@@ -139,7 +138,8 @@ fn config() -> Value {
         "Env": [
             "PATH=/usr/bin",
             "HOLDFAST_STORE__DIRECTORY=/var/lib/holdfast",
-            // Not the address of each listener: an edge has two of them only, and refuses the others.
+            // Sets the host instead of each listener's address, because an edge rejects settings for
+            // listeners that it lacks.
             "HOLDFAST_LISTEN__HOST=::",
         ],
         "ExposedPorts": {"7080/tcp": {}, "7081/tcp": {}, "7082/tcp": {}, "7083/tcp": {}},
@@ -148,21 +148,21 @@ fn config() -> Value {
 }
 
 /// Runs a command and returns its standard output.
-pub fn said(command: &mut Command) -> anyhow::Result<String> {
-    let said =
+pub fn stdout_of(command: &mut Command) -> anyhow::Result<String> {
+    let output =
         command.stderr(Stdio::inherit()).output().with_context(|| format!("cannot run {command:?}"))?;
-    ensure!(said.status.success(), "{command:?} failed");
-    Ok(String::from_utf8(said.stdout)?)
+    ensure!(output.status.success(), "{command:?} failed");
+    Ok(String::from_utf8(output.stdout)?)
 }
 
-/// What this machine is called by the compiler.
+/// The host's target triple.
 fn target() -> anyhow::Result<String> {
-    let about = said(Command::new("rustc").arg("-vV"))?;
+    let about = stdout_of(Command::new("rustc").arg("-vV"))?;
     let host = about.lines().find_map(|line| line.strip_prefix("host: "));
     Ok(host.context("rustc does not say for what it builds")?.to_owned())
 }
 
-/// Builds the program. Naming the target keeps the flags away from what only the build runs.
+/// Builds the binary. With an explicit target, the flags do not apply to build scripts and procedural macros.
 pub fn build(profile: &str, features: &[&str], extra_flags: &[String]) -> anyhow::Result<PathBuf> {
     let target = target()?;
     let mut cargo = step::cargo(&["build", "--locked", "--bin", "holdfast", "--target", &target]);
@@ -172,11 +172,11 @@ pub fn build(profile: &str, features: &[&str], extra_flags: &[String]) -> anyhow
     Ok(std::path::absolute(step::target().join(target).join(profile).join("holdfast"))?)
 }
 
-/// No library beside the program, and no path of this machine in it.
+/// Compiler flags that link statically and remove the host's paths from the binary.
 fn flags() -> anyhow::Result<Vec<String>> {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| Some(PathBuf::from(std::env::var_os("HOME")?).join(".cargo")));
-    let sysroot = said(Command::new("rustc").args(["--print", "sysroot"]))?;
+    let sysroot = stdout_of(Command::new("rustc").args(["--print", "sysroot"]))?;
     let mut flags = vec!["-Ctarget-feature=+crt-static".to_owned()];
     let places =
         [(Some(step::root()), "/holdfast"), (home, "/cargo"), (Some(sysroot.trim().into()), "/rust")];
@@ -188,7 +188,7 @@ fn flags() -> anyhow::Result<Vec<String>> {
 
 fn metadata(target: &str) -> anyhow::Result<Value> {
     let arguments = ["metadata", "--format-version", "1", "--locked", "--filter-platform", target];
-    Ok(serde_json::from_str(&said(&mut step::cargo(&arguments))?)?)
+    Ok(serde_json::from_str(&stdout_of(&mut step::cargo(&arguments))?)?)
 }
 
 fn lock() -> anyhow::Result<String> {

@@ -1,12 +1,12 @@
-//! The bill of materials: every crate that is in the program, as CycloneDX. Leaves out what only builds and tests use, and the
-//! time, so that it is the same for the same lock file.
+//! The software bill of materials in CycloneDX format: every crate that is linked into the binary. It has no
+//! timestamp, so the same lock file gives the same document.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Context as _;
 use serde_json::{Value, json};
 
-/// From what cargo says of the workspace, and its lock file for the hashes.
+/// Builds it from the output of `cargo metadata`, and the checksums in `Cargo.lock`.
 pub fn of(metadata: &Value, lock: &str) -> anyhow::Result<Value> {
     let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
     let packages: BTreeMap<String, Value> =
@@ -38,7 +38,7 @@ fn text(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
-/// The crates that are linked into this one, not those that only its build or its tests use.
+/// A crate's normal dependencies, without its build and dev dependencies.
 fn linked(node: &Value) -> BTreeSet<String> {
     let is_linked = |dependency: &&Value| {
         dependency["dep_kinds"]
@@ -77,7 +77,7 @@ fn component(package: &Value, hashes: &BTreeMap<(String, String), String>) -> Va
         "version": version,
         "purl": url(package),
     });
-    // An old way to write "or".
+    // `/` is the deprecated spelling of `OR`.
     let licence = text(&package["license"]).replace('/', " OR ");
     if !licence.is_empty() {
         component["licenses"] = json!([{"expression": licence}]);
@@ -108,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_linked_is_in_it_and_nothing_else() {
+    fn only_linked_crates_are_listed() {
         let package =
             |name: &str| json!({"id": name, "name": name, "version": "1.0.0", "license": "MIT/Apache-2.0"});
         let packages = ["holdfast", "a", "b", "build", "test"].map(package);

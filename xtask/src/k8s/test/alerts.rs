@@ -1,5 +1,5 @@
-//! A real Prometheus that finds the pods as the runbook sets it up, with all of our rules: which alerts fired, and when. Changes
-//! nothing in the cluster, and never listens to anybody but us.
+//! Runs a real Prometheus with the runbook's pod discovery and all our rules, and checks which alerts each
+//! step fires. It only reads from the cluster, and listens on loopback.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -16,43 +16,45 @@ use crate::drill::observe::window::Span;
 use crate::k8s::{cluster, tools};
 use crate::step;
 
-/// How people set it up, the second example.
+/// Its second YAML example is the configuration under test.
 const GUIDE: &str = include_str!("../../../../docs/runbook/monitoring.md");
-/// Where it listens, beside the nodes.
+/// In the network namespace of the machine outside the nodes.
 const ADDRESS: &str = "127.0.0.1:9090";
-/// Longest wait until every pod was scraped.
-const PATIENCE: Duration = Duration::from_secs(90);
-/// Time between two evaluations of the rules: nothing is known of a step that is shorter.
-pub const EVALUATED: Duration = Duration::from_secs(5);
-/// Fires all the time, or alerts do not arrive at all.
+/// How long it may take until every pod has been scraped.
+const SCRAPE_TIMEOUT: Duration = Duration::from_secs(90);
+/// The rule evaluation interval. A shorter step could go unobserved.
+pub const EVALUATION_INTERVAL: Duration = Duration::from_secs(5);
+/// Always fires, which proves that alerts work.
 const WATCHDOG: &str = "HoldfastWatchdog";
-/// Its reason is no single step but all of them: elections within a quarter of an hour, and so many are enough.
+/// This alert counts the elections of all steps in the last 15 minutes, and may fire from this number on.
 const ELECTIONS: (&str, f64) = ("HoldfastElectionsRepeat", 4.0);
-/// Its reason is a failover of any earlier step: one slow failover in so few exceeds the error budget.
+/// Any earlier step may cause this alert, because with so few failovers a single slow one exceeds the error
+/// budget.
 const SLOW_FAILOVERS: &str = "HoldfastTakeoversSlow";
 /// A hung store exceeds its error budget only if few sends came before, as when the step runs alone.
 const FAILED_SENDS: &str = "HoldfastSendsNotAcknowledged";
 /// The test cluster is never backed up.
 const NO_BACKUP: &str = "HoldfastBackupMissing";
 
-/// One that runs; killed when this value goes.
+/// A running Prometheus, which is killed on drop.
 pub struct Watch(Child);
 
-/// What it saw of a step.
+/// What Prometheus recorded during a step.
 #[derive(Debug, Clone)]
 pub struct Watched {
-    /// Leaders who were elected, or tried to be.
+    /// The number of Raft elections, including unsuccessful ones.
     pub elections: f64,
     /// Failovers so far that took more than a second to read all journals.
     pub slow_failovers: f64,
-    /// Alerts that fired without a reason, or did not fire with one.
+    /// Alerts that fired unexpectedly, and expected ones that did not fire.
     pub wrong_alerts: Vec<String>,
 }
 
 impl Watch {
-    /// Starts one, if it is here or can be fetched, and waits until it has scraped so many pods.
+    /// Starts Prometheus and waits until it has scraped `pods` pods. `None` if it is neither built nor
+    /// downloadable.
     pub fn start(folder: &Path, pods: usize) -> anyhow::Result<Option<Self>> {
-        if !tools::are_near("prometheus") {
+        if !tools::are_available("prometheus") {
             eprintln!("\n!!! SKIPPED: alerts: run `cargo xtask k8s build prometheus` first\n");
             return Ok(None);
         }
@@ -72,38 +74,38 @@ impl Watch {
         run.arg(format!("--web.listen-address={ADDRESS}"));
         let process = run.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log).spawn()?;
         let watch = Self(process);
-        watch.scrapes(pods)?;
+        watch.wait_for_scrapes(pods)?;
         Ok(Some(watch))
     }
 
-    fn scrapes(&self, pods: usize) -> anyhow::Result<()> {
+    fn wait_for_scrapes(&self, pods: usize) -> anyhow::Result<()> {
         let began = now();
         loop {
-            let scraped = self.ask("count(up == 1)", None).map(|found| found[0]["value"][1].clone());
+            let scraped = self.run_query("count(up == 1)", None).map(|found| found[0]["value"][1].clone());
             let count = scraped.as_ref().ok().and_then(Value::as_str).and_then(|count| count.parse().ok());
             if count == Some(pods) {
                 return Ok(());
             }
-            ensure!(began.elapsed() < PATIENCE, "expected {pods} scraped pods, found {scraped:?}");
+            ensure!(began.elapsed() < SCRAPE_TIMEOUT, "expected {pods} scraped pods, found {scraped:?}");
             pause(Duration::from_millis(500));
         }
     }
 
-    fn ask(&self, query: &str, at: Option<u64>) -> anyhow::Result<Value> {
-        let mut ask = cluster::beside(Path::new("curl"))?;
-        ask.args(["--silent", "--max-time", "10", "--get", &format!("http://{ADDRESS}/api/v1/query")]);
-        ask.args(["--data-urlencode", &format!("query={query}")]);
-        ask.args(at.iter().flat_map(|at| ["--data-urlencode".to_owned(), format!("time={at}")]));
-        let answer = ask.output()?.stdout;
-        let mut answer: Value = serde_json::from_slice(&answer).context("Prometheus does not respond")?;
-        ensure!(answer["status"] == "success", "{query}: {answer}");
-        Ok(answer["data"]["result"].take())
+    fn run_query(&self, query: &str, at: Option<u64>) -> anyhow::Result<Value> {
+        let mut curl = cluster::beside(Path::new("curl"))?;
+        curl.args(["--silent", "--max-time", "10", "--get", &format!("http://{ADDRESS}/api/v1/query")]);
+        curl.args(["--data-urlencode", &format!("query={query}")]);
+        curl.args(at.iter().flat_map(|at| ["--data-urlencode".to_owned(), format!("time={at}")]));
+        let response = curl.output()?.stdout;
+        let mut response: Value = serde_json::from_slice(&response).context("Prometheus does not respond")?;
+        ensure!(response["status"] == "success", "{query}: {response}");
+        Ok(response["data"]["result"].take())
     }
 
-    /// What came of a step.
-    pub fn saw(&self, step: Step, span: Span) -> anyhow::Result<Watched> {
+    /// Queries the elections, failovers and alerts of a step.
+    pub fn observe(&self, step: Step, span: Span) -> anyhow::Result<Watched> {
         let term = self.term(span.to)?;
-        // The first leader has the first term, and nobody lost it.
+        // Term 1 is the initial election, which does not count.
         let slow_failovers = self.slow_failovers(span.to)?;
         let wrong_alerts = wrong(&self.fired(span)?, step, term - 1.0, slow_failovers);
         Ok(Watched { elections: term - self.term(span.from)?, slow_failovers, wrong_alerts })
@@ -112,24 +114,24 @@ impl Watch {
     fn slow_failovers(&self, at: u64) -> anyhow::Result<f64> {
         let slow = r#"holdfast_takeover_seconds_count{drill="", phase="read"}
             - ignoring (le) holdfast_takeover_seconds_bucket{drill="", phase="read", le=~"1|1.0"}"#;
-        let found = self.ask(&format!("sum(max_over_time(({slow})[1h:1s]))"), Some(at / 1_000_000))?;
+        let found = self.run_query(&format!("sum(max_over_time(({slow})[1h:1s]))"), Some(at / 1_000_000))?;
         let count = found[0]["value"][1].as_str().and_then(|count| count.parse().ok());
         count.context("no node reports its failovers")
     }
 
-    /// The term in which the newest leader was elected.
+    /// The highest Raft term at a given time.
     fn term(&self, at: u64) -> anyhow::Result<f64> {
-        let found = self.ask("max(holdfast_raft_term)", Some(at / 1_000_000))?;
+        let found = self.run_query("max(holdfast_raft_term)", Some(at / 1_000_000))?;
         let term = found[0]["value"][1].as_str().and_then(|term| term.parse().ok());
         term.context("no node reports its Raft term")
     }
 
-    /// The alerts that fired within a time, but for the one that always does.
+    /// The alerts that fired within `span`, except for the watchdog.
     fn fired(&self, span: Span) -> anyhow::Result<BTreeSet<String>> {
         let seconds = (span.to - span.from).div_ceil(1_000_000);
         let query =
             format!("group by (alertname) (max_over_time(ALERTS{{alertstate=\"firing\"}}[{seconds}s]))");
-        let found = self.ask(&query, Some(span.to / 1_000_000))?;
+        let found = self.run_query(&query, Some(span.to / 1_000_000))?;
         let name = |one: &Value| one["metric"]["alertname"].as_str().map(str::to_owned);
         let mut names: BTreeSet<_> = found.as_array().into_iter().flatten().filter_map(name).collect();
         ensure!(
@@ -140,7 +142,8 @@ impl Watch {
     }
 }
 
-/// Alerts that fired though neither the step nor the elections and failovers so far are a reason, and those that should have and did not.
+/// Lists the expected alerts that did not fire, and those that neither the step nor the earlier elections and
+/// failovers explain.
 fn wrong(fired: &BTreeSet<String>, step: Step, elections: f64, slow_failovers: f64) -> Vec<String> {
     let due: BTreeSet<_> = step.alerts().iter().map(|name| (*name).to_owned()).collect();
     let missing = due.difference(fired).map(|name| format!("no {name}"));
@@ -155,14 +158,14 @@ fn wrong(fired: &BTreeSet<String>, step: Step, elections: f64, slow_failovers: f
 
 impl Drop for Watch {
     fn drop(&mut self) {
-        // It may have ended by itself.
+        // The process may already have exited.
         let _ = self.0.kill();
         let _ = self.0.wait();
     }
 }
 
-/// The runbook's settings as they are, but for what differs outside of a pod: who may ask the API server, and where the rules lie. A
-/// test has no quarter of a minute between two looks.
+/// The runbook's configuration, with three changes: credentials for use outside a pod, the path of the rules,
+/// and a shorter scrape interval.
 fn settings(guide: &str) -> anyhow::Result<String> {
     let example = guide.split("```yaml\n").nth(2).and_then(|rest| rest.split("```").next());
     let example = example.context("the runbook has a second example of prometheus.yml")?;
@@ -173,7 +176,7 @@ fn settings(guide: &str) -> anyhow::Result<String> {
         ("/etc/prometheus/holdfast/*.yaml", format!("{}/*s.yaml", rules.display())),
         ("scrape_interval: 15s", "scrape_interval: 2s".to_owned()),
     ];
-    let mut text = format!("global: {{evaluation_interval: {}s}}\n{example}", EVALUATED.as_secs());
+    let mut text = format!("global: {{evaluation_interval: {}s}}\n{example}", EVALUATION_INTERVAL.as_secs());
     for (was, is) in changes {
         ensure!(text.contains(was), "the runbook's example has no {was}");
         text = text.replace(was, &is);
@@ -186,7 +189,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_alert_without_a_reason_and_a_reason_without_an_alert_are_wrong() {
+    fn unexpected_and_missing_alerts_are_reported() {
         let wrong = |fired: &[&str], step, elections| {
             wrong(&fired.iter().map(|name| (*name).to_owned()).collect(), step, elections, 0.0)
         };

@@ -1,5 +1,5 @@
-//! What is done to a machine of the cluster while people chat: it hangs, is cut off, loses its power or is emptied. Each time the
-//! one where most customers are connected, and never that of Cassandra, for there is one alone.
+//! The steps that freeze, disconnect, power off or drain a machine. They choose the machine with the most
+//! customers, but never Cassandra's, because it has only one server.
 
 use std::time::Duration;
 
@@ -12,14 +12,14 @@ use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
 use crate::step;
 
-/// Time in which a machine is gone: longer than Kubernetes takes to notice.
-const GONE: Duration = Duration::from_secs(20);
-/// Customers who lose their connection with it, at least.
+/// How long a machine stays unavailable, which is longer than Kubernetes needs to notice.
+const OUTAGE: Duration = Duration::from_secs(20);
+/// The minimum number of customers who must lose their connection.
 const CUSTOMERS: usize = 10;
 
 type Act = fn(Node) -> anyhow::Result<()>;
 
-/// The machine that is lost, the node there, and its edge if it has one.
+/// The machine that fails, with its Holdfast node and its edge, if it has one.
 struct Victim {
     machine: Node,
     node: Pod,
@@ -40,36 +40,37 @@ impl Victim {
         each.max_by_key(rank).context("no machine has a node and no Cassandra")
     }
 
-    /// Conversations are long, and who once lost an edge stays with the next one: so the others end in order, and send their
-    /// customers here.
-    fn invite(&self, play: &mut Play) -> anyhow::Result<()> {
+    /// Moves customers to the victim's edge if it has too few, by gracefully deleting the other edges.
+    /// Clients stay with an edge once they have reconnected to it, so earlier steps may have emptied this
+    /// one.
+    fn attract_customers(&self, play: &mut Play) -> anyhow::Result<()> {
         let Some(edge) = self.edge.as_ref().filter(|edge| edge.customers() < CUSTOMERS) else {
             return Ok(());
         };
         for other in pods::edges()?.iter().filter(|other| other.name != edge.name) {
             delete("pod", &other.name)?;
         }
-        pods::visited(edge, CUSTOMERS, &mut || play.alive())?;
+        pods::wait_for_customers(edge, CUSTOMERS, &mut || play.alive())?;
         pods::settle(NODES, &mut || play.alive())
     }
 }
 
-/// A machine is gone for a while.
-pub fn away(play: &mut Play, (goes, comes): (Act, Act)) -> anyhow::Result<()> {
+/// Makes a machine unavailable for a while, and restores it.
+pub fn outage(play: &mut Play, fail: Act, restore: Act) -> anyhow::Result<()> {
     let victim = Victim::choose()?;
     let also = victim.edge.as_ref().map_or_else(String::new, |edge| format!(" and {}", edge.name));
     eprintln!("--- machine {}, with {}{also}", victim.machine.0, victim.node.name);
-    victim.invite(play)?;
-    goes(victim.machine)?;
-    let mut over = pods::left(victim.machine, &mut || play.alive());
-    over = over.and_then(|()| pods::taken_over(&victim.node, &mut || play.alive()));
-    over = over.and_then(|()| play.wait(GONE));
-    // Whatever came of it: a machine that stays away breaks what follows.
-    comes(victim.machine)?;
-    over
+    victim.attract_customers(play)?;
+    fail(victim.machine)?;
+    let mut result = pods::left(victim.machine, &mut || play.alive());
+    result = result.and_then(|()| pods::taken_over(&victim.node, &mut || play.alive()));
+    result = result.and_then(|()| play.wait(OUTAGE));
+    // Restore the machine even after an error, because the next steps need it.
+    restore(victim.machine)?;
+    result
 }
 
-/// A machine is emptied.
+/// Drains a machine, and uncordons it.
 pub fn drain() -> anyhow::Result<()> {
     let Victim { machine, node, .. } = Victim::choose()?;
     let name = machine.machine().0;

@@ -1,5 +1,5 @@
-//! `cargo xtask k8s test`: the chart on a real Kubernetes, from the first installation to the last volume, with people who chat
-//! through all of it. Whether every message is there is the verdict of `holdfast load`.
+//! `cargo xtask k8s test`: tests the chart on a real Kubernetes cluster, from installation to removal, under
+//! continuous load. `holdfast load` checks that no message is lost.
 
 mod alerts;
 mod machines;
@@ -31,11 +31,11 @@ use release::Release;
 use step::Step;
 use told::Done;
 
-/// Machines of the cluster.
+/// The number of Kubernetes nodes.
 const MACHINES: u8 = 3;
-/// Longest time from an empty namespace with a Cassandra to a conversation through the Service, seconds.
+/// The limit, in seconds, from `helm install` to the first conversation through the Service.
 const FIRST_CHAT: f64 = 120.0;
-/// How long people are looked at after a step.
+/// How long clients are observed after a step.
 const AFTER: Duration = Duration::from_secs(3);
 
 /// Install the chart, and break what it stands on while people chat.
@@ -109,14 +109,14 @@ impl Args {
     }
 }
 
-/// Does it; exits with 1 when something that was promised did not hold.
+/// Exits with 1 if a limit was missed.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let was_there = super::is_there();
-    let told = test(args);
-    if !args.keep && !was_there {
+    let was_running = super::is_there();
+    let result = test(args);
+    if !args.keep && !was_running {
         cluster::down()?;
     }
-    if told?.is_missed() {
+    if result?.is_missed() {
         std::process::exit(1);
     }
     Ok(())
@@ -130,7 +130,8 @@ fn folder() -> anyhow::Result<PathBuf> {
 
 fn test(args: &Args) -> anyhow::Result<Report> {
     let (this, next) = args.images()?;
-    // The later release first: both are built under one name, and tests go on with this one.
+    // Build the later release first: both builds have the same path, and the tests need this release's
+    // binary.
     let images = next.into_iter().chain([this.clone()]).map(|release| Image::Holdfast(release).make());
     let images = images.collect::<anyhow::Result<Vec<_>>>()?;
     let (binary, folder) = (program::binary(&this)?, folder()?);
@@ -154,11 +155,11 @@ fn test(args: &Args) -> anyhow::Result<Report> {
     chat(&binary, &folder)?;
     let first = began.elapsed().as_secs_f64();
     report.bounded("from helm install to the first conversation", first, ("s", Bound::Most(FIRST_CHAT)));
-    // Its nodes were started at once, from nothing.
+    // The nodes started simultaneously on empty volumes, and must have bootstrapped only one cluster.
     release.is_one_cluster()?;
     report.figure("helm test", release.test()?.as_secs_f64(), "s");
-    let done = live(args, &release, (&binary, &folder, agents), &mut report)?;
-    told::tell(&mut report, &done, (&folder, !args.debug))?;
+    let done = run_steps(args, &release, &binary, &folder, agents, &mut report)?;
+    told::add_steps(&mut report, &done, &folder, !args.debug)?;
     let checked = release.check_product(args.sessions);
     record(&mut report, "search, reports, console, channel and erasure", checked.map(drop));
     if !args.keep {
@@ -189,7 +190,7 @@ fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
     Ok(load)
 }
 
-/// One conversation, from the first word to its end.
+/// Runs one complete conversation.
 fn chat(binary: &Path, folder: &Path) -> anyhow::Result<()> {
     let mut load = load_command(binary, &[String::new()])?;
     load.args(["--sessions", "1", "--conversations", "1", "--pace", "fast", "--agents-count", "1"]);
@@ -198,16 +199,18 @@ fn chat(binary: &Path, folder: &Path) -> anyhow::Result<()> {
     crate::step::run("the first conversation", &mut load).map(drop)
 }
 
-/// Everything that happens while people chat.
-fn live(
+/// Runs the steps under load.
+fn run_steps(
     args: &Args,
     release: &Release,
-    (binary, folder, agents): (&Path, &Path, u32),
+    binary: &Path,
+    folder: &Path,
+    agents: u32,
     report: &mut Report,
 ) -> anyhow::Result<Vec<Done>> {
     let mut load = load_command(binary, &[String::new()])?;
     args.add_load(&mut load, agents);
-    // A program that is not optimised is slow enough for alerts of its own.
+    // A debug build is slow enough to fire alerts by itself.
     let pods = pods::nodes()?.len() + pods::edges()?.len();
     let watch = (!args.debug).then(|| Watch::start(folder, pods)).transpose()?.flatten();
     let mut play = Play::of(load, Vec::new(), &folder.join("history.jsonl"))?;
@@ -215,7 +218,7 @@ fn live(
     let mut done = Vec::new();
     for step in args.steps() {
         let from = unix();
-        if let Err(error) = step.happen(release, &mut play) {
+        if let Err(error) = step.run(release, &mut play) {
             record(report, &format!("step {step:?}"), Err(error));
             if pods::settle(step::NODES, &mut || play.alive()).is_ok() {
                 continue;
@@ -223,15 +226,15 @@ fn live(
             report.note("the release has not recovered, so the remaining steps are skipped");
             break;
         }
-        // What was under way when all was well again belongs to it, and so does what its alerts say.
+        // Extend the step's window to cover requests in flight and the next evaluation of the alerts.
         let lasted = Duration::from_micros(unix() - from);
-        play.wait(AFTER.max((alerts::EVALUATED + AFTER).saturating_sub(lasted)))?;
+        play.wait(AFTER.max((alerts::EVALUATION_INTERVAL + AFTER).saturating_sub(lasted)))?;
         let span = Span { from, to: unix() };
-        let watched = watch.as_ref().map(|watch| watch.saw(*step, span)).transpose()?;
+        let watched = watch.as_ref().map(|watch| watch.observe(*step, span)).transpose()?;
         done.push(Done { step: *step, span, watched });
     }
-    let (is_ok, words) = play.end()?;
-    report.note(words);
+    let (is_ok, verdict) = play.end()?;
+    report.note(verdict);
     report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), ("", Bound::Least(1.0)));
     ensure!(!done.is_empty(), "no step succeeded");
     Ok(done)

@@ -1,4 +1,4 @@
-//! What Kubernetes and the nodes themselves say of the release. Only looks.
+//! Reads the state of the release's pods from Kubernetes and from their metrics, and waits for conditions.
 
 use std::time::Duration;
 
@@ -12,27 +12,24 @@ use super::release::{NAME, NAMESPACE};
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::read;
 
-/// Edges of the release.
+/// The number of edges in the release.
 const EDGES: usize = 2;
-/// Longest wait until everything is well again; a node that comes back takes half a minute.
+/// The timeout for a full recovery. A restarted node needs about 30 seconds.
 pub const PATIENCE: Duration = Duration::from_secs(180);
-/// Longest time until a lost machine is in no Service any more: Kubernetes by itself takes longer than it waits for a machine, which
-/// is 16 seconds here.
-const SOON: Duration = Duration::from_secs(10);
-/// Longest wait for the API server, and for a process that is asked through it.
-const ANSWERS: Duration = Duration::from_secs(10);
-const LOOKS: Duration = Duration::from_secs(2);
-/// Between two looks.
-const GLANCE: Duration = Duration::from_millis(250);
+/// The limit for removing a lost machine's pods from all Services. Kubernetes alone would need more than its
+/// node timeout, which is 16 seconds here.
+const REMOVAL_LIMIT: Duration = Duration::from_secs(10);
+/// Timeouts for a request to the API server, and for a scrape through its proxy.
+const API_TIMEOUT: Duration = Duration::from_secs(10);
+const SCRAPE_TIMEOUT: Duration = Duration::from_secs(2);
+const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
-/// A pod.
 #[derive(Debug, Clone)]
 pub struct Pod {
-    /// Its name.
     pub name: String,
-    /// Where it stands, if it stands.
+    /// The machine that it is scheduled on, if any.
     pub node: Option<Node>,
-    /// Its container, as containerd calls it.
+    /// The containerd id of its container.
     pub container: String,
     is_ready: bool,
 }
@@ -40,7 +37,7 @@ pub struct Pod {
 /// The pods that a label selects.
 pub fn all(selector: &str) -> anyhow::Result<Vec<Pod>> {
     let path = format!("/api/v1/namespaces/{NAMESPACE}/pods");
-    let pods = read(&path, &[("labelSelector", selector)], ANSWERS)?;
+    let pods = read(&path, &[("labelSelector", selector)], API_TIMEOUT)?;
     let list: Value = serde_json::from_str(&pods)?;
     Ok(list["items"].as_array().context("no list of pods")?.iter().map(Pod::of).collect())
 }
@@ -73,20 +70,21 @@ impl Pod {
         }
     }
 
-    /// Customers who are connected with it.
+    /// The number of connections to its public listener.
     pub fn customers(&self) -> usize {
         self.look().map_or(0, |look| look.sum("holdfast_connections", "\"public\"").max(0.0) as usize)
     }
 
-    /// What the process in it says of itself; the API server passes the question on.
+    /// Scrapes its metrics through the API server's proxy.
     pub fn look(&self) -> anyhow::Result<Look> {
         let path = format!("/api/v1/namespaces/{NAMESPACE}/pods/{}:7082/proxy/metrics", self.name);
-        let page = read(&path, &[], LOOKS).with_context(|| format!("{} does not respond", self.name))?;
+        let page =
+            read(&path, &[], SCRAPE_TIMEOUT).with_context(|| format!("{} does not respond", self.name))?;
         Ok(Look::of(&page, self.is_ready))
     }
 }
 
-/// Waits until so many nodes, and all edges, are ready, and the nodes own all shards between them.
+/// Waits until `count` nodes and all edges are ready, and every shard has an owner.
 pub fn settle(count: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
     let what = format!("{count} nodes are ready and own every shard, and {EDGES} edges are ready");
     until((&what, PATIENCE), alive, || {
@@ -99,9 +97,9 @@ pub fn settle(count: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> an
     })
 }
 
-/// Waits until no Service leads to a machine any more.
+/// Waits until no Service routes to the machine.
 pub fn left(machine: Node, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    until(("no Service routes to it", SOON), alive, || {
+    until(("no Service routes to it", REMOVAL_LIMIT), alive, || {
         let there =
             nodes()?.into_iter().chain(edges()?).find(|pod| pod.is_ready && pod.node == Some(machine));
         ensure!(there.is_none(), "{} is ready", there.map_or_else(String::new, |pod| pod.name));
@@ -109,8 +107,12 @@ pub fn left(machine: Node, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> any
     })
 }
 
-/// Waits until so many customers are connected with a pod.
-pub fn visited(pod: &Pod, least: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
+/// Waits until at least `least` customers are connected to the pod.
+pub fn wait_for_customers(
+    pod: &Pod,
+    least: usize,
+    alive: &mut dyn FnMut() -> anyhow::Result<()>,
+) -> anyhow::Result<()> {
     until((&format!("{least} customers are connected with {}", pod.name), PATIENCE), alive, || {
         let customers = pod.customers();
         ensure!(customers >= least, "{customers} are connected");
@@ -118,7 +120,7 @@ pub fn visited(pod: &Pod, least: usize, alive: &mut dyn FnMut() -> anyhow::Resul
     })
 }
 
-/// Waits until the nodes that answer own every shard.
+/// Waits until the other nodes own every shard.
 pub fn taken_over(gone: &Pod, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
     until(("the others own every shard", PATIENCE), alive, || {
         let others: Vec<_> = nodes()?.into_iter().filter(|pod| pod.name != gone.name).collect();
@@ -133,17 +135,18 @@ pub fn owned(nodes: &[Pod]) -> anyhow::Result<()> {
 }
 
 pub fn until(
-    (what, patience): (&str, Duration),
+    (what, timeout): (&str, Duration),
     alive: &mut dyn FnMut() -> anyhow::Result<()>,
-    mut look: impl FnMut() -> anyhow::Result<()>,
+    mut check: impl FnMut() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
     let began = now();
-    Wait::within(patience).every(GLANCE.as_millis() as u64).poll(&format!("\"{what}\""), || {
-        match look() {
+    Wait::within(timeout).every(POLL_INTERVAL.as_millis() as u64).poll(
+        &format!("\"{what}\""),
+        || match check() {
             Ok(()) => Ok(Ok(())),
             Err(missing) => alive().map(|()| Err(missing)),
-        }
-    })?;
+        },
+    )?;
     eprintln!("    {what} after {:.1} s", began.elapsed().as_secs_f64());
     Ok(())
 }

@@ -1,5 +1,5 @@
-//! The release that is tested: a namespace that allows nothing it need not, Secrets, values, and what Helm is told. Never on a
-//! cluster that was not made here.
+//! The Helm release under test, with its restricted namespace, Secrets and values. It always uses the test
+//! cluster's kubeconfig, so it cannot affect another cluster.
 
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
@@ -18,16 +18,15 @@ use crate::load::center;
 use crate::step;
 use crate::test::drill::canaries;
 
-/// The namespace.
 pub const NAMESPACE: &str = "chat";
-/// The release.
+/// The Helm release's name.
 pub const NAME: &str = "holdfast";
-/// What Helm waits for at most.
-const PATIENCE: &str = "5m";
-/// Nodes and edges do not start with fewer than 32 characters.
+/// Helm's `--timeout`.
+const HELM_TIMEOUT: &str = "5m";
+/// Nodes and edges reject a secret of fewer than 32 characters.
 const EDGE_SECRET: &str = "a-public-secret-for-the-edges-of-the-test";
 const _: () = assert!(EDGE_SECRET.len() >= 32);
-/// The port on the machine beside the nodes to which the channel sends.
+/// The port of the simulated provider, on the machine outside the nodes.
 const PROVIDER_PORT: u16 = 7090;
 /// The key of a taint on every machine. DNS and Cassandra tolerate it too.
 const TAINT: &str = "dedicated";
@@ -38,7 +37,6 @@ pub const REPORTS: &str = "drill-reports";
 /// The drill's objective in milliseconds. All machines of the test share a few cores.
 const DRILL_OBJECTIVE: u32 = 5_000;
 
-/// The release.
 pub struct Release {
     folder: PathBuf,
     helm: PathBuf,
@@ -46,7 +44,8 @@ pub struct Release {
 }
 
 impl Release {
-    /// Makes all that stands before an installation: the namespace, Cassandra, a contact center with these agents.
+    /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values. `people` is
+    /// the number of sessions and of agents.
     pub fn prepare(binary: &Path, folder: &Path, (helm, people): (u8, (u32, u32))) -> anyhow::Result<Self> {
         let (folder, binary) = (folder.to_owned(), binary.to_owned());
         let release = Self { folder, helm: cluster::helm(helm), binary };
@@ -97,13 +96,13 @@ impl Release {
         std::fs::write(&password, center::PASSWORD)?;
         secret("holdfast-center", &[("center.toml", &file)])?;
         secret("holdfast-drill", &[("key", &key), ("password", &password)])?;
-        let seats = self.folder.join("agents");
+        let agents_file = self.folder.join("agents");
         let each = |number| format!("{}{number} {}\n", center::PREFIX, center::PASSWORD);
-        std::fs::write(&seats, (1..=agents).map(each).collect::<String>())?;
-        secret("holdfast-agents", &[("agents", &seats)])?;
-        let word = self.folder.join("edge");
-        std::fs::write(&word, EDGE_SECRET)?;
-        secret("holdfast-edge", &[("secret", &word)])?;
+        std::fs::write(&agents_file, (1..=agents).map(each).collect::<String>())?;
+        secret("holdfast-agents", &[("agents", &agents_file)])?;
+        let edge_secret = self.folder.join("edge");
+        std::fs::write(&edge_secret, EDGE_SECRET)?;
+        secret("holdfast-edge", &[("secret", &edge_secret)])?;
         // Sites verify the short name.
         let peers = format!("{NAME}-peers");
         self.certificate("peer", &[&format!("{peers}.{NAMESPACE}.svc.cluster.local"), &peers])?;
@@ -116,25 +115,27 @@ impl Release {
         secret(&format!("holdfast-{of}"), &entries.map(|(key, file)| (key, file.as_path())))
     }
 
-    /// Holds that a cluster was founded once on this store, as its nodes tell an admin.
+    /// Fails if the cluster was bootstrapped more than once on this store.
     pub fn is_one_cluster(&self) -> anyhow::Result<()> {
         self.has_first_generation("ops")
     }
 
     /// Fails if the nodes behind this Service report that the cluster was bootstrapped more than once.
     pub fn has_first_generation(&self, ops: &str) -> anyhow::Result<()> {
-        let mut ask = cluster::beside(&self.binary)?;
-        ask.args(["cluster", "status", "--ops", &address(ops)?])
+        let mut command = cluster::beside(&self.binary)?;
+        command
+            .args(["cluster", "status", "--ops", &address(ops)?])
             .arg("--key-file")
             .arg(self.folder.join("key"));
-        let said = ask.output()?;
-        ensure!(said.status.success(), "cluster status: {}", String::from_utf8_lossy(&said.stderr));
-        let said = String::from_utf8_lossy(&said.stdout).into_owned();
-        ensure!(said.starts_with("generation 1,"), "the cluster was bootstrapped again: {said}");
+        let output = command.output()?;
+        ensure!(output.status.success(), "cluster status: {}", String::from_utf8_lossy(&output.stderr));
+        let output = String::from_utf8_lossy(&output.stdout).into_owned();
+        ensure!(output.starts_with("generation 1,"), "the cluster was bootstrapped again: {output}");
         Ok(())
     }
 
-    /// Runs the checks of [`product`] in the cluster's network, after load runs with so many conversations.
+    /// Runs the checks of [`product`] in the cluster's network. `conversations` is the size of the earlier
+    /// load runs.
     pub fn check_product(&self, conversations: u32) -> anyhow::Result<Duration> {
         // Unlike its path, this still names the running program after a rebuild.
         let mut check = cluster::beside(Path::new(&format!("/proc/{}/exe", std::process::id())))?;
@@ -154,34 +155,34 @@ impl Release {
     pub fn install_as(&self, name: &str, values: &serde_json::Value) -> anyhow::Result<Duration> {
         let file = self.folder.join(format!("values-{name}.json"));
         std::fs::write(&file, format!("{values:#}\n"))?;
-        let mut helm = self.helm(&["install", name, "--wait", "--timeout", PATIENCE]);
+        let mut helm = self.helm(&["install", name, "--wait", "--timeout", HELM_TIMEOUT]);
         helm.arg(step::root().join("helm/holdfast")).arg("--values").arg(self.values());
         step::run(&format!("helm install {name}"), silent(helm.arg("--values").arg(file)))
     }
 
-    /// The tests that it brings.
+    /// Runs `helm test`.
     pub fn test(&self) -> anyhow::Result<Duration> {
-        step::run("helm test", silent(&mut self.helm(&["test", NAME, "--timeout", PATIENCE])))
+        step::run("helm test", silent(&mut self.helm(&["test", NAME, "--timeout", HELM_TIMEOUT])))
     }
 
-    /// Changes values, given as `--set` has them.
+    /// Runs `helm upgrade` with these `--set` arguments.
     pub fn upgrade(&self, set: &[String]) -> anyhow::Result<()> {
         let chart = step::root().join("helm/holdfast");
-        let mut helm = self.helm(&["upgrade", NAME, "--wait", "--timeout", PATIENCE]);
+        let mut helm = self.helm(&["upgrade", NAME, "--wait", "--timeout", HELM_TIMEOUT]);
         helm.arg(chart).arg("--values").arg(self.values());
         helm.args(set.iter().flat_map(|value| ["--set", value]));
         step::run(format!("helm upgrade {}", set.join(" ")).trim_end(), silent(&mut helm)).map(drop)
     }
 
-    /// Goes back to the release before.
+    /// Rolls back to the previous revision.
     pub fn rollback(&self) -> anyhow::Result<()> {
-        let mut helm = self.helm(&["rollback", NAME, "--wait", "--timeout", PATIENCE]);
+        let mut helm = self.helm(&["rollback", NAME, "--wait", "--timeout", HELM_TIMEOUT]);
         step::run("helm rollback", silent(&mut helm)).map(drop)
     }
 
-    /// Removes it, and the namespace with its volumes.
+    /// Uninstalls the release, and removes the namespace with its volumes.
     pub fn uninstall(&self) -> anyhow::Result<()> {
-        let mut helm = self.helm(&["uninstall", NAME, "--wait", "--timeout", PATIENCE]);
+        let mut helm = self.helm(&["uninstall", NAME, "--wait", "--timeout", HELM_TIMEOUT]);
         step::run("helm uninstall", silent(&mut helm))?;
         step::run(
             "remove the taint",
@@ -191,7 +192,7 @@ impl Release {
     }
 }
 
-/// Removes the namespace, if it is there.
+/// Removes the namespace if it exists.
 pub fn remove() -> anyhow::Result<()> {
     let mut delete = kubectl(&["delete", "namespace", NAMESPACE, "--ignore-not-found", "--timeout=120s"]);
     step::run("no namespace of an earlier test", silent(&mut delete)).map(drop)
@@ -214,7 +215,7 @@ fn secret(name: &str, entries: &[(&str, &Path)]) -> anyhow::Result<()> {
     step::run(&format!("the Secret {name}"), silent(&mut create)).map(drop)
 }
 
-/// The address of a Service, without its name: a lost node may take half of those with it who answer names.
+/// The URL of a Service, by IP address, because a lost node may take half of the DNS servers with it.
 pub fn address(listener: &str) -> anyhow::Result<String> {
     Ok(format!("http://{}", service(listener)?))
 }
@@ -223,16 +224,17 @@ pub fn address(listener: &str) -> anyhow::Result<String> {
 fn service(listener: &str) -> anyhow::Result<String> {
     let service = format!("{NAME}-{listener}");
     let what = "jsonpath={.spec.clusterIP}:{.spec.ports[0].port}";
-    let said = kubectl(&["--namespace", NAMESPACE, "get", "service", &service, "--output", what]).output()?;
-    ensure!(said.status.success(), "there is no Service {service}");
-    String::from_utf8(said.stdout).context("no address")
+    let output =
+        kubectl(&["--namespace", NAMESPACE, "get", "service", &service, "--output", what]).output()?;
+    ensure!(output.status.success(), "there is no Service {service}");
+    String::from_utf8(output.stdout).context("no address")
 }
 
 fn provider() -> anyhow::Result<SocketAddr> {
     Ok(SocketAddr::new(OUTSIDE.parse()?, PROVIDER_PORT))
 }
 
-/// What somebody with a Cassandra of their own would write.
+/// The values of a typical installation with an existing Cassandra.
 fn values() -> serde_json::Value {
     json!({
         "image": {"repository": "localhost/holdfast", "tag": "dev", "pullPolicy": "Never"},
@@ -250,10 +252,10 @@ fn values() -> serde_json::Value {
                 "from": "secret", "secretName": "holdfast-peer", "edgeSecretName": "holdfast-edge-peer",
             },
         },
-        // A disk in the network: a pod that leaves its machine takes it along.
+        // A network volume follows its pod to another machine.
         "nodes": {
             "persistence": {"size": "1Gi", "storageClass": "network"},
-            // All of these machines are one.
+            // The requests are small because all machines share one host.
             "resources": {"requests": {"cpu": "50m", "memory": "64Mi"}, "limits": {"memory": "1Gi"}},
         },
         "edges": {

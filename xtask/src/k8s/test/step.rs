@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 
-use super::machines::{away, drain};
+use super::machines::{drain, outage};
 use super::pods::{self, Pod};
 use super::release::{NAME, NAMESPACE, REPORTS, Release};
 use crate::drill::play::Play;
@@ -14,10 +14,10 @@ use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
 use crate::step;
 
-/// Nodes of the release, unless they are just scaled.
+/// The number of nodes in the release, except during the scaling steps.
 pub const NODES: usize = 3;
-/// Time in which the store hangs: longer than alerts wait to be sure of it.
-const HANGS: Duration = Duration::from_secs(90);
+/// How long the store hangs, which is longer than the alerts' `for` duration.
+const HANG_TIME: Duration = Duration::from_secs(90);
 
 /// Something that happens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -73,17 +73,17 @@ impl Step {
         )
     }
 
-    /// The alerts that fire because of it.
+    /// The alerts that the step must fire.
     pub fn alerts(self) -> &'static [&'static str] {
         match self {
-            // Who waits sends nothing, so that misses are few, and no month's budget is gone.
+            // Blocked clients send nothing more, so there are too few errors to fire the SLO alerts reliably.
             Self::HangStore => &["HoldfastStoreAway", "HoldfastRevocationsStale"],
             _ => &[],
         }
     }
 
-    /// Does it, and waits until all is well again.
-    pub fn happen(self, release: &Release, play: &mut Play) -> anyhow::Result<()> {
+    /// Runs the step, and waits for full recovery.
+    pub fn run(self, release: &Release, play: &mut Play) -> anyhow::Result<()> {
         let scaled = |count: usize| release.upgrade(&[format!("nodes.replicas={count}")]);
         let mut nodes = NODES;
         match self {
@@ -102,9 +102,9 @@ impl Step {
             Self::DeletePod => delete("pod", &pods::nodes()?.last().context("a pod")?.name)?,
             Self::KillLeader => signal(&leader()?, "KILL")?,
             Self::KillEdge => signal(&busiest(pods::edges()?)?, "KILL")?,
-            Self::Freeze => away(play, (Node::freeze, Node::thaw))?,
-            Self::Cut => away(play, (Node::cut, Node::heal))?,
-            Self::PowerOff => away(play, (Node::kill, Node::start))?,
+            Self::Freeze => outage(play, Node::freeze, Node::thaw)?,
+            Self::Cut => outage(play, Node::cut, Node::heal)?,
+            Self::PowerOff => outage(play, Node::kill, Node::start)?,
             Self::Drain => drain()?,
             Self::LoseVolume => lose_volume(release, NODES - 1)?,
             Self::LoseFirst => lose_volume(release, 0)?,
@@ -113,15 +113,15 @@ impl Step {
         }
         pods::settle(nodes, &mut || play.alive())?;
         match self {
-            Self::Rollback => passed_over(),
+            Self::Rollback => check_later_events(),
             Self::LoseVolume | Self::LoseFirst => release.is_one_cluster(),
             _ => Ok(()),
         }
     }
 }
 
-/// What the later release has written was met by this one, or nothing was tried.
-fn passed_over() -> anyhow::Result<()> {
+/// Checks that this release has read events of the later one. Otherwise the rollback tested nothing.
+fn check_later_events() -> anyhow::Result<()> {
     let pods = pods::nodes()?;
     let looks = pods.iter().map(Pod::look).collect::<anyhow::Result<Vec<_>>>()?;
     let later: f64 = looks.iter().map(|look| look.sum("holdfast_events_later_total", "")).sum();
@@ -135,14 +135,14 @@ fn drills(play: &mut Play) -> anyhow::Result<()> {
     let in_namespace = |arguments: &[&str]| kubectl(&[&["--namespace", NAMESPACE], arguments].concat());
     let (from, job) = (format!("--from=cronjob/{NAME}-drill"), "job/drill-1");
     step::run("start the drills", &mut in_namespace(&["create", "job", &from, "drill-1"]))?;
-    // Before its container is there, nobody can follow it.
+    // The logs cannot be followed before the container has started.
     let ready = ["wait", "--for=jsonpath={.status.ready}=1", "--timeout=60s", job];
     step::run("wait for them", &mut in_namespace(&ready))?;
     let follow = ["logs", "--follow", job];
-    let said = in_namespace(&follow).stderr(Stdio::inherit()).output()?;
+    let logs = in_namespace(&follow).stderr(Stdio::inherit()).output()?;
     play.alive()?;
-    let said = String::from_utf8_lossy(&said.stdout);
-    eprintln!("{said}");
+    let logs = String::from_utf8_lossy(&logs.stdout);
+    eprintln!("{logs}");
     let completion = |job| in_namespace(&["wait", "--for=condition=complete", "--timeout=90s", job]);
     step::run("the drill's Job succeeds", &mut completion(job))?;
     let query = format!("jsonpath={{.items[?(@.spec.claimRef.name==\"{REPORTS}\")].spec.hostPath.path}}");
@@ -156,15 +156,15 @@ fn drills(play: &mut Play) -> anyhow::Result<()> {
     step::run("the backup's Job succeeds", &mut completion("job/backup-1")).map(drop)
 }
 
-/// As somebody does it by hand.
+/// Runs `kubectl delete`.
 pub fn delete(kind: &str, name: &str) -> anyhow::Result<()> {
     let mut delete = kubectl(&["--namespace", NAMESPACE, "delete", kind, name]);
-    // A volume goes after its pod.
+    // Do not wait for a volume, which is deleted only after its pod.
     delete.arg(format!("--wait={}", kind == "pod"));
     step::run(&format!("delete the {kind} {name}"), &mut delete).map(drop)
 }
 
-/// What a disk that is broken for good comes to: the pod starts on an empty one, and nobody tells it anything.
+/// Simulates a lost disk: the pod restarts on an empty volume, without any help from an operator.
 fn lose_volume(release: &Release, pod: usize) -> anyhow::Result<()> {
     release.is_one_cluster()?;
     let pod = format!("{NAME}-{pod}");
@@ -181,7 +181,7 @@ fn busiest(pods: Vec<Pod>) -> anyhow::Result<Pod> {
     pods.into_iter().max_by_key(Pod::customers).context("there is no edge")
 }
 
-/// To the process of a pod, past Kubernetes: as the kernel kills when memory ends.
+/// Signals a pod's process without going through Kubernetes, as the OOM killer does.
 fn signal(pod: &Pod, signal: &str) -> anyhow::Result<()> {
     let node = pod.node.with_context(|| format!("{} is not scheduled on a node", pod.name))?;
     let mut ctr = node.machine().on("ctr")?;
@@ -191,9 +191,9 @@ fn signal(pod: &Pod, signal: &str) -> anyhow::Result<()> {
 
 fn hang_store(play: &mut Play) -> anyhow::Result<()> {
     let servers = pods::all("app=cassandra")?;
-    let each = |word| servers.iter().try_for_each(|server| signal(server, word));
-    let over = each("STOP").and_then(|()| play.wait(HANGS));
-    // Whatever came of it: nothing else goes on without it.
+    let each = |name| servers.iter().try_for_each(|server| signal(server, name));
+    let result = each("STOP").and_then(|()| play.wait(HANG_TIME));
+    // Resume Cassandra even after an error, because the next steps need it.
     each("CONT")?;
-    over
+    result
 }

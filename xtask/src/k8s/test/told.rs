@@ -1,4 +1,4 @@
-//! What people noticed of each step: figures with their bounds, and a picture. Never touches the cluster.
+//! Reports each step's impact on the clients, as figures with limits and as a chart.
 
 use std::path::Path;
 
@@ -14,14 +14,13 @@ use crate::drill::report::chart::{self, Mark};
 use crate::drill::report::figures::add_findings;
 use crate::report::{Bound, Report};
 
-/// A step that was done.
+/// A completed step.
 #[derive(Debug, Clone)]
 pub struct Done {
-    /// Which.
     pub step: Step,
-    /// From its beginning until all was well.
+    /// From its start until full recovery.
     pub span: Span,
-    /// What Prometheus saw, if it was there.
+    /// What Prometheus recorded, if it was running.
     pub watched: Option<Watched>,
 }
 
@@ -31,12 +30,12 @@ impl Done {
         self.step.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
     }
 
-    /// Adds what people noticed.
-    fn tell(&self, report: &mut Report, (history, is_quick): (&History, bool)) -> anyhow::Result<()> {
+    /// Adds the step's figures to the report.
+    fn add_figures(&self, report: &mut Report, history: &History, is_optimized: bool) -> anyhow::Result<()> {
         let name = self.name();
         let impact = Impact::of(Fault { window: self.span, ..Fault::default() }, history);
         let mut findings = Evaluator::new(Suite::Kubernetes).evaluate(&name, &[&impact])?;
-        findings.retain(|finding| is_quick || finding.unit != "ms");
+        findings.retain(|finding| is_optimized || finding.unit != "ms");
         let has_pause_limits = findings.iter().any(|finding| finding.unit == "ms");
         add_findings(report, findings);
         let seconds = (self.span.to - self.span.from) as f64 / 1e6;
@@ -53,23 +52,30 @@ impl Done {
         let failed = impact.failures(Group::All).count() as f64;
         report.figure(format!("{name}: failed requests, total"), failed, "");
         if let Some(Watched { elections, wrong_alerts: wrong, .. }) = &self.watched {
-            // Each node may hand on the lead once; where one loses it, a vote may be split.
+            // Each node may hand over the leadership once. After a leader's failure, a split vote may add an
+            // election.
             let each = if self.step.is_planned() { 1.0 } else { 2.0 };
             let most = Bound::Most(each * NODES as f64);
             report.bounded(format!("{name}: elections"), *elections, ("", most));
-            let words = format!("{name}: unexpected or missing alerts: {}", wrong.join(", "));
-            report.bounded(words.trim_end_matches([':', ' ']), wrong.len() as f64, ("", Bound::Most(0.0)));
+            let label = format!("{name}: unexpected or missing alerts: {}", wrong.join(", "));
+            report.bounded(label.trim_end_matches([':', ' ']), wrong.len() as f64, ("", Bound::Most(0.0)));
         }
         Ok(())
     }
 }
 
-/// Tells it all, from what the load run wrote down. Pauses have bounds only where the program `is_quick`: built as people run it.
-pub fn tell(report: &mut Report, done: &[Done], (folder, is_quick): (&Path, bool)) -> anyhow::Result<()> {
+/// Reports all steps from the load run's history. Pauses have limits only if `is_optimized`, because a debug
+/// build cannot meet them.
+pub fn add_steps(
+    report: &mut Report,
+    done: &[Done],
+    folder: &Path,
+    is_optimized: bool,
+) -> anyhow::Result<()> {
     let mut history = History::read(&folder.join("history.jsonl"))?;
     history.use_delivery_times();
     for done in done {
-        done.tell(report, (&history, is_quick))?;
+        done.add_figures(report, &history, is_optimized)?;
     }
     if let Some(last) = done.last().and_then(|done| done.watched.as_ref()) {
         report.headline(

@@ -1,5 +1,5 @@
-//! Programs that conda-forge has built already, where micromamba is there to fetch them: seconds instead of ten minutes. Never
-//! for etcd and CoreDNS, which it has only in versions of years ago.
+//! Downloads prebuilt programs from conda-forge if micromamba is installed, which takes seconds instead of
+//! ten minutes. etcd and CoreDNS are always built, because conda-forge has only very old versions.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -9,10 +9,9 @@ use anyhow::Context as _;
 use super::{Tool, pins};
 use crate::step;
 
-/// What fetches them.
 const MICROMAMBA: &str = "micromamba";
 
-/// What is there of a module: its newest version, and the packages that have its programs between them.
+/// A Go module's newest version on conda-forge, and the packages that contain its programs.
 struct Module {
     name: &'static str,
     version: &'static str,
@@ -28,7 +27,7 @@ const MODULES: [Module; 2] = [
     Module { name: "prometheus", version: "2.34.0", packages: &["prometheus"] },
 ];
 
-/// The module that a program is of, if it is there.
+/// The program's module, if conda-forge has it.
 fn module(tool: &Tool) -> Option<&'static Module> {
     MODULES.iter().find(|module| module.name == tool.module)
 }
@@ -37,7 +36,7 @@ fn folder(module: &Module) -> anyhow::Result<PathBuf> {
     Ok(pins::cache()?.join(format!("{}-{}", module.name, module.version)))
 }
 
-/// Where a program is, or would be; nothing where it has to be built.
+/// The path of a downloaded program, whether or not it exists yet. `None` if it must be built.
 pub(super) fn file(tool: &Tool) -> anyhow::Result<Option<PathBuf>> {
     module(tool).map(|module| Ok(folder(module)?.join("bin").join(tool.name))).transpose()
 }
@@ -47,7 +46,8 @@ pub(super) fn has(tool: &Tool) -> bool {
     module(tool).is_some() && is_there()
 }
 
-/// Fetches all programs of a module, by way of a folder beside theirs, so that half of them never look like all.
+/// Downloads all programs of a module into a temporary directory and renames it, so that a partial download
+/// never looks complete.
 pub(super) fn fetch(tool: &Tool) -> anyhow::Result<()> {
     let module = module(tool).with_context(|| format!("{} has to be built", tool.name))?;
     let folder = folder(module)?;
@@ -62,12 +62,12 @@ pub(super) fn fetch(tool: &Tool) -> anyhow::Result<()> {
     std::fs::rename(&partial, &folder).with_context(|| format!("cannot write {}", folder.display()))
 }
 
-/// Whether anything can be fetched.
+/// Whether micromamba is installed.
 pub fn is_there() -> bool {
     step::installed(MICROMAMBA)
 }
 
-/// Puts packages, each as `NAME=VERSION`, into a new folder.
+/// Installs packages, each given as `NAME=VERSION`, into a new directory.
 pub fn install(prefix: &Path, packages: &[String]) -> anyhow::Result<()> {
     let mut fetch = Command::new(MICROMAMBA);
     fetch

@@ -1,5 +1,5 @@
-//! What nodes take from the system: containerd, runc, the network plugins and a few small programs. Installed where that may be
-//! done; else it is said what to install.
+//! The system packages that nodes need: containerd, runc, the CNI plugins and a few utilities. Missing ones
+//! are installed if possible, and otherwise named in the error.
 
 use std::path::Path;
 
@@ -21,7 +21,7 @@ const PROGRAMS: [(&str, &str); 9] = [
     ("nsenter", "util-linux"),
 ];
 
-/// Where the plugins of the pods' network are.
+/// One of the CNI plugins, which shows whether they are installed.
 const PLUGIN: &str = "/usr/lib/cni/bridge";
 
 fn missing(installed: impl Fn(&str) -> bool, has_plugins: bool) -> Vec<&'static str> {
@@ -34,7 +34,7 @@ fn missing(installed: impl Fn(&str) -> bool, has_plugins: bool) -> Vec<&'static 
     missing
 }
 
-/// Installs what is missing.
+/// Installs the missing packages.
 pub fn ensure() -> anyhow::Result<()> {
     let missing = missing(step::installed, Path::new(PLUGIN).is_file());
     if missing.is_empty() {
@@ -49,7 +49,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_is_missing_is_installed() {
+    fn only_missing_packages_are_installed() {
         assert!(missing(|_| true, true).is_empty());
         assert_eq!(missing(|_| true, false), ["containernetworking-plugins"]);
         assert_eq!(missing(|name| name != "containerd" && name != "ctr", true), ["containerd"]);

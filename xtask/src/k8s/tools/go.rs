@@ -1,4 +1,5 @@
-//! Builds one Go program, with its progress. Uses caches of its own, which go when everything is built.
+//! Builds one Go program and shows its progress. It uses private caches, which are deleted once all programs
+//! are built.
 
 use std::collections::VecDeque;
 use std::io::{BufRead as _, BufReader, IsTerminal as _};
@@ -12,17 +13,17 @@ use holdfast_testkit::wait::now;
 use super::{Tool, pins};
 use crate::step;
 
-/// Lines that are shown of a build that failed.
-const LAST_WORDS: usize = 40;
-/// How often a log hears of progress; a terminal hears at once.
-const SHOWN: Duration = Duration::from_secs(20);
+/// The number of output lines that are shown for a failed build.
+const ERROR_LINES: usize = 40;
+/// The interval between progress lines if the output is not a terminal.
+const PROGRESS_EVERY: Duration = Duration::from_secs(20);
 
-/// Says what to install where there is no Go, or an old one.
+/// Fails with instructions if Go is missing or too old.
 pub fn check() -> anyhow::Result<()> {
     let advice = "install Go 1.26 or later from https://go.dev/dl and put it into PATH";
     ensure!(step::installed("go"), "Go is missing: {advice}");
-    let said = Command::new("go").args(["env", "GOVERSION"]).env("GOTOOLCHAIN", "local").output()?;
-    let version = String::from_utf8_lossy(&said.stdout).trim().to_owned();
+    let output = Command::new("go").args(["env", "GOVERSION"]).env("GOTOOLCHAIN", "local").output()?;
+    let version = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     let minor = version.strip_prefix("go1.").and_then(|rest| rest.split('.').next()?.parse::<u32>().ok());
     ensure!(minor.is_some_and(|minor| minor >= 26), "{version} is too old: {advice}");
     Ok(())
@@ -34,7 +35,7 @@ fn required(go_mod: &str, path: &str) -> Option<String> {
     words.find_map(|line| Some(line.strip_prefix(path)?.strip_prefix(' ')?.split(' ').next()?.to_owned()))
 }
 
-/// What the build of a module's programs is told: above all their own version, which modules do not know.
+/// The `go build` flags for a module's programs. Kubernetes needs its version as a linker flag.
 pub fn flags(module: &str) -> anyhow::Result<Vec<String>> {
     let go_mod = std::fs::read_to_string(pins::module(module).join("go.mod"))
         .with_context(|| format!("the module {module} has no go.mod"))?;
@@ -51,7 +52,7 @@ pub fn flags(module: &str) -> anyhow::Result<Vec<String>> {
         format!("-ldflags={link}"),
     ];
     if module == "prometheus" {
-        // Discovery of other worlds needs modules that nobody serves.
+        // The other service discovery mechanisms need modules that are unavailable.
         flags.push("-tags=remove_all_sd,enable_kubernetes_sd".into());
     }
     Ok(flags)
@@ -72,7 +73,7 @@ fn scratch() -> anyhow::Result<PathBuf> {
     Ok(pins::cache()?.join("scratch"))
 }
 
-/// Removes what only builds need.
+/// Removes the build and module caches.
 pub fn clean() -> anyhow::Result<()> {
     let scratch = scratch()?;
     if scratch.is_dir() {
@@ -81,7 +82,8 @@ pub fn clean() -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Builds a program into `file`, by way of one beside it, so that half of one never looks like a whole.
+/// Builds a program into a temporary file and renames it to `file`, so that a partial binary never looks
+/// complete.
 pub fn build(tool: Tool, file: &Path, which: &str) -> anyhow::Result<()> {
     let partial = file.with_extension(format!("partial-{}", std::process::id()));
     std::fs::create_dir_all(file.parent().unwrap_or(file))?;
@@ -98,7 +100,7 @@ pub fn build(tool: Tool, file: &Path, which: &str) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Runs a build to its end; it names each package on a line of its own.
+/// Runs a build and shows its progress. `go build -v` prints one line for each package.
 fn watch(go: &mut Command, name: &str) -> anyhow::Result<()> {
     let mut child = go.stdin(Stdio::null()).stderr(Stdio::piped()).spawn().context("go cannot be run")?;
     let (began, mut shown) = (now(), now());
@@ -113,10 +115,10 @@ fn watch(go: &mut Command, name: &str) -> anyhow::Result<()> {
             compiled += 1
         }
         last.push_back(line);
-        if last.len() > LAST_WORDS {
+        if last.len() > ERROR_LINES {
             last.pop_front();
         }
-        if is_terminal || shown.elapsed() > SHOWN {
+        if is_terminal || shown.elapsed() > PROGRESS_EVERY {
             shown = now();
             let (begin, end) = if is_terminal { ("\r", "  ") } else { ("", "\n") };
             let seconds = began.elapsed().as_secs();
@@ -145,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn kubernetes_is_told_its_version() {
+    fn the_kubernetes_version_is_a_linker_flag() {
         assert!(flags("kubernetes").unwrap().concat().contains("version.gitVersion=v1."));
         assert!(!flags("etcd").unwrap().concat().contains("gitVersion"));
     }

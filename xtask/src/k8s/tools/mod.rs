@@ -1,5 +1,5 @@
-//! The programs that a cluster is made of, once for each machine and version: fetched where somebody has built them already,
-//! else built from their own modules. Never takes a version that the pins do not name.
+//! Provides the cluster's programs in pinned versions, and caches them on the host. Each is downloaded if a
+//! prebuilt version exists, and otherwise built from its Go module.
 
 pub mod conda;
 pub mod debian;
@@ -10,10 +10,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
 
-/// One program.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Tool {
-    /// What it is called here.
+    /// The binary's file name.
     name: &'static str,
     /// The folder of the module that pins it.
     module: &'static str,
@@ -25,7 +24,7 @@ const fn tool(name: &'static str, module: &'static str, package: &'static str) -
     Tool { name, module, package }
 }
 
-/// All, in the order in which they are built: the first pays for what it shares with the next.
+/// In build order. Later programs reuse the packages that earlier ones have compiled.
 const TOOLS: [Tool; 11] = [
     tool("kube-apiserver", "kubernetes", "k8s.io/kubernetes/cmd/kube-apiserver"),
     tool("kubelet", "kubernetes", "k8s.io/kubernetes/cmd/kubelet"),
@@ -40,14 +39,14 @@ const TOOLS: [Tool; 11] = [
     tool("prometheus", "prometheus", "github.com/prometheus/prometheus/cmd/prometheus"),
 ];
 
-/// Those that a cluster is made of: all but who only looks at it.
+/// The programs that a cluster needs, which are all except Prometheus.
 pub fn of_a_cluster() -> Vec<String> {
     let own = TOOLS.iter().filter(|tool| tool.module != "prometheus");
     own.map(|tool| tool.name.to_owned()).collect()
 }
 
-/// Makes what is missing of the named programs, or of all, and returns the folder that has everything that is there. Who asks for
-/// `sources` has every program built, also where an older one could be fetched.
+/// Downloads or builds the missing programs of `only`, or of all if it is empty, and returns a directory with
+/// links to them. With `sources`, it builds even those of which an older version could be downloaded.
 pub fn ensure(only: &[String], sources: bool) -> anyhow::Result<PathBuf> {
     for name in only {
         let names = TOOLS.map(|tool| tool.name).join(", ");
@@ -71,18 +70,18 @@ pub fn ensure(only: &[String], sources: bool) -> anyhow::Result<PathBuf> {
     link()
 }
 
-/// Whether all programs of a module are here within moments.
-pub fn are_near(module: &str) -> bool {
-    let is_near = |tool: &Tool| conda::has(tool) || built(tool).is_ok_and(|file| file.is_file());
-    TOOLS.iter().filter(|tool| tool.module == module).all(is_near)
+/// Whether all programs of a module are already built or can be downloaded.
+pub fn are_available(module: &str) -> bool {
+    let is_available = |tool: &Tool| conda::has(tool) || built(tool).is_ok_and(|file| file.is_file());
+    TOOLS.iter().filter(|tool| tool.module == module).all(is_available)
 }
 
-/// Where a program is that was built here.
+/// The path of a locally built program.
 fn built(tool: &Tool) -> anyhow::Result<PathBuf> {
     Ok(pins::folder(tool.module)?.join(tool.name))
 }
 
-/// Whether somebody else has built it, and it is here now.
+/// Downloads a prebuilt program if necessary and possible, and returns whether it is present.
 fn fetched(tool: &Tool) -> anyhow::Result<bool> {
     let Some(file) = conda::file(tool)? else { return Ok(false) };
     if !file.is_file() && conda::has(tool) {
@@ -91,7 +90,8 @@ fn fetched(tool: &Tool) -> anyhow::Result<bool> {
     Ok(file.is_file())
 }
 
-/// One folder with a link to each program that is there, for `PATH`. What was built here is newer.
+/// Fills one directory, for `PATH`, with a link to each available program. Local builds are preferred,
+/// because they are newer.
 fn link() -> anyhow::Result<PathBuf> {
     let folder = pins::cache()?.join("bin").join(pins::all()?);
     std::fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
@@ -104,13 +104,13 @@ fn link() -> anyhow::Result<PathBuf> {
         }
     }
     if missing.is_empty() {
-        // What only a build needs is ten times as large as what it makes.
+        // The build caches are ten times the size of the programs.
         go::clean()?;
     }
     Ok(folder)
 }
 
-/// Links in one step: somebody else may run the program now.
+/// Replaces a link atomically, because another process may be starting the program.
 fn replace(file: &Path, link: &Path) -> anyhow::Result<()> {
     let beside = link.with_extension(format!("new-{}", std::process::id()));
     std::os::unix::fs::symlink(file, &beside)?;
@@ -131,8 +131,8 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_program_is_refused_with_those_that_are() {
-        let said = ensure(&["helmet".to_owned()], false).unwrap_err().to_string();
-        assert!(said.contains("helmet") && said.contains("kubelet"), "{said}");
+    fn the_error_for_an_unknown_program_lists_the_known_ones() {
+        let error = ensure(&["helmet".to_owned()], false).unwrap_err().to_string();
+        assert!(error.contains("helmet") && error.contains("kubelet"), "{error}");
     }
 }

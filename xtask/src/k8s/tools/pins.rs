@@ -1,5 +1,5 @@
-//! Where built programs are kept: a folder for each module, named after the hash of what pins it. A changed pin is another
-//! folder; the same pin is never built twice.
+//! The cache of built programs. Each module's directory is named after a hash of its pinned sources and
+//! flags, so a change causes a new build and nothing is built twice.
 
 use std::path::PathBuf;
 
@@ -8,12 +8,12 @@ use aws_lc_rs::digest::{Context, SHA256};
 
 use crate::step;
 
-/// The folder of a module's `go.mod`, `go.sum` and, where it is ours, `main.go`.
+/// The directory with a module's `go.mod` and `go.sum`, and with `main.go` if the program is ours.
 pub fn module(name: &str) -> PathBuf {
     step::root().join("xtask/src/k8s/modules").join(name)
 }
 
-/// The folder of everything that is built once for a machine.
+/// The root of the cache.
 pub fn cache() -> anyhow::Result<PathBuf> {
     let folder = |name: &str| std::env::var_os(name).filter(|folder| !folder.is_empty()).map(PathBuf::from);
     let cache = folder("HOLDFAST_CACHE")
@@ -29,13 +29,13 @@ pub fn folder(name: &str) -> anyhow::Result<PathBuf> {
     Ok(cache()?.join(format!("{name}-{}", hash(&pinned(name)?))))
 }
 
-/// A name for the whole set.
+/// A hash of the pins of all modules.
 pub fn all() -> anyhow::Result<String> {
     let pins = super::TOOLS.iter().map(|tool| pinned(tool.module)).collect::<anyhow::Result<Vec<_>>>()?;
     Ok(hash(&pins.concat()))
 }
 
-/// The texts that decide what is built.
+/// The inputs that determine a module's build.
 fn pinned(name: &str) -> anyhow::Result<Vec<String>> {
     let folder = module(name);
     let mut texts = vec![super::go::flags(name)?.join(" ")];
@@ -49,7 +49,7 @@ fn pinned(name: &str) -> anyhow::Result<Vec<String>> {
     Ok(texts)
 }
 
-/// Twelve digits are plenty to tell a few versions apart.
+/// Twelve hex digits are enough to distinguish a few versions.
 fn hash(texts: &[String]) -> String {
     let mut context = Context::new(&SHA256);
     for text in texts {
@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_pin_has_its_own_name() {
+    fn different_pins_have_different_hashes() {
         let texts = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>();
         assert_eq!(hash(&texts(&["a", "b"])), hash(&texts(&["a", "b"])));
         assert_ne!(hash(&texts(&["a", "b"])), hash(&texts(&["ab", ""])));
