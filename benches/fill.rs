@@ -1,8 +1,9 @@
-//! Fills a store with sessions as shard workers would have left them, but in batches that take minutes instead of weeks.
-//! For `cargo xtask bench`, never for a store that anybody uses.
+//! Fills a store with sessions as shard workers would have written them, but in large batches, which takes
+//! minutes instead of weeks. It is for `cargo xtask bench`; do not run it on a store that is in use.
 //!
-//! `fill dormant DIR CENTER COUNT` writes sleeping sessions: journal, checkpoint, cut, wake-up and the record's head.
-//! `fill long DIR CENTER COUNT EVENTS` writes sessions with so many events each. Both print a few of the sessions' ids.
+//! `fill dormant DIR CENTER COUNT` writes dormant sessions, each with its journal, checkpoint, wake-up and
+//! record head. `fill long DIR CENTER COUNT EVENTS` writes sessions with `EVENTS` events each. Both print a
+//! sample of the session ids.
 
 use std::sync::Arc;
 
@@ -28,15 +29,15 @@ use holdfast::types::{
 
 /// Shards of a new store.
 const SHARDS: u16 = holdfast::limits::SHARDS;
-/// Mutations of one batch.
+/// Mutations per batch.
 const BATCH: usize = 3_000;
-/// Batches under way at once.
-const AT_ONCE: usize = 4;
-/// Ids that are printed.
-const SHOWN: u64 = 100;
-/// The service of all sessions; its center file must have it, with timers of months.
+/// Batches in flight.
+const BATCHES_IN_FLIGHT: usize = 4;
+/// The number of ids that are printed.
+const PRINTED_IDS: u64 = 100;
+/// The service of all sessions. The configuration must define it, with timers of several months.
 const SERVICE: &str = "async";
-/// The agent who serves them all.
+/// The agent of all sessions.
 const AGENT: &str = "load-1";
 /// The age of dormant sessions in milliseconds. All start at once, and the statistics keep a row in memory for
 /// each conversation of the current quarter hour, which would measure that burst instead of dormancy.
@@ -48,10 +49,10 @@ fn main() -> Result<()> {
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
     match words[..] {
         ["dormant", dir, center, count] => {
-            runtime.block_on(fill(dir, center, (count.parse()?, 2), DORMANT_AGE))
+            runtime.block_on(fill(dir, center, count.parse()?, 2, DORMANT_AGE))
         }
         ["long", dir, center, count, events] => {
-            runtime.block_on(fill(dir, center, (count.parse()?, events.parse()?), 0))
+            runtime.block_on(fill(dir, center, count.parse()?, events.parse()?, 0))
         }
         _ => {
             println!("fill dormant DIR CENTER COUNT | fill long DIR CENTER COUNT EVENTS");
@@ -60,7 +61,7 @@ fn main() -> Result<()> {
     }
 }
 
-async fn fill(dir: &str, center: &str, (count, texts): (u64, u64), age: u64) -> Result<()> {
+async fn fill(dir: &str, center: &str, count: u64, texts: u64, age: u64) -> Result<()> {
     let text = std::fs::read_to_string(center).with_context(|| format!("cannot read {center}"))?;
     let runtime = Real::start();
     let store = open(Options::new(dir))?;
@@ -70,14 +71,14 @@ async fn fill(dir: &str, center: &str, (count, texts): (u64, u64), age: u64) -> 
     shards.stop(std::time::Duration::from_secs(30)).await;
     let sources = [Source { name: center, text: &text }];
     let center = parse(&sources).map_err(|found| anyhow::anyhow!("{center}: {} problems", found.len()))?;
-    let story = Story::new(&Center { version, ..center }, Time(runtime.now().0 - age), texts)?;
-    let mut filler = Filler { story, epoch, stamps: (0..SHARDS).map(|_| ListClock::new(epoch)).collect() };
+    let template = Template::new(&Center { version, ..center }, Time(runtime.now().0 - age), texts)?;
+    let mut filler = Filler { template, epoch, stamps: (0..SHARDS).map(|_| ListClock::new(epoch)).collect() };
     let mut out =
-        Out { store: store.clone(), batch: Vec::new(), under_way: std::collections::VecDeque::new() };
+        BatchWriter { store: store.clone(), batch: Vec::new(), in_flight: std::collections::VecDeque::new() };
     for number in 0..count {
-        let id = session_id(filler.story.now, number);
+        let id = session_id(filler.template.now, number);
         filler.session(id, &mut out).await?;
-        if count <= SHOWN || number % (count / SHOWN) == 0 {
+        if count <= PRINTED_IDS || number % (count / PRINTED_IDS) == 0 {
             println!("{id}");
         }
     }
@@ -86,30 +87,31 @@ async fn fill(dir: &str, center: &str, (count, texts): (u64, u64), age: u64) -> 
     Ok(())
 }
 
-/// Ids as a node draws them: by time, then by chance.
+/// A UUIDv7 like those that nodes generate: a timestamp, then pseudo-random bits.
 fn session_id(now: Time, number: u64) -> SessionId {
     let at = (now.0 + number / 40) & 0xffff_ffff_ffff;
-    let chance = number.wrapping_mul(0x9e37_79b9_7f4a_7c15) | (1 << 63);
+    let random = number.wrapping_mul(0x9e37_79b9_7f4a_7c15) | (1 << 63);
     let upper = (at << 16) | 0x7000 | (number % 40);
-    let both = (u128::from(upper) << 64) | u128::from(chance & !(1 << 62));
+    let both = (u128::from(upper) << 64) | u128::from(random & !(1 << 62));
     SessionId(both.to_be_bytes())
 }
 
-/// What happened in every one of the sessions.
-struct Story {
+/// The events that every session gets.
+struct Template {
     now: Time,
     events: Vec<Event>,
-    /// As rows.
+    /// The events, encoded as journal rows.
     rows: Vec<Stored>,
     /// Hashes of the last message ids.
     ids: Vec<u64>,
-    /// Up to here the checkpoint goes: a long session is left between two of them, a short one is put to sleep.
+    /// The number of events that the checkpoint covers. A long session has more events after it. A short one
+    /// has none, as after it has become dormant.
     saved: usize,
     wake: Time,
 }
 
-impl Story {
-    /// A customer writes, an agent accepts, both say something, and then nothing happens for months.
+impl Template {
+    /// A customer writes, an agent accepts, they exchange messages, and the session is then idle for months.
     fn new(center: &Center, now: Time, texts: u64) -> Result<Self> {
         let service = center.services.get(SERVICE).context("the center has no service for this")?;
         let queue = center.queues.get(&service.queue).context("the service has no queue")?;
@@ -126,8 +128,8 @@ impl Story {
             queues: &(),
             masks: &masks,
         };
-        let mut telling =
-            Telling { session: Session::new(SessionId([0; 16])), rules, now, events: Vec::new() };
+        let mut builder =
+            TemplateBuilder { session: Session::new(SessionId([0; 16])), rules, now, events: Vec::new() };
         let (reservation, agent) = (ReservationId(1), AgentId(AGENT.into()));
         let customer = Actor::Party(PartyId(1));
         let birth = SessionInit {
@@ -144,7 +146,7 @@ impl Story {
         };
         let text = Some("Hello, I have a question about my order.".to_owned());
         let create = Act::Create { birth: Box::new(birth), customer: Some("Customer".into()), text };
-        telling.ask(&customer, "create", create)?;
+        builder.request(&customer, "create", create)?;
         let deadline = now.plus(30_000);
         let reserved = FromAgent::Reserved {
             reservation,
@@ -153,29 +155,29 @@ impl Story {
             deadline,
             terms: Default::default(),
         };
-        telling.input(&Input::Agent(reserved))?;
-        telling.ask(&Actor::Staff(agent.clone()), "accept", Act::Accept { reservation })?;
-        telling.input(&Input::Agent(FromAgent::Done { reservation, errand: ReservationCommand::Engage }))?;
-        for number in 0..texts.saturating_sub(telling.events.len() as u64).max(2) {
+        builder.input(&Input::Agent(reserved))?;
+        builder.request(&Actor::Staff(agent.clone()), "accept", Act::Accept { reservation })?;
+        builder.input(&Input::Agent(FromAgent::Done { reservation, errand: ReservationCommand::Engage }))?;
+        for number in 0..texts.saturating_sub(builder.events.len() as u64).max(2) {
             let by = if number % 2 == 0 { Actor::Staff(agent.clone()) } else { customer.clone() };
             let text = format!("{number}: of course, let me look that up for you; it takes a moment.");
-            telling.now = telling.now.plus(1_000);
-            telling.ask(&by, &format!("m{number}"), Act::say(text, Audience::All))?;
+            builder.now = builder.now.plus(1_000);
+            builder.request(&by, &format!("m{number}"), Act::say(text, Audience::All))?;
         }
-        telling.told()
+        builder.finish()
     }
 }
 
-/// A session while its story is made up.
-struct Telling<'a> {
+/// Generates the template's events by running a real session.
+struct TemplateBuilder<'a> {
     session: Session,
     rules: DecisionContext<'a>,
     now: Time,
     events: Vec<Event>,
 }
 
-impl Telling<'_> {
-    fn ask(&mut self, by: &Actor, id: &str, act: Act) -> Result<()> {
+impl TemplateBuilder<'_> {
+    fn request(&mut self, by: &Actor, id: &str, act: Act) -> Result<()> {
         self.input(&Input::Request(ActRequest { by: by.clone(), id: MessageId(id.into()), after: None, act }))
     }
 
@@ -193,7 +195,7 @@ impl Telling<'_> {
         Ok(())
     }
 
-    fn told(self) -> Result<Story> {
+    fn finish(self) -> Result<Template> {
         ensure!(
             self.session.effects().is_empty(),
             "the session waits for something: {:?}",
@@ -214,11 +216,11 @@ impl Telling<'_> {
             if self.events.len() < every { self.events.len() } else { self.events.len() / every * every };
         let ids = self.events[saved.saturating_sub(WINDOW)..saved].iter().map(id).collect();
         let rows = self.events.iter().map(row).collect();
-        Ok(Story { now: self.now, rows, ids, saved, wake, events: self.events })
+        Ok(Template { now: self.now, rows, ids, saved, wake, events: self.events })
     }
 }
 
-/// As the worker scopes message ids.
+/// The scope of a sender's message ids, as the shard worker computes it.
 fn sender(by: &Actor) -> String {
     match by {
         Actor::Party(PartyId(1)) => "p1".into(),
@@ -228,32 +230,32 @@ fn sender(by: &Actor) -> String {
 }
 
 struct Filler {
-    story: Story,
+    template: Template,
     epoch: Epoch,
     stamps: Vec<ListClock>,
 }
 
 impl Filler {
-    async fn session(&mut self, id: SessionId, out: &mut Out) -> Result<()> {
+    async fn session(&mut self, id: SessionId, out: &mut BatchWriter) -> Result<()> {
         let journal = JournalId::Session(id);
         let mut session = Session::new(id);
-        self.story.events[..self.story.saved].iter().for_each(|event| session.apply(event));
+        self.template.events[..self.template.saved].iter().for_each(|event| session.apply(event));
         out.put(claim::birth(&journal, self.epoch)).await?;
-        for (event, row) in self.story.events.iter().zip(&self.story.rows) {
+        for (event, row) in self.template.events.iter().zip(&self.template.rows) {
             out.put(claim::put_event(&journal, self.epoch, event.seq, row)).await?;
         }
         let mut state = Vec::new();
         codec::encode_session(&session, &mut state);
-        let (seq, ids) = (session.seq(), self.story.ids.clone());
+        let (seq, ids) = (session.seq(), self.template.ids.clone());
         let point = Checkpoint { seq, writer: self.epoch, chain: vec![(self.epoch, seq)], ids, state };
         out.put(point.put(&journal)).await?;
         let shard = place::shard_of_session(id, SHARDS);
         let stamp = self.stamps[usize::from(shard)].draw();
-        out.put(lists::wake_at(shard, self.story.wake, &journal, stamp)).await?;
+        out.put(lists::wake_at(shard, self.template.wake, &journal, stamp)).await?;
         self.head(&journal, &session.head(), out).await
     }
 
-    async fn head(&self, journal: &JournalId, head: &Head, out: &mut Out) -> Result<()> {
+    async fn head(&self, journal: &JournalId, head: &Head, out: &mut BatchWriter) -> Result<()> {
         let stamp = lists::stamp(self.epoch, u32::try_from(head.seq.0).unwrap_or(lists::K_MAX));
         out.put(record::put_head(journal, codec::encode_head(head), stamp)).await?;
         let started = jiff::Timestamp::from_millisecond(i64::try_from(head.started.0)?)?;
@@ -267,14 +269,14 @@ impl Filler {
 
 type Written = holdfast::store::rows::Pending<std::result::Result<(), holdfast::store::rows::WriteError>>;
 
-/// The way into the store, a few large batches at a time.
-struct Out {
+/// Writes mutations to the store, with a few large batches in flight.
+struct BatchWriter {
     store: Arc<Embedded>,
     batch: Vec<Mutation>,
-    under_way: std::collections::VecDeque<Written>,
+    in_flight: std::collections::VecDeque<Written>,
 }
 
-impl Out {
+impl BatchWriter {
     async fn put(&mut self, mutation: Mutation) -> Result<()> {
         self.batch.push(mutation);
         if self.batch.len() >= BATCH { self.send().await } else { Ok(()) }
@@ -282,16 +284,16 @@ impl Out {
 
     async fn send(&mut self) -> Result<()> {
         let mutations = std::mem::take(&mut self.batch);
-        self.under_way.push_back(self.store.write(Batch { mutations }));
-        while self.under_way.len() > AT_ONCE {
-            self.under_way.pop_front().context("it is not empty")?.await?;
+        self.in_flight.push_back(self.store.write(Batch { mutations }));
+        while self.in_flight.len() > BATCHES_IN_FLIGHT {
+            self.in_flight.pop_front().context("it is not empty")?.await?;
         }
         Ok(())
     }
 
     async fn finish(&mut self) -> Result<()> {
         self.send().await?;
-        for written in self.under_way.drain(..) {
+        for written in self.in_flight.drain(..) {
             written.await?;
         }
         Ok(())

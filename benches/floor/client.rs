@@ -1,5 +1,5 @@
-//! Customers, each with one session and one WebSocket, who send a text and wait for its acknowledgement before the next.
-//! The same for the node and for the floor; never judges what it is told.
+//! The load generator for both the node and the baseline. Each customer has one session and one WebSocket,
+//! and waits for the acknowledgement of each message before sending the next.
 
 use std::time::{Duration, Instant};
 
@@ -14,70 +14,71 @@ use tokio_tungstenite::{WebSocketStream, client_async};
 
 use crate::spread::Spread;
 
-/// Before a figure counts.
-const WARM: Duration = Duration::from_secs(2);
+/// Latencies are not recorded during this time.
+const WARM_UP: Duration = Duration::from_secs(2);
 
 #[derive(Deserialize)]
-struct Entered {
+struct CreatedSession {
     session: String,
     token: String,
 }
 
-/// A send's answer, or anything else that comes.
+/// A server frame. Both fields are `None` unless it is the response to a send.
 #[derive(Deserialize)]
 struct Frame {
     ack: Option<serde_json::Value>,
     refused: Option<serde_json::Value>,
 }
 
-/// Sends for so many seconds.
-#[expect(clippy::disallowed_methods, reason = "a bench has its own clock and tasks")]
-pub async fn run(url: &str, sessions: u64, (seconds, bytes): (u64, usize)) -> Result<()> {
+/// Sends for `seconds` after the warm-up, and prints the results as JSON.
+#[expect(clippy::disallowed_methods, reason = "a benchmark uses real time and tasks")]
+pub async fn run(url: &str, sessions: u64, seconds: u64, bytes: usize) -> Result<()> {
     let mut customers = Vec::new();
     for number in 0..sessions {
-        customers.push(enter(url, number).await?);
+        customers.push(open_session(url, number).await?);
     }
-    let began = Instant::now() + WARM;
+    let began = Instant::now() + WARM_UP;
     let time = Duration::from_secs(seconds);
     let mut tasks = JoinSet::new();
     for customer in customers {
         let text = "x".repeat(bytes);
-        tasks.spawn(async move { converse(customer, &text, (began, time)).await });
+        tasks.spawn(async move { converse(customer, &text, began, time).await });
     }
-    let (mut whole, mut sends) = (Spread::new(), 0);
+    let (mut total, mut sends) = (Spread::new(), 0);
     while let Some(done) = tasks.join_next().await {
         let (spread, count) = done??;
-        whole.add(&spread);
+        total.add(&spread);
         sends += count;
     }
-    let mut said = whole.json(time);
-    said["sends"] = sends.into();
-    println!("{said}");
+    let mut result = total.json(time);
+    result["sends"] = sends.into();
+    println!("{result}");
     Ok(())
 }
 
-async fn enter(url: &str, number: u64) -> Result<WebSocketStream<TcpStream>> {
+async fn open_session(url: &str, number: u64) -> Result<WebSocketStream<TcpStream>> {
     let body = serde_json::json!({ "service": "default", "nick": format!("Customer {number}") });
-    let answer = reqwest::Client::new().post(format!("{url}/v1/sessions")).json(&body).send().await?;
-    let (status, text) = (answer.status(), answer.text().await?);
+    let response = reqwest::Client::new().post(format!("{url}/v1/sessions")).json(&body).send().await?;
+    let (status, text) = (response.status(), response.text().await?);
     ensure!(status.is_success(), "a session was refused: {text}");
-    let entered: Entered = serde_json::from_str(&text)?;
+    let created: CreatedSession = serde_json::from_str(&text)?;
     let host = url.strip_prefix("http://").context("an http address")?;
     let stream = TcpStream::connect(host).await?;
     stream.set_nodelay(true)?;
     let mut request =
-        format!("ws://{host}/v1/sessions/{}/ws?from=0", entered.session).into_client_request()?;
-    let bearer = format!("holdfast.v1, bearer.{}", entered.token);
+        format!("ws://{host}/v1/sessions/{}/ws?from=0", created.session).into_client_request()?;
+    let bearer = format!("holdfast.v1, bearer.{}", created.token);
     request.headers_mut().insert("sec-websocket-protocol", bearer.parse()?);
     Ok(client_async(request, stream).await?.0)
 }
 
-#[expect(clippy::disallowed_methods, reason = "a bench has its own clock and tasks")]
-/// The latencies once it was warm, and how many were sent in all.
+#[expect(clippy::disallowed_methods, reason = "a benchmark uses real time and tasks")]
+/// Returns the latencies after the warm-up, and the total number of sends.
 async fn converse(
     mut socket: WebSocketStream<TcpStream>,
     text: &str,
-    (began, time): (Instant, Duration),
+    began: Instant,
+    time: Duration,
 ) -> Result<(Spread, u64)> {
     let mut spread = Spread::new();
     let mut number = 0_u64;

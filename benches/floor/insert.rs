@@ -1,4 +1,4 @@
-//! One prepared insert, with the driver as the node uses it. Never repeats and never looks.
+//! The baseline's prepared statements, on the driver that the node uses. They are not retried.
 
 use std::sync::Arc;
 
@@ -9,18 +9,18 @@ use scylla::client::session_builder::SessionBuilder;
 use scylla::statement::Consistency;
 use scylla::statement::prepared::PreparedStatement;
 
-/// The keyspace of this bench, dropped with the cluster that it runs on.
+/// It is removed together with the benchmark's Cassandra cluster.
 const KEYSPACE: &str = "holdfast_floor";
 
-/// The insert, prepared.
+/// A driver session with the prepared insert and fence check.
 pub struct Insert {
     session: Session,
     insert: PreparedStatement,
-    look: PreparedStatement,
+    fence_check: PreparedStatement,
 }
 
 impl Insert {
-    /// Connects and makes the two tables; replicated three times where there are three servers.
+    /// Connects and creates the two tables. The replication factor is 3 if there are at least three servers.
     pub async fn open(points: &str) -> Result<Arc<Self>> {
         let points: Vec<&str> = points.split(',').collect();
         let session = SessionBuilder::new().known_nodes(&points).build().await?;
@@ -41,15 +41,15 @@ impl Insert {
         let text = format!(
             "INSERT INTO {KEYSPACE}.rows (partition, clustering, body) VALUES (?, ?, ?) USING TIMESTAMP 1"
         );
-        let look =
+        let fence_check =
             format!("SELECT clustering FROM {KEYSPACE}.looks WHERE partition = ? AND clustering IN (?, ?)");
         let mut insert = session.prepare(text).await?;
-        let mut look = session.prepare(look).await?;
-        for statement in [&mut insert, &mut look] {
+        let mut fence_check = session.prepare(fence_check).await?;
+        for statement in [&mut insert, &mut fence_check] {
             statement.set_is_idempotent(true);
             statement.set_consistency(Consistency::LocalQuorum);
         }
-        Ok(Arc::new(Self { session, insert, look }))
+        Ok(Arc::new(Self { session, insert, fence_check }))
     }
 
     /// Stores one row.
@@ -58,10 +58,10 @@ impl Insert {
         Ok(())
     }
 
-    /// Looks for two rows that are not there.
-    pub async fn look(&self) -> Result<()> {
+    /// Reads two rows that do not exist, as a fence check does.
+    pub async fn check_fence(&self) -> Result<()> {
         let (partition, none, own) = (&[1_u8][..], &[0_u8; 8][..], &[1_u8; 8][..]);
-        self.session.execute_unpaged(&self.look, (partition, none, own)).await?;
+        self.session.execute_unpaged(&self.fence_check, (partition, none, own)).await?;
         Ok(())
     }
 }

@@ -1,12 +1,12 @@
-//! The floor that a node on Cassandra is measured against: the same client, the same edge, the same driver, and behind the
-//! door one prepared insert for each send, without journal, look or owner. For `cargo xtask bench floor` only: what it
-//! stores is never read, and what it promises is nothing.
+//! The baseline (the "floor") against which `cargo xtask bench floor` measures a node on Cassandra. It has
+//! the node's HTTP stack and driver, but runs only one prepared insert for each send: no journal, fence check
+//! or shard owner. It gives no guarantees, and its rows are never read.
 //!
-//! | command | what it does |
+//! | Command | Purpose |
 //! |---|---|
-//! | `serve DIR POINTS PUBLIC OPS` | the real listeners and edges, one insert for each send |
-//! | `send URL SESSIONS SECONDS BYTES` | customers that send and wait, one at a time; rate and latencies as JSON |
-//! | `bare POINTS AT_ONCE SECONDS BYTES` | the insert and a look of one row, without any server; latencies as JSON |
+//! | `serve DIR POINTS PUBLIC OPS` | Runs the real listeners, with one insert for each send |
+//! | `send URL SESSIONS SECONDS BYTES` | Generates load; prints the rate and latencies as JSON |
+//! | `bare POINTS AT_ONCE SECONDS BYTES` | Measures inserts and fence checks without a server |
 
 mod bare;
 mod client;
@@ -20,20 +20,20 @@ use anyhow::{Result, bail};
 fn main() -> Result<()> {
     let args: Vec<String> = std::env::args().skip(1).filter(|arg| arg != "--bench").collect();
     let words: Vec<&str> = args.iter().map(String::as_str).collect();
-    // Another part of the process may have been first, which is as good.
+    // An error means that a provider is already installed, which is fine.
     let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     match words[..] {
         ["serve", directory, points, public, ops] => {
-            runtime.block_on(serve::serve(directory, points, (public.parse()?, ops.parse()?)))
+            runtime.block_on(serve::serve(directory, points, public.parse()?, ops.parse()?))
         }
         ["send", url, sessions, seconds, bytes] => {
             let (sessions, seconds) = (sessions.parse()?, seconds.parse()?);
-            runtime.block_on(client::run(url, sessions, (seconds, bytes.parse()?)))
+            runtime.block_on(client::run(url, sessions, seconds, bytes.parse()?))
         }
         ["bare", points, at_once, seconds, bytes] => {
             let (at_once, seconds) = (at_once.parse()?, seconds.parse()?);
-            runtime.block_on(bare::run(points, at_once, (seconds, bytes.parse()?)))
+            runtime.block_on(bare::run(points, at_once, seconds, bytes.parse()?))
         }
         [] => {
             println!(

@@ -1,5 +1,5 @@
-//! The router of the floor: every send is one insert, then its acknowledgement and its event. No journal, no owner, no fence check;
-//! what nobody needs for that is refused.
+//! The baseline's router. Each send is one insert, followed by its acknowledgement and its event. Requests
+//! that the benchmark does not need are rejected.
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -19,11 +19,11 @@ use parking_lot::Mutex;
 
 use crate::insert::Insert;
 
-/// A contact center with nothing but one service.
+/// A configuration with a single service.
 const CENTER: &str = "[unit.floor]\ntitle = \"Floor\"\n\n[queue.floor]\nunit = \"floor\"\n\n[service.default]\nunit = \
                       \"floor\"\nqueue = \"floor\"\n";
 
-/// The router.
+/// Keeps each session's last seq and followers in memory.
 pub struct Floor {
     insert: Arc<Insert>,
     center: Arc<Center>,
@@ -38,14 +38,14 @@ struct Session {
 }
 
 impl Floor {
-    /// A router to a table.
+    /// A router that stores messages with `insert`.
     pub fn new(insert: Arc<Insert>, runtime: Arc<dyn Runtime>) -> anyhow::Result<Arc<Self>> {
         let center = parse(&[Source { name: "floor", text: CENTER }]);
         let center = center.map_err(|problems| anyhow::anyhow!("{problems:?}"))?;
         Ok(Arc::new(Self { insert, center: Arc::new(center), runtime, sessions: Mutex::default() }))
     }
 
-    /// The next event of a session, and who follows it.
+    /// Builds the session's next event, and returns it with the session's followers.
     fn next(&self, session: SessionId, ask: ActRequest) -> (Event, Vec<Mailbox>) {
         let mut sessions = self.sessions.lock();
         let known = sessions.entry(session).or_default();
@@ -61,7 +61,7 @@ impl Floor {
     }
 }
 
-/// One row, then everybody hears of it.
+/// Inserts the event, and then delivers it to the followers.
 async fn store(
     insert: &Insert,
     session: SessionId,

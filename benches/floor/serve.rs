@@ -1,4 +1,4 @@
-//! The floor as a process: the real assembly, listeners and edges around a door that only inserts.
+//! The baseline server: the real assembly and listeners, with a router that only inserts.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -16,9 +16,9 @@ use holdfast::shard::api::{SessionRouter, Wait};
 use crate::insert::Insert;
 use crate::router::Floor;
 
-struct Inside(Arc<Insert>);
+struct Baseline(Arc<Insert>);
 
-impl Build for Inside {
+impl Build for Baseline {
     fn build(
         self: Box<Self>,
         _settings: &Settings,
@@ -48,16 +48,17 @@ impl Build for Inside {
     }
 }
 
-/// Serves until it is told to stop.
-pub async fn serve(directory: &str, points: &str, (public, ops): (SocketAddr, SocketAddr)) -> Result<()> {
+/// Serves until the process is signalled to stop.
+pub async fn serve(directory: &str, points: &str, public: SocketAddr, ops: SocketAddr) -> Result<()> {
     let mut settings = Settings::default();
     settings.store.directory = directory.into();
     settings.listen.public.address = public;
     settings.listen.ops.address = ops;
-    // As an edge it has the public door alone.
+    // In the edge role, it opens no staff listener.
     settings.node.role = Role::Edge;
     prepare(&settings.store.directory)?;
     let insert = Insert::open(points).await?;
-    assembly::run(&settings, Box::new(Inside(insert)), |addresses| println!("{}", addresses.public)).await?;
+    assembly::run(&settings, Box::new(Baseline(insert)), |addresses| println!("{}", addresses.public))
+        .await?;
     Ok(())
 }

@@ -1,32 +1,32 @@
-//! Latencies of a run, as one line of JSON for the bench. Never judges.
+//! A latency histogram, which is printed as JSON for the benchmark.
 
 use std::time::Duration;
 
 use hdrhistogram::Histogram;
 
-/// Longest latency that is told apart, microseconds.
+/// Longer latencies are recorded as this value, in microseconds.
 const LONGEST: u64 = 60_000_000;
 
 /// Latencies in microseconds.
 pub struct Spread(Histogram<u64>);
 
 impl Spread {
-    /// None yet.
+    /// An empty histogram.
     pub fn new() -> Self {
         Self(Histogram::new_with_bounds(1, LONGEST, 3).expect("the bounds are in order"))
     }
 
-    /// Notes one.
+    /// Records one latency.
     pub fn note(&mut self, took: Duration) {
         self.0.saturating_record(u64::try_from(took.as_micros()).unwrap_or(u64::MAX));
     }
 
-    /// Takes another's in.
+    /// Merges another histogram into this one.
     pub fn add(&mut self, other: &Self) {
         self.0.add(&other.0).expect("both have the same shape");
     }
 
-    /// Count by the second, and milliseconds.
+    /// The count, the rate per second, and the percentiles in milliseconds.
     pub fn json(&self, elapsed: Duration) -> serde_json::Value {
         let at = |quantile| self.0.value_at_quantile(quantile) as f64 / 1e3;
         serde_json::json!({

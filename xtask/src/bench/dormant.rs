@@ -1,4 +1,5 @@
-//! `bench dormant`: what a million sleeping sessions add to a node's memory and to its start after SIGKILL.
+//! `bench dormant`: how much a million dormant sessions add to a node's memory and to its restart time after
+//! SIGKILL.
 
 use std::time::Duration;
 
@@ -26,14 +27,13 @@ pub struct Args {
     again: bool,
 }
 
-/// What a node on one store took.
-struct Taken {
+/// A node's start time in seconds, and its memory in bytes.
+struct Usage {
     start: f64,
     memory: f64,
     anonymous: f64,
 }
 
-/// Measures.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("dormant");
     let center = if args.again { Center::again("dormant")? } else { Center::write("dormant", 1, 10)? };
@@ -52,11 +52,11 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     server.stop()?;
     let empty = folder().join("dormant-empty");
     Server::start(&empty, &center, true)?.kill()?;
-    let without = take(&empty, &center)?;
-    let with = take(&data, &center)?;
+    let without = measure_restart(&empty, &center)?;
+    let with = measure_restart(&data, &center)?;
     let server = Server::start(&data, &center, false)?;
     for id in &known {
-        look(&server, &center, id)?;
+        verify_session(&server, &center, id)?;
     }
     report.figure("dormant sessions", args.count as f64, "");
     report.figure("sessions verified through the API", known.len() as f64, "");
@@ -73,30 +73,31 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-/// A node that is killed in the middle of its work and started again; and once more, so that there is something to repair.
-fn take(data: &std::path::Path, center: &Center) -> anyhow::Result<Taken> {
+/// Kills a node twice while it has recent writes, so that the store needs recovery, and measures the next
+/// start.
+fn measure_restart(data: &std::path::Path, center: &Center) -> anyhow::Result<Usage> {
     for _ in 0..2 {
         let server = Server::start(data, center, false)?;
         for number in 0..20 {
             let body = format!("{{\"service\":\"default\",\"text\":\"hello {number}\"}}");
-            let answer =
+            let response =
                 http::Client::new(server.public).send("POST", "/v1/sessions", (None, Some(&body)))?;
-            ensure!(answer.status == 201, "no session: {} {}", answer.status, answer.body);
+            ensure!(response.status == 201, "no session: {} {}", response.status, response.body);
         }
         server.kill()?;
     }
     let server = Server::start(data, center, false)?;
-    let taken = Taken {
+    let usage = Usage {
         start: server.started_in.as_secs_f64(),
         memory: settled_memory(server.pid())?,
         anonymous: anonymous_memory(server.pid())?,
     };
     server.kill()?;
-    Ok(taken)
+    Ok(usage)
 }
 
-/// A sleeping session opens and has its conversation.
-fn look(server: &Server, center: &Center, id: &str) -> anyhow::Result<()> {
+/// Checks that a dormant session opens with its events.
+fn verify_session(server: &Server, center: &Center, id: &str) -> anyhow::Result<()> {
     let key = Some(center.key.as_str());
     let shown: Value =
         serde_json::from_str(&http::get(server.staff, &format!("/v1/sessions/{id}"), key)?.body)?;

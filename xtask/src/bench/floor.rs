@@ -1,5 +1,6 @@
-//! What a journal costs above a floor: a node on three Cassandra servers beside the same edge, client and driver with one
-//! prepared insert behind them and nothing else. Round by round, one after the other, so that both meet the same machine.
+//! `bench floor`: the cost of the journal. It compares a node on Cassandra with a baseline server (the
+//! "floor") that has the same HTTP stack, client and driver, but only runs one prepared insert. Their rounds
+//! alternate, so that both see the same machine load.
 
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
@@ -16,9 +17,10 @@ use super::{built, existing_file, folder, holdfast};
 use crate::machine::{self, busy, cpu};
 use crate::report::{Bound, Report, median};
 
-/// Longest wait for the floor to serve.
-const PATIENCE: Duration = Duration::from_secs(30);
-/// Share of the floor's rate that the node must reach where the store is busy, and how many sessions make it so.
+/// How long the baseline server may take to become ready.
+const START_TIMEOUT: Duration = Duration::from_secs(30);
+/// The fraction of the baseline's rate that the node must reach, and the session count from which that
+/// applies.
 const SHARE: (f64, u64) = (1.0, 100);
 /// Each round leaves its sessions open. With the default timers, the node would mark them as absent and close
 /// them later, and those writes would slow Cassandra down during the baseline's rounds.
@@ -48,7 +50,7 @@ pub struct Args {
     baseline: Option<PathBuf>,
 }
 
-/// One round of either.
+/// The results of one round of the node or the baseline.
 #[derive(Default)]
 struct Round {
     rate: f64,
@@ -56,18 +58,18 @@ struct Round {
     p99: f64,
     /// Microseconds of server CPU per send.
     micros: f64,
-    /// The same of the servers of Cassandra, and of everything that this machine did.
+    /// Microseconds of CPU per send in the Cassandra servers. `whole` is the same for the whole machine.
     stores: f64,
     whole: f64,
-    looks: f64,
+    fence_checks: f64,
     /// Bytes of keys and values stored per byte of text.
     bytes: f64,
     /// In a round of the baseline: the percentage of a core that the idle node used meanwhile.
     idle_node: f64,
 }
 
-/// What runs while the bench runs.
-struct Ground {
+/// The processes under test.
+struct Setup {
     program: PathBuf,
     points: String,
     node: Server,
@@ -75,34 +77,33 @@ struct Ground {
     cluster: Guard,
 }
 
-/// Measures.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("floor");
     let program = args.baseline.as_deref().map_or_else(|| built("floor"), existing_file)?;
     machine::note_load(&mut report)?;
-    let ground = Ground::prepare(program, args.nodes)?;
-    // Both meet servers whose compilers have seen their statements.
-    ground.sends(&ground.node.url(), (100, 10, args.size))?;
-    ground.sends(&ground.floor.url, (100, 10, args.size))?;
+    let setup = Setup::prepare(program, args.nodes)?;
+    // Warm up Cassandra's JIT compiler with the statements of both sides.
+    setup.sends(&setup.node.url(), (100, 10, args.size))?;
+    setup.sends(&setup.floor.url, (100, 10, args.size))?;
     for sessions in &args.sessions {
-        level(args, *sessions, (&ground, &mut report))?;
+        level(args, *sessions, &setup, &mut report)?;
     }
     Ok(report)
 }
 
-fn level(args: &Args, sessions: u64, (ground, report): (&Ground, &mut Report)) -> anyhow::Result<()> {
+fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyhow::Result<()> {
     let (mut ours, mut floors, mut bare) = (Vec::new(), Vec::new(), Vec::new());
     for number in 1..=args.rounds {
         let what = (sessions, args.seconds, args.size);
         // Cassandra speeds up as its JIT compiles, so neither side always runs second.
         if number % 2 == 1 {
-            ours.push(ground.node_round(what)?);
-            floors.push(ground.floor_round(what)?);
+            ours.push(setup.node_round(what)?);
+            floors.push(setup.floor_round(what)?);
         } else {
-            floors.push(ground.floor_round(what)?);
-            ours.push(ground.node_round(what)?);
+            floors.push(setup.floor_round(what)?);
+            ours.push(setup.node_round(what)?);
         }
-        bare.push(ground.bare((sessions, args.seconds.min(4), args.size))?);
+        bare.push(setup.bare((sessions, args.seconds.min(4), args.size))?);
         let (one, other) = (&ours[number - 1], &floors[number - 1]);
         report.note(format!(
             "{sessions} sessions, round {number}: node {:.0}/s p50 {:.2} p99 {:.2} ms {:.0} us CPU \
@@ -114,7 +115,7 @@ fn level(args: &Args, sessions: u64, (ground, report): (&Ground, &mut Report)) -
             one.micros,
             one.stores,
             one.whole,
-            one.looks,
+            one.fence_checks,
             other.rate,
             other.p50,
             other.p99,
@@ -123,40 +124,41 @@ fn level(args: &Args, sessions: u64, (ground, report): (&Ground, &mut Report)) -
             other.whole
         ));
     }
-    add_figures(report, sessions, (&ours, &floors), &bare);
+    add_figures(report, sessions, &ours, &floors, &bare);
     Ok(())
 }
 
-fn add_figures(report: &mut Report, sessions: u64, (ours, floors): (&[Round], &[Round]), bare: &[[f64; 3]]) {
-    let middle = |rounds: &[Round], of: fn(&Round) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
+fn add_figures(report: &mut Report, sessions: u64, ours: &[Round], floors: &[Round], bare: &[[f64; 3]]) {
+    let median_of =
+        |rounds: &[Round], of: fn(&Round) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
     let named = |what: &str| format!("{sessions} sessions: {what}");
-    let share = middle(ours, |round| round.rate) / middle(floors, |round| round.rate);
-    report.headline(named("acknowledged sends"), middle(ours, |round| round.rate), "1/s");
-    report.figure(named("baseline sends"), middle(floors, |round| round.rate), "1/s");
+    let share = median_of(ours, |round| round.rate) / median_of(floors, |round| round.rate);
+    report.headline(named("acknowledged sends"), median_of(ours, |round| round.rate), "1/s");
+    report.figure(named("baseline sends"), median_of(floors, |round| round.rate), "1/s");
     let bound = if sessions >= SHARE.1 { Bound::Least(SHARE.0) } else { Bound::None };
     report.bounded(named("throughput relative to the baseline"), share, ("ratio", bound));
-    let p50 = middle(ours, |round| round.p50);
-    let [write, look, direct] =
+    let p50 = median_of(ours, |round| round.p50);
+    let [write, fence_check, direct] =
         [0, 1, 2].map(|at| median(&bare.iter().map(|figures: &[f64; 3]| figures[at]).collect::<Vec<_>>()));
-    let share = middle(ours, |round| round.rate) / direct;
+    let share = median_of(ours, |round| round.rate) / direct;
     report.headline(named("throughput relative to inserts without a server"), share, "ratio");
-    let most = 1.3 * (write + look) + 0.5;
+    let most = 1.3 * (write + fence_check) + 0.5;
     let bound = if sessions < SHARE.1 { Bound::Most(most) } else { Bound::None };
     report.bounded(named("acknowledgement, p50"), p50, ("ms", bound));
-    report.figure(named("acknowledgement, p99"), middle(ours, |round| round.p99), "ms");
-    report.figure(named("baseline acknowledgement, p50"), middle(floors, |round| round.p50), "ms");
+    report.figure(named("acknowledgement, p99"), median_of(ours, |round| round.p99), "ms");
+    report.figure(named("baseline acknowledgement, p50"), median_of(floors, |round| round.p50), "ms");
     report.figure(named("bare write, p50"), write, "ms");
-    report.figure(named("bare fence check, p50"), look, "ms");
-    report.figure(named("server CPU per send"), middle(ours, |round| round.micros), "us");
-    report.figure(named("baseline CPU per send"), middle(floors, |round| round.micros), "us");
-    report.figure(named("Cassandra CPU per send"), middle(ours, |round| round.stores), "us");
-    report.figure(named("Cassandra CPU per baseline send"), middle(floors, |round| round.stores), "us");
-    report.figure(named("node CPU during baseline rounds"), middle(floors, |round| round.idle_node), "%");
-    report.figure(named("fence checks"), middle(ours, |round| round.looks), "1/s");
-    report.figure(named("stored per byte of text"), middle(ours, |round| round.bytes), "ratio");
+    report.figure(named("bare fence check, p50"), fence_check, "ms");
+    report.figure(named("server CPU per send"), median_of(ours, |round| round.micros), "us");
+    report.figure(named("baseline CPU per send"), median_of(floors, |round| round.micros), "us");
+    report.figure(named("Cassandra CPU per send"), median_of(ours, |round| round.stores), "us");
+    report.figure(named("Cassandra CPU per baseline send"), median_of(floors, |round| round.stores), "us");
+    report.figure(named("node CPU during baseline rounds"), median_of(floors, |round| round.idle_node), "%");
+    report.figure(named("fence checks"), median_of(ours, |round| round.fence_checks), "1/s");
+    report.figure(named("stored per byte of text"), median_of(ours, |round| round.bytes), "ratio");
 }
 
-impl Ground {
+impl Setup {
     fn prepare(program: PathBuf, nodes: u8) -> anyhow::Result<Self> {
         let cluster = Cluster::ours(ClusterLayout { first: 201 }, Settings::of(nodes, Version::V5_0))?;
         let points = cluster.contact_points();
@@ -202,11 +204,11 @@ impl Ground {
             let metric = |name| self.node.metric(name);
             anyhow::Ok((metric("holdfast_looks_total")?, metric("holdfast_cassandra_bytes_total")?))
         };
-        let (looks, bytes) = counters()?;
+        let (fence_checks, bytes) = counters()?;
         let mut round = self.round(&self.node.url(), self.node.pid(), what)?;
         let after = counters()?;
-        let (seconds, sends) = (round.looks, round.bytes);
-        round.looks = (after.0 - looks) / seconds;
+        let (seconds, sends) = (round.fence_checks, round.bytes);
+        round.fence_checks = (after.0 - fence_checks) / seconds;
         round.bytes = (after.1 - bytes) / (sends * what.2 as f64);
         Ok(round)
     }
@@ -214,10 +216,11 @@ impl Ground {
     fn floor_round(&self, what: (u64, u64, u64)) -> anyhow::Result<Round> {
         let before = cpu(self.node.pid())?;
         let round = self.round(&self.floor.url, self.floor.process.id(), what)?;
-        Ok(Round { idle_node: (cpu(self.node.pid())? - before) * 100.0 / round.looks, ..round })
+        Ok(Round { idle_node: (cpu(self.node.pid())? - before) * 100.0 / round.fence_checks, ..round })
     }
 
-    /// `looks` is the round's seconds and `bytes` its sends, warm-up included, for whoever has counters over the whole of it.
+    /// Runs one round. On return, `fence_checks` holds its duration in seconds and `bytes` its number of
+    /// sends, both including the warm-up. The caller uses them to turn its own counters into rates.
     fn round(&self, url: &str, pid: u32, what: (u64, u64, u64)) -> anyhow::Result<Round> {
         let (before, began) = (self.used(pid)?, now());
         let found = self.sends(url, what)?;
@@ -226,10 +229,20 @@ impl Ground {
         let [p50, p99] = [number(&found, "p50")?, number(&found, "p99")?];
         let of = |at: usize| (after[at] - before[at]) * 1e6 / sends.max(1.0);
         let [micros, stores, whole] = [of(0), of(1), of(2)];
-        Ok(Round { rate, p50, p99, micros, stores, whole, looks: seconds, bytes: sends, idle_node: 0.0 })
+        Ok(Round {
+            rate,
+            p50,
+            p99,
+            micros,
+            stores,
+            whole,
+            fence_checks: seconds,
+            bytes: sends,
+            idle_node: 0.0,
+        })
     }
 
-    /// Seconds of processor time that a process, the servers of Cassandra and everybody have used.
+    /// CPU seconds used by the process, by the Cassandra servers and by the whole machine.
     fn used(&self, pid: u32) -> anyhow::Result<[f64; 3]> {
         let servers = self.cluster.nodes().filter_map(|node| self.cluster.server(node).about());
         let stores = servers.map(|(server, _)| cpu(server)).sum::<anyhow::Result<f64>>()?;
@@ -241,7 +254,7 @@ fn number(found: &Value, name: &str) -> anyhow::Result<f64> {
     found[name].as_f64().with_context(|| format!("no {name} in {found}"))
 }
 
-/// The floor as a process; killed when it is dropped.
+/// The baseline server's process, which is killed on drop.
 struct Floor {
     process: Child,
     url: String,
@@ -255,14 +268,14 @@ impl Floor {
         command.arg("serve").arg(data).args([points, &public.to_string(), &ops.to_string()]);
         let process = node::spawn(&mut command, &folder().join("floor-data.log"))?;
         let floor = Self { process, url: format!("http://{public}") };
-        Wait::within(PATIENCE).until("the baseline server", || Ok(node::is_ready(ops).then_some(())))?;
+        Wait::within(START_TIMEOUT).until("the baseline server", || Ok(node::is_ready(ops).then_some(())))?;
         Ok(floor)
     }
 }
 
 impl Drop for Floor {
     fn drop(&mut self) {
-        // It may have ended already, and then there is nothing to do.
+        // The process may already have exited.
         let _ = self.process.kill();
         let _ = self.process.wait();
     }

@@ -11,10 +11,9 @@ use holdfast_testkit::http;
 /// A masked pong without content, with the mask 0.
 const PONG: [u8; 6] = [0x8a, 0x80, 0, 0, 0, 0];
 
-/// One socket.
 pub struct Idle {
     stream: TcpStream,
-    /// What was read of a frame that is not complete.
+    /// The bytes received so far of an incomplete frame.
     rest: Vec<u8>,
 }
 
@@ -36,7 +35,7 @@ impl Idle {
         Ok(Self { stream, rest })
     }
 
-    /// Reads what is there and answers pings; an error when the other side has closed.
+    /// Reads the available data and replies to pings. Fails if the server has closed the socket.
     pub fn attend(&mut self) -> anyhow::Result<()> {
         self.receive(&mut [0; 4096], |_| {})
     }
@@ -48,7 +47,7 @@ impl Idle {
         Ok(self.stream.write_all(&[&header[..], text.as_bytes()].concat())?)
     }
 
-    /// Like [`Self::attend`], and passes each text frame on.
+    /// Like [`Self::attend`], but calls `on_text` for each text frame.
     pub fn receive(&mut self, buffer: &mut [u8], mut on_text: impl FnMut(&[u8])) -> anyhow::Result<()> {
         loop {
             match self.stream.read(buffer) {
@@ -71,7 +70,7 @@ impl Idle {
     }
 }
 
-/// The kind, the start of the payload and the end of the first whole frame of a server.
+/// The opcode, payload start and payload end of the first server frame, if it is complete.
 fn frame(bytes: &[u8]) -> Option<(u8, usize, usize)> {
     let (first, second) = (*bytes.first()?, *bytes.get(1)?);
     let (from, length) = match second & 0x7f {
@@ -82,7 +81,7 @@ fn frame(bytes: &[u8]) -> Option<(u8, usize, usize)> {
     (bytes.len() >= from + length).then_some((first & 0x0f, from, from + length))
 }
 
-/// Begins this task again with more open files, if it has too few for so many sockets.
+/// Re-executes this program with a higher open file limit, if the current one is too low for `count` sockets.
 pub fn need_files(count: usize) -> anyhow::Result<()> {
     const AGAIN: &str = "HOLDFAST_BENCH_AGAIN";
     let limits = std::fs::read_to_string("/proc/self/limits")?;

@@ -1,4 +1,4 @@
-//! `bench long`: how fast sessions with a hundred thousand events open, and what they hold then.
+//! `bench long`: the time to open sessions with 100,000 events, and their memory usage.
 
 use anyhow::ensure;
 use holdfast_testkit::http::Client;
@@ -24,7 +24,6 @@ pub struct Args {
     events: u64,
 }
 
-/// Measures.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("long");
     let center = Center::write("long", 1, 10)?;

@@ -1,6 +1,6 @@
-//! `cargo xtask bench`: what the real binary takes of this machine. Each figure comes from a node that is a process of its
-//! own and a client that is another; memory and processor time are the kernel's words about the node. Never judges a
-//! conversation: `holdfast load` does, and its verdict must be ok for a figure to count.
+//! `cargo xtask bench`: measures the real binary's throughput, latency and resource usage. The node and the
+//! client are separate processes, and the node's memory and CPU time are read from the kernel. A figure from
+//! `holdfast load` counts only if its verdict is ok.
 
 mod beside;
 mod calls;
@@ -101,7 +101,7 @@ enum What {
     Pace(pace::Args),
 }
 
-/// Builds, measures, prints, writes.
+/// Builds the binary, runs the benchmark, and prints and saves its report.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     if let What::Peers(peers) = &args.what {
         peers.check_packages()?;
@@ -142,7 +142,7 @@ fn measure(what: &What) -> anyhow::Result<Report> {
     }
 }
 
-/// Where benches put their files.
+/// The directory for the benchmarks' files.
 fn folder() -> PathBuf {
     step::target().join("bench")
 }
@@ -159,7 +159,7 @@ fn existing_file(argument: &std::path::Path) -> anyhow::Result<PathBuf> {
     Ok(path)
 }
 
-/// Fills the store in `data` with sessions as workers would have left them. The ids of some of them.
+/// Fills the store in `data` with generated sessions, and returns a sample of their ids.
 fn fill(what: &[&str], data: &std::path::Path, center: &std::path::Path) -> anyhow::Result<Vec<String>> {
     if data.exists() {
         std::fs::remove_dir_all(data).with_context(|| format!("cannot remove {}", data.display()))?;
@@ -176,7 +176,7 @@ fn fill(what: &[&str], data: &std::path::Path, center: &std::path::Path) -> anyh
     Ok(ids(&text))
 }
 
-/// Builds a program that only benches need, and says where it is: cargo gives it a name of its own.
+/// Builds a helper program in `benches`, and returns its path, which Cargo chooses.
 fn built(name: &str) -> anyhow::Result<PathBuf> {
     eprintln!("--- build the program `{name}`");
     let mut build =
@@ -190,7 +190,7 @@ fn built(name: &str) -> anyhow::Result<PathBuf> {
     path.map(PathBuf::from).with_context(|| format!("cargo names no program `{name}`"))
 }
 
-/// The ids that the filler has printed.
+/// The session ids in the output of `fill`.
 fn ids(text: &str) -> Vec<String> {
     text.lines().map(str::trim).filter(|line| line.len() == 36).map(ToOwned::to_owned).collect()
 }

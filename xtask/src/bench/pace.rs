@@ -1,4 +1,4 @@
-//! `bench pace`: conversations of people at the pace at which they were held, many at once.
+//! `bench pace`: many concurrent conversations, replayed at their recorded pace.
 
 use std::process::Stdio;
 use std::time::Duration;
@@ -13,7 +13,6 @@ use crate::corpus;
 use crate::machine::{cpu, memory};
 use crate::report::Report;
 
-/// Agents that answer.
 const AGENTS: u32 = 50;
 
 /// Two thousand conversations at once.
@@ -30,7 +29,6 @@ pub struct Args {
     speed: f64,
 }
 
-/// Measures.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("pace");
     machine::note_load(&mut report)?;
@@ -43,27 +41,28 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     load.args(["--sessions", &args.sessions.to_string(), "--duration", &seconds.to_string()]);
     load.args(["--conversations", "1000000", "--ramp", &(seconds / 10.0).to_string()]);
     let mut client = load.stdout(Stdio::piped()).spawn().context("holdfast load cannot be run")?;
-    // The first tenth is the ramp, and signing in; what counts is the rest.
+    // Skip the ramp-up, which takes the first tenth of the run, and the sign-ins.
     pause(Duration::from_secs_f64(seconds * 0.15));
     let (began, used, in_client) = (now(), cpu(server.pid())?, cpu(client.id())?);
-    let mut most = 0.0_f64;
+    let mut peak = 0.0_f64;
     while began.elapsed().as_secs_f64() < seconds * 0.8 && client.try_wait()?.is_none() {
-        most = most.max(memory(server.pid())?);
+        peak = peak.max(memory(server.pid())?);
         pause(Duration::from_secs(1));
     }
     let time = began.elapsed().as_secs_f64();
     let (used, in_client) = ((cpu(server.pid())? - used) / time, (cpu(client.id())? - in_client) / time);
-    let said = outcome(client)?;
-    let screen = said.lines().find(|line| line.starts_with("send to delivery")).context("no latencies")?;
-    report.note(said.lines().last().unwrap_or_default());
+    let output = outcome(client)?;
+    let latencies =
+        output.lines().find(|line| line.starts_with("send to delivery")).context("no latencies")?;
+    report.note(output.lines().last().unwrap_or_default());
     report.figure("concurrent conversations", f64::from(args.sessions), "");
-    report.headline("acknowledged sends", after(&said, "acknowledged sends per second ")?, "1/s");
-    report.headline("send to delivery, p50", after(screen, "p50 ")?, "ms");
-    report.headline("send to delivery, p99", after(screen, "p99 ")?, "ms");
-    report.figure("send to delivery, p99.9", after(screen, "p99.9 ")?, "ms");
+    report.headline("acknowledged sends", after(&output, "acknowledged sends per second ")?, "1/s");
+    report.headline("send to delivery, p50", after(latencies, "p50 ")?, "ms");
+    report.headline("send to delivery, p99", after(latencies, "p99 ")?, "ms");
+    report.figure("send to delivery, p99.9", after(latencies, "p99.9 ")?, "ms");
     report.figure("server CPU", used * 100.0, "%");
     report.figure("client CPU", in_client * 100.0, "%");
-    report.figure("server memory, peak", most / 1e6, "MB");
-    report.figure("server memory per conversation", (most - empty) / 1e3 / f64::from(args.sessions), "kB");
+    report.figure("server memory, peak", peak / 1e6, "MB");
+    report.figure("server memory per conversation", (peak - empty) / 1e3 / f64::from(args.sessions), "kB");
     Ok(report)
 }

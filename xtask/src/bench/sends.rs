@@ -135,13 +135,13 @@ pub fn measure(server: &Server, workload: Workload, outstanding: u32) -> anyhow:
     Ok(Measured { round, p999: after(line, "p99.9 ")?, max: after(line, "max ")?, memory })
 }
 
-/// What the load run said; its verdict must be ok.
+/// The output of the load run. Fails unless its verdict is ok.
 pub fn outcome(client: Child) -> anyhow::Result<String> {
     let output = client.wait_with_output()?;
-    let said = String::from_utf8(output.stdout)?;
-    let verdict = said.lines().last().unwrap_or_default().to_owned();
+    let stdout = String::from_utf8(output.stdout)?;
+    let verdict = stdout.lines().last().unwrap_or_default().to_owned();
     ensure!(output.status.success(), "the load run failed: {verdict}");
-    Ok(said)
+    Ok(stdout)
 }
 
 /// The number behind a label.

@@ -1,4 +1,4 @@
-//! The node under measurement: the release binary as a process of its own, with as many files as it may open.
+//! The node under measurement: the release binary in a separate process, with a raised open file limit.
 
 use std::ffi::OsStr;
 use std::fmt::Write as _;
@@ -18,37 +18,34 @@ use super::{folder, holdfast};
 use crate::load::center;
 use crate::machine;
 
-/// Longest wait for a node to be ready.
-const PATIENCE: Duration = Duration::from_secs(120);
+/// How long a node may take to start or stop.
+const TIMEOUT: Duration = Duration::from_secs(120);
 /// The wait for the statistics and the search index of a filled store.
 const BACKFILLS: Wait = Wait::within(Duration::from_secs(1_800));
-/// Open files of a node with 20,000 connections.
+/// The open file limit, which is enough for 20,000 connections.
 const FILES: u32 = 65_536;
 
 /// A running node; killed when it is dropped.
 pub struct Server {
     node: Node,
     pid: u32,
-    /// Customers.
     pub public: SocketAddr,
-    /// Staff.
     pub staff: SocketAddr,
-    /// Metrics.
     pub ops: SocketAddr,
-    /// From the start of the process to its being ready.
+    /// The time from process start until the node was ready.
     pub started_in: Duration,
 }
 
-/// A contact center for benches: a service for load runs, one whose sessions sleep for months, an API key.
+/// A configuration for benchmarks: a service for load runs, a service whose sessions stay dormant for months,
+/// and an API key.
 pub struct Center {
-    /// The file.
     pub file: PathBuf,
     /// The API key of a supervisor.
     pub key: String,
 }
 
 impl Center {
-    /// Writes one with so many agents, each for so many conversations at once.
+    /// Writes a configuration with `agents` agents, who each take `capacity` concurrent conversations.
     pub fn write(name: &str, agents: u32, capacity: u32) -> anyhow::Result<Self> {
         let hash = center::hash(&holdfast())?;
         let (key, key_hash) = key::generate(&holdfast())?;
@@ -77,7 +74,7 @@ impl Center {
         Ok(Self { file, key })
     }
 
-    /// The one that was written by a run before, whose store has it.
+    /// Reuses the configuration of the previous run, which that run's store contains.
     pub fn again(name: &str) -> anyhow::Result<Self> {
         let file = folder().join(format!("{name}.toml"));
         let key = std::fs::read_to_string(file.with_extension("key")).context("there is no previous run")?;
@@ -91,7 +88,7 @@ impl Server {
         Self::start_with(data, center, (fresh, &[]))
     }
 
-    /// The same with settings from the environment.
+    /// Like [`Self::start`], with settings passed as environment variables.
     pub fn start_with(
         data: &Path,
         center: &Center,
@@ -100,7 +97,7 @@ impl Server {
         Self::start_binary((&holdfast(), data), center, options)
     }
 
-    /// The same with a given binary.
+    /// Like [`Self::start_with`], with a given binary.
     pub fn start_binary(
         (binary, data): (&Path, &Path),
         center: &Center,
@@ -110,7 +107,7 @@ impl Server {
             std::fs::remove_dir_all(data).with_context(|| format!("cannot remove {}", data.display()))?;
         }
         let arguments = ["--center".as_ref(), center.file.as_os_str()];
-        Self::launch_binary((binary, data), &arguments, settings, PATIENCE, || {})
+        Self::launch_binary((binary, data), &arguments, settings, TIMEOUT, || {})
     }
 
     /// Starts a node with further arguments, and calls `waiting` repeatedly until it is ready.
@@ -118,44 +115,43 @@ impl Server {
         data: &Path,
         arguments: &[&OsStr],
         settings: &[(&str, &str)],
-        patience: Duration,
+        timeout: Duration,
         waiting: impl FnMut(),
     ) -> anyhow::Result<Self> {
-        Self::launch_binary((&holdfast(), data), arguments, settings, patience, waiting)
+        Self::launch_binary((&holdfast(), data), arguments, settings, timeout, waiting)
     }
 
-    /// The same with a given binary instead of the release build.
+    /// Like [`Self::launch`], with a given binary instead of the release build.
     pub fn launch_binary(
         (binary, data): (&Path, &Path),
         arguments: &[&OsStr],
         settings: &[(&str, &str)],
-        patience: Duration,
+        timeout: Duration,
         waiting: impl FnMut(),
     ) -> anyhow::Result<Self> {
         let mut command = Command::new("sh");
-        // A shell is the only way to more files without unsafe code.
+        // Raising the limit without unsafe code requires a shell.
         command.args(["-c", &format!("ulimit -n {FILES} 2>/dev/null; exec \"$0\" \"$@\"")]).arg(binary);
         command.args(["serve", "--log-level", "warn", "--data"]).arg(data).args(arguments);
-        // Where files are few, the listeners share them by these numbers.
+        // If the open file limit is too low, the listeners share it in this proportion.
         command.env("HOLDFAST_LISTEN__STAFF__CONNECTIONS", "500");
         command.env("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "40000").envs(settings.iter().copied());
         let began = now();
-        let node = Node::start(command, data.with_extension("log"), patience, waiting)?;
+        let node = Node::start(command, data.with_extension("log"), timeout, waiting)?;
         let (Listeners { public, staff, ops, .. }, pid) = (node.listeners, node.pid().context("no process")?);
         Ok(Self { node, pid, public, staff, ops, started_in: began.elapsed() })
     }
 
-    /// Its process.
     pub fn pid(&self) -> u32 {
         self.pid
     }
 
-    /// Where customers come in.
+    /// The URL of the public listener.
     pub fn url(&self) -> String {
         format!("http://{}", self.public)
     }
 
-    /// SIGKILL, in the middle of whatever it does.
+    /// Sends SIGKILL.
     pub fn kill(mut self) -> anyhow::Result<()> {
         self.node.kill()
     }
@@ -196,7 +192,7 @@ impl Server {
 
     /// Sends SIGTERM, and waits for a clean exit.
     pub fn stop(mut self) -> anyhow::Result<()> {
-        let status = self.node.stop(PATIENCE)?;
+        let status = self.node.stop(TIMEOUT)?;
         anyhow::ensure!(status.success(), "the node did not shut down cleanly ({status})");
         Ok(())
     }
@@ -208,7 +204,7 @@ impl Server {
         Ok(line.with_context(|| format!("no metric {name}"))?.trim().parse()?)
     }
 
-    /// `holdfast load` against this node.
+    /// A `holdfast load` command that targets this node.
     pub fn load(&self, agents: u32) -> Command {
         let mut load = Command::new(holdfast());
         load.args(["load", "--url", &format!("http://{}", self.public)]);

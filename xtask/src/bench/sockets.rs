@@ -1,4 +1,4 @@
-//! `bench sockets`: what an idle WebSocket costs, and whether idle connections harm those that are not.
+//! `bench sockets`: the cost of an idle WebSocket, and whether idle connections slow down active ones.
 
 use std::net::TcpStream;
 use std::time::Duration;
@@ -29,7 +29,6 @@ pub struct Args {
     seconds: u64,
 }
 
-/// Measures.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     need_files(args.count + args.silent)?;
     let mut report = Report::new("sockets");
@@ -86,7 +85,7 @@ fn attend(sockets: &mut [Idle]) -> anyhow::Result<()> {
     sockets.iter_mut().try_for_each(Idle::attend)
 }
 
-/// Attends to the sockets for a while.
+/// Replies to the sockets' pings for `seconds`.
 fn watch(sockets: &mut [Idle], seconds: u64) -> anyhow::Result<()> {
     let began = now();
     while began.elapsed() < Duration::from_secs(seconds) {
@@ -96,31 +95,31 @@ fn watch(sockets: &mut [Idle], seconds: u64) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The node's processors over one idle second.
+/// The number of cores that the idle node uses, averaged over two seconds.
 fn server_share(server: &Server) -> anyhow::Result<f64> {
     let (began, used) = (now(), machine::cpu(server.pid())?);
     pause(Duration::from_secs(2));
     Ok((machine::cpu(server.pid())? - used) / began.elapsed().as_secs_f64())
 }
 
-/// The 99th percentile of 200 sends of one customer, one after the other.
+/// The p99 latency of 200 sequential sends by one customer, in milliseconds.
 fn probe(server: &Server) -> anyhow::Result<f64> {
     let client = Client::new(server.public);
     let (session, token) = create(&client)?;
-    let mut waits = Vec::new();
+    let mut latencies = Vec::new();
     for number in 0..200 {
         let began = now();
         let body = format!("{{\"id\":\"p{number}\",\"text\":\"still there?\"}}");
         let path = format!("/v1/sessions/{session}/messages");
-        let answer = client.send("POST", &path, (Some(&token), Some(&body)))?;
+        let response = client.send("POST", &path, (Some(&token), Some(&body)))?;
         ensure!(
-            (200..300).contains(&answer.status),
+            (200..300).contains(&response.status),
             "a send beside idle sockets: {} {}",
-            answer.status,
-            answer.body
+            response.status,
+            response.body
         );
-        waits.push(began.elapsed().as_secs_f64() * 1e3);
+        latencies.push(began.elapsed().as_secs_f64() * 1e3);
     }
-    waits.sort_unstable_by(f64::total_cmp);
-    Ok(waits[waits.len() * 99 / 100])
+    latencies.sort_unstable_by(f64::total_cmp);
+    Ok(latencies[latencies.len() * 99 / 100])
 }

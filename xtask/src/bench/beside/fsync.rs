@@ -1,4 +1,4 @@
-//! What the disk itself gives: appends of 300 bytes for each of 100 waiting writers, then one sync for all of them.
+//! The disk's own rate of group commits: 100 appends of 300 bytes, then one sync for all of them.
 
 use std::io::{Seek as _, SeekFrom, Write as _};
 use std::path::Path;
@@ -10,7 +10,7 @@ use holdfast_testkit::wait::now;
 const ROW: usize = 300;
 /// Writers that wait for each sync.
 const WRITERS: usize = 100;
-/// Bytes of the file; written once before, so that a sync has no new blocks to note.
+/// The size of the file. It is written once in advance, so that a sync does not allocate blocks.
 const FILE: u64 = 16 << 20;
 
 /// Grouped appends per second.

@@ -23,9 +23,9 @@ use super::{existing_file, folder, holdfast};
 use crate::machine;
 use crate::report::{Bound, Report};
 
-/// One in so many agents holds an open chat and a parked conversation.
+/// One agent in this many holds an open chat and a parked conversation.
 const FILLED_EVERY: usize = 5;
-/// For so many agents a chat starts in each round: 864,000 a day for 10,000 agents.
+/// In each round, one chat starts for this many agents: 864,000 a day for 10,000 agents.
 const AGENTS_PER_CHAT: usize = 200;
 const ROUND: Duration = Duration::from_secs(5);
 

@@ -16,10 +16,10 @@ const QUESTION: &str =
     "My order has not arrived yet, although the carrier says that it was delivered on Tuesday.";
 const REPLY: &str =
     "The parcel is at the depot in your town, and the carrier delivers it again on Friday morning.";
-/// Long polls for one offer.
+/// The maximum number of long polls while waiting for one offer.
 const OFFER_POLLS: usize = 20;
 
-/// The configuration for so many clients.
+/// A configuration with a queue, a service and an agent for each client.
 pub fn center(clients: usize, password_hash: &str, key_hash: &str) -> anyhow::Result<String> {
     let mut text = format!(
         "[unit.main]\ntitle = 'Main'\n[key.bench]\nroles = ['supervisor']\nunits = ['main']\nkey_sha256 = '{key_hash}'\n"

@@ -138,7 +138,6 @@ impl Args {
     }
 }
 
-/// Measures.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     args.baseline.as_deref().map(existing_file).transpose()?;
     let mut report = Report::new("peers");
