@@ -1,5 +1,5 @@
-//! `cargo xtask cassandra`: real servers of Apache Cassandra on loopback addresses, for development, tests and drills.
-//! Stops only what it started, and never listens beyond this machine.
+//! `cargo xtask cassandra`: manages real Cassandra servers for development, tests and drills. They listen
+//! only on loopback addresses, and it stops only servers that it started.
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::cql::Consistency;
@@ -83,7 +83,6 @@ struct Nodes {
     nodes: Vec<u8>,
 }
 
-/// Does it.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let layout = ClusterLayout { first: args.first };
     let found = |nodes: &[u8]| -> anyhow::Result<Cluster> {

@@ -1,5 +1,5 @@
-//! `cargo xtask cluster`: nodes of Holdfast as separate processes on this machine, on a real Cassandra. Stops only what it
-//! started, and never listens beyond this machine.
+//! `cargo xtask cluster`: manages a local cluster of Holdfast processes on a real Cassandra. They listen only
+//! on loopback addresses, and it stops only processes that it started.
 
 use std::path::{Path, PathBuf};
 
@@ -13,7 +13,7 @@ use holdfast_testkit::process::State;
 use crate::binaries::{self, Profile};
 use crate::{providers, step};
 
-/// What its keyspace and its folder are named after.
+/// The names of the keyspace and the directory are derived from this.
 const NAME: &str = "cluster";
 
 /// Start, stop and break a cluster of nodes on this machine.
@@ -96,10 +96,10 @@ pub struct Program {
 }
 
 impl Program {
-    /// As tests have it.
+    /// The debug build, which tests use.
     pub const DEBUG: Self = Self { binary: None, debug: true };
 
-    /// Builds it unless it is there.
+    /// The binary from `--binary`, or else a new build.
     pub fn get(&self) -> anyhow::Result<PathBuf> {
         if let Some(binary) = &self.binary {
             ensure!(binary.is_file(), "{} is not an executable", binary.display());
@@ -116,7 +116,7 @@ impl Program {
         }
     }
 
-    /// Builds one that pretends to be a later release, and keeps it beside the other.
+    /// Builds a binary that simulates a later release, and stores it next to the normal one.
     pub fn next(&self) -> anyhow::Result<PathBuf> {
         let built = binaries::build("holdfast", self.profile(), &["--features", "next"])?;
         let next = built.with_file_name("holdfast-next");
@@ -136,7 +136,6 @@ struct Nodes {
     nodes: Vec<u8>,
 }
 
-/// Does it.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let found = || Cluster::found(&Plan::home());
     let each = |nodes: &Nodes, act: fn(node::Node<'_>) -> anyhow::Result<()>| {
@@ -212,7 +211,7 @@ fn up(args: &Up) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The contact center to begin with: a file, or the demo's with a key for us.
+/// Sets the initial configuration: the given file, or the demo's with an API key for this command.
 fn center(plan: &mut Plan, file: Option<&Path>) -> anyhow::Result<()> {
     if let Some(file) = file {
         plan.center = std::path::absolute(file)?;
@@ -226,7 +225,7 @@ fn center(plan: &mut Plan, file: Option<&Path>) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Where to chat.
+/// Prints the cluster's URLs.
 fn greet(cluster: &Cluster) {
     println!("{}", cluster.plan.store.about());
     for slot in &cluster.plan.nodes {
@@ -283,10 +282,12 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
         println!("node {} {} {state}{about}, {}", node.slot.number, node.slot.public(), node.log().display());
     }
     for edge in cluster.edges() {
-        let heard =
+        let describe_links =
             |look: look::Look| format!("connected to {} nodes", look.count("holdfast_edge_nodes_heard"));
         let state = match edge.state() {
-            State::Running => edge.look().map_or_else(|error| format!("does not respond: {error:#}"), heard),
+            State::Running => {
+                edge.look().map_or_else(|error| format!("does not respond: {error:#}"), describe_links)
+            }
             State::Paused => "is stopped".to_owned(),
             State::Gone => "is not running".to_owned(),
         };

@@ -1,5 +1,5 @@
-//! `cargo xtask corpus`: fetches the conversations of people that load runs play, and converts them. Never keeps them in
-//! the repository.
+//! `cargo xtask corpus`: downloads and converts the recorded conversations that load runs replay. They are
+//! kept in the build directory, not in the repository.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -9,7 +9,7 @@ use anyhow::Context as _;
 use crate::cluster::Program;
 use crate::step;
 
-/// The Python package that holds them (MIT), at the version whose shape is known.
+/// The Python package with the conversations (MIT), pinned to the version whose format the converter reads.
 const PACKAGE: &str = "chitchat-dataset==0.9.0";
 
 /// Fetch 7,168 conversations of people (chitchat-dataset, MIT) and convert them for `holdfast load`.
@@ -26,7 +26,7 @@ pub struct Args {
     program: Program,
 }
 
-/// Fetches and converts, unless it is there.
+/// Creates the corpus if necessary, and prints its path.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let corpus = file();
     if args.again && corpus.exists() {
@@ -37,12 +37,12 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Where the corpus is.
+/// The path of the corpus.
 pub fn file() -> PathBuf {
     step::target().join("corpus").join("chitchat.jsonl")
 }
 
-/// Makes the corpus if it is not there.
+/// Downloads and converts the corpus unless it exists, and returns its path.
 pub fn ensure(holdfast: &std::path::Path) -> anyhow::Result<PathBuf> {
     let corpus = file();
     if corpus.exists() {

@@ -1,4 +1,5 @@
-//! What the kernel says about the machine and its processes. Never guesses: a figure that cannot be read is an error.
+//! Reads the CPU and memory usage of the machine and its processes from `/proc`. A value that cannot be read
+//! is an error.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -8,10 +9,10 @@ use holdfast_testkit::wait::pause;
 
 use super::report::Report;
 
-/// Ticks of processor time per second; the same on every Linux that people run.
+/// Clock ticks per second (`USER_HZ`), which is the same on all common Linux systems.
 const TICKS: f64 = 100.0;
 
-/// Notes how busy the machine is, and who else works on it.
+/// Notes the load average in the report, and warns of other processes that use the CPU.
 pub fn note_load(report: &mut Report) -> anyhow::Result<()> {
     let load = std::fs::read_to_string("/proc/loadavg").context("/proc/loadavg")?;
     let load = load.split_whitespace().take(3).collect::<Vec<_>>().join(" ");
@@ -35,7 +36,7 @@ pub fn note_load(report: &mut Report) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Processor ticks and name of every process.
+/// The name and CPU ticks of every process.
 fn all_ticks() -> BTreeMap<u32, (String, u64)> {
     let Ok(entries) = std::fs::read_dir("/proc") else { return BTreeMap::new() };
     let pids = entries.filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok());
@@ -49,7 +50,7 @@ fn stat(pid: u32) -> Option<(String, u64)> {
     Some((name.to_owned(), fields.get(11)?.parse::<u64>().ok()? + fields.get(12)?.parse::<u64>().ok()?))
 }
 
-/// Seconds of processor time that a process has used.
+/// CPU seconds that a process has used.
 pub fn cpu(pid: u32) -> anyhow::Result<f64> {
     let (_, ticks) = stat(pid).with_context(|| format!("process {pid} is gone"))?;
     Ok(ticks as f64 / TICKS)
@@ -89,7 +90,7 @@ pub fn flush_disk() -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Seconds of processor time that everybody has used.
+/// CPU seconds that the whole machine has used.
 pub fn busy() -> anyhow::Result<f64> {
     let text = std::fs::read_to_string("/proc/stat")?;
     let ticks: Vec<f64> =
@@ -98,7 +99,7 @@ pub fn busy() -> anyhow::Result<f64> {
     Ok((user + nice + system + hard + soft) / TICKS)
 }
 
-/// Resident memory of a process, bytes.
+/// The resident memory of a process, in bytes.
 pub fn memory(pid: u32) -> anyhow::Result<f64> {
     status_bytes(pid, "VmRSS:")
 }
@@ -121,7 +122,8 @@ fn status_bytes(pid: u32, field: &str) -> anyhow::Result<f64> {
     Ok(kilobytes * 1024.0)
 }
 
-/// Memory when it no longer moves: a store and an allocator let go a little later.
+/// The resident memory once it is stable, or after four seconds. The store and the allocator release memory
+/// with a delay.
 pub fn settled_memory(pid: u32) -> anyhow::Result<f64> {
     let mut last = memory(pid)?;
     for _ in 0..8 {

@@ -1,4 +1,4 @@
-//! `cargo xtask`: the one door for people who work on Holdfast.
+//! `cargo xtask`: the entry point for all development tasks.
 
 mod bench;
 mod binaries;

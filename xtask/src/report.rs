@@ -1,4 +1,4 @@
-//! What a bench found: lines with a value, a unit and, where one was promised, a bound. Never measures.
+//! A benchmark's results: figures with a value, a unit and an optional bound.
 
 use std::fmt::{self, Write as _};
 use std::path::Path;
@@ -6,10 +6,10 @@ use std::path::Path;
 use anyhow::Context as _;
 use serde_json::json;
 
-/// How a value stands to its bound.
+/// The limit that a value must meet.
 #[derive(Clone, Copy, Debug)]
 pub enum Bound {
-    /// Nothing was promised.
+    /// No limit.
     None,
     /// At least.
     Least(f64),
@@ -28,7 +28,7 @@ struct Line {
     is_headline: bool,
 }
 
-/// What a bench found.
+/// The notes and figures of one benchmark.
 #[derive(Debug)]
 pub struct Report {
     name: &'static str,
@@ -37,19 +37,19 @@ pub struct Report {
 }
 
 impl Report {
-    /// Nothing yet.
+    /// An empty report.
     pub const fn new(name: &'static str) -> Self {
         Self { name, notes: Vec::new(), lines: Vec::new() }
     }
 
-    /// Something that a reader of the figures must know.
+    /// Adds and prints a note that is needed to interpret the figures.
     pub fn note(&mut self, note: impl Into<String>) {
         let note = note.into();
         eprintln!("--- {note}");
         self.notes.push(note);
     }
 
-    /// A figure.
+    /// Adds a figure that only the verbose summary shows.
     pub fn figure(&mut self, name: impl Into<String>, value: f64, unit: &'static str) {
         self.lines.push(Line { name: name.into(), value, unit, bound: Bound::None, is_headline: false });
     }
@@ -132,12 +132,12 @@ impl fmt::Display for Line {
     }
 }
 
-/// A bound as people would write it: many are computed.
+/// Rounds a bound to two decimals, because many are computed.
 fn short(bound: f64) -> f64 {
     (bound * 100.0).round() / 100.0
 }
 
-/// The middle value.
+/// The median, or NaN if there are no values.
 pub fn median(values: &[f64]) -> f64 {
     let mut sorted = values.to_vec();
     sorted.sort_unstable_by(f64::total_cmp);
@@ -149,7 +149,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_missed_bound_is_told_and_written_as_people_write_it() {
+    fn a_missed_bound_is_reported_and_rounded() {
         let mut report = Report::new("test");
         report.bounded("rate", 0.8, ("", Bound::Least(0.75)));
         report.bounded("time", 3.5, ("ms", Bound::Most(3.0 * 1.1)));

@@ -1,5 +1,5 @@
-//! `cargo xtask demo`: builds Holdfast, starts one node with the demo contact center and prints where to chat. Never
-//! touches a store outside of the build folder unless told to.
+//! `cargo xtask demo`: builds Holdfast, starts one node with the demo configuration, and prints its URLs. The
+//! store is in the build directory unless `--data` names another.
 
 mod balancer;
 mod cluster;
@@ -15,7 +15,7 @@ use crate::binaries::{self, Profile};
 use crate::providers::{self, Simulator};
 use crate::step;
 
-/// Where the example flows are tried.
+/// Instructions for trying the example flows.
 const FLOWS: &str = "
   Bot, agents, survey and email       http://127.0.0.1:7080/?service=support
   Customer lookup in CRM              http://127.0.0.1:7080/?service=vip
@@ -84,7 +84,7 @@ pub struct Args {
     serve: Vec<String>,
 }
 
-/// Builds, then becomes the node, so that Ctrl-C reaches it.
+/// Builds Holdfast and replaces this process with the node, so that Ctrl-C reaches it.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let profile = if args.release { Profile::Release } else { Profile::Debug };
     let binary = match &args.binary {

@@ -1,5 +1,5 @@
-//! The contact center of a load run: one service and agents enough for its sessions. Never for real customers, since its
-//! password is known to everybody.
+//! The configuration of a load run: one service, and enough agents for its sessions. Its password is public,
+//! so it must not be used in production.
 
 use std::fmt::Write as _;
 use std::io::Write as _;
@@ -11,13 +11,14 @@ use anyhow::{Context as _, ensure};
 /// The password of all agents of a load run.
 pub const PASSWORD: &str = "holdfast-load";
 
-/// Agents are named by this and a number from 1.
+/// An agent's name is this prefix and a number from 1.
 pub const PREFIX: &str = "load-";
 
-/// Writes the file, for so many sessions at once and so many agents.
+/// Writes the configuration for `sessions` concurrent sessions and `agents` agents.
 pub fn write(holdfast: &Path, file: &Path, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
     let hash = hash(holdfast)?;
-    // A seat is free only when its last conversation is concluded, so each agent has a few more than their share.
+    // A conversation uses capacity until it is concluded, so each agent needs a little more than an equal
+    // share.
     let capacity = sessions.div_ceil(agents.max(1)) + 5;
     // Synthetic agents only read, so the default idle timer would requeue every chat after ten minutes.
     let mut text = String::from(
@@ -38,16 +39,16 @@ pub fn write(holdfast: &Path, file: &Path, (sessions, agents): (u32, u32)) -> an
 
 /// The hash of [`PASSWORD`].
 pub fn hash(holdfast: &Path) -> anyhow::Result<String> {
-    let mut asked = Command::new(holdfast)
+    let mut child = Command::new(holdfast)
         .arg("hash-password")
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .spawn()
         .context("holdfast hash-password cannot be run")?;
-    if let Some(mut input) = asked.stdin.take() {
+    if let Some(mut input) = child.stdin.take() {
         writeln!(input, "{PASSWORD}")?;
     }
-    let answer = asked.wait_with_output()?;
-    ensure!(answer.status.success(), "holdfast hash-password failed ({})", answer.status);
-    Ok(String::from_utf8(answer.stdout)?.trim().to_owned())
+    let output = child.wait_with_output()?;
+    ensure!(output.status.success(), "holdfast hash-password failed ({})", output.status);
+    Ok(String::from_utf8(output.stdout)?.trim().to_owned())
 }

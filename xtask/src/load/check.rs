@@ -1,4 +1,4 @@
-//! `cargo xtask check`: judges the history of a load run. Never runs one.
+//! `cargo xtask check`: verifies the history of an earlier load run.
 
 use std::path::PathBuf;
 
@@ -20,7 +20,7 @@ pub struct Args {
     program: Program,
 }
 
-/// Builds, then becomes the checker, so that its exit code is ours.
+/// Builds `holdfast`, and replaces this process with `holdfast check`, so that its exit code is returned.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     use std::os::unix::process::CommandExt as _;
     let history = args.history.clone().unwrap_or_else(super::history);

@@ -1,5 +1,5 @@
-//! Disturbs the servers of a load run, one after the other and each until all is whole again, or all of them at once. Judges
-//! nothing: what clients saw of it stands in the history.
+//! Injects faults into the Cassandra servers of a load run, and repairs each before the next. `holdfast load`
+//! checks their effect on the clients.
 
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
@@ -9,11 +9,11 @@ use clap::ValueEnum;
 use holdfast_testkit::cassandra::{Cluster, Cut};
 use holdfast_testkit::wait::{now, pause};
 
-/// Before the first one: agents sign in, and conversations begin.
-const BEGINNING: Duration = Duration::from_secs(20);
-/// Between two, so that what one does is not taken for what the next one does.
+/// The time before the first fault, in which agents sign in and conversations start.
+const WARM_UP: Duration = Duration::from_secs(20);
+/// The pause between faults, which keeps their effects apart.
 const REST: Duration = Duration::from_secs(5);
-/// The longest time without an acknowledgement while a majority of the servers serves, milliseconds.
+/// The longest permitted time without an acknowledgement while Cassandra has a quorum, in milliseconds.
 const LONGEST_GAP: u64 = 1_500;
 
 /// What is done to servers.
@@ -32,8 +32,8 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// What it may take until all is whole again on two cores that conversations keep busy.
-    fn mending(self) -> Duration {
+    /// The time allowed for recovery, on two cores under load.
+    fn recovery_time(self) -> Duration {
         Duration::from_secs(match self {
             Self::Pause | Self::Cut => 10,
             Self::Kill | Self::All => 60,
@@ -58,12 +58,12 @@ pub struct Disturb {
 }
 
 impl Disturb {
-    /// Whether there are none.
+    /// Whether no fault was requested.
     pub fn is_none(&self) -> bool {
         self.disturb.is_empty()
     }
 
-    /// Each fault with the server that it hits, in their order.
+    /// The faults in order, each with the server that it hits.
     fn plan(&self, servers: u8) -> Vec<(Fault, u8)> {
         let single = [Fault::Kill, Fault::Pause, Fault::Cut];
         let faults: Vec<Fault> = self
@@ -72,44 +72,44 @@ impl Disturb {
             .flat_map(|fault| if *fault == Fault::All { single.to_vec() } else { vec![*fault] })
             .collect();
         let places = (0..self.rounds).flat_map(|round| (0..faults.len()).map(move |at| (round, at)));
-        // Another server each time, and another one for the same fault in the next round.
+        // Rotate through the servers, both from fault to fault and from round to round.
         let server = |round: usize, at: usize| (round + at) % usize::from(servers) + 1;
         places.map(|(round, at)| (faults[at], u8::try_from(server(round, at)).unwrap_or(1))).collect()
     }
 
-    /// Tells `holdfast load` how long to play, and what nobody may see.
+    /// Sets the duration of `holdfast load`, and the limits that it must check.
     pub fn bound(&self, load: &mut Command, servers: u8) {
         let plan = self.plan(servers);
-        let each = |fault: Fault| Duration::from_secs(self.hold) + fault.mending() + REST;
-        let seconds = (BEGINNING + plan.iter().map(|(fault, _)| each(*fault)).sum::<Duration>()).as_secs();
+        let each = |fault: Fault| Duration::from_secs(self.hold) + fault.recovery_time() + REST;
+        let seconds = (WARM_UP + plan.iter().map(|(fault, _)| each(*fault)).sum::<Duration>()).as_secs();
         load.args(["--duration", &seconds.to_string()]);
         if plan.iter().all(|(fault, _)| *fault != Fault::AllDown) {
             load.args(["--longest-gap", &LONGEST_GAP.to_string(), "--no-refusals"]);
         }
     }
 
-    /// Does them all while `play` runs; fails when it ends before.
+    /// Injects all faults while the load process `play` runs. Fails if it exits early.
     pub fn run(&self, cluster: &Cluster, play: &mut Child) -> anyhow::Result<()> {
-        let scene = Scene { began: now(), cluster, hold: Duration::from_secs(self.hold) };
-        scene.wait(BEGINNING, play)?;
+        let injector = Injector { began: now(), cluster, hold: Duration::from_secs(self.hold) };
+        injector.wait(WARM_UP, play)?;
         for (fault, node) in self.plan(cluster.settings.nodes) {
-            scene.act(fault, node, play).with_context(|| format!("{fault:?} of server {node}"))?;
-            scene.wait(REST, play)?;
+            injector.inject(fault, node, play).with_context(|| format!("{fault:?} of server {node}"))?;
+            injector.wait(REST, play)?;
         }
-        scene.say("no more faults");
+        injector.log("no more faults");
         Ok(())
     }
 }
 
-/// A run that is disturbed.
-struct Scene<'a> {
+/// The state of a run with fault injection.
+struct Injector<'a> {
     began: Instant,
     cluster: &'a Cluster,
     hold: Duration,
 }
 
-impl Scene<'_> {
-    fn say(&self, what: &str) {
+impl Injector<'_> {
+    fn log(&self, what: &str) {
         eprintln!("    second {:.1}: {what}", self.began.elapsed().as_secs_f64());
     }
 
@@ -122,9 +122,9 @@ impl Scene<'_> {
         Ok(())
     }
 
-    fn act(&self, fault: Fault, node: u8, play: &mut Child) -> anyhow::Result<()> {
+    fn inject(&self, fault: Fault, node: u8, play: &mut Child) -> anyhow::Result<()> {
         let cluster = self.cluster;
-        self.say(&match fault {
+        self.log(&match fault {
             Fault::AllDown => "SIGKILL for all servers".to_owned(),
             fault => format!("{fault:?} of server {node}").to_lowercase(),
         });
@@ -135,9 +135,9 @@ impl Scene<'_> {
             Fault::AllDown => cluster.kill_all()?,
         }
         self.wait(self.hold, play)?;
-        self.say("repair the fault");
+        self.log("repair the fault");
         cluster.mend()?;
-        self.say("all servers reach each other again");
+        self.log("all servers reach each other again");
         Ok(())
     }
 }
@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_fault_meets_each_server() {
+    fn each_fault_hits_each_server() {
         let disturb = Disturb { disturb: vec![Fault::All], rounds: 3, hold: 1 };
         let mut plan: Vec<String> =
             disturb.plan(3).iter().map(|(fault, node)| format!("{fault:?} {node}")).collect();

@@ -1,5 +1,5 @@
-//! `cargo xtask load`: builds Holdfast, starts a node unless one is named, plays conversations against it and prints the
-//! verdict. Never judges by itself: that is `holdfast load`'s part.
+//! `cargo xtask load`: builds Holdfast, starts a node unless `--url` names one, and runs `holdfast load`
+//! against it.
 
 pub mod center;
 pub mod check;
@@ -69,7 +69,7 @@ pub struct Args {
     load: Vec<String>,
 }
 
-/// Where a run puts its files.
+/// The directory for a run's files.
 fn folder() -> PathBuf {
     step::target().join("load")
 }
@@ -79,7 +79,7 @@ pub fn history() -> PathBuf {
     folder().join("history.jsonl")
 }
 
-/// Builds, starts, plays, stops; exits with the verdict's exit code.
+/// Exits with the exit code of `holdfast load`.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let holdfast = args.program.get()?;
     std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
@@ -91,15 +91,15 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         (false, "chitchat") => load.arg("--corpus").arg(corpus::ensure(&holdfast)?),
         (false, file) => load.arg("--corpus").arg(file),
     };
-    // A disturbed run plays until its time is over, and takes all conversations that it gets.
+    // A run with faults is limited by its duration, so it has no default number of conversations.
     let all = args.conversations.or_else(|| args.disturb.is_none().then_some(1_000));
     if let Some(all) = all.filter(|_| !args.synthetic) {
         load.args(["--conversations", &all.to_string()]);
     }
-    let code = play(args, &holdfast, &mut load)?;
+    let code = run_load(args, &holdfast, &mut load)?;
     match code {
         Some(0) => Ok(()),
-        // Everything that was started has been stopped.
+        // The node and the store have already been stopped.
         Some(code) => std::process::exit(code),
         None => bail!("holdfast load was ended by a signal"),
     }
@@ -114,13 +114,13 @@ fn start_node(holdfast: &Path, store: &store::Store, args: &Args) -> anyhow::Res
     center::write(holdfast, &file, (args.sessions, args.agents))?;
     eprintln!("--- start a node; its log is {}", log.display());
     let mut serve = Command::new(holdfast);
-    store.tell(&mut serve);
+    store.configure(&mut serve);
     serve.args(["serve", "--log-level", "warn", "--data"]).arg(data).arg("--center").arg(file);
     Node::start(serve, log, START_TIMEOUT, || {})
 }
 
-/// Starts store and node unless a node is named, plays, and stops them.
-fn play(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<Option<i32>> {
+/// Starts a store and a node unless `--url` is given, runs the load, and stops them.
+fn run_load(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<Option<i32>> {
     if !args.url.is_empty() {
         load.args(args.url.iter().flat_map(|url| ["--url", url]));
         load.args(args.staff_url.iter().flat_map(|url| ["--staff-url", url]));
@@ -128,7 +128,7 @@ fn play(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<Opti
         return Ok(load.args(&args.load).status().context("holdfast load cannot be run")?.code());
     }
     let store = store::Store::start(args.store.unwrap_or(store::Kind::Embedded), holdfast)?;
-    // Stopped before its store, for it was started after it.
+    // Declared after the store, so that it is dropped first.
     let node = start_node(holdfast, &store, args)?;
     load.args(["--url", &format!("http://{}", node.listeners.public)]);
     load.args(["--staff-url", &format!("http://{}", node.listeners.staff)]);
@@ -142,13 +142,13 @@ fn play(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<Opti
         store.cluster.as_ref().context("--disturb works only on Cassandra servers started by this run")?;
     args.disturb.bound(load, cluster.settings.nodes);
     eprintln!("--- run the load with fault injection");
-    let mut play = load.args(&args.load).spawn().context("holdfast load cannot be run")?;
-    let disturbed = args.disturb.run(cluster, &mut play);
+    let mut process = load.args(&args.load).spawn().context("holdfast load cannot be run")?;
+    let disturbed = args.disturb.run(cluster, &mut process);
     if disturbed.is_err() {
-        // What is broken may stay so: the play could wait for it for a long time.
-        let _ = play.kill();
+        // The fault may not have been repaired, and the load run could then block for a long time.
+        let _ = process.kill();
     }
-    let status = play.wait()?;
+    let status = process.wait()?;
     disturbed?;
     Ok(status.code())
 }

@@ -1,5 +1,5 @@
-//! The store of a load run's node: the embedded one, or servers of Apache Cassandra of the run's own. Never a cluster of
-//! somebody else, unless it is named.
+//! The store of a load run's node: embedded, or Cassandra. The run starts its own servers unless an existing
+//! cluster is configured.
 
 use std::path::Path;
 use std::process::Command;
@@ -8,11 +8,11 @@ use anyhow::{Context as _, ensure};
 use clap::ValueEnum;
 use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Guard, Settings, Version, named};
 
-/// The last number of the first address that load runs use; a cluster that a person started has others.
+/// The last octet of the first server's address. A manually started cluster uses other addresses.
 const FIRST: u8 = 151;
 /// The keyspace of a run.
 const KEYSPACE: &str = "holdfast_load";
-/// Servers of a run.
+/// The number of Cassandra servers.
 const SERVERS: u8 = 3;
 
 /// Where a node keeps its conversations.
@@ -24,15 +24,15 @@ pub enum Kind {
     Cassandra,
 }
 
-/// The store of a run, for as long as it is kept.
+/// The store of a run. Its servers are stopped on drop.
 pub struct Store {
-    /// The servers of the run, if it has some.
+    /// The Cassandra servers, if the run started any.
     pub cluster: Option<Guard>,
     settings: Vec<(&'static str, String)>,
 }
 
 impl Store {
-    /// Starts what it needs, and makes the tables.
+    /// Starts the servers if necessary, and applies the schema.
     pub fn start(kind: Kind, holdfast: &Path) -> anyhow::Result<Self> {
         let nothing = Self { cluster: None, settings: Vec::new() };
         match (kind, named()) {
@@ -73,8 +73,8 @@ impl Store {
         Ok(self)
     }
 
-    /// Tells a node about it.
-    pub fn tell(&self, serve: &mut Command) {
+    /// Adds the store's settings to a `serve` command.
+    pub fn configure(&self, serve: &mut Command) {
         serve.envs(self.settings.clone());
     }
 }
