@@ -1,5 +1,5 @@
-//! The Helm chart as a user meets it: real Helm renders it, and the objects are looked at. Needs `HOLDFAST_CHART_TOOLS`, which
-//! `cargo xtask chart` sets; without it every test says loudly that it was skipped. Never talks to a Kubernetes.
+//! Renders the Helm chart with the real Helm and checks the objects, without a Kubernetes cluster. The tests
+//! need `HOLDFAST_CHART_TOOLS`, which `cargo xtask chart` sets; without it they are skipped with a warning.
 
 mod support;
 

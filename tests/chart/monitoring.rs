@@ -1,4 +1,4 @@
-//! Rules and dashboards reach the cluster as their files say.
+//! The chart renders the Prometheus rules and Grafana dashboards from their files.
 
 use serde_json::json;
 
@@ -19,21 +19,21 @@ groups:
 ";
 
 #[test]
-fn rules_are_taken_as_they_are_but_for_alerts_that_are_not_wanted() {
+fn rules_are_unchanged_except_for_disabled_alerts() {
     let Some(tools) = tools() else { return };
     let chart = copy();
     std::fs::create_dir_all(chart.path().join("rules")).expect("made");
     std::fs::write(chart.path().join("rules/extra.yaml"), RULES).expect("written");
     let wanted = "monitoring.rules.enabled=true,monitoring.rules.labels.release=prometheus,monitoring.rules.disabled={Quiet}";
     let objects = tools.render_chart(chart.path(), &["--set", wanted]);
-    let made = objects.one("PrometheusRule", "chat-holdfast-extra");
+    let rendered = objects.one("PrometheusRule", "chat-holdfast-extra");
     let file: serde_json::Value = serde_saphyr::from_str(RULES).expect("YAML");
-    assert_eq!(made["spec"]["groups"], serde_json::json!([file["groups"][0]]));
-    assert_eq!(made["metadata"]["labels"]["release"], "prometheus");
+    assert_eq!(rendered["spec"]["groups"], serde_json::json!([file["groups"][0]]));
+    assert_eq!(rendered["metadata"]["labels"]["release"], "prometheus");
 }
 
 #[test]
-fn a_runbook_is_found_where_the_documents_are() {
+fn runbook_urls_get_the_configured_base() {
     let Some(tools) = tools() else { return };
     let chart = copy();
     std::fs::create_dir_all(chart.path().join("rules")).expect("made");
@@ -89,7 +89,7 @@ fn the_notes_warn_of_a_disabled_alert_that_does_not_exist() {
 }
 
 #[test]
-fn dashboards_are_taken_as_they_are() {
+fn dashboards_are_rendered_unchanged() {
     let Some(tools) = tools() else { return };
     let chart = copy();
     let text =
@@ -97,12 +97,12 @@ fn dashboards_are_taken_as_they_are() {
     std::fs::create_dir_all(chart.path().join("dashboards")).expect("made");
     std::fs::write(chart.path().join("dashboards/extra.json"), text).expect("written");
     let objects = tools.render_chart(chart.path(), &["--set", "monitoring.dashboards.enabled=true"]);
-    let made = objects.one("ConfigMap", "chat-holdfast-dashboard-extra");
-    assert_eq!(made["data"]["extra.json"], text);
-    assert_eq!(made["metadata"]["labels"]["grafana_dashboard"], "1");
+    let rendered = objects.one("ConfigMap", "chat-holdfast-dashboard-extra");
+    assert_eq!(rendered["data"]["extra.json"], text);
+    assert_eq!(rendered["metadata"]["labels"]["grafana_dashboard"], "1");
 }
 
-/// The rules take what has one namespace and one job for one cluster.
+/// The rules identify a cluster by its namespace and job.
 #[test]
 fn every_pod_is_scraped_and_the_release_is_the_job() {
     let Some(tools) = tools() else { return };
@@ -113,7 +113,7 @@ fn every_pod_is_scraped_and_the_release_is_the_job() {
     assert_eq!(labels[monitor["jobLabel"].as_str().unwrap()], "chat");
     assert_eq!(
         service["spec"]["publishNotReadyAddresses"], true,
-        "the one that is not ready is the one to look at"
+        "pods that are not ready must be scraped too"
     );
     let wanted = monitor["selector"]["matchLabels"].as_object().unwrap();
     assert!(wanted.iter().all(|(key, value)| labels[key] == *value));

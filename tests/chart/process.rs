@@ -1,4 +1,4 @@
-//! The chart and the program speak of the same settings: the real binary checks what each pod would tell it.
+//! The chart and the binary agree on settings: the real binary validates each pod's environment.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -9,16 +9,16 @@ use serde_json::Value;
 
 use super::support::{Pod, chart, each, for_each_shape, list, tools};
 
-/// Settings that the chart has no use for.
-const LEFT_OUT: [(&str, &str); 4] = [
+/// Settings that the chart does not expose, with the reason.
+const NOT_EXPOSED: [(&str, &str); 4] = [
     ("node.role", "is an argument"),
-    ("cluster.secret_file", "nodes of one store make a secret of their own"),
+    ("cluster.secret_file", "the nodes of a store generate their own secret"),
     ("listen.peer.connections", "is not used"),
     ("listen.host", "the image sets it"),
 ];
 
-/// What the image sets: the containers of all pods begin with it.
-fn of_image() -> BTreeMap<String, String> {
+/// The variables that the `Dockerfile` sets, which every container inherits.
+fn image_environment() -> BTreeMap<String, String> {
     let text = include_str!("../../Dockerfile");
     let set = text.split("\nENV ").nth(1).expect("it sets variables");
     let lines = set.lines().take_while(|line| line.contains('='));
@@ -26,16 +26,17 @@ fn of_image() -> BTreeMap<String, String> {
     pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
-/// The variables of a container as the kubelet gives them, for pod 0, with the files of its Secrets under `root`.
+/// A container's environment as the kubelet would set it for pod 0. Creates the files of its Secrets under
+/// `root`.
 fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
-    let mut given = of_image();
+    let mut variables = image_environment();
     for set in list(&pod.container()["env"]) {
         let from = &set["valueFrom"];
         let value = match set["value"].as_str() {
             Some(value) => value.replace("$(HOLDFAST_NODE__NAME)", "chat-holdfast-0"),
             None if from["fieldRef"]["fieldPath"] == "metadata.name" => "chat-holdfast-0".to_owned(),
             None if from["fieldRef"]["fieldPath"] == "status.podIP" => "10.244.1.7".to_owned(),
-            // The label of a zone that the machine does not have.
+            // A zone label, which this Kubernetes node does not have.
             None if !from["fieldRef"].is_null() => String::new(),
             None => "somebody".to_owned(),
         };
@@ -50,9 +51,9 @@ fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
             std::fs::write(path, content).expect("written");
         }
         let value = path.map_or(value, |path| path.display().to_string());
-        given.insert(set["name"].as_str().expect("a name").to_owned(), value);
+        variables.insert(set["name"].as_str().expect("a name").to_owned(), value);
     }
-    given
+    variables
 }
 
 #[test]
@@ -72,12 +73,12 @@ fn the_program_accepts_what_the_chart_sets() {
             if list(&pod.container()["args"]).contains(&"--role=edge".into()) {
                 check.env("HOLDFAST_NODE__ROLE", "edge");
             }
-            let said = check.output().expect("the program runs");
+            let output = check.output().expect("the program runs");
             assert!(
-                said.status.success(),
+                output.status.success(),
                 "{shape:?} {}:\n{}",
                 pod.of,
-                String::from_utf8_lossy(&said.stdout)
+                String::from_utf8_lossy(&output.stdout)
             );
             checked += 1;
         }
@@ -85,7 +86,7 @@ fn the_program_accepts_what_the_chart_sets() {
     assert!(checked > 10, "{checked} pods were checked");
 }
 
-/// Paths that an edge reads are mounted; a path without a mount would be found on the first start only.
+/// A path without a mount would otherwise be noticed only when the pod starts.
 #[test]
 fn every_file_that_is_named_is_mounted() {
     let Some(tools) = tools() else { return };
@@ -102,7 +103,7 @@ fn every_file_that_is_named_is_mounted() {
     });
 }
 
-/// Keys of a schema's object and of those in it, with dots.
+/// Collects the dotted paths of all keys in a JSON schema.
 fn keys(schema: &Value, path: &str, found: &mut BTreeSet<String>) {
     let Some(properties) = schema["properties"].as_object() else {
         found.insert(path.to_owned());
@@ -110,7 +111,7 @@ fn keys(schema: &Value, path: &str, found: &mut BTreeSet<String>) {
     };
     for (key, inner) in properties {
         let path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
-        // The one definition that settings refer to.
+        // The settings refer to only one definition, that of a listener.
         match inner["$ref"].as_str() {
             Some(_) => found.extend([format!("{path}.connections")]),
             None => keys(inner, &path, found),
@@ -119,30 +120,31 @@ fn keys(schema: &Value, path: &str, found: &mut BTreeSet<String>) {
 }
 
 #[test]
-fn every_setting_of_the_program_can_be_reached_and_none_twice() {
+fn every_setting_can_be_set_in_exactly_one_way() {
     let Some(tools) = tools() else { return };
     let text = std::fs::read_to_string(chart().join("values.schema.json")).expect("the schema");
     let schema: Value = serde_json::from_str(&text).expect("JSON");
-    let mut free = BTreeSet::new();
-    keys(&schema["properties"]["settings"], "", &mut free);
-    let mut made = BTreeSet::new();
+    let mut in_settings = BTreeSet::new();
+    keys(&schema["properties"]["settings"], "", &mut in_settings);
+    let mut set_by_chart = BTreeSet::new();
     for_each_shape(|shape| {
         for pod in tools.render(shape).pods().iter().filter(|pod| pod.is_ours()) {
             let names = each(&pod.container()["env"], "name").into_iter();
-            made.extend(names.filter(|name| name.starts_with("HOLDFAST_")).map(ToOwned::to_owned));
+            set_by_chart.extend(names.filter(|name| name.starts_with("HOLDFAST_")).map(ToOwned::to_owned));
         }
     });
-    assert!(made.remove("HOLDFAST_OPS_URL"), "the backup Job must set this command-line option");
-    // The program does not look at variables that it does not know.
+    assert!(set_by_chart.remove("HOLDFAST_OPS_URL"), "the backup Job must set this command-line option");
+    // The binary ignores unknown variables, so a misspelled one would go unnoticed.
     let known: BTreeSet<String> = KEYS.iter().map(holdfast::node::config::Key::variable).collect();
     assert_eq!(
-        made.difference(&known).collect::<Vec<_>>(),
+        set_by_chart.difference(&known).collect::<Vec<_>>(),
         Vec::<&String>::new(),
         "the program knows no such variables"
     );
     for key in KEYS {
-        let by_chart = made.contains(&key.variable()) && !free.contains(key.path);
-        let ways = [by_chart, free.remove(key.path), LEFT_OUT.iter().any(|(path, _)| *path == key.path)];
+        let by_chart = set_by_chart.contains(&key.variable()) && !in_settings.contains(key.path);
+        let ways =
+            [by_chart, in_settings.remove(key.path), NOT_EXPOSED.iter().any(|(path, _)| *path == key.path)];
         let count = ways.iter().filter(|way| **way).count();
         assert_eq!(
             count, 1,
@@ -150,5 +152,5 @@ fn every_setting_of_the_program_can_be_reached_and_none_twice() {
             key.path
         );
     }
-    assert!(free.is_empty(), "the program has no such settings: {free:?}");
+    assert!(in_settings.is_empty(), "the program has no such settings: {in_settings:?}");
 }

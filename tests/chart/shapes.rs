@@ -1,13 +1,14 @@
-//! Every shape of the chart, by both Helms, is valid for the oldest and the newest Kubernetes.
+//! With every example values file (a "shape"), both Helm versions render the chart, and it is valid for the
+//! oldest and the newest Kubernetes.
 
 use super::support::{Objects, Tools, chart, for_each_shape, tools};
 
 const HELMS: [&str; 2] = ["helm3", "helm4"];
-/// The oldest is that of Chart.yaml.
+/// The oldest version is the minimum in `Chart.yaml`.
 const KUBERNETES: [&str; 2] = ["1.30.0", "1.37.0"];
 
 #[test]
-fn no_shape_has_anything_for_lint() {
+fn every_shape_passes_helm_lint() {
     let Some(tools) = tools() else { return };
     let chart = chart().display().to_string();
     for_each_shape(|shape| {
@@ -39,7 +40,7 @@ fn each_object_is_valid_for_the_oldest_and_the_newest_kubernetes() {
         for kubernetes in KUBERNETES {
             let given = [shape, &["--kube-version", kubernetes]].concat();
             let text = tools.manifests("helm4", &chart(), &given).expect("it renders");
-            let found = invalid(&tools, kubernetes, &text);
+            let found = validate(&tools, kubernetes, &text);
             assert!(found.is_ok(), "{shape:?} on {kubernetes}: {}", found.unwrap_err());
         }
     });
@@ -51,13 +52,13 @@ fn an_invalid_object_is_found() {
     let route = "apiVersion: gateway.networking.k8s.io/v1\nkind: HTTPRoute\nmetadata: {name: a}\nspec: {hostname: a}\n";
     let service = "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {port: 1}\n";
     for text in [route, service] {
-        assert!(invalid(&tools, KUBERNETES[1], text).is_err(), "{text}");
+        assert!(validate(&tools, KUBERNETES[1], text).is_err(), "{text}");
     }
 }
 
-/// What is wrong with manifests, by the strict schemas of a Kubernetes and of the custom resources.
-fn invalid(tools: &Tools, kubernetes: &str, text: &str) -> Result<String, String> {
-    // A file of another name is passed over.
+/// Validates manifests against the strict schemas of a Kubernetes version and of the custom resources.
+fn validate(tools: &Tools, kubernetes: &str, text: &str) -> Result<String, String> {
+    // kubeconform ignores files with other extensions.
     let file = tempfile::Builder::new().suffix(".yaml").tempfile().expect("a file");
     std::fs::write(file.path(), text).expect("written");
     let schemas = tools.path("schemas").display().to_string();

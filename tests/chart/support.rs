@@ -1,11 +1,11 @@
-//! Runs Helm on the chart and hands over what it renders. Never judges it.
+//! Runs Helm on the chart, and parses the rendered objects.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
 
-/// The chart.
+/// The chart's directory.
 pub fn chart() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("helm/holdfast")
 }
@@ -13,7 +13,7 @@ pub fn chart() -> PathBuf {
 /// The folder with `helm3`, `helm4`, `kubeconform` and `schemas`.
 pub struct Tools(PathBuf);
 
-/// The tools; `None` after saying that the test is skipped.
+/// The tools, or `None` after printing that the test is skipped.
 pub fn tools() -> Option<Tools> {
     let folder = std::env::var_os("HOLDFAST_CHART_TOOLS").map(PathBuf::from);
     if folder.is_none() {
@@ -23,23 +23,23 @@ pub fn tools() -> Option<Tools> {
 }
 
 impl Tools {
-    /// The path of one.
+    /// The path of a tool.
     pub fn path(&self, name: &str) -> PathBuf {
         self.0.join(name)
     }
 
-    /// What a program says on standard output, or what it says on both when it fails.
+    /// Runs a tool and returns its standard output. The error contains both output streams.
     pub fn run(&self, program: &str, arguments: &[&str]) -> Result<String, String> {
         let mut command = Command::new(self.path(program));
-        // No configuration and no cluster of whoever runs the tests.
-        let said =
+        // Keep the user's cluster and Helm plugins out of the test.
+        let output =
             command.args(arguments).env("KUBECONFIG", "/dev/null").env("HELM_NO_PLUGINS", "1").output();
-        let said = said.unwrap_or_else(|error| panic!("{command:?} cannot be run: {error}"));
+        let output = output.unwrap_or_else(|error| panic!("{command:?} cannot be run: {error}"));
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-        if said.status.success() {
-            return Ok(text(&said.stdout));
+        if output.status.success() {
+            return Ok(text(&output.stdout));
         }
-        Err(format!("{}{}", text(&said.stdout), text(&said.stderr)))
+        Err(format!("{}{}", text(&output.stdout), text(&output.stderr)))
     }
 
     /// The manifests of a release `chat` in the namespace `talk`.
@@ -54,7 +54,7 @@ impl Tools {
         self.render_chart(&chart(), more)
     }
 
-    /// The same of a changed copy of the chart.
+    /// Like [`Self::render`], for a modified copy of the chart.
     #[track_caller]
     pub fn render_chart(&self, chart: &Path, more: &[&str]) -> Objects {
         match self.manifests("helm4", chart, more) {
@@ -64,7 +64,7 @@ impl Tools {
     }
 }
 
-/// The values that the chart is tried with, as arguments; none is one of them.
+/// The Helm arguments for each tested values file, and an empty list for the defaults.
 pub fn shapes() -> Vec<Vec<String>> {
     let mut files: Vec<PathBuf> = std::fs::read_dir(chart().join("ci"))
         .expect("the folder ci")
@@ -83,11 +83,11 @@ pub fn for_each_shape(mut check: impl FnMut(&[&str])) {
     }
 }
 
-/// What was rendered.
+/// The rendered Kubernetes objects.
 pub struct Objects(pub Vec<Value>);
 
 impl Objects {
-    /// Reads manifests; a key that stands twice is an error, as it is for the API server.
+    /// Parses manifests. A duplicate key is an error, as it is for the API server.
     #[track_caller]
     pub fn read(text: &str) -> Self {
         let all: Vec<Value> =
@@ -95,33 +95,30 @@ impl Objects {
         Self(all.into_iter().filter(|object| !object.is_null()).collect())
     }
 
-    /// Those of a kind.
+    /// The objects of a kind.
     pub fn of(&self, kind: &'static str) -> impl Iterator<Item = &Value> {
         self.0.iter().filter(move |object| object["kind"] == kind)
     }
 
-    /// One by its kind and name.
+    /// The object with this kind and name, which must exist.
     #[track_caller]
     pub fn one(&self, kind: &'static str, name: &str) -> &Value {
         let found = self.of(kind).find(|object| object["metadata"]["name"] == name);
         found.unwrap_or_else(|| panic!("there is no {kind} {name}"))
     }
 
-    /// The pods that these objects make.
+    /// The pods and pod templates of these objects.
     pub fn pods(&self) -> Vec<Pod<'_>> {
         self.0.iter().filter_map(Pod::of).collect()
     }
 }
 
-/// A pod that an object makes.
+/// A pod, or the pod template of a workload.
 pub struct Pod<'a> {
-    /// Kind and name of what makes it.
+    /// The kind and name of the object that defines it.
     pub of: String,
-    /// Its labels.
     pub labels: &'a Value,
-    /// Its annotations.
     pub annotations: &'a Value,
-    /// Its `spec`.
     pub spec: &'a Value,
 }
 
@@ -143,28 +140,28 @@ impl<'a> Pod<'a> {
         })
     }
 
-    /// Whether the process in it is ours.
+    /// Whether it is a Holdfast pod.
     pub fn is_ours(&self) -> bool {
         self.labels["app.kubernetes.io/name"] == "holdfast"
     }
 
-    /// Its one container.
+    /// Its only container.
     pub fn container(&self) -> &'a Value {
         &self.spec["containers"][0]
     }
 
-    /// Whether a selector's labels are all among its own.
+    /// Whether it has all the labels of a selector.
     pub fn matches(&self, labels: &Value) -> bool {
         labels.as_object().is_some_and(|wanted| wanted.iter().all(|(key, value)| self.labels[key] == *value))
     }
 }
 
-/// The items of a list; none where there is none.
+/// The items of an array, or an empty slice for any other value.
 pub fn list(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// The texts under `key` in a list.
+/// The string value of `key` in each item of an array.
 pub fn each<'a>(values: &'a Value, key: &str) -> Vec<&'a str> {
     list(values).iter().filter_map(|value| value[key].as_str()).collect()
 }

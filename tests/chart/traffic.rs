@@ -1,4 +1,4 @@
-//! Who reaches whom: Services, policies and budgets select pods that exist, by ports that they have.
+//! Services, network policies and disruption budgets select existing pods and ports.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ fn for_each_release(mut check: impl FnMut(&Objects, &str)) {
     for_each_shape(|shape| check(&tools.render(shape), &format!("{shape:?}")));
 }
 
-/// Pods that serve and that these labels select.
+/// The pods that have these labels and expose ports.
 fn selected<'a>(pods: &'a [Pod<'a>], labels: &Value) -> Vec<&'a Pod<'a>> {
     pods.iter().filter(|pod| pod.matches(labels) && !pod.container()["ports"].is_null()).collect()
 }
@@ -30,10 +30,10 @@ fn every_service_leads_to_an_open_port() {
                 let open = list(&pod.container()["ports"]);
                 let leads =
                     open.iter().any(|open| open["name"] == *target || open["containerPort"] == *target);
-                // On the embedded store nobody speaks to peers.
+                // With the embedded store, the peer port is not open.
                 assert!(
                     leads || *target == 7083,
-                    "{shape}: {name} leads to {target}, which {} has not",
+                    "{shape}: {name} targets port {target}, which {} does not open",
                     pod.of
                 );
             }
@@ -55,7 +55,7 @@ fn budgets_and_policies_select_pods() {
 }
 
 #[test]
-fn a_policy_says_of_every_port_who_may_connect() {
+fn a_policy_has_an_ingress_rule_for_every_port() {
     for_each_release(|objects, shape| {
         let pods = objects.pods();
         for policy in objects.of("NetworkPolicy") {
@@ -111,16 +111,16 @@ fn routes_lead_to_services_that_exist() {
 }
 
 #[test]
-fn customers_go_through_edges_as_soon_as_there_are_any_unless_told_otherwise() {
+fn the_public_service_selects_edges_by_default() {
     let Some(tools) = tools() else { return };
     let whole = super::support::chart().join("ci/whole-values.yaml").display().to_string();
     let leads = |more: &[&str]| {
         let objects = tools.render(&[&["--values", &whole], more].concat());
-        let of = |door: &str| {
-            let service = objects.one("Service", &format!("chat-holdfast-{door}"));
+        let of = |listener: &str| {
+            let service = objects.one("Service", &format!("chat-holdfast-{listener}"));
             service["spec"]["selector"]["app.kubernetes.io/component"].as_str().map(ToOwned::to_owned)
         };
-        ["public", "staff", "ops"].map(|door| of(door).unwrap())
+        ["public", "staff", "ops"].map(|listener| of(listener).unwrap())
     };
     assert_eq!(leads(&[]), ["edge", "node", "node"]);
     assert_eq!(leads(&["--set", "edges.takeCustomers=false"]), ["node", "node", "node"]);

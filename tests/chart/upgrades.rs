@@ -1,4 +1,4 @@
-//! What an upgrade of the release does to pods that run, and what it may not do.
+//! Which upgrades of a release restart pods, and what an upgrade must not change.
 
 use serde_json::Value;
 
@@ -11,7 +11,7 @@ const CLUSTER: [&str; 4] = [
     "learners.enabled=true,edges.enabled=true,edges.secretName=edge",
 ];
 
-/// The pod templates of everything that goes on running.
+/// The pod templates of the long-running workloads.
 fn templates(objects: &Objects) -> Vec<&Value> {
     let running = objects
         .0
@@ -36,7 +36,7 @@ fn scaling_restarts_nothing() {
 }
 
 #[test]
-fn what_does_not_concern_the_process_restarts_nothing() {
+fn values_that_do_not_affect_the_process_restart_nothing() {
     let Some(tools) = tools() else { return };
     let before = tools.render(&CLUSTER);
     let changes = [
@@ -70,13 +70,13 @@ fn a_new_version_of_the_chart_alone_restarts_nothing() {
     assert_ne!(text, newer);
     std::fs::write(about, newer).expect("written");
     let (before, after) = (tools.render(&CLUSTER), tools.render_chart(next.path(), &CLUSTER));
-    assert_ne!(before.0, after.0, "the version stands in labels of other objects");
+    assert_ne!(before.0, after.0, "other objects have the version in their labels");
     assert_eq!(templates(&before), templates(&after));
 }
 
-/// What the API server never lets anybody change in a StatefulSet.
+/// The API server rejects changes to these fields of a StatefulSet.
 #[test]
-fn nothing_that_is_fixed_changes_with_the_values() {
+fn immutable_fields_do_not_depend_on_the_values() {
     let Some(tools) = tools() else { return };
     let fixed = |objects: &Objects| {
         let spec = &objects.one("StatefulSet", "chat-holdfast")["spec"];
@@ -94,7 +94,7 @@ fn nothing_that_is_fixed_changes_with_the_values() {
 }
 
 #[test]
-fn one_pod_of_a_pool_goes_at_a_time_and_one_alone_may_go() {
+fn budgets_allow_one_eviction_and_do_not_block_a_single_node() {
     let Some(tools) = tools() else { return };
     for nodes in 1..=7 {
         let replicas = format!("nodes.replicas={nodes}");
@@ -108,13 +108,13 @@ fn one_pod_of_a_pool_goes_at_a_time_and_one_alone_may_go() {
 }
 
 #[test]
-fn nodes_start_at_once_and_the_first_of_them_found_one_cluster() {
+fn nodes_start_in_parallel_and_the_first_three_bootstrap_one_cluster() {
     let Some(tools) = tools() else { return };
     let objects = tools.render(&CLUSTER);
     let (nodes, learners) =
         (objects.one("StatefulSet", "chat-holdfast"), objects.one("StatefulSet", "chat-holdfast-learner"));
     assert_eq!(nodes["spec"]["podManagementPolicy"], "Parallel");
-    // Whoever founds must be among those that everybody is told of.
+    // Every node that may bootstrap the cluster must be in every node's join list.
     for set in [nodes, learners] {
         let env = list(&set["spec"]["template"]["spec"]["containers"][0]["env"]);
         let value =
@@ -129,5 +129,5 @@ fn nodes_start_at_once_and_the_first_of_them_found_one_cluster() {
         assert_eq!(names, ["chat-holdfast-0", "chat-holdfast-1", "chat-holdfast-2"]);
     }
     let peers = objects.one("Service", "chat-holdfast-peers");
-    assert_eq!(peers["spec"]["publishNotReadyAddresses"], true, "they meet before they are ready");
+    assert_eq!(peers["spec"]["publishNotReadyAddresses"], true, "peers must resolve before they are ready");
 }

@@ -1,22 +1,22 @@
-//! Everything that reads bytes which others wrote, by name (`readers`): nothing may panic, and what was read is written and read
-//! the same again. Here on what fuzzers found once and on damaged rows of every release; `cargo xtask fuzz` lets a fuzzer look
-//! for more (`engine`). Never opens a socket or a store.
+//! Tests every parser of untrusted bytes (`readers`): it must not panic, and what it decodes must survive a
+//! round trip. These tests replay saved fuzzer inputs, and corrupt the golden rows of every release. `cargo
+//! xtask fuzz` searches for new inputs (`engine`).
 
 mod mutations;
 mod readers;
 
 use std::path::{Path, PathBuf};
 
-/// Bytes of a damaged row that differ from the row.
-const DAMAGES: u64 = 4;
-/// How often each row is damaged for each reader.
-const TIMES: u64 = if cfg!(debug_assertions) { 40 } else { 1_000 };
+/// The maximum number of bytes that are changed in a row.
+const MAX_CHANGED_BYTES: u64 = 4;
+/// The number of corrupted variants of each row, for each reader.
+const VARIANTS: u64 = if cfg!(debug_assertions) { 40 } else { 1_000 };
 
 fn folder(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests").join(name)
 }
 
-/// The rows of a file, each in the last word of its line, as hexadecimal digits.
+/// The rows of a file. The last word of each line is one row in hex.
 fn rows(path: &Path) -> Vec<Vec<u8>> {
     let text = std::fs::read_to_string(path).unwrap_or_default();
     text.lines().filter_map(|line| unhex(line.split_whitespace().last()?)).collect()
@@ -36,7 +36,7 @@ fn golden() -> Vec<Vec<u8>> {
 }
 
 #[test]
-fn what_fuzzers_found_and_learned_does_no_harm_again() {
+fn saved_fuzzer_inputs_cause_no_failure() {
     let mut count = 0;
     for (name, read) in readers::all() {
         for place in ["fuzz/kept", "fuzz/corpus"] {
@@ -50,23 +50,26 @@ fn what_fuzzers_found_and_learned_does_no_harm_again() {
 }
 
 #[test]
-fn damaged_rows_are_refused_or_read_as_something_else() {
+fn damaged_rows_cause_no_panic() {
     let golden = golden();
     assert!(golden.len() > 20, "{} rows", golden.len());
     let mut draw = drawing(1);
-    let rounds =
-        if !cfg!(debug_assertions) || std::env::var_os("FULL_SWEEPS").is_some() { TIMES } else { TIMES / 4 };
+    let rounds = if !cfg!(debug_assertions) || std::env::var_os("FULL_SWEEPS").is_some() {
+        VARIANTS
+    } else {
+        VARIANTS / 4
+    };
     // A target with text seeds would reject every row at its first byte.
     for (name, read) in readers::all().filter(|(name, _)| mutations::seeds(name).is_empty()) {
         for (row, times) in golden.iter().flat_map(|row| (0..rounds).map(move |time| (row, time))) {
             let mut damaged = row.clone();
-            for _ in 0..times % (DAMAGES + 1) {
+            for _ in 0..times % (MAX_CHANGED_BYTES + 1) {
                 let at = usize::try_from(draw() % damaged.len() as u64).unwrap_or(0);
                 damaged[at] = draw() as u8;
             }
-            let told = std::panic::catch_unwind(|| read(&damaged));
+            let result = std::panic::catch_unwind(|| read(&damaged));
             assert!(
-                told.is_ok(),
+                result.is_ok(),
                 "{name}: {}",
                 damaged.iter().map(|byte| format!("{byte:02x}")).collect::<String>()
             );
@@ -74,7 +77,7 @@ fn damaged_rows_are_refused_or_read_as_something_else() {
     }
 }
 
-/// Numbers that are the same in every run.
+/// A seeded xorshift generator.
 fn drawing(seed: u64) -> impl FnMut() -> u64 {
     let mut state = seed;
     move || {

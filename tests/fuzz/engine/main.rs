@@ -1,5 +1,5 @@
-//! LLVM's fuzzer around one of the readers, which `HOLDFAST_FUZZ` names. Built and started by `cargo xtask fuzz`; never a part of
-//! the workspace, for its build watches every branch.
+//! Runs libFuzzer on the reader that `HOLDFAST_FUZZ` names. `cargo xtask fuzz` builds and starts it. It is
+//! outside the workspace, because its build needs coverage instrumentation.
 
 #![no_main]
 

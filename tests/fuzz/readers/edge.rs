@@ -1,4 +1,5 @@
-//! What people, their programs and operators send: bodies, frames of a WebSocket, configuration, histories of a load run.
+//! Input from clients and operators: request bodies, WebSocket frames, configuration files and load
+//! histories.
 
 use holdfast::center::{Source, parse};
 use holdfast::edge::acts::{ACTS, parse_frame};
@@ -16,7 +17,7 @@ pub const READERS: [(&str, Reader); 4] = [
     ("api-bodies", api_bodies),
     ("socket-frames", |bytes| {
         if let Ok(mut frame) = body::parse::<Frame<'_>>(bytes) {
-            // Refused or not: what counts is that somebody is told.
+            // The result is irrelevant, as long as there is no panic.
             let _ = frame.take_act().is_ok();
         } else if let Ok(text) = std::str::from_utf8(bytes) {
             let _ = parse_frame(ACTS, Surface::Staff, text).is_some();
@@ -25,7 +26,7 @@ pub const READERS: [(&str, Reader); 4] = [
     ("configuration", |bytes| {
         let text = String::from_utf8_lossy(bytes);
         if let Err(problems) = parse(&[Source { name: "center.toml", text: &text }]) {
-            assert!(!problems.is_empty(), "a refusal names at least one mistake");
+            assert!(!problems.is_empty(), "a rejected configuration must have a problem to report");
         }
     }),
     ("histories", |bytes| {

@@ -1,4 +1,4 @@
-//! What nodes say to each other, in frames whose sender may be of a neighbouring release.
+//! The peer protocol's frames, whose sender may run an adjacent release.
 
 use bytes::Bytes;
 use holdfast::shard::api::overview::SessionFilter;
@@ -24,6 +24,6 @@ pub const READERS: [(&str, Reader); 4] = [
         same(bytes, Down::decode, |down| down.encode().to_vec());
         let framed = Bytes::copy_from_slice(bytes);
         assert!(StreamOpen::decode(framed.clone()).is_none_or(|opening| opening.encode() == framed));
-        assert!(StreamFrame::decode(framed.clone()).is_none_or(|climbing| climbing.encode() == framed));
+        assert!(StreamFrame::decode(framed.clone()).is_none_or(|frame| frame.encode() == framed));
     }),
 ];

@@ -1,4 +1,4 @@
-//! What lies in the store: events, states and the rows of the journal, written by this release, an earlier or a later one.
+//! Stored data: events, states and journal rows, which any release may have written.
 
 use std::sync::LazyLock;
 
@@ -73,13 +73,14 @@ fn written(write: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
     out
 }
 
-/// The contact center of the demo.
+/// The demo configuration.
 static CENTER: LazyLock<Center> = LazyLock::new(|| {
     let text = include_str!("../../../config/demo.toml");
-    parse(&[Source { name: "demo.toml", text }]).expect("the demo's contact center is right")
+    parse(&[Source { name: "demo.toml", text }]).expect("the demo configuration is valid")
 });
 
-/// Whatever a journal holds, its session opens, has a state that can be stored, and is woken.
+/// With any journal content, a session must replay, have a state that survives a round trip, and handle a
+/// wake-up.
 fn session_replay(bytes: &[u8]) {
     let mut session = Session::new(SessionId([7; 16]));
     for (place, row) in several(bytes).enumerate() {
@@ -88,7 +89,7 @@ fn session_replay(bytes: &[u8]) {
         }
     }
     let stored = written(|out| encode_session(&session, out));
-    assert!(decode_session(&stored).is_ok_and(|read| read == session), "its state is read as something else");
+    assert!(decode_session(&stored).is_ok_and(|read| read == session), "the state changed in a round trip");
     let _ = session.effects();
     let (service, queue) = (&CENTER.services["support"], &CENTER.queues["support"]);
     let masks = holdfast::masking::Masks::default();
@@ -106,7 +107,10 @@ fn session_replay(bytes: &[u8]) {
     };
     let mut presence = Presence::opened(Time(0));
     let wake = session.next_wake(&presence, &rules).unwrap_or(Time(u64::MAX / 2));
-    assert!(session.decide(&mut presence, &Input::Clock, &rules, wake).is_ok(), "the clock is never refused");
+    assert!(
+        session.decide(&mut presence, &Input::Clock, &rules, wake).is_ok(),
+        "a clock input must not be rejected"
+    );
 }
 
 fn agent_replay(bytes: &[u8]) {
@@ -117,13 +121,13 @@ fn agent_replay(bytes: &[u8]) {
         }
     }
     let stored = written(|out| encode_agent(&day, out));
-    assert!(decode_agent(&stored).is_ok_and(|read| read == day), "its state is read as something else");
+    assert!(decode_agent(&stored).is_ok_and(|read| read == day), "the state changed in a round trip");
     let mut presence = DevicePresence::opened(Time(0), &day);
     let wake = day.next_wake(&presence, Time(0)).unwrap_or(Time(u64::MAX / 2));
     let _ = day.effects(wake);
     assert!(
         day.decide(&mut presence, &AgentInput::Clock, &Center::default(), wake).is_ok(),
-        "the clock is never refused"
+        "a clock input must not be rejected"
     );
 }
 
@@ -133,13 +137,9 @@ fn journal_rows(bytes: &[u8]) {
     if let Ok(row) = Stored::read(Bytes::copy_from_slice(bytes)) {
         let known = WriterState { last_final: row.last_final, is_listed: row.is_listed };
         let again = Stored::new(known, row.rows_left, &row.body);
-        assert_eq!(
-            Stored::read(again.value.clone()),
-            Ok(again),
-            "what was written is read as something else"
-        );
+        assert_eq!(Stored::read(again.value.clone()), Ok(again), "the row changed in a round trip");
     }
-    // Whoever reads them looks no further: that they do not panic is all.
+    // These decoders are only checked for panics.
     let _ = (Checkpoint::read(bytes).is_ok(), RecordHead::read(bytes).is_ok(), read_part(bytes).is_ok());
     let _ = lists::read_mark(bytes).is_ok();
 }
