@@ -1,5 +1,5 @@
-//! What operators see of a node: every documented metric, figures that move, log lines and traces by request id, and
-//! nothing of what people say.
+//! Observability: the documented metrics exist and change, logs and traces carry the request id, and none
+//! contains message content.
 
 use serde_json::json;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -12,14 +12,14 @@ use super::support::{Agent, Customer, Node};
 /// Longer than the interval at which the service level is updated.
 const PATIENCE: std::time::Duration = std::time::Duration::from_secs(120);
 
-/// The value of one line, by its name with labels.
+/// The value of a series, given by its name and labels. NaN if it is missing.
 fn value(text: &str, name: &str) -> f64 {
     let line = text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
     line.and_then(|value| value.parse().ok()).unwrap_or(f64::NAN)
 }
 
 #[tokio::test]
-async fn documented_names_are_scraped_and_figures_move() {
+async fn documented_metrics_are_exported_and_updated() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     customer.send("m1", "xyzzy-secret-text").await.good();
@@ -161,11 +161,12 @@ async fn no_content_is_logged() {
     assert!(!log.contains("xyzzy") && !log.contains("plugh") && !log.contains(&customer.token), "{log}");
 }
 
-/// A collector that takes one batch of traces and answers its bytes.
+/// A mock collector that accepts one batch of traces, and returns the raw request.
 async fn collect(collector: tokio::net::TcpListener) -> Vec<u8> {
     let (mut stream, _) = collector.accept().await.expect("the exporter connects");
     let mut bytes = Vec::new();
-    // The exporter waits for an answer before it closes, so the end of the body is found by its length.
+    // The exporter keeps the connection open until it has a response, so use the content length to find the
+    // end.
     loop {
         let text = String::from_utf8_lossy(&bytes).to_lowercase();
         let length =

@@ -1,5 +1,5 @@
-//! Behind nginx, set up as docs/runbook/proxy.md says and with its defaults for everything else: nothing that clients do fails. Left out
-//! where there is no nginx.
+//! Clients work through nginx, configured as in `docs/runbook/proxy.md` and otherwise with its defaults.
+//! Skipped if nginx is not installed.
 
 use std::process::{Child, Command, Stdio};
 
@@ -28,13 +28,13 @@ impl Drop for Nginx {
     }
 }
 
-/// The page's text between the two ends of its block.
-fn written() -> String {
+/// The nginx configuration block of the runbook page.
+fn documented_config() -> String {
     let (_, rest) = PAGE.split_once("```nginx\n").expect("a block of nginx");
     rest.split_once("```").expect("its end").0.to_owned()
 }
 
-/// Starts it in front of a node; `None` after saying that there is none.
+/// Starts nginx in front of a node. `None`, after printing that the test is skipped, if it is not installed.
 async fn nginx(node: &Node) -> Option<Nginx> {
     let program = ["/usr/sbin/nginx", "/usr/bin/nginx", "/usr/local/sbin/nginx"];
     let Some(program) = program.into_iter().find(|path| std::path::Path::new(path).exists()) else {
@@ -44,7 +44,7 @@ async fn nginx(node: &Node) -> Option<Nginx> {
     let ports = [Reserved::loopback(), Reserved::loopback()];
     let [public, staff] = ports.each_ref().map(Reserved::address);
     let bare = |url: &str| url.trim_start_matches("http://").to_owned();
-    let servers = written()
+    let servers = documented_config()
         .replace("listen 8080;", &format!("listen {public};"))
         .replace("listen 8081;", &format!("listen {staff};"))
         .replace("127.0.0.1:7080", &bare(&node.public()))
@@ -57,18 +57,18 @@ async fn nginx(node: &Node) -> Option<Nginx> {
     let log = std::fs::File::create(folder.join("nginx.log")).expect("a log");
     let mut command = Command::new(program);
     command.arg("-p").arg(folder).args(["-c", "nginx.conf", "-e", "stderr"]);
-    // One process, so that it goes with its handle.
+    // Run as a single process, so that killing the child stops nginx.
     command.args(["-g", "daemon off; master_process off;"]).stdin(Stdio::null()).stderr(log);
     let process = command.spawn().expect("nginx starts");
     let nginx = Nginx { process, public: format!("http://{public}"), staff: format!("http://{staff}") };
     until("nginx to answer", || async {
-        ask("GET", &nginx.public).maybe().await.filter(|answer| answer.status == 200).map(drop)
+        ask("GET", &nginx.public).maybe().await.filter(|response| response.status == 200).map(drop)
     })
     .await;
     Some(nginx)
 }
 
-/// Somebody who is known at a base URL.
+/// A base URL and a bearer token.
 struct Client {
     base: String,
     token: String,
@@ -80,20 +80,20 @@ impl Client {
     }
 }
 
-/// A session with somebody new in it, through the proxy.
+/// Creates a session through the proxy.
 async fn customer(nginx: &Nginx) -> (Client, String) {
     let url = format!("{}/v1/sessions", nginx.public);
-    let made = ask("POST", &url).json(&json!({"service": "support", "nick": "Cora"})).send().await.good();
-    let token = made["token"].as_str().expect("a token").to_owned();
-    (Client { base: nginx.public.clone(), token }, made["session"].as_str().expect("a session").to_owned())
+    let created = ask("POST", &url).json(&json!({"service": "support", "nick": "Cora"})).send().await.good();
+    let token = created["token"].as_str().expect("a token").to_owned();
+    (Client { base: nginx.public.clone(), token }, created["session"].as_str().expect("a session").to_owned())
 }
 
-/// Waits as long as anybody may in a conversation where nothing happens.
-async fn quiet(client: &Client, path: &str) {
+/// Makes the longest permitted long poll, on an idle conversation.
+async fn long_poll(client: &Client, path: &str) {
     assert!(client.ask("GET", path).send().await.good().is_object());
 }
 
-/// Talks over everything that there is, and reads it back.
+/// Sends messages over WebSocket and HTTP, and reads them over WebSocket, SSE and the transcript.
 async fn talk(nginx: &Nginx, ann: &Client) {
     let (cora, session) = customer(nginx).await;
     let own = format!("/v1/sessions/{session}");
@@ -113,8 +113,8 @@ async fn talk(nginx: &Nginx, ann: &Client) {
         assert!(page.send(&json!({"op": "send", "id": id, "text": text})).await);
         page.ack(&id).await;
         desk.message(&text).await;
-        let said = json!({"id": format!("h{n}"), "text": "x".repeat(32_000)});
-        cora.ask("POST", &format!("{own}/messages")).json(&said).send().await.good();
+        let large = json!({"id": format!("h{n}"), "text": "x".repeat(32_000)});
+        cora.ask("POST", &format!("{own}/messages")).json(&large).send().await.good();
     }
     let mut read = String::new();
     while !read.contains("word 19") {
@@ -152,5 +152,5 @@ async fn behind_nginx_nothing_fails() {
     let (sam, silent) = customer(&nginx).await;
     let seq = sam.ask("GET", &format!("/v1/sessions/{silent}")).send().await.good()["seq"].clone();
     let poll = format!("/v1/sessions/{silent}/events?from={seq}&wait=60");
-    tokio::join!(quiet(&sam, &poll), talk(&nginx, &ann));
+    tokio::join!(long_poll(&sam, &poll), talk(&nginx, &ann));
 }

@@ -40,7 +40,7 @@ struct Reading {
 }
 
 impl Reading {
-    #[expect(clippy::disallowed_methods, reason = "the poll must be open while the test goes on")]
+    #[expect(clippy::disallowed_methods, reason = "the poll must stay open while the test continues")]
     async fn open(node: &Node, reader: &Agent, customer: &Customer, file: &Value) -> Self {
         let path = format!("/v1/sessions/{}", customer.session);
         let next = reader.ask("GET", &format!("{path}/events")).send().await.good()["next"].clone();

@@ -1,4 +1,4 @@
-//! The cluster's routes and commands on a node that has none: it says so, to admins only.
+//! The cluster routes and commands on a node that is not in a cluster.
 
 use axum::routing::get;
 use axum::{Json, Router};
@@ -16,12 +16,12 @@ async fn a_node_on_the_embedded_store_has_no_cluster_and_says_so() {
     assert_eq!((status.status, status.code().as_str()), (409, "no_cluster"), "{}", status.text);
     for change in CHANGES {
         let path = format!("/cluster/{change}");
-        let answer = node.admin("POST", &path).text("{\"node\":\"n1\"}").send().await;
-        assert_eq!((answer.status, answer.code().as_str()), (409, "no_cluster"), "{}", answer.text);
+        let response = node.admin("POST", &path).text("{\"node\":\"n1\"}").send().await;
+        assert_eq!((response.status, response.code().as_str()), (409, "no_cluster"), "{}", response.text);
     }
-    let said = node.command_line(&["cluster", "status"]).await;
-    assert_eq!(said.status.code(), Some(1));
-    assert!(String::from_utf8_lossy(&said.stderr).contains("not a cluster member"), "{said:?}");
+    let output = node.command_line(&["cluster", "status"]).await;
+    assert_eq!(output.status.code(), Some(1));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("not a cluster member"), "{output:?}");
     let drain = node.command_line(&["cluster", "drain", "n1"]).await;
     assert_eq!(drain.status.code(), Some(1));
     assert!(String::from_utf8_lossy(&drain.stderr).contains("not a cluster member"), "{drain:?}");
@@ -67,7 +67,7 @@ async fn only_admins_reach_the_cluster() {
 }
 
 #[tokio::test]
-async fn the_page_is_there_for_everybody_and_tells_nothing() {
+async fn the_cluster_page_and_its_assets_need_no_authentication() {
     let node = Node::start().await;
     let page = ask("GET", &format!("{}/cluster", node.ops())).send().await;
     assert_eq!((page.status, page.kind.as_str()), (200, "text/html; charset=utf-8"));

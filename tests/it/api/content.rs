@@ -1,4 +1,4 @@
-//! Structured messages through the front door: asked by an agent, answered by a customer, with the node killed in between.
+//! Structured messages, end to end: an agent asks, the node is killed, and the customer answers.
 
 use serde_json::{Value, json};
 
@@ -7,7 +7,7 @@ use crate::support::node::KEY;
 use crate::support::{Agent, Customer, Node};
 
 #[tokio::test]
-async fn a_list_is_asked_and_answered_over_a_kill() {
+async fn a_list_can_be_answered_after_a_kill() {
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -18,8 +18,8 @@ async fn a_list_is_asked_and_answered_over_a_kill() {
     let list = json!({"type": "list", "button": "Choose", "items": [
         {"id": "a", "title": "Today", "text": "until 18:00"}, {"id": "b", "title": "Tomorrow"}]});
     let path = format!("/v1/sessions/{session}/messages");
-    let wordless = json!({"id": "q0", "content": list});
-    let refused = ann.ask("POST", &path).json(&wordless).send().await;
+    let without_text = json!({"id": "q0", "content": list});
+    let refused = ann.ask("POST", &path).json(&without_text).send().await;
     assert_eq!((refused.status, refused.text.contains("text")), (422, true), "{}", refused.text);
     let question = json!({"id": "q1", "text": "Which delivery?\n1 Today\n2 Tomorrow", "content": list});
     let asked = ann.ask("POST", &path).json(&question).send().await.good();
@@ -42,8 +42,8 @@ async fn a_list_is_asked_and_answered_over_a_kill() {
 
     let xml = customer.ask("GET", "/transcript?format=xml").send().await.text;
     assert!(xml.contains("<item key=\"answer\" type=\"string\">{&quot;to&quot;:"), "{xml}");
-    for door in [node.public(), node.staff()] {
-        let schema = ask("GET", &format!("{door}/content.schema.json")).send().await.good();
+    for listener in [node.public(), node.staff()] {
+        let schema = ask("GET", &format!("{listener}/content.schema.json")).send().await.good();
         let content = &schema["$defs"]["Content"];
         assert_eq!(
             (&schema["$ref"], &content["required"]),
@@ -56,7 +56,7 @@ async fn a_list_is_asked_and_answered_over_a_kill() {
 }
 
 #[tokio::test]
-async fn a_form_with_too_many_fields_is_refused_with_its_limit() {
+async fn a_form_with_too_many_fields_is_rejected_with_its_limit() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let url = format!("{}/v1/sessions/{}/messages", node.staff(), customer.session);

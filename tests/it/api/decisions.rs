@@ -1,4 +1,4 @@
-//! What an agent or an admin decides reaches those who are there already.
+//! A sign-out or a configuration change takes effect for clients that are already connected.
 
 use std::time::Duration;
 
@@ -8,7 +8,7 @@ use crate::support::node::center;
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
-/// How soon it reaches everybody.
+/// How soon a change must take effect.
 const SOON: Duration = Duration::from_secs(2);
 
 async fn apply(node: &Node, change: impl FnOnce(String) -> String) {
@@ -18,7 +18,7 @@ async fn apply(node: &Node, change: impl FnOnce(String) -> String) {
 }
 
 #[tokio::test]
-async fn a_customer_whose_agent_signs_out_is_told_and_served_by_the_next() {
+async fn a_sign_out_notifies_and_requeues_the_customer() {
     let node = Node::start().await;
     let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
     let customer = Customer::create(&node, "support").await;
@@ -31,13 +31,14 @@ async fn a_customer_whose_agent_signs_out_is_told_and_served_by_the_next() {
     let events = customer.events().await;
     let queued: Vec<&Value> = events.iter().filter(|event| event["type"] == "queued").collect();
     assert_eq!(queued.len(), 2);
-    assert_eq!(queued[0]["since"], queued[1]["since"], "the place in line is the old one");
-    let told = |event: &Value| event["text"].as_str().is_some_and(|text| text.contains("place in line"));
-    assert!(events.iter().any(told), "{events:?}");
+    assert_eq!(queued[0]["since"], queued[1]["since"], "the customer must keep the queue position");
+    let is_requeue_notice =
+        |event: &Value| event["text"].as_str().is_some_and(|text| text.contains("place in line"));
+    assert!(events.iter().any(is_requeue_notice), "{events:?}");
 }
 
 #[tokio::test]
-async fn an_agent_at_work_is_shown_what_is_applied() {
+async fn an_applied_configuration_reaches_a_signed_in_agent() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut socket = ann.ready().await;
@@ -51,7 +52,7 @@ async fn an_agent_at_work_is_shown_what_is_applied() {
     assert_eq!(
         tokio::time::timeout(SOON, socket.end()).await.expect("at once"),
         4001,
-        "she does not work here any more"
+        "the account was removed"
     );
     until("the customer waits again", async || {
         let events = customer.events().await;

@@ -1,5 +1,5 @@
-//! Delivery: the same events in the same order by page, long poll, SSE and WebSocket, from any seq; and every text as it
-//! was typed.
+//! Delivery: pages, long polls, SSE and WebSockets return the same events in the same order, from any seq,
+//! and preserve every text.
 
 use serde_json::{Value, json};
 
@@ -20,7 +20,7 @@ fn seqs(events: &[Value]) -> Vec<u64> {
 }
 
 #[tokio::test]
-async fn every_way_shows_the_same_events_in_the_same_order() {
+async fn every_transport_shows_the_same_events_in_the_same_order() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let large = "ÿ€𐍈\r\n\"".repeat(32 * 1024 / 12);
@@ -34,9 +34,9 @@ async fn every_way_shows_the_same_events_in_the_same_order() {
     let transcript = customer.events().await;
     let mine: Vec<String> =
         texts(&transcript).into_iter().filter(|text| !text.is_ascii() || text.len() < 30).collect();
-    // Line breaks of other kinds are line feeds, for everybody alike.
-    let meant = |text: &&str| text.replace("\r\n", "\n").replace('\u{2028}', "\n");
-    assert!(all.iter().all(|text| mine.contains(&meant(text)) || text.is_ascii()), "{mine:?}");
+    // Other line breaks are normalized to line feeds.
+    let normalized = |text: &&str| text.replace("\r\n", "\n").replace('\u{2028}', "\n");
+    assert!(all.iter().all(|text| mine.contains(&normalized(text)) || text.is_ascii()), "{mine:?}");
 
     let mut again = customer.socket(0).await.expect("a socket");
     for expected in &transcript {

@@ -1,4 +1,4 @@
-//! What people type and paste at the front door is taken as they mean it, or refused in words that help them.
+//! Typed and pasted input is normalized, or rejected with a helpful message.
 
 use serde_json::{Value, json};
 
@@ -10,7 +10,7 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 #[tokio::test]
-async fn a_pasted_text_arrives_and_its_repeat_is_the_same() {
+async fn pasted_text_is_normalized_and_its_retry_is_a_duplicate() {
     let node = Node::start().await;
     let first = json!({"service": " Support", "nick": "Zoë\r\n", "text": "one\u{2028}two", "contact": {"street": "a\u{b}b"}});
     let create = |body: &Value| {
@@ -20,11 +20,11 @@ async fn a_pasted_text_arrives_and_its_repeat_is_the_same() {
             .json(body)
             .send()
     };
-    let made = create(&first).await.good();
-    assert_eq!(create(&first).await.good()["session"], made["session"], "as it was typed");
+    let created = create(&first).await.good();
+    assert_eq!(create(&first).await.good()["session"], created["session"], "an identical retry");
     let plain =
         json!({"service": "support", "nick": "Zoë", "text": "one\ntwo", "contact": {"street": "a\nb"}});
-    assert_eq!(create(&plain).await.good()["session"], made["session"], "as it was meant");
+    assert_eq!(create(&plain).await.good()["session"], created["session"], "a retry in normalized form");
 
     let customer = Customer::create(&node, "support").await;
     let pasted = "Rue 12\u{b}Lyon\u{c}\u{85}\u{7}France";
@@ -35,8 +35,8 @@ async fn a_pasted_text_arrives_and_its_repeat_is_the_same() {
     let mut page = customer.socket(0).await.expect("a socket");
     assert!(page.send(&json!({"op": "send", "id": "m2", "text": "tab\tand\rreturn"})).await);
     page.ack("m2").await;
-    let said = texts(&customer.events().await);
-    assert_eq!(said[said.len() - 2..], ["Rue 12\nLyon\n\nFrance", "tab\tand\nreturn"]);
+    let stored = texts(&customer.events().await);
+    assert_eq!(stored[stored.len() - 2..], ["Rue 12\nLyon\n\nFrance", "tab\tand\nreturn"]);
 
     let empty = customer.send("m3", "\u{7}").await;
     assert_eq!(
@@ -50,7 +50,7 @@ async fn a_pasted_text_arrives_and_its_repeat_is_the_same() {
 }
 
 #[tokio::test]
-async fn agents_are_who_is_meant() {
+async fn agent_and_queue_names_are_normalized_and_typos_get_suggestions() {
     let node = Node::start().await;
     let sign_in = async |agent: &str| {
         let body = json!({"agent": agent, "password": PASSWORD, "device": "phone\n"});
@@ -87,7 +87,7 @@ fn count(answer: &Answer) -> usize {
 }
 
 #[tokio::test]
-async fn a_filter_finds_what_was_meant_or_says_what_it_did_not_understand() {
+async fn record_filters_are_normalized_or_rejected_with_a_hint() {
     let node = Node::start().await;
     for (phone, name) in [("+31201234567", "Lou Bega"), ("0201234567", "Lou+Kim"), ("+31201234567", "Kim")] {
         let contact = json!({"phone": phone, "name": name});
@@ -108,7 +108,7 @@ async fn a_filter_finds_what_was_meant_or_says_what_it_did_not_understand() {
     ] {
         assert_eq!(count(&records(&node, query).await), found, "{query}");
     }
-    for (query, field, told) in [
+    for (query, field, expected) in [
         ("sevrice=support", "sevrice", "did you mean `service`?"),
         ("state=close", "state", "did you mean `closed`?"),
         ("from=1.2.", "from", "`1.2.` is not a time"),
@@ -117,15 +117,23 @@ async fn a_filter_finds_what_was_meant_or_says_what_it_did_not_understand() {
         assert!(matches!(refused.status, 400 | 422), "{query}: {}", refused.text);
         let problem = refused.json();
         assert_eq!(problem["field"], field, "{query}");
-        assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains(told)), "{}", refused.text);
+        assert!(
+            problem["detail"].as_str().is_some_and(|detail| detail.contains(expected)),
+            "{}",
+            refused.text
+        );
     }
     let other = crate::support::node::center().replace("[service.support", "[service.help");
     assert_eq!(node.admin("PUT", "/v1/config").header("if-match", "1").text(other).send().await.status, 200);
-    assert_eq!(count(&records(&node, "service=support").await), 3, "what there was once is found");
+    assert_eq!(
+        count(&records(&node, "service=support").await),
+        3,
+        "records of a removed service are still found"
+    );
 }
 
 #[tokio::test]
-async fn a_list_for_a_spreadsheet_is_whole_and_a_program_has_its_pages() {
+async fn a_csv_list_is_complete_unless_it_has_a_limit() {
     let node = Node::start().await;
     for number in 0..3 {
         let contact = json!({"name": format!("Jürgen {number}")});
@@ -134,7 +142,7 @@ async fn a_list_for_a_spreadsheet_is_whole_and_a_program_has_its_pages() {
     until("all records", || async { (count(&records(&node, "limit=9").await) == 3).then_some(()) }).await;
     let url = |query: &str| ask("GET", &format!("{}/v1/records?format=csv{query}", node.staff())).bearer(KEY);
     let mut whole = url("&bom=true").open().await;
-    assert!(whole.part().await.starts_with("\u{feff}".as_bytes()), "spreadsheets know UTF-8 by this mark");
+    assert!(whole.part().await.starts_with("\u{feff}".as_bytes()), "spreadsheets need the byte order mark");
     assert_eq!(url("").send().await.text.lines().count(), 4);
     assert!(url("&separator=semicolon").send().await.text.contains("session;state;service"));
     let page = url("&limit=2").send().await;
@@ -142,15 +150,15 @@ async fn a_list_for_a_spreadsheet_is_whole_and_a_program_has_its_pages() {
 }
 
 #[tokio::test]
-async fn an_invitation_is_for_the_first_who_uses_it() {
+async fn only_the_first_client_can_use_an_invitation() {
     let mut node = Node::start().await;
     let url = format!("{}/v1/sessions", node.staff());
-    let made =
+    let created =
         ask("POST", &url).bearer(KEY).json(&json!({"service": "support", "nick": "Kim"})).send().await.good();
-    let session = made["session"].as_str().expect("a session").to_owned();
+    let session = created["session"].as_str().expect("a session").to_owned();
     let join = async |node: &Node, key: Option<&str>, nick: Option<&str>| {
         let url = format!("{}/v1/sessions/{session}/join", node.public());
-        let mut body = json!({"invitation": made["invitation"]});
+        let mut body = json!({"invitation": created["invitation"]});
         if let Some(nick) = nick {
             body["nick"] = json!(nick);
         }

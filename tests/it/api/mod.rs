@@ -1,4 +1,4 @@
-//! The API as its clients use it: delivery, and what staff do. Never its refusals: those are in `bad`.
+//! The API as customers and staff use it. Tests of bad input are in `bad`.
 
 mod access;
 mod center;

@@ -1,4 +1,4 @@
-//! What pages ask the server for, so that nobody has to type a name that the configuration knows.
+//! The routes from which the web pages get their choices, boards and histories.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use crate::support::http::ask;
 use crate::support::node::{self, Plan};
 use crate::support::{Agent, Customer, Node};
 
-/// The demo with everything that pages show of it, and a unit that nobody of the demo belongs to.
+/// The demo configuration, with the settings that pages display, and a second unit that has no members.
 fn center() -> String {
     node::center()
         .replacen("title = \"Demo\"", "title = \"Demo\"\nreasons = [\"lunch\", \"break\"]", 1)
@@ -22,7 +22,7 @@ fn center() -> String {
 }
 
 #[tokio::test]
-async fn a_page_learns_what_there_is_to_choose_from() {
+async fn choices_list_only_the_callers_units() {
     let node = Plan::new().center(&center()).start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let choices = ann.ask("GET", "/v1/choices").send().await.good();
@@ -39,7 +39,7 @@ async fn a_page_learns_what_there_is_to_choose_from() {
 }
 
 #[tokio::test]
-async fn a_widget_learns_the_form_and_the_hours_of_a_service() {
+async fn a_widget_gets_the_form_and_hours_of_a_service() {
     let node = Plan::new().center(&center()).start().await;
     let show = |path: &str| ask("GET", &format!("{}/v1/services/{path}", node.public())).send();
     let support = show("support?language=de-AT").await.good();
@@ -55,7 +55,7 @@ async fn a_widget_learns_the_form_and_the_hours_of_a_service() {
     assert_eq!(show("nothing").await.code(), "no_service");
 }
 
-/// Without new keys an export has none, so that a node of the release before reads it.
+/// An export has no new keys unless they are set, so that the previous release can read it.
 #[tokio::test]
 async fn a_configuration_without_new_keys_is_stored_and_exported_without_them() {
     let node = Node::start().await;
@@ -65,7 +65,7 @@ async fn a_configuration_without_new_keys_is_stored_and_exported_without_them() 
     }
 }
 
-/// The row of a list in which a field has a value.
+/// The first row whose `field` equals `value`.
 fn row(rows: &Value, field: &str, value: &str) -> Option<Value> {
     rows.as_array()?.iter().find(|row| row[field] == value).cloned()
 }
@@ -108,7 +108,7 @@ async fn a_supervisor_sees_the_board_change_and_agents_see_their_part() {
 }
 
 #[tokio::test]
-async fn whoever_follows_an_agent_is_in_each_of_their_conversations_and_the_agent_learns_that_somebody_is() {
+async fn following_an_agent_monitors_their_conversations_with_an_anonymous_notice() {
     let text = node::center().replacen("title = \"Demo\"", "title = \"Demo\"\nmonitoring = \"shown\"", 1);
     let node = Plan::new().center(&text).start().await;
     let (sue, ann) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "ann").await);
@@ -121,10 +121,10 @@ async fn whoever_follows_an_agent_is_in_each_of_their_conversations_and_the_agen
     assert_eq!(watch.find(followed).await, json!({"agent": "ann", "session": customer.session}));
     customer.send("m1", "Is anybody here?").await.good();
     watch.message("Is anybody here?").await;
-    let told =
+    let is_monitored =
         |frame: &Value| (frame["event"]["set"]["system.monitored"] == "yes").then(|| frame.to_string());
-    let told = desk.find(told).await;
-    assert!(!told.contains("sue") && !told.contains("Sue"), "{told}");
+    let notice = desk.find(is_monitored).await;
+    assert!(!notice.contains("sue") && !notice.contains("Sue"), "{notice}");
 
     let second = Customer::create(&node, "sales").await;
     ann.accept(&mut desk, &second.session).await;
@@ -141,7 +141,7 @@ async fn whoever_follows_an_agent_is_in_each_of_their_conversations_and_the_agen
 }
 
 #[tokio::test]
-async fn an_agent_reads_earlier_conversations_of_the_person_they_talk_to_and_of_nobody_else() {
+async fn an_agent_reads_only_the_current_customers_earlier_conversations() {
     let node = Node::start().await;
     let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
     let body = |email: &str| json!({"service": "support", "nick": "Cora", "contact": {"email": email}, "text": "Hello"});

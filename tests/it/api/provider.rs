@@ -19,7 +19,7 @@ fn center(provider: &Provider) -> String {
     )
 }
 
-/// What the page posts when it is back.
+/// The request that the page posts after the provider has redirected back to it.
 async fn back(node: &Node, code: &str, (verifier, nonce): (&str, &str)) -> Answer {
     let body =
         json!({"code": code, "verifier": verifier, "nonce": nonce, "redirect": REDIRECT, "device": "test"});
@@ -27,7 +27,7 @@ async fn back(node: &Node, code: &str, (verifier, nonce): (&str, &str)) -> Answe
 }
 
 #[tokio::test]
-async fn whoever_the_provider_knows_is_an_agent_by_their_groups_also_after_a_restart() {
+async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restart() {
     let provider = Provider::start().await;
     let mut node = Plan::new().center(&center(&provider)).start().await;
     let ways = ask("GET", &format!("{}/v1/sign-in", node.staff())).send().await.good();

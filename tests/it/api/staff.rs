@@ -1,4 +1,4 @@
-//! Staff through their door: invitations, work after the customer has gone, records, and who may see what.
+//! The staff API: invitations, wrap-up, records, and access control.
 
 use serde_json::{Value, json};
 
@@ -12,11 +12,11 @@ async fn an_integration_invites_and_the_customer_joins_once() {
     let node = Node::start().await;
     let url = format!("{}/v1/sessions", node.staff());
     let body = json!({"service": "support", "nick": "Zoë", "contact": {"phone": "+1"}, "data": {"system.case": "7"}});
-    let made = ask("POST", &url).bearer(KEY).json(&body).send().await.good();
-    let session = made["session"].as_str().expect("a session");
+    let created = ask("POST", &url).bearer(KEY).json(&body).send().await.good();
+    let session = created["session"].as_str().expect("a session");
     let join = format!("{}/v1/sessions/{session}/join", node.public());
-    let first = ask("POST", &join).json(&json!({"invitation": made["invitation"]})).send().await.good();
-    let again = ask("POST", &join).json(&json!({"invitation": made["invitation"]})).send().await.good();
+    let first = ask("POST", &join).json(&json!({"invitation": created["invitation"]})).send().await.good();
+    let again = ask("POST", &join).json(&json!({"invitation": created["invitation"]})).send().await.good();
     assert_eq!((&first["party"], &again["repeated"]), (&again["party"], &json!(true)));
     let token = first["token"].as_str().expect("a token");
     let own = format!("{}/v1/sessions/{session}/transcript", node.public());
@@ -30,7 +30,7 @@ async fn an_integration_invites_and_the_customer_joins_once() {
 }
 
 #[tokio::test]
-async fn work_goes_on_after_the_customer_and_ends_in_the_record() {
+async fn wrap_up_continues_after_the_customer_leaves_and_is_recorded() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -80,7 +80,7 @@ async fn records_are_listed_by_filter_and_page() {
         async move { ask("GET", &url).bearer(KEY).send().await.good() }
     };
     let count = |page: &Value| page["records"].as_array().expect("records").len();
-    // Heads follow the published events; the last may take a moment.
+    // Record heads are written after the events are published, so the last one may be late.
     until("all records", || async { (count(&list("limit=500".into()).await) == 6).then_some(()) }).await;
     let (mut all, mut cursor) = (Vec::new(), None::<String>);
     loop {
@@ -113,20 +113,21 @@ async fn an_agent_sees_only_what_they_took_part_in() {
     let customer = Customer::create(&node, "support").await;
     let ben = Agent::sign_in(&node, "ben").await;
     for path in ["", "/events", "/transcript"] {
-        let answer = ben.ask("GET", &format!("/v1/sessions/{}{path}", customer.session)).send().await;
-        assert!(matches!(answer.status, 403 | 404), "{path}: {} {}", answer.status, answer.text);
+        let response = ben.ask("GET", &format!("/v1/sessions/{}{path}", customer.session)).send().await;
+        assert!(matches!(response.status, 403 | 404), "{path}: {} {}", response.status, response.text);
     }
-    let answer = ben.ask("GET", &format!("/v1/records/{}", customer.session)).send().await;
-    assert!(matches!(answer.status, 403 | 404));
+    let response = ben.ask("GET", &format!("/v1/records/{}", customer.session)).send().await;
+    assert!(matches!(response.status, 403 | 404));
     assert_eq!(ben.ask("GET", "/v1/records?agent=ann").send().await.code(), "not_allowed");
     let silent = json!({"as": "supervisor", "audience": "supervisors"});
     let path = format!("/v1/sessions/{}/join", customer.session);
     assert_eq!(ben.ask("POST", &path).json(&silent).send().await.code(), "not_allowed");
 }
 
-/// Whoever comes back is shown what they missed, and from its beginning only what they do not know.
+/// After a reconnect, a watched conversation resumes after the given seq, and any other starts from its
+/// beginning.
 #[tokio::test]
-async fn an_agent_who_comes_back_is_shown_what_was_missed() {
+async fn a_reconnected_agent_receives_the_missed_events() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -138,7 +139,7 @@ async fn an_agent_who_comes_back_is_shown_what_was_missed() {
     drop(desk);
 
     let mut desk = ann.back(1).await.expect("a socket");
-    // Time enough for a server that begins by itself.
+    // This gives the server time to replay the conversation too early, if it would.
     known.send("c1", "Are you there?").await.good();
     assert!(desk.send(&json!({"op": "watch", "session": known.session, "from": seq})).await);
     // The two conversations' events arrive in any order.
@@ -153,19 +154,19 @@ async fn an_agent_who_comes_back_is_shown_what_was_missed() {
 }
 
 #[tokio::test]
-async fn an_agent_who_watches_less_than_announced_is_served_all_the_same() {
+async fn an_agent_who_sends_fewer_watches_than_announced_gets_offers() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.back(3).await.expect("a socket");
     assert!(desk.send(&json!({"op": "state", "state": "ready"})).await);
     let customer = Customer::create(&node, "support").await;
-    // Sooner than the next sign of life of the server.
+    // Sooner than the server's next heartbeat.
     let accepted = tokio::time::timeout(PATIENCE / 2, ann.accept(&mut desk, &customer.session)).await;
     accepted.expect("an offer");
 }
 
 #[tokio::test]
-async fn a_declined_offer_ends_and_the_feed_tells_pollers_too() {
+async fn an_offer_reaches_pollers_and_ends_when_declined() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;

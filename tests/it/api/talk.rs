@@ -1,5 +1,5 @@
-//! The main job, once through the front door: a customer and an agent talk, the node is killed in between, and the
-//! conversation goes on where it was.
+//! The basic end-to-end test: a customer and an agent chat, the node is killed, and the conversation
+//! continues.
 
 use serde_json::json;
 
@@ -27,7 +27,8 @@ async fn a_customer_and_an_agent_talk_through_a_kill() {
 
     node.kill();
     node.start_again().await;
-    // What was acknowledged is repeated under its id, as a client does that lost the answer: nothing is added.
+    // Retry an acknowledged message with its id, as a client would after a lost response. It must not be
+    // stored twice.
     let repeated = customer.send("c1", "My parcel is late.").await.good();
     assert_eq!(repeated["repeated"], true);
 
@@ -39,9 +40,9 @@ async fn a_customer_and_an_agent_talk_through_a_kill() {
     ann.say(&mut desk, &session, ("a2", "It arrives today.")).await;
     page.message("It arrives today.").await;
 
-    let said = texts(&customer.events().await);
+    let stored = texts(&customer.events().await);
     let talk: Vec<&str> =
-        said.iter().map(String::as_str).filter(|text| !text.starts_with("Welcome")).collect();
+        stored.iter().map(String::as_str).filter(|text| !text.starts_with("Welcome")).collect();
     assert!(node.stop().await.success());
     assert_eq!(talk, ["My parcel is late.", "Let me look.", "Any news?", "It arrives today."]);
 }

@@ -9,26 +9,26 @@ fn clock(ahead: i64) -> Value {
 }
 
 #[tokio::test]
-async fn a_clock_that_jumps_changes_no_order_and_no_time_runs_backward() {
+async fn clock_jumps_keep_events_ordered_and_timestamps_monotonic() {
     let node = Node::start().await;
     let set = async |ahead: i64| {
         node.admin("POST", "/v1/drill").json(&clock(ahead)).send().await.good();
     };
     let customer = Customer::create(&node, "support").await;
-    let mut said = Vec::new();
+    let mut sent = Vec::new();
     for ahead in [0, 45_000, -45_000, 0] {
         set(ahead).await;
-        let id = format!("m{}", said.len());
+        let id = format!("m{}", sent.len());
         assert_eq!(customer.send(&id, &id).await.status, 200, "{ahead}");
-        said.push(id);
+        sent.push(id);
     }
     let events = customer.events().await;
     let messages: Vec<_> = events.iter().filter(|event| event["by"] == customer.party).collect();
     let messages: Vec<_> = messages.into_iter().filter(|event| event["type"] == "message").collect();
-    assert_eq!(messages.iter().map(|event| event["text"].as_str().unwrap()).collect::<Vec<_>>(), said);
+    assert_eq!(messages.iter().map(|event| event["text"].as_str().unwrap()).collect::<Vec<_>>(), sent);
     let times: Vec<&str> = messages.iter().map(|event| event["at"].as_str().unwrap()).collect();
     assert!(times.is_sorted(), "{times:?}");
     let moment = |text: &str| text.parse::<jiff::Timestamp>().expect("a moment");
     let passed = moment(times[3]).duration_since(moment(times[0]));
-    assert!(passed.as_secs() < 20, "a clock that is wrong for a moment is not heeded: {times:?}");
+    assert!(passed.as_secs() < 20, "a brief clock jump must be ignored: {times:?}");
 }

@@ -1,4 +1,4 @@
-//! Creating sessions: one key has one content, and strangers may create so many and no more.
+//! Session creation: an idempotency key is bound to one request body, and anonymous clients are rate limited.
 
 use serde_json::{Value, json};
 
@@ -9,8 +9,8 @@ use crate::support::{Agent, Node};
 
 const FULL: &str = "{\"service\":\"support\",\"nick\":\"Zoë\",\"text\":\"hi\",\"contact\":{\"phone\":\"1\"},\"data\":{\"customer.a\":\"1\"}}";
 
-/// The full body with one field changed; `null` takes it away.
-fn but(field: &str, value: Value) -> Value {
+/// The full body with one field changed. `null` removes the field.
+fn full_except(field: &str, value: Value) -> Value {
     let mut body: Value = serde_json::from_str(FULL).expect("JSON");
     let fields = body.as_object_mut().expect("an object");
     fields.remove(field);
@@ -21,7 +21,7 @@ fn but(field: &str, value: Value) -> Value {
 }
 
 #[tokio::test]
-async fn a_creation_key_has_one_content_in_every_field() {
+async fn a_creation_key_is_bound_to_every_field() {
     let node = Node::start().await;
     let url = format!("{}/v1/sessions", node.public());
     let with = |body: &Value| {
@@ -30,14 +30,14 @@ async fn a_creation_key_has_one_content_in_every_field() {
     let full: Value = serde_json::from_str(FULL).expect("JSON");
     let first = with(&full).await.good();
     let others = [
-        but("nick", json!("Zoe")),
-        but("nick", Value::Null),
-        but("text", json!("ho")),
-        but("text", Value::Null),
-        but("contact", json!({"phone": "2"})),
-        but("contact", Value::Null),
-        but("data", json!({"customer.a": "2"})),
-        but("data", json!({"customer.b": "1"})),
+        full_except("nick", json!("Zoe")),
+        full_except("nick", Value::Null),
+        full_except("text", json!("ho")),
+        full_except("text", Value::Null),
+        full_except("contact", json!({"phone": "2"})),
+        full_except("contact", Value::Null),
+        full_except("data", json!({"customer.a": "2"})),
+        full_except("data", json!({"customer.b": "1"})),
     ];
     for other in &others {
         refused(&with(other).await, 409, "creation_key_reused");
@@ -58,13 +58,16 @@ async fn a_creation_key_has_one_content_in_every_field() {
 }
 
 #[tokio::test]
-async fn staff_and_invited_customers_repeat_themselves_exactly() {
+async fn retries_by_staff_and_invited_customers_must_be_identical() {
     let node = Node::start().await;
     let url = format!("{}/v1/sessions", node.staff());
     let with =
         |body: &Value| ask("POST", &url).bearer(KEY).header("idempotency-key", "case-7").json(body).send();
-    let made = with(&json!({"service": "support", "nick": "Zoë"})).await.good();
-    assert_eq!(with(&json!({"service": "support", "nick": "Zoë"})).await.good()["session"], made["session"]);
+    let created = with(&json!({"service": "support", "nick": "Zoë"})).await.good();
+    assert_eq!(
+        with(&json!({"service": "support", "nick": "Zoë"})).await.good()["session"],
+        created["session"]
+    );
     refused(&with(&json!({"service": "support", "nick": "Zoe"})).await, 409, "creation_key_reused");
     refused(
         &with(&json!({"service": "support", "data": {"system.x": "1"}})).await,
@@ -72,16 +75,18 @@ async fn staff_and_invited_customers_repeat_themselves_exactly() {
         "creation_key_reused",
     );
 
-    let join = format!("{}/v1/sessions/{}/join", node.public(), made["session"].as_str().expect("a session"));
-    let enter =
-        |nick: &str| ask("POST", &join).json(&json!({"invitation": made["invitation"], "nick": nick})).send();
+    let join =
+        format!("{}/v1/sessions/{}/join", node.public(), created["session"].as_str().expect("a session"));
+    let enter = |nick: &str| {
+        ask("POST", &join).json(&json!({"invitation": created["invitation"], "nick": nick})).send()
+    };
     let first = enter("Zed").await.good();
     assert_eq!(enter("Zed").await.good()["party"], first["party"]);
     refused(&enter("Zack").await, 410, "invitation_used");
 }
 
 #[tokio::test]
-async fn strangers_may_create_so_many_and_no_more() {
+async fn anonymous_creations_are_rate_limited() {
     let plan = Plan::new().set("HOLDFAST_CREATE__PER_NODE", "5");
     let node = plan.start().await;
     let url = format!("{}/v1/sessions", node.public());
@@ -89,11 +94,11 @@ async fn strangers_may_create_so_many_and_no_more() {
     for _ in 0..5 {
         ask("POST", &url).json(&body).send().await.good();
     }
-    let answer = ask("POST", &url).json(&body).send().await;
-    let problem = refused(&answer, 429, "too_many_sessions");
-    assert!(answer.retry.is_some_and(|wait| (1..=12).contains(&wait)), "{answer:?}");
+    let response = ask("POST", &url).json(&body).send().await;
+    let problem = refused(&response, 429, "too_many_sessions");
+    assert!(response.retry.is_some_and(|wait| (1..=12).contains(&wait)), "{response:?}");
     assert!(problem["retry_ms"].as_u64().is_some_and(|wait| wait > 0));
-    // Who is known, and what is going on already, is not a stranger's.
+    // The limit does not apply to authenticated clients.
     ask("POST", &format!("{}/v1/sessions", node.staff())).bearer(KEY).json(&body).send().await.good();
     let ann = Agent::sign_in(&node, "ann").await;
     ann.ask("GET", "/v1/agents/me").send().await.good();

@@ -1,5 +1,5 @@
-//! A full disk: sends are refused by name, reads go on, it recovers by itself, and nothing acknowledged is lost. The disk
-//! is a small file system in memory, which only root can mount.
+//! On a full disk, sends fail with `store_full`, reads still work, the node recovers without a restart, and
+//! nothing acknowledged is lost. The disk is a small tmpfs, which only root can mount.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -14,14 +14,14 @@ use crate::support::node::{Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
 
-/// Size of the disk, MiB: the store's own files, the reserve, and some room.
+/// The disk's size in MiB: enough for the store's files, the reserve, and some free space.
 const DISK: u64 = 160;
 
-/// A disk of its own, until it is dropped.
+/// A private tmpfs, which is unmounted on drop.
 struct Disk(PathBuf);
 
 impl Disk {
-    /// Mounts it; `None`, said loudly, when that is not allowed.
+    /// Returns `None`, after printing that the test is skipped, if mounting is not permitted.
     fn mount() -> Option<Self> {
         let at = tempfile::tempdir().expect("a directory").keep();
         let options = format!("size={DISK}m");
@@ -34,7 +34,7 @@ impl Disk {
         None
     }
 
-    /// Takes space until only `left` bytes are free.
+    /// Fills the disk until only `left` bytes are free.
     fn fill(&self, left: u64) {
         let free = free(&self.0);
         let filler = std::fs::File::create(self.0.join("filler")).expect("a file");
@@ -57,7 +57,7 @@ impl Drop for Disk {
 }
 
 fn free(at: &Path) -> u64 {
-    let stat = rustix::fs::statvfs(at).expect("the file system tells");
+    let stat = rustix::fs::statvfs(at).expect("file system statistics");
     stat.f_bavail * stat.f_frsize
 }
 
@@ -72,148 +72,149 @@ async fn node_on(disk: &Disk, more: &str) -> Node {
     plan.start().await
 }
 
-/// What a conversation has had acknowledged, and how much was tried.
+/// A conversation's acknowledged texts, and the number of attempted sends.
 struct Acknowledged(Vec<String>, u32);
 
 impl Acknowledged {
-    /// Sends one more; answers the refusal, if it is one. A text that was refused or is unknown is not sent again.
+    /// Sends a new message, and returns the response if it is an error. Failed messages are not retried.
     async fn send(&mut self, customer: &Customer, text: &str) -> Option<Answer> {
         self.1 += 1;
         let id = format!("m{}", self.1);
         let text = format!("{id} {text}");
-        let answer = customer.send(&id, &text).await;
-        if answer.status == 200 {
+        let response = customer.send(&id, &text).await;
+        if response.status == 200 {
             self.0.push(text);
             return None;
         }
-        Some(answer)
+        Some(response)
     }
 
-    /// The first one again, under its id: the first result again.
+    /// Retries the first message, which must be recognized as a duplicate.
     async fn repeat_first(&self, customer: &Customer) {
         let text = self.0.first().expect("something was acknowledged");
-        let answer = customer.send("m1", text).await.good();
-        assert_eq!(answer["repeated"], true, "{answer}");
+        let response = customer.send("m1", text).await.good();
+        assert_eq!(response["repeated"], true, "{response}");
     }
 
-    /// All of it is there, in order, whatever else is.
-    async fn is_there(&self, customer: &Customer) {
+    /// Asserts that all acknowledged texts are stored in order. Other texts may be stored too.
+    async fn assert_stored(&self, customer: &Customer) {
         let seen = texts(&customer.events().await);
         let kept: Vec<&String> = seen.iter().filter(|text| self.0.contains(text)).collect();
         assert_eq!(kept, self.0.iter().collect::<Vec<_>>());
     }
 }
 
-/// Sends that are under way while the disk fills.
-const UNDER_WAY: usize = 48;
+/// The number of sends that are in flight while the disk fills.
+const IN_FLIGHT: usize = 48;
 
 fn burst(number: usize) -> String {
     format!("burst {number} {}", "y".repeat(30 * 1024))
 }
 
-/// Begins to send more than the disk may take.
+/// Starts more sends than the disk may have space for, without waiting for the responses.
 async fn begin_burst(customer: &Customer) -> Socket {
     let mut page = customer.socket(0).await.expect("a socket");
-    for number in 0..UNDER_WAY {
+    for number in 0..IN_FLIGHT {
         let frame = json!({"op": "send", "id": format!("b{number}"), "text": burst(number)});
         assert!(page.send(&frame).await);
     }
     page
 }
 
-/// What came of them: the texts that were acknowledged.
+/// Reads the burst's responses, and returns the texts that were acknowledged.
 async fn end_burst(page: &mut Socket) -> Vec<String> {
     let mut acknowledged = Vec::new();
-    for _ in 0..UNDER_WAY {
-        let answer = |frame: &Value| ["ack", "refused"].iter().find_map(|kind| frame.get(*kind).cloned());
-        let answer = page.find(answer).await;
-        if answer["seq"].is_u64() {
-            let number = answer["id"].as_str().and_then(|id| id.strip_prefix('b')?.parse().ok());
+    for _ in 0..IN_FLIGHT {
+        let response = |frame: &Value| ["ack", "refused"].iter().find_map(|kind| frame.get(*kind).cloned());
+        let response = page.find(response).await;
+        if response["seq"].is_u64() {
+            let number = response["id"].as_str().and_then(|id| id.strip_prefix('b')?.parse().ok());
             acknowledged.push(burst(number.expect("one of ours")));
         } else {
             assert!(
-                ["store_full", "unknown"].contains(&answer["code"].as_str().unwrap_or_default()),
-                "{answer}"
+                ["store_full", "unknown"].contains(&response["code"].as_str().unwrap_or_default()),
+                "{response}"
             );
         }
     }
     acknowledged
 }
 
-/// Each of these was said once.
-async fn are_there_once(burst: &[String], customer: &Customer) {
+/// Asserts that each text is stored exactly once.
+async fn assert_stored_once(burst: &[String], customer: &Customer) {
     let seen = texts(&customer.events().await);
     for text in burst {
         assert_eq!(seen.iter().filter(|seen| *seen == text).count(), 1, "{}", &text[..9]);
     }
 }
 
-/// Fills the disk until `left` bytes are free, sees what everybody gets, and makes room again.
-async fn full_and_room_again(left: u64) {
+/// Fills the disk until `left` bytes are free, checks the responses, frees the space, and checks the
+/// recovery.
+async fn fill_and_recover(left: u64) {
     let Some(disk) = Disk::mount() else { return };
     let mut node = node_on(&disk, "").await;
     let customer = Customer::create(&node, "support").await;
-    let mut said = Acknowledged(Vec::new(), 0);
+    let mut sent = Acknowledged(Vec::new(), 0);
     for _ in 0..5 {
-        assert!(said.send(&customer, "before").await.is_none());
+        assert!(sent.send(&customer, "before").await.is_none());
     }
-    let mut under_way = begin_burst(&customer).await;
+    let mut in_flight = begin_burst(&customer).await;
     disk.fill(left);
     let mut last = None;
     for _ in 0..2_000 {
-        last = said.send(&customer, &"x".repeat(16 * 1024)).await;
+        last = sent.send(&customer, &"x".repeat(16 * 1024)).await;
         if last.is_some() {
             break;
         }
     }
-    let refusal = last.expect("a full disk refuses");
-    refused(&refusal, 503, "store_full");
-    assert!(refusal.retry.is_some());
-    refused(&said.send(&customer, "again").await.expect("a refusal"), 503, "store_full");
+    let rejection = last.expect("a send fails on a full disk");
+    refused(&rejection, 503, "store_full");
+    assert!(rejection.retry.is_some());
+    refused(&sent.send(&customer, "again").await.expect("a rejection"), 503, "store_full");
     let create = json!({"service": "support"});
     let create = ask("POST", &format!("{}/v1/sessions", node.public())).json(&create).send().await;
     refused(&create, 503, "store_full");
 
-    // What the store holds already is answered all the same: a repeat needs no place.
-    said.repeat_first(&customer).await;
-    said.is_there(&customer).await;
+    // A retry of a stored message still succeeds, because it needs no space.
+    sent.repeat_first(&customer).await;
+    sent.assert_stored(&customer).await;
     let page = customer.ask("GET", "/events?from=0").send().await.good();
-    assert!(page["events"].as_array().is_some_and(|events| events.len() > 5), "reads go on");
+    assert!(page["events"].as_array().is_some_and(|events| events.len() > 5), "reads must still work");
     assert_eq!(ask("GET", &format!("{}/readyz", node.ops())).send().await.status, 200);
     let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
     assert!(left == 0 || metrics.contains("holdfast_store_full 1"), "{metrics}");
 
     disk.empty();
-    until("sends to be taken again", || async {
+    until("sends to be accepted again", || async {
         customer.send("room", "room again").await.json()["seq"].is_u64().then_some(())
     })
     .await;
-    assert!(said.send(&customer, "after").await.is_none());
-    let burst = end_burst(&mut under_way).await;
-    said.is_there(&customer).await;
+    assert!(sent.send(&customer, "after").await.is_none());
+    let burst = end_burst(&mut in_flight).await;
+    sent.assert_stored(&customer).await;
     node.kill();
     node.start_again().await;
-    said.is_there(&customer).await;
-    are_there_once(&burst, &customer).await;
-    assert!(said.send(&customer, "after the kill").await.is_none());
-    said.is_there(&customer).await;
+    sent.assert_stored(&customer).await;
+    assert_stored_once(&burst, &customer).await;
+    assert!(sent.send(&customer, "after the kill").await.is_none());
+    sent.assert_stored(&customer).await;
     let failed = node.log().lines().filter(|line| line.contains("store.access failed")).count();
     println!(
-        "{left} bytes left: {} sends and {} of {UNDER_WAY} under way acknowledged, all there; {failed} writes failed",
-        said.0.len(),
+        "{left} bytes left: {} sends and {} of {IN_FLIGHT} under way acknowledged, all there; {failed} writes failed",
+        sent.0.len(),
         burst.len()
     );
     assert!(node.stop().await.success());
 }
 
 #[tokio::test]
-async fn below_the_reserve_sends_are_refused_and_nothing_is_lost() {
-    full_and_room_again(16 << 20).await;
+async fn below_the_reserve_sends_are_rejected_and_nothing_is_lost() {
+    fill_and_recover(16 << 20).await;
 }
 
 #[tokio::test]
-async fn with_no_byte_left_sends_are_refused_and_nothing_is_lost() {
-    full_and_room_again(0).await;
+async fn with_no_byte_left_sends_are_rejected_and_nothing_is_lost() {
+    fill_and_recover(0).await;
 }
 
 /// A node with `left` bytes free, and the ids of an archived and a parked conversation in its search index.

@@ -1,4 +1,5 @@
-//! What a drill does to a node that is asked to break itself: each harm is real, and ends without the drill.
+//! The faults that a node injects into itself for a drill. Each has a real effect, and ends without the
+//! drill's help.
 
 use std::future::ready;
 
@@ -10,17 +11,17 @@ use crate::support::node::Plan;
 use crate::support::wait::until;
 use crate::support::{Customer, Node};
 
-async fn harm(node: &Node, (drill, harm): (&str, Value), for_ms: u64) -> Answer {
-    let asked = json!({ "drill": drill, "harm": harm, "for_ms": for_ms });
-    node.admin("POST", "/v1/drill").json(&asked).send().await
+async fn harm(node: &Node, drill: &str, harm: Value, for_ms: u64) -> Answer {
+    let body = json!({ "drill": drill, "harm": harm, "for_ms": for_ms });
+    node.admin("POST", "/v1/drill").json(&body).send().await
 }
 
 async fn last(customer: &Customer) -> String {
     texts(&customer.events().await).pop().unwrap_or_default()
 }
 
-/// Whether every thread of the node is held, as the kernel tells it.
-fn is_held(node: &Node) -> bool {
+/// Whether the kernel reports every thread of the node as stopped by a tracer.
+fn is_frozen(node: &Node) -> bool {
     let tasks = std::fs::read_dir(format!("/proc/{}/task", node.addresses().pid)).expect("it runs");
     tasks.flatten().all(|task| {
         let stat = std::fs::read_to_string(task.path().join("stat")).unwrap_or_default();
@@ -29,13 +30,13 @@ fn is_held(node: &Node) -> bool {
 }
 
 #[tokio::test]
-async fn a_node_that_was_frozen_goes_on_by_itself() {
+async fn a_frozen_node_resumes_by_itself() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    harm(&node, ("a", json!("freeze")), 1_500).await.good();
-    until("the node to stand still", || ready(is_held(&node).then_some(()))).await;
+    harm(&node, "a", json!("freeze"), 1_500).await.good();
+    until("the node to freeze", || ready(is_frozen(&node).then_some(()))).await;
     customer.send("m1", "are you there?").await.good();
-    assert!(!is_held(&node));
+    assert!(!is_frozen(&node));
     assert_eq!(last(&customer).await, "are you there?");
 }
 
@@ -44,19 +45,19 @@ async fn a_node_kills_itself_and_has_lost_nothing() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     customer.send("m1", "before").await.good();
-    harm(&node, ("a", json!("kill")), 0).await.good();
+    harm(&node, "a", json!("kill"), 0).await.good();
     assert!(!node.ended().await.success());
     node.start_again().await;
     assert_eq!(last(&customer).await, "before");
-    harm(&node, ("a", json!("stop")), 0).await.good();
+    harm(&node, "a", json!("stop"), 0).await.good();
     assert!(node.ended().await.success());
 }
 
 #[tokio::test]
-async fn a_store_without_room_refuses_until_the_drill_has_healed_it() {
+async fn a_full_store_fault_rejects_sends_until_the_drill_ends() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    harm(&node, ("a", json!("full_store")), 60_000).await.good();
+    harm(&node, "a", json!("full_store"), 60_000).await.good();
     let refused = customer.send("m1", "hello").await;
     assert_eq!((refused.status, refused.code().as_str()), (503, "store_full"));
     node.admin("DELETE", "/v1/drill").send().await.good();
@@ -69,21 +70,21 @@ async fn a_node_is_drilled_by_one_admin_at_a_time_and_within_bounds() {
     let node = Node::start().await;
     let anybody = ask("POST", &format!("{}/v1/drill", node.ops()));
     assert_eq!(anybody.json(&json!({})).send().await.status, 401);
-    let told = async |harm: Answer| (harm.status, harm.code());
+    let outcome = async |harm: Answer| (harm.status, harm.code());
     let hour = json!({ "clock": { "ahead_ms": 3_600_000 } });
-    assert_eq!(told(harm(&node, ("a", hour), 1_000).await).await, (422, "out_of_range".into()));
-    assert_eq!(told(harm(&node, ("a", json!("hold")), 3_600_000).await).await, (422, "out_of_range".into()));
-    assert_eq!(told(harm(&node, ("a", json!("drown")), 1).await).await, (400, "bad_request".into()));
-    assert_eq!(told(harm(&node, ("a", json!("cut_peers")), 1).await).await, (409, "no_cluster".into()));
-    harm(&node, ("a", json!("hold")), 60_000).await.good();
-    assert_eq!(told(harm(&node, ("b", json!("kill")), 0).await).await, (409, "drilled".into()));
-    let standing = node.admin("GET", "/v1/drill").send().await.good();
-    assert_eq!((&standing["allowed"], &standing["drill"]), (&json!(true), &json!("a")));
+    assert_eq!(outcome(harm(&node, "a", hour, 1_000).await).await, (422, "out_of_range".into()));
+    assert_eq!(outcome(harm(&node, "a", json!("hold"), 3_600_000).await).await, (422, "out_of_range".into()));
+    assert_eq!(outcome(harm(&node, "a", json!("drown"), 1).await).await, (400, "bad_request".into()));
+    assert_eq!(outcome(harm(&node, "a", json!("cut_peers"), 1).await).await, (409, "no_cluster".into()));
+    harm(&node, "a", json!("hold"), 60_000).await.good();
+    assert_eq!(outcome(harm(&node, "b", json!("kill"), 0).await).await, (409, "drilled".into()));
+    let status = node.admin("GET", "/v1/drill").send().await.good();
+    assert_eq!((&status["allowed"], &status["drill"]), (&json!(true), &json!("a")));
 }
 
 #[tokio::test]
-async fn a_node_that_is_not_to_be_drilled_is_not() {
+async fn a_node_with_drills_disabled_rejects_them() {
     let node = Plan::new().set("HOLDFAST_NODE__DRILLS", "false").start().await;
-    let refused = harm(&node, ("a", json!("kill")), 0).await;
+    let refused = harm(&node, "a", json!("kill"), 0).await;
     assert_eq!((refused.status, refused.code().as_str()), (403, "no_drills"));
 }

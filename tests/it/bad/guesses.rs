@@ -1,4 +1,4 @@
-//! Passwords that are guessed while people sign in: nobody gets in by it, and nobody else is kept out.
+//! Password guessing is throttled without locking out legitimate users.
 
 use futures_util::future::join_all;
 use serde_json::json;
@@ -8,8 +8,8 @@ use crate::support::http::{Answer, ask};
 use crate::support::node::Plan;
 use crate::support::{Node, wait::until};
 
-/// Tries to sign in through a proxy that says where the request comes from.
-async fn sign_in(node: &Node, (agent, password): (&str, &str), from: &str, device: Option<&str>) -> Answer {
+/// Attempts a sign-in, with `from` as the forwarded client address.
+async fn sign_in(node: &Node, agent: &str, password: &str, from: &str, device: Option<&str>) -> Answer {
     let mut body = json!({"agent": agent, "password": password});
     if let Some(device) = device {
         body["device"] = json!(device);
@@ -18,42 +18,42 @@ async fn sign_in(node: &Node, (agent, password): (&str, &str), from: &str, devic
     ask("POST", &url).header("x-forwarded-for", from).json(&body).send().await
 }
 
-/// A hundred guesses at once; answers how many were looked at.
+/// Makes 100 concurrent guesses, and returns how many were checked instead of throttled.
 async fn guess(node: &Node, from: impl Fn(usize) -> String) -> usize {
     let all = (0..100).map(|n| {
         let from = from(n);
-        async move { sign_in(node, ("ann", &format!("guess {n}")), &from, None).await }
+        async move { sign_in(node, "ann", &format!("guess {n}"), &from, None).await }
     });
-    let answers = join_all(all).await;
-    assert!(answers.iter().all(|answer| matches!(answer.status, 401 | 429)), "{answers:?}");
-    let waits = answers.iter().filter(|answer| answer.status == 429).map(|answer| answer.retry);
-    assert!(waits.into_iter().all(|wait| wait.is_some_and(|wait| (1..=3).contains(&wait))), "{answers:?}");
-    answers.iter().filter(|answer| answer.status == 401).count()
+    let responses = join_all(all).await;
+    assert!(responses.iter().all(|response| matches!(response.status, 401 | 429)), "{responses:?}");
+    let waits = responses.iter().filter(|response| response.status == 429).map(|response| response.retry);
+    assert!(waits.into_iter().all(|wait| wait.is_some_and(|wait| (1..=3).contains(&wait))), "{responses:?}");
+    responses.iter().filter(|response| response.status == 401).count()
 }
 
 #[tokio::test]
-async fn guesses_at_one_account_keep_out_neither_others_nor_its_owner() {
+async fn guesses_at_an_account_lock_out_neither_its_owner_nor_others() {
     let node = Plan::new().set("HOLDFAST_LISTEN__PROXIES", "127.0.0.1").start().await;
     let (office, home) = ("198.51.100.1", "203.0.113.7");
-    sign_in(&node, ("ann", PASSWORD), office, Some("desk")).await.good();
-    let looked = guess(&node, |_| office.to_owned()).await;
-    assert!((10..50).contains(&looked), "{looked}");
-    sign_in(&node, ("ben", PASSWORD), office, None).await.good();
-    sign_in(&node, ("ann", PASSWORD), office, Some("desk")).await.good();
-    sign_in(&node, ("ann", PASSWORD), home, None).await.good();
-    // A new device among the guesses has to wait like them, and gets in.
-    until("a turn", || async {
-        (sign_in(&node, ("ann", PASSWORD), office, None).await.status == 200).then_some(())
+    sign_in(&node, "ann", PASSWORD, office, Some("desk")).await.good();
+    let checked = guess(&node, |_| office.to_owned()).await;
+    assert!((10..50).contains(&checked), "{checked}");
+    sign_in(&node, "ben", PASSWORD, office, None).await.good();
+    sign_in(&node, "ann", PASSWORD, office, Some("desk")).await.good();
+    sign_in(&node, "ann", PASSWORD, home, None).await.good();
+    // A new device at the guesser's address is throttled too, but eventually signs in.
+    until("a successful sign-in", || async {
+        (sign_in(&node, "ann", PASSWORD, office, None).await.status == 200).then_some(())
     })
     .await;
     let audited =
         node.log().lines().filter(|line| line.contains("sign_in") && line.contains("refused")).count();
-    assert!(audited >= 100, "every try is audited: {audited}");
+    assert!(audited >= 100, "every attempt must be audited: {audited}");
 }
 
 #[tokio::test]
-async fn whoever_is_no_proxy_cannot_guess_as_somebody_else_each_time() {
+async fn an_untrusted_forwarded_address_does_not_evade_throttling() {
     let node = Node::start().await;
-    let looked = guess(&node, |n| format!("198.51.100.{n}")).await;
-    assert!((10..50).contains(&looked), "{looked}");
+    let checked = guess(&node, |n| format!("198.51.100.{n}")).await;
+    assert!((10..50).contains(&checked), "{checked}");
 }

@@ -1,4 +1,4 @@
-//! A machine that allows little: few open files, and folders that may only be passed through.
+//! A restrictive host: a low open file limit, and directories that may be traversed but not read.
 
 use std::os::unix::fs::{PermissionsExt as _, chown};
 use std::os::unix::process::CommandExt as _;
@@ -13,7 +13,7 @@ use crate::support::http::ask;
 use crate::support::node::holdfast;
 use crate::support::wait::until;
 
-/// Starts a node on a directory by a command that has everything else, and waits until it is ready.
+/// Runs `command` as a demo node on `data`, and waits until it is ready.
 async fn start(mut command: Command, data: &Path) -> (Node, Addresses) {
     command.args(["serve", "--demo", "--data"]).arg(data);
     let mut node = Node::new(command, data.with_extension("log"));
@@ -38,7 +38,7 @@ async fn the_demo_starts_without_warnings() {
 }
 
 #[tokio::test]
-async fn with_few_files_clients_are_refused_by_name_and_probes_are_answered() {
+async fn with_few_open_files_clients_get_a_clear_error_and_probes_succeed() {
     let folder = tempfile::tempdir().expect("a folder");
     let mut command = Command::new("sh");
     let few = "ulimit -Sn 64 && ulimit -Hn 512 && exec \"$0\" \"$@\"";
@@ -54,17 +54,17 @@ async fn with_few_files_clients_are_refused_by_name_and_probes_are_answered() {
     for probe in ["livez", "readyz"] {
         assert_eq!(ask("GET", &format!("{}/{probe}", node.1.ops)).send().await.status, 200);
     }
-    until("a clear refusal", || async {
+    until("a clear rejection", || async {
         ask("GET", &node.1.public)
             .maybe()
             .await
-            .filter(|answer| answer.status == 503 && answer.code() == "connections")
+            .filter(|response| response.status == 503 && response.code() == "connections")
     })
     .await;
 }
 
 #[tokio::test]
-async fn a_store_begins_below_a_folder_that_may_only_be_passed_through() {
+async fn a_store_is_created_below_an_execute_only_directory() {
     const NOBODY: u32 = 65_534;
     if !rustix::process::geteuid().is_root() {
         eprintln!("\n!!! SKIPPED: needs root, to start a node as somebody else\n");
@@ -74,7 +74,7 @@ async fn a_store_begins_below_a_folder_that_may_only_be_passed_through() {
     std::fs::set_permissions(above.path(), std::fs::Permissions::from_mode(0o711)).expect("set");
     let data = above.path().join("data");
     std::fs::create_dir(&data).expect("made");
-    chown(&data, Some(NOBODY), Some(NOBODY)).expect("given away");
+    chown(&data, Some(NOBODY), Some(NOBODY)).expect("chown");
     let mut command = holdfast();
     command.uid(NOBODY).gid(NOBODY).current_dir("/");
     let node = start(command, &data).await;

@@ -1,4 +1,5 @@
-//! Eyes on the log: whatever people say, own or prove never is in it, at the most talkative level, nor in the metrics.
+//! User content and credentials appear neither in the log, even at the most verbose level, nor in the
+//! metrics.
 
 use serde_json::{Value, json};
 
@@ -8,14 +9,14 @@ use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
-/// In everything that must not be seen.
+/// Part of every value that must not be logged.
 const MARK: &str = "Xyzzyq7";
 
 fn mark(of: &str) -> String {
     format!("{MARK}-{of}")
 }
 
-/// A customer with a mark in all that a customer can give.
+/// Creates a customer with the mark in every field.
 async fn create(node: &Node) -> Customer {
     let body = json!({
         "service": "support", "nick": mark("nick"), "text": mark("first"),
@@ -25,7 +26,7 @@ async fn create(node: &Node) -> Customer {
     Customer::create_with(node, &body).await
 }
 
-/// Everything that a customer does, right and wrong.
+/// Makes every kind of customer request, both valid and invalid.
 async fn customer_acts(customer: &Customer) {
     customer.send(&mark("id"), &mark("text")).await.good();
     let post = |below: &str, body: Value| customer.ask("POST", below).json(&body).send();
@@ -39,7 +40,7 @@ async fn customer_acts(customer: &Customer) {
     }
     post("/data", json!({"set": {"customer.x": mark("set")}})).await.good();
     post("/typing", json!({"on": true, "preview": mark("preview")})).await;
-    // What is refused is content, too.
+    // Rejected input must not be logged either.
     customer.send(&mark("id"), &mark("othertext")).await;
     customer.send("ctl", &format!("{}\u{0}", mark("control"))).await;
     post("/data", json!({"set": {format!("staff.{}", mark("wrongkey")): mark("wrongvalue")}})).await;
@@ -71,13 +72,13 @@ async fn staff_act(ann: &Agent, session: &str) {
         .good();
 }
 
-/// A line of the log in which a secret stands, cut around it.
+/// The first line that contains `secret`.
 fn leak<'a>(log: &'a str, secret: &str) -> Option<&'a str> {
     log.lines().find(|line| line.contains(secret))
 }
 
 #[tokio::test]
-async fn what_people_say_and_prove_is_in_no_log_line_and_no_metric() {
+async fn content_and_credentials_are_in_no_log_line_or_metric() {
     let mut node = Plan::new().set("HOLDFAST_LOG__LEVEL", "trace").start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let wrong = json!({"agent": "ben", "password": mark("password")});
@@ -112,7 +113,7 @@ async fn what_people_say_and_prove_is_in_no_log_line_and_no_metric() {
     let log = node.log();
     assert!(
         log.lines().filter(|line| line.contains("\"level\":\"DEBUG\"")).count() > 20,
-        "the log says much"
+        "the log must be verbose"
     );
     let secrets = [MARK, &customer.token, &ann.token, &invitation, KEY, PASSWORD];
     for secret in secrets {

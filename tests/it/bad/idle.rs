@@ -1,4 +1,5 @@
-//! Connections that say nothing: a node holds as many as it may, refuses the rest by name, and serves others meanwhile.
+//! Idle connections: a node accepts them up to its limit, rejects more with 503, and keeps serving other
+//! clients.
 
 use std::net::SocketAddr;
 use std::time::Instant;
@@ -14,7 +15,7 @@ use crate::support::{Agent, Customer, Node};
 
 const IDLE: usize = 10_000;
 
-/// Raises the number of files that this process and its children may open; `false` when the system forbids it.
+/// Raises the open file limit of this process and its children. Returns `false` if the hard limit is too low.
 fn may_open(files: u64) -> bool {
     use rustix::process::{Resource, getrlimit, setrlimit};
     let mut limit = getrlimit(Resource::Nofile);
@@ -29,7 +30,7 @@ fn address(node: &Node) -> SocketAddr {
     node.public().trim_start_matches("http://").parse().expect("an address")
 }
 
-/// Opens connections that say nothing.
+/// Opens connections that send nothing.
 async fn open(at: SocketAddr, count: usize) -> Vec<TcpStream> {
     let mut all = Vec::with_capacity(count);
     for _ in 0..count {
@@ -38,16 +39,16 @@ async fn open(at: SocketAddr, count: usize) -> Vec<TcpStream> {
     all
 }
 
-/// What a connection past the bound is told.
-async fn told(at: SocketAddr) -> String {
+/// The raw response to a request on a new connection.
+async fn raw_response(at: SocketAddr) -> String {
     let mut stream = TcpStream::connect(at).await.expect("connected");
-    let mut answer = Vec::new();
+    let mut response = Vec::new();
     let _ = stream.write_all(b"GET /chat HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n").await;
-    let _ = stream.read_to_end(&mut answer).await;
-    String::from_utf8_lossy(&answer).into_owned()
+    let _ = stream.read_to_end(&mut response).await;
+    String::from_utf8_lossy(&response).into_owned()
 }
 
-async fn held(node: &Node) -> f64 {
+async fn open_connections(node: &Node) -> f64 {
     let text = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let line = text.lines().find_map(|line| line.strip_prefix("holdfast_connections{listener=\"public\"} "));
     line.and_then(|value| value.parse().ok()).unwrap_or(f64::NAN)
@@ -62,7 +63,7 @@ async fn memory(node: &Node) -> f64 {
 
 #[tokio::test]
 #[expect(clippy::disallowed_methods, reason = "the figures are printed")]
-async fn ten_thousand_silent_connections_keep_nobody_from_talking() {
+async fn ten_thousand_idle_connections_do_not_block_a_conversation() {
     if !may_open(IDLE as u64 + 1_000) {
         eprintln!("SKIPPED: this system does not let a process open {IDLE} files");
         return;
@@ -72,7 +73,10 @@ async fn ten_thousand_silent_connections_keep_nobody_from_talking() {
     let mut desk = ann.ready().await;
     let (before, began) = (memory(&node).await, Instant::now());
     let idle = open(address(&node), IDLE).await;
-    until("all to be held", || async { (held(&node).await >= IDLE as f64).then_some(()) }).await;
+    until("all connections to be accepted", || async {
+        (open_connections(&node).await >= IDLE as f64).then_some(())
+    })
+    .await;
     let (opened, began) = (began.elapsed(), Instant::now());
 
     let customer = Customer::create(&node, "support").await;
@@ -87,25 +91,33 @@ async fn ten_thousand_silent_connections_keep_nobody_from_talking() {
         began.elapsed()
     );
     drop(idle);
-    until("all to be let go", || async { (held(&node).await < 100.0).then_some(()) }).await;
+    until("all connections to be closed", || async { (open_connections(&node).await < 100.0).then_some(()) })
+        .await;
 }
 
 #[tokio::test]
-async fn past_the_bound_a_connection_is_told_so_and_others_go_on() {
+async fn connections_over_the_limit_are_rejected_and_existing_ones_work() {
     let node = Plan::new().set("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "50").start().await;
     let customer = Customer::create(&node, "support").await;
     let mut page = customer.socket(0).await.expect("a socket");
-    until("the first requests to be gone", || async { (held(&node).await <= 1.0).then_some(()) }).await;
+    until("the first requests to be gone", || async { (open_connections(&node).await <= 1.0).then_some(()) })
+        .await;
     let mut idle = open(address(&node), 49).await;
-    until("all to be held", || async { (held(&node).await >= 50.0).then_some(()) }).await;
+    until("all connections to be accepted", || async {
+        (open_connections(&node).await >= 50.0).then_some(())
+    })
+    .await;
     for _ in 0..5 {
-        let answer = told(address(&node)).await;
-        assert!(answer.is_empty() || answer.starts_with("HTTP/1.1 503 "), "{answer}");
+        let response = raw_response(address(&node)).await;
+        assert!(response.is_empty() || response.starts_with("HTTP/1.1 503 "), "{response}");
     }
     assert!(page.send(&json!({"op": "send", "id": "m1", "text": "inside already"})).await);
     page.ack("m1").await;
     assert_eq!(ask("GET", &format!("{}/readyz", node.ops())).send().await.status, 200, "another listener");
     idle.truncate(10);
-    until("room", || async { told(address(&node)).await.starts_with("HTTP/1.1 200 ").then_some(()) }).await;
+    until("a free connection slot", || async {
+        raw_response(address(&node)).await.starts_with("HTTP/1.1 200 ").then_some(())
+    })
+    .await;
     customer.send("m2", "room again").await.good();
 }

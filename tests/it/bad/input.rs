@@ -1,4 +1,4 @@
-//! Bad input: each gets its refusal by name, and nothing is stored.
+//! Bad input is rejected with a specific error code, and nothing is stored.
 
 use serde_json::{Value, json};
 
@@ -6,12 +6,12 @@ use crate::support::http::{Answer, ask};
 use crate::support::node::KEY;
 use crate::support::{Agent, Customer, Node};
 
-/// Fails unless the answer is this refusal; answers its body.
+/// Asserts that the response is a problem with this status and code, and returns its body.
 #[track_caller]
-pub fn refused(answer: &Answer, status: u16, code: &str) -> Value {
-    assert_eq!((answer.status, answer.code().as_str()), (status, code), "{}", answer.text);
-    assert_eq!(answer.kind, "application/problem+json");
-    let problem = answer.json();
+pub fn refused(response: &Answer, status: u16, code: &str) -> Value {
+    assert_eq!((response.status, response.code().as_str()), (status, code), "{}", response.text);
+    assert_eq!(response.kind, "application/problem+json");
+    let problem = response.json();
     assert_eq!(problem["type"], format!("/problems/{code}"));
     assert!(problem["title"].is_string() && problem["detail"].is_string());
     problem
@@ -22,7 +22,7 @@ async fn raw(customer: &Customer, kind: &str, body: impl Into<reqwest::Body>) ->
 }
 
 #[tokio::test]
-async fn bodies_that_are_not_what_they_should_be() {
+async fn invalid_bodies_are_rejected() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let before = customer.events().await;
@@ -78,10 +78,10 @@ async fn repeated_ids_closed_sessions_and_foreign_tokens() {
     );
 
     one.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
-    // Nobody served it, so the interaction may be over at once.
+    // No agent served it, so the session may stop immediately after the close.
     let late = one.send("m2", "late").await;
     assert!(late.status == 410 && ["session_closed", "session_stopped"].contains(&late.code().as_str()));
-    assert_eq!(one.send("m1", "hello").await.good()["repeated"], true, "a repeat after the close");
+    assert_eq!(one.send("m1", "hello").await.good()["repeated"], true, "a retry after the close");
 }
 
 #[tokio::test]
@@ -106,7 +106,7 @@ async fn creation_keys_find_the_first_session() {
 }
 
 #[tokio::test]
-async fn sign_ins_are_counted_and_say_nothing_of_who_exists() {
+async fn failed_sign_ins_do_not_reveal_which_accounts_exist() {
     let node = Node::start().await;
     let url = format!("{}/v1/sign-in", node.staff());
     let try_as = |agent: &str| ask("POST", &url).json(&json!({"agent": agent, "password": "wrong"}));
@@ -118,7 +118,7 @@ async fn sign_ins_are_counted_and_say_nothing_of_who_exists() {
 }
 
 #[tokio::test]
-async fn a_signed_out_token_is_refused() {
+async fn a_signed_out_token_is_rejected() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     ann.ask("GET", "/v1/agents/me").send().await.good();
@@ -127,12 +127,12 @@ async fn a_signed_out_token_is_refused() {
 }
 
 #[tokio::test]
-async fn frames_that_are_not_the_protocol() {
+async fn invalid_frames_are_rejected() {
     let node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let mut page = customer.socket(0).await.expect("a socket");
     let code = |frame: &Value| frame["refused"]["code"].as_str().map(ToOwned::to_owned);
-    for (frame, wanted) in [
+    for (frame, expected) in [
         (json!({"op": "fly"}), "malformed_json"),
         (json!({"op": "send", "id": "a"}), "malformed_field"),
         (json!({"op": "watch", "session": customer.session}), "not_allowed"),
@@ -144,7 +144,7 @@ async fn frames_that_are_not_the_protocol() {
         (json!({"op": "note", "id": "c", "text": "x"}), "not_allowed"),
     ] {
         assert!(page.send(&frame).await);
-        assert_eq!(page.find(code).await, wanted, "{frame}");
+        assert_eq!(page.find(code).await, expected, "{frame}");
     }
     assert!(page.send(&json!({"op": "send", "id": "ok", "text": "still here"})).await);
     page.ack("ok").await;

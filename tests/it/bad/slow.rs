@@ -1,4 +1,5 @@
-//! A reader that does not read: it is cut off with "resume", harms nobody, and loses nothing.
+//! A client that stops reading is disconnected with the "resume" close code. It blocks no other client, and
+//! loses no event.
 
 use serde_json::{Value, json};
 
@@ -7,23 +8,23 @@ use crate::support::node::{Plan, center};
 use crate::support::socket::Next;
 use crate::support::{Customer, Socket};
 
-/// More than a connection's buffers and its mailbox of 1,024 places hold.
+/// More than fit into a connection's buffers and its mailbox of 1,024 entries.
 const MESSAGES: usize = 1_400;
-/// So many of them are large and fill the buffers. The rest are small, because the mailbox must overflow before
-/// the blocked write times out.
+/// This many messages are large, to fill the buffers. The rest are small, because the mailbox must overflow
+/// before the blocked write times out.
 const LARGE: usize = 300;
-/// Sends that the fast side has in flight.
-const AT_ONCE: usize = 48;
+/// The number of sends that the fast client has in flight.
+const IN_FLIGHT: usize = 48;
 
 fn seq(frame: &Value) -> Option<u64> {
     frame["event"]["seq"].as_u64()
 }
 
-/// Says everything over one socket and reads its acknowledgements; answers the last seq.
-async fn say_all(page: &mut Socket, text: &str) -> u64 {
+/// Sends all messages over one socket, reads the acknowledgements, and returns the last seq.
+async fn send_all(page: &mut Socket, text: &str) -> u64 {
     let (mut sent, mut acked, mut last) = (0, 0, 0);
     while acked < MESSAGES {
-        while sent < MESSAGES && sent - acked < AT_ONCE {
+        while sent < MESSAGES && sent - acked < IN_FLIGHT {
             let text = if sent < LARGE { text } else { "x" };
             assert!(page.send(&json!({"op": "send", "id": format!("m{sent}"), "text": text})).await);
             sent += 1;
@@ -42,7 +43,7 @@ async fn a_reader_that_does_not_read_is_cut_off_and_resumes_without_loss() {
     let url = format!("{}/v1/sessions/{}/ws", node.public(), customer.session);
     let mut slow = Socket::open_narrow(&url, &customer.token).await;
     let mut fast = customer.socket(0).await.expect("a socket");
-    let last = say_all(&mut fast, &"x".repeat(4_000)).await;
+    let last = send_all(&mut fast, &"x".repeat(4_000)).await;
 
     let mut seen: Vec<u64> = Vec::new();
     let code = loop {

@@ -1,5 +1,5 @@
-//! The customer leaves, the node is killed, the agent files the interaction and never learns whether that arrived: the
-//! disposition is in the record, once, however often it is repeated and however often the node is killed in between.
+//! A disposition is recorded exactly once, although the node is killed during each request and the agent
+//! retries it.
 
 use serde_json::{Value, json};
 
@@ -13,7 +13,7 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
     let mut dice = Dice::new();
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let (mut kills, mut asked) = (0, 0);
+    let (mut kills, mut requests) = (0, 0);
     for round in 0..rounds {
         let mut desk = ann.ready().await;
         let customer = Customer::create(&node, "support").await;
@@ -21,22 +21,28 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         ann.accept(&mut desk, &session).await;
         customer.send("m1", "Thank you, bye.").await.good();
         customer.ask("POST", "/leave").json(&json!({"id": "l1", "then": "close"})).send().await.good();
-        // Between the customer's leaving and the disposition.
+        // Kill the node after the customer has left and before the disposition.
         node.kill();
         node.start_again().await;
 
         let filed = json!({"id": "d1", "code": "solved"});
-        let first = repeated(&mut node, (&ann, &session, "disposition"), &filed, &mut dice, &mut asked).await;
-        let again = repeated(&mut node, (&ann, &session, "disposition"), &filed, &mut dice, &mut asked).await;
+        let first =
+            send_through_kill(&mut node, &ann, &session, "disposition", &filed, &mut dice, &mut requests)
+                .await;
+        let again =
+            send_through_kill(&mut node, &ann, &session, "disposition", &filed, &mut dice, &mut requests)
+                .await;
         assert_eq!((&first["seq"], &again["repeated"]), (&again["seq"], &json!(true)), "round {round}");
         let other = json!({"id": "d1", "code": "unsolved"});
         let path = format!("/v1/sessions/{session}/disposition");
         assert_eq!(ann.ask("POST", &path).json(&other).send().await.code(), "message_id_reused");
-        // The same in the middle of concluding, after which the interaction is sealed.
+        // Also kill it during the conclusion, after which the conversation is archived.
         let done = json!({"id": "c1", "note": "done"});
-        repeated(&mut node, (&ann, &session, "conclude"), &done, &mut dice, &mut asked).await;
-        sealed(&ann, &session).await;
-        let late = repeated(&mut node, (&ann, &session, "disposition"), &filed, &mut dice, &mut asked).await;
+        send_through_kill(&mut node, &ann, &session, "conclude", &done, &mut dice, &mut requests).await;
+        wait_until_closed(&ann, &session).await;
+        let late =
+            send_through_kill(&mut node, &ann, &session, "disposition", &filed, &mut dice, &mut requests)
+                .await;
         assert_eq!((&first["seq"], &late["repeated"]), (&late["seq"], &json!(true)), "round {round}");
         kills += 5;
 
@@ -52,40 +58,43 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         let head = ann.ask("GET", &format!("/v1/records/{session}")).send().await.good();
         assert_eq!(head["disposition"], "solved", "round {round}");
     }
-    println!("seed {}: {rounds} interactions, {kills} kills, {asked} requests", dice.seed);
+    println!("seed {}: {rounds} interactions, {kills} kills, {requests} requests", dice.seed);
 }
 
-/// Asks under the same id, through a kill at some instant after the request has left, until it is answered.
-async fn repeated(
+/// Sends a request and kills the node at a random moment. Then restarts it, and retries with the same id
+/// until there is a response.
+async fn send_through_kill(
     node: &mut Node,
-    (ann, session, what): (&Agent, &str, &str),
+    ann: &Agent,
+    session: &str,
+    what: &str,
     body: &Value,
     dice: &mut Dice,
-    asked: &mut u32,
+    requests: &mut u32,
 ) -> Value {
     let path = format!("/v1/sessions/{session}/{what}");
     let after = dice.below(12);
-    *asked += 1;
+    *requests += 1;
     let kill = async {
         instant(after).await;
         node.kill();
     };
     let (first, ()) = tokio::join!(ann.ask("POST", &path).json(body).maybe(), kill);
     node.start_again().await;
-    let first = first.filter(|answer| answer.status < 500).map(|answer| answer.good());
-    let answer = until("an answer", || async {
-        let answer = ann.ask("POST", &path).json(body).maybe().await?;
-        (answer.status < 500).then(|| answer.good())
+    let first = first.filter(|response| response.status < 500).map(|response| response.good());
+    let response = until("a response", || async {
+        let response = ann.ask("POST", &path).json(body).maybe().await?;
+        (response.status < 500).then(|| response.good())
     });
-    *asked += 1;
-    let answer = answer.await;
+    *requests += 1;
+    let response = response.await;
     if let Some(first) = first {
-        assert_eq!((&first["seq"], &answer["repeated"]), (&answer["seq"], &json!(true)), "{what}");
+        assert_eq!((&first["seq"], &response["repeated"]), (&response["seq"], &json!(true)), "{what}");
     }
-    answer
+    response
 }
 
-async fn sealed(ann: &Agent, session: &str) {
+async fn wait_until_closed(ann: &Agent, session: &str) {
     let path = format!("/v1/records/{session}");
     until("the record to be closed", || async {
         let head = ann.ask("GET", &path).send().await.good();

@@ -1,5 +1,6 @@
-//! Twenty kills under load: conversations are played through the public API, the node is killed with SIGKILL at random
-//! instants and started again on the same directory and ports, and the checker finds every message as it was typed.
+//! Twenty kills under load. While conversations run through the public API, the node is killed with SIGKILL
+//! at random moments, and restarted on the same directory and ports. The checker must find every message
+//! unchanged.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader};
@@ -17,14 +18,14 @@ use super::super::support::wait::until;
 use super::{Dice, began_millis, instant};
 
 const KILLS: usize = 20;
-/// At so many kills, at least, a send must have been repeated: else the kills did not hit.
+/// At least this many kills must interrupt a send. Otherwise the test proves too little.
 const HITS: usize = 15;
-/// Once sends flow again after a start, the next kill falls into this span, milliseconds.
+/// The next kill comes within this many milliseconds after sends have resumed.
 const SPAN: u64 = 1_000;
-/// Sends that a node has acknowledged when they are said to flow.
+/// Sends count as resumed once the node has acknowledged this many.
 const FLOWING: u64 = 30;
-/// How long is typed; twenty kills take two thirds of it on a machine that does nothing else.
-const TYPED: Duration = Duration::from_secs(45);
+/// The duration of a load run. On an idle machine, twenty kills take two thirds of it.
+const RUN_TIME: Duration = Duration::from_secs(45);
 /// The end of a load run, in which no further kill is prepared, because sends might not flow again.
 const SPARED: Duration = Duration::from_secs(6);
 const SESSIONS: usize = 24;
@@ -32,7 +33,7 @@ const SESSIONS: usize = 24;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn twenty_kills_under_load_lose_nothing() {
     let mut dice = Dice::new();
-    // Two agents who together have room for every customer at once.
+    // Give the two agents enough capacity for all customers.
     let center = center().replace("capacity = 5", "capacity = 100");
     let mut node = Plan::new().center(&center).start().await;
     let mut hits = Vec::new();
@@ -42,7 +43,7 @@ async fn twenty_kills_under_load_lose_nothing() {
         let history = options.history.clone();
         let (report, killed) =
             tokio::join!(load::run(options), kills(&mut node, &mut dice, KILLS - hits.len()));
-        let report = report.expect("the load was played");
+        let report = report.expect("the load run completes");
         report.print();
         assert!(report.verdict.is_ok(), "seed {}: {}", dice.seed, report.verdict);
         hits.extend(self::hits(&history, &killed));
@@ -52,13 +53,14 @@ async fn twenty_kills_under_load_lose_nothing() {
     assert!(hit >= HITS, "only {hit} of {KILLS} kills hit a send: {hits:?}");
 }
 
-/// Kills and starts again, each time at a random instant after sends have begun to flow; answers when, as milliseconds since
-/// 1970.
+/// Repeatedly kills and restarts the node, each time at a random moment after sends have resumed. Returns the
+/// times of the kills in Unix milliseconds.
 async fn kills(node: &mut Node, dice: &mut Dice, most: usize) -> Vec<u64> {
     let (mut killed, began) = (Vec::new(), began_millis());
-    while killed.len() < most && Duration::from_millis(began_millis().saturating_sub(began)) < TYPED - SPARED
+    while killed.len() < most
+        && Duration::from_millis(began_millis().saturating_sub(began)) < RUN_TIME - SPARED
     {
-        flowing(node).await;
+        wait_for_sends(node).await;
         instant(dice.below(SPAN)).await;
         killed.push(began_millis());
         node.kill();
@@ -67,8 +69,8 @@ async fn kills(node: &mut Node, dice: &mut Dice, most: usize) -> Vec<u64> {
     killed
 }
 
-/// Until the clients have found the node and talk.
-async fn flowing(node: &Node) {
+/// Waits until the clients have reconnected and are sending.
+async fn wait_for_sends(node: &Node) {
     until("sends to flow", || async {
         let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
         let count = page.lines().find_map(|line| line.strip_prefix("holdfast_sends_acknowledged_total "));
@@ -96,7 +98,7 @@ pub fn options(node: &Node) -> Options {
         content: Content::Corpus(corpus::read(&sample, usize::MAX).expect("the sample")),
         sessions: SESSIONS,
         conversations: 20_000,
-        duration: Some(TYPED),
+        duration: Some(RUN_TIME),
         ramp: Duration::ZERO,
         patience: Duration::from_secs(60),
         history: node.scratch().join("history.jsonl"),
@@ -105,7 +107,7 @@ pub fn options(node: &Node) -> Options {
     }
 }
 
-/// For each kill, how many sends were under way when it came and were sent again after it.
+/// For each kill, the number of sends that were in flight and were retried afterwards.
 fn hits(history: &Path, killed: &[u64]) -> Vec<usize> {
     let (began, mut before, mut hits) = (began(history), BTreeMap::new(), vec![0; killed.len()]);
     let lines = history::read_file(history, |line| {
@@ -131,7 +133,7 @@ fn hits(history: &Path, killed: &[u64]) -> Vec<usize> {
     hits
 }
 
-/// When the run began, milliseconds since 1970.
+/// The start of the run in Unix milliseconds.
 fn began(history: &Path) -> u64 {
     let file = std::fs::File::open(history).expect("a history");
     let first = BufReader::new(file).lines().next().expect("a line").expect("text");

@@ -1,4 +1,4 @@
-//! A later release was here for a while, and its rows are still there: the conversations in which it wrote go on.
+//! After a rollback, conversations that contain a later release's events continue to work.
 
 use std::sync::Arc;
 
@@ -11,11 +11,11 @@ use holdfast::types::{JournalId, Seq, SessionId};
 use super::super::support::customer::texts;
 use super::super::support::{Customer, Node};
 
-/// An event of kind 254 with a field 99 that everybody may see, as a later release would store it.
+/// A public event of the unknown kind 254 with the unknown field 99, as a later release might store it.
 const EVENT: [u8; 11] = [1, 0xbf, 0x01, 0x18, 254, 0x02, 0x05, 0x18, 99, 0x01, 0xff];
 
 #[tokio::test]
-async fn a_conversation_in_which_a_later_release_wrote_goes_on() {
+async fn a_conversation_with_a_later_releases_event_continues() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     customer.send("m1", "before").await.good();
@@ -23,7 +23,7 @@ async fn a_conversation_in_which_a_later_release_wrote_goes_on() {
     node.kill();
     let id = JournalId::Session(SessionId::parse(&customer.session).expect("an id"));
     let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store opens");
-    // The first start of a node is generation 1, and its workers' epoch the first of that.
+    // A node's first start is generation 1, and its workers have the first epoch of that generation.
     let row = claim::put_event(&id, Epoch::new(1, 1), Seq(last + 1), &Stored::new(Seq(last), 0, &EVENT));
     store.write(Batch { mutations: vec![row] }).await.expect("it is written");
     drop(store);
@@ -31,8 +31,9 @@ async fn a_conversation_in_which_a_later_release_wrote_goes_on() {
     node.start_again().await;
     customer.send("m2", "after").await.good();
     let events = customer.events().await;
-    let later = events.iter().find(|event| event["seq"] == last + 1).expect("it has its place");
+    let later =
+        events.iter().find(|event| event["seq"] == last + 1).expect("the unknown event keeps its seq");
     assert_eq!(later["type"], "later");
-    let said: Vec<String> = texts(&events).iter().map(ToString::to_string).collect();
-    assert!(said.ends_with(&["before".into(), "after".into()]), "{said:?}");
+    let stored: Vec<String> = texts(&events).iter().map(ToString::to_string).collect();
+    assert!(stored.ends_with(&["before".into(), "after".into()]), "{stored:?}");
 }

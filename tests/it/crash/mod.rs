@@ -1,5 +1,5 @@
-//! What no crash may do, shown on the real binary: kills under load, a kill in the middle of the work, a kill when nobody
-//! sends, a journal that cannot be read. Each test prints its figures and, when it fails, the command that repeats it.
+//! Crash tests of the real binary: kills under load, during a request and while idle, and an unreadable
+//! journal. A randomized test that fails prints the command to reproduce it.
 
 mod disposition;
 mod kills;
@@ -12,17 +12,17 @@ mod stop;
 
 use std::time::Duration;
 
-/// The variable that repeats a run.
+/// The environment variable that sets the seed.
 const SEED: &str = "HOLDFAST_TEST_SEED";
 
-/// Small random numbers that a seed reproduces.
+/// A seeded random number generator (splitmix64).
 struct Dice {
     seed: u64,
     state: u64,
 }
 
 impl Dice {
-    /// From the variable, else from the system; the command that repeats the test is printed when the test fails.
+    /// Uses the seed from [`SEED`], or a random one. If the test fails, dropping it prints the seed.
     fn new() -> Self {
         let given = std::env::var(SEED).ok().and_then(|text| text.parse().ok());
         let seed = given.unwrap_or_else(|| u64::from(std::process::id()) ^ began_millis());
@@ -48,15 +48,15 @@ impl Drop for Dice {
     }
 }
 
-/// Milliseconds since 1970.
-#[expect(clippy::disallowed_methods, reason = "the test's clock is the clients' clock")]
+/// The current Unix time in milliseconds.
+#[expect(clippy::disallowed_methods, reason = "the test must use the same clock as the load clients")]
 fn began_millis() -> u64 {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
     u64::try_from(since.expect("after 1970").as_millis()).expect("before the year 500 million")
 }
 
-/// Until a random instant has come: these tests are about instants, not about conditions.
-#[expect(clippy::disallowed_methods, reason = "a kill comes at an instant that nothing announces")]
+/// Sleeps. These tests kill the node at random moments, so there is no condition to wait for.
+#[expect(clippy::disallowed_methods, reason = "a random kill time has no condition to wait for")]
 async fn instant(millis: u64) {
     tokio::time::sleep(Duration::from_millis(millis)).await;
 }

@@ -1,5 +1,5 @@
-//! Nobody sends, the node is killed and started again, and everything still happens at its time (promise P6): an offer
-//! expires, the customer next in line is offered, an idle alert fires.
+//! Timers fire on time after a kill, even if no client sends anything (promise P6): an offer expires, the
+//! next customer is offered, and an idle alert fires.
 
 use serde_json::{Value, json};
 
@@ -9,11 +9,11 @@ use super::super::support::wait::until;
 use super::super::support::{Agent, Customer, Node};
 use super::began_millis;
 
-/// How late a deadline may be, milliseconds.
-const LATE: i64 = 1_000;
+/// The permitted delay of a timer, in milliseconds.
+const MAX_DELAY_MS: i64 = 1_000;
 
-/// Beside the center of all tests: a queue whose offers are short, and a service that soon asks whether anybody is there.
-fn short() -> String {
+/// The test configuration, plus a queue with a short offer timeout and a service with a short idle timer.
+fn center_with_short_timers() -> String {
     let all = center();
     let hash = all.lines().find(|line| line.starts_with("password_hash")).expect("a password");
     let agent = |name: &str, queue: &str| {
@@ -32,8 +32,8 @@ fn short() -> String {
 }
 
 #[tokio::test]
-async fn everything_happens_at_its_time_though_nobody_sends() {
-    let mut node = Plan::new().center(&short()).start().await;
+async fn timers_fire_on_time_after_a_kill_without_traffic() {
+    let mut node = Plan::new().center(&center_with_short_timers()).start().await;
     let (kim, lee) = (Agent::sign_in(&node, "kim").await, Agent::sign_in(&node, "lee").await);
     let mut quiet_desk = lee.ready().await;
     let quiet = Customer::create(&node, "quiet").await;
@@ -49,7 +49,7 @@ async fn everything_happens_at_its_time_though_nobody_sends() {
     node.start_again().await;
     let back = began_millis() - began;
 
-    // Only the metrics are asked, so that no request of this test can wake anything.
+    // Poll only the metrics, because any other request could load a session and hide a lost timer.
     until("three timers", || async {
         let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
         let fired = page.lines().find_map(|line| line.strip_prefix("holdfast_timers_fired_total "));
@@ -70,11 +70,11 @@ async fn everything_happens_at_its_time_though_nobody_sends() {
         "back after {back} ms; late: the offer's end {expiry} ms, the next offer {turn} ms, the idle alert {idle} ms"
     );
     for (what, late) in [("the offer's end", expiry), ("the next offer", turn), ("the idle alert", idle)] {
-        assert!((0..=LATE).contains(&late), "{what} was {late} ms late");
+        assert!((0..=MAX_DELAY_MS).contains(&late), "{what} was {late} ms late");
     }
 }
 
-/// The first such event of a session, as a supervisor reads it.
+/// Waits for the session's first event that matches `wanted`, as staff see it.
 async fn event(node: &Node, session: &str, wanted: impl Fn(&Value) -> bool) -> Value {
     let url = format!("{}/v1/sessions/{session}/transcript", node.staff());
     until("an event", || async {

@@ -1,5 +1,5 @@
-//! A journal that this release cannot replay harms no other session: the others go on, and this one is quarantined. Its
-//! published events can still be read, its sends are answered `503 quarantined`, and the metric says that it is there.
+//! A journal that cannot be replayed is quarantined without affecting other sessions. Its published events
+//! stay readable, its sends get `503 quarantined`, and a metric counts it.
 
 use std::sync::Arc;
 
@@ -15,35 +15,36 @@ use super::super::support::http::ask;
 use super::super::support::wait::until;
 use super::super::support::{Customer, Node};
 
-/// What is wrong with the row behind the last event.
+/// The kind of corruption that is written after the last event.
 #[derive(Clone, Copy, Debug)]
 enum Poison {
-    /// A row as it should be around an event that nobody can read.
+    /// A well-formed row with an undecodable event.
     Event,
-    /// A row that is none.
+    /// A malformed row.
     Row,
-    /// An owner's cut that is none.
+    /// A malformed epoch start row.
     Cut,
 }
 
 #[tokio::test]
-async fn an_event_that_cannot_be_replayed_harms_no_other_session() {
-    harms_nobody(Poison::Event, 0).await;
+async fn an_undecodable_event_affects_no_other_session() {
+    check_isolation(Poison::Event, 0).await;
 }
 
 #[tokio::test]
-async fn a_damaged_row_harms_no_other_session() {
-    harms_nobody(Poison::Row, 1).await;
+async fn a_damaged_row_affects_no_other_session() {
+    check_isolation(Poison::Row, 1).await;
 }
 
 #[tokio::test]
-async fn a_damaged_cut_harms_no_other_session() {
-    harms_nobody(Poison::Cut, 1).await;
+async fn a_damaged_epoch_start_affects_no_other_session() {
+    check_isolation(Poison::Cut, 1).await;
 }
 
-/// All but so many of the last events of the poisoned session must be readable afterwards: of a journal that was not read
-/// whole, only what a later row calls final.
-async fn harms_nobody(poison: Poison, unsure: usize) {
+/// Corrupts one session, and checks the node over three restarts. Up to `unsure` of the last events may be
+/// unreadable: if a journal cannot be read completely, only the events that a later row marks as final are
+/// served.
+async fn check_isolation(poison: Poison, unsure: usize) {
     let mut node = Node::start().await;
     let mut others = Vec::new();
     for _ in 0..8 {
@@ -56,9 +57,9 @@ async fn harms_nobody(poison: Poison, unsure: usize) {
     let published = victim.events().await;
     let last = published.last().and_then(|event| event["seq"].as_u64()).expect("a seq");
     node.kill();
-    put(&node, &victim.session, (poison, last)).await;
+    put(&node, &victim.session, poison, last).await;
 
-    // Whoever starts on it meets it again: it takes no node down, however often one starts.
+    // Every restart reads the corrupt journal again, and must survive it.
     for round in 0..3 {
         node.start_again().await;
         for customer in &others {
@@ -86,17 +87,17 @@ async fn harms_nobody(poison: Poison, unsure: usize) {
         let seen = seen.await;
         assert_eq!(seen, published[..seen.len()]);
         if round == 1 {
-            assert!(node.stop().await.success(), "a gentle stop does not wait for it");
+            assert!(node.stop().await.success(), "a graceful stop must not wait for the quarantined session");
         } else {
             node.kill();
         }
     }
 }
 
-/// Writes the poison behind event `last` into the store of a node that does not run.
-async fn put(node: &Node, session: &str, (poison, last): (Poison, u64)) {
+/// Writes the corrupt row after event `last`, while the node is stopped.
+async fn put(node: &Node, session: &str, poison: Poison, last: u64) {
     let id = JournalId::Session(SessionId::parse(session).expect("an id"));
-    // The first start of a node is generation 1, and its workers' epoch the first of that.
+    // A node's first start is generation 1, and its workers have the first epoch of that generation.
     let (epoch, next) = (Epoch::new(1, 1), Seq(last + 1));
     let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store opens");
     let unreadable = Stored::new(Seq(last), 0, b"\x01 no event of any release");

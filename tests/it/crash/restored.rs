@@ -1,5 +1,5 @@
-//! A backup that is older than what clients have seen: they are told so for certain, read again from the beginning, and the
-//! conversation goes on.
+//! After a restore from a backup that is older than what clients have seen, they get the error `rewound`,
+//! read again from the beginning, and continue.
 
 use std::path::Path;
 
@@ -9,7 +9,7 @@ use super::super::support::customer::texts;
 use super::super::support::{Customer, Node};
 
 #[tokio::test]
-async fn a_conversation_goes_on_after_an_older_backup_is_restored() {
+async fn a_conversation_continues_after_an_older_backup_is_restored() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     customer.send("m1", "before the backup").await.good();
@@ -18,7 +18,7 @@ async fn a_conversation_goes_on_after_an_older_backup_is_restored() {
     copy(&data, &backup);
     node.start_again().await;
     let lost = customer.send("m2", "after the backup").await.good()["seq"].as_u64().expect("a seq");
-    let unborn = Customer::create(&node, "support").await;
+    let created_after_backup = Customer::create(&node, "support").await;
     assert!(node.stop().await.success());
     std::fs::remove_dir_all(&data).expect("removed");
     copy(&backup, &data);
@@ -26,27 +26,27 @@ async fn a_conversation_goes_on_after_an_older_backup_is_restored() {
 
     let refused = customer.ask("GET", &format!("/events?from={lost}")).send().await;
     assert_eq!((refused.status, refused.code().as_str()), (409, "rewound"), "{}", refused.text);
-    let mut socket = customer.socket(lost).await.expect("it is let in");
+    let mut socket = customer.socket(lost).await.expect("a socket");
     let code = socket.find(|frame| frame["refused"]["code"].as_str().map(ToOwned::to_owned)).await;
     assert_eq!((code.as_str(), socket.end().await), ("rewound", 4000));
     let next = |after: u64| json!({"id": "m3", "text": "after the restore", "after": after});
     let refused = customer.ask("POST", "/messages").json(&next(lost)).send().await;
     assert_eq!((refused.status, refused.code().as_str()), (409, "rewound"), "{}", refused.text);
-    let refused = unborn.ask("GET", "/events?from=1").send().await;
+    let refused = created_after_backup.ask("GET", "/events?from=1").send().await;
     assert_eq!((refused.status, refused.code().as_str()), (404, "no_session"), "{}", refused.text);
 
-    // As the refusal advises: from the beginning.
-    let mut socket = customer.socket(0).await.expect("it is let in");
+    // Read from the beginning, as the error advises.
+    let mut socket = customer.socket(0).await.expect("a socket");
     socket.message("before the backup").await;
     assert_eq!(customer.ask("POST", "/messages").json(&next(0)).send().await.good()["repeated"], false);
     socket.message("after the restore").await;
     assert_eq!(customer.send("m1", "before the backup").await.good()["repeated"], true);
-    let said = texts(&customer.events().await);
-    let ours = said.iter().filter(|text| text.contains("the backup") || text.contains("the restore"));
+    let stored = texts(&customer.events().await);
+    let ours = stored.iter().filter(|text| text.contains("the backup") || text.contains("the restore"));
     assert_eq!(ours.collect::<Vec<_>>(), ["before the backup", "after the restore"]);
 }
 
-/// Copies a directory and what is below it.
+/// Copies a directory recursively.
 fn copy(from: &Path, to: &Path) {
     std::fs::create_dir_all(to).expect("made");
     for entry in std::fs::read_dir(from).expect("a directory") {

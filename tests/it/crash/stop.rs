@@ -1,4 +1,4 @@
-//! A node stops within its deadline, gently, and says by its exit code how it went.
+//! A node shuts down gracefully within its deadline, and reports the outcome in its exit code.
 
 use axum::body::Body;
 use axum::extract::Request;
@@ -18,7 +18,7 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
 #[tokio::test]
-async fn a_stop_is_gentle_and_nothing_is_lost() {
+async fn a_stop_is_graceful_and_loses_nothing() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     customer.send("m1", "before the stop").await.good();
@@ -26,11 +26,11 @@ async fn a_stop_is_gentle_and_nothing_is_lost() {
     socket.message("before the stop").await;
 
     node.signal(Signal::TERM);
-    let told = socket.find(|frame| frame.get("resume").cloned()).await;
-    assert!(told["within_ms"].as_u64().is_some_and(|within| within > 0), "{told}");
+    let resume = socket.find(|frame| frame.get("resume").cloned()).await;
+    assert!(resume["within_ms"].as_u64().is_some_and(|within| within > 0), "{resume}");
     assert!(socket.send(&json!({"op": "send", "id": "m2", "text": "on its way"})).await);
     socket.ack("m2").await;
-    assert_eq!(socket.end().await, 4000, "who stays is told to come back");
+    assert_eq!(socket.end().await, 4000, "a remaining client must be told to resume");
     assert_eq!(node.ended().await.code(), Some(0));
     assert!(!node.data().join("addresses.json").exists());
 
@@ -51,24 +51,24 @@ async fn sockets_and_polls_that_wait_do_not_hold_up_the_stop() {
         node.stop().await.code()
     };
     let (_, code) = tokio::join!(poll, stop);
-    assert_eq!(code, Some(0), "and not 75, the deadline's");
+    assert_eq!(code, Some(0), "75 would mean that the deadline was exceeded");
 }
 
 #[tokio::test]
-async fn who_has_no_socket_is_told_while_the_door_is_open() {
+async fn streams_and_polls_get_resume_before_the_listener_closes() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let events = customer.ask("GET", "/events?from=0").header("accept", "text/event-stream");
     let mut stream = events.open().await;
-    let mut heard = String::from_utf8_lossy(&stream.part().await).into_owned();
+    let mut received = String::from_utf8_lossy(&stream.part().await).into_owned();
     let last = customer.events().await.last().and_then(|event| event["seq"].as_u64()).expect("a seq");
     let poll = customer.ask("GET", &format!("/events?from={last}&wait=60")).send();
     let stop = async {
         node.signal(Signal::TERM);
-        while !heard.contains("event: resume") {
-            heard.push_str(&String::from_utf8_lossy(&stream.part().await));
+        while !received.contains("event: resume") {
+            received.push_str(&String::from_utf8_lossy(&stream.part().await));
         }
-        let answer = Kept::open(&node.public()).await.ask("/openapi.json").await;
+        let answer = KeepAlive::open(&node.public()).await.head("/openapi.json").await;
         assert!(answer.starts_with("http/1.1 200") && !answer.contains("connection: close"), "{answer}");
         drop(stream);
     };
@@ -78,16 +78,16 @@ async fn who_has_no_socket_is_told_while_the_door_is_open() {
 }
 
 #[tokio::test]
-async fn a_kept_connection_is_answered_and_told_to_end() {
+async fn a_keep_alive_connection_gets_its_response_with_connection_close() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    // A socket that stays keeps the node from ending at once.
+    // An open socket delays the shutdown.
     let mut socket = customer.socket(0).await.expect("a socket");
-    let mut kept = Kept::open(&node.public()).await;
-    assert!(!kept.ask("/openapi.json").await.contains("connection: close"));
+    let mut connection = KeepAlive::open(&node.public()).await;
+    assert!(!connection.head("/openapi.json").await.contains("connection: close"));
     node.signal(Signal::TERM);
     socket.find(|frame| frame.get("resume").cloned()).await;
-    let answer = kept.ask("/openapi.json").await;
+    let answer = connection.head("/openapi.json").await;
     assert!(answer.starts_with("http/1.1 200") && answer.contains("connection: close"), "{answer}");
     assert_eq!(node.ended().await.code(), Some(0));
 }
@@ -116,28 +116,28 @@ async fn a_shutdown_waits_for_a_socket_whose_task_has_not_started() {
     assert_eq!(api.streams.sockets.count(), 0, "a failed upgrade is no longer counted");
 }
 
-/// A connection that is kept over several requests.
-struct Kept(TcpStream);
+/// An HTTP keep-alive connection.
+struct KeepAlive(TcpStream);
 
-impl Kept {
+impl KeepAlive {
     async fn open(base: &str) -> Self {
         Self(TcpStream::connect(base.trim_start_matches("http://")).await.expect("a connection"))
     }
 
-    /// The head of the answer, in lower case.
-    async fn ask(&mut self, path: &str) -> String {
+    /// Sends a HEAD request, and returns the response head in lower case.
+    async fn head(&mut self, path: &str) -> String {
         let request = format!("HEAD {path} HTTP/1.1\r\nHost: node\r\n\r\n");
-        self.0.write_all(request.as_bytes()).await.expect("it is taken");
+        self.0.write_all(request.as_bytes()).await.expect("the request is written");
         let mut head = Vec::new();
         while !head.ends_with(b"\r\n\r\n") {
-            head.push(self.0.read_u8().await.expect("an answer"));
+            head.push(self.0.read_u8().await.expect("a response"));
         }
         String::from_utf8_lossy(&head).to_lowercase()
     }
 }
 
 #[tokio::test]
-async fn probes_say_that_it_drains_before_the_listeners_close() {
+async fn probes_report_draining_before_the_listeners_close() {
     let mut node = Plan::new().set("HOLDFAST_STOP__NOTICE", "20s").start().await;
     assert_eq!(ask("GET", &format!("{}/readyz", node.ops())).send().await.status, 200);
     node.signal(Signal::TERM);
@@ -150,13 +150,13 @@ async fn probes_say_that_it_drains_before_the_listeners_close() {
     // During the notice everything still works.
     Customer::create(&node, "support").await.send("m1", "still served").await.good();
     assert_eq!(ask("GET", &format!("{}/livez", node.ops())).send().await.status, 200);
-    // A second signal means now, and what was acknowledged is safe.
+    // A second signal stops the node immediately.
     node.signal(Signal::INT);
     assert_eq!(node.ended().await.code(), Some(130));
 }
 
 #[tokio::test]
-async fn an_address_that_is_taken_is_named() {
+async fn the_error_names_an_address_that_is_in_use() {
     let node = Node::start().await;
     let directory = tempfile::tempdir().expect("a directory");
     let mut command = holdfast();
@@ -164,9 +164,9 @@ async fn an_address_that_is_taken_is_named() {
     command.args(["serve", "--data", "data", "--public", &public, "--staff", "127.0.0.1:0"]);
     command.args(["--ops", "127.0.0.1:0", "--peer", "127.0.0.1:0"]).current_dir(directory.path());
     let output = run(command).await;
-    let said = String::from_utf8_lossy(&output.stderr).into_owned();
-    assert_eq!(output.status.code(), Some(2), "{said}");
-    assert!(said.contains(&format!("listen.public.address: cannot listen on {public}")), "{said}");
+    let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!(output.status.code(), Some(2), "{stderr}");
+    assert!(stderr.contains(&format!("listen.public.address: cannot listen on {public}")), "{stderr}");
 }
 
 #[tokio::test]
@@ -181,15 +181,15 @@ async fn no_other_test_can_take_the_ports_of_a_stopped_node() {
 }
 
 #[tokio::test]
-async fn a_directory_that_is_in_use_is_left_alone() {
+async fn a_data_directory_that_is_in_use_is_not_modified() {
     let node = Node::start().await;
     let mut command = holdfast();
     command.args(["serve", "--public", "127.0.0.1:0", "--staff", "127.0.0.1:0", "--ops", "127.0.0.1:0"]);
     command.args(["--peer", "127.0.0.1:0", "--data"]).arg(node.data()).current_dir(node.scratch());
     let output = run(command).await;
-    let said = String::from_utf8_lossy(&output.stderr).into_owned();
-    assert_eq!(output.status.code(), Some(1), "{said}");
-    assert!(said.contains("in use by process"), "{said}");
+    let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!(output.status.code(), Some(1), "{stderr}");
+    assert!(stderr.contains("in use by process"), "{stderr}");
     assert!(node.data().join("addresses.json").exists(), "the running node's addresses stay");
     Customer::create(&node, "support").await;
 }

@@ -1,5 +1,5 @@
-//! Files through the front door: photos go both ways, what may not be sent is refused before it is here, what is only for colleagues stays with
-//! them, and a kill in the middle loses nothing and shows nothing twice.
+//! File transfer, end to end: uploads in both directions, limits, files that only staff may see, and a kill
+//! during an upload.
 
 mod backends;
 mod types;
@@ -14,14 +14,14 @@ use super::support::http::ask;
 use super::support::node::Plan;
 use super::support::{Agent, Customer, Node, Socket};
 
-/// What a photo begins with, and as many bytes as are wanted.
+/// A file of `bytes` bytes with a PNG signature.
 fn photo(bytes: usize) -> Vec<u8> {
     let mut photo = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR".to_vec();
     photo.extend((photo.len()..bytes).map(|at| (at * 31 % 253) as u8));
     photo
 }
 
-/// The copies in a node's directory.
+/// All files below a directory.
 pub fn copies(folder: &Path) -> Vec<PathBuf> {
     let Ok(entries) = std::fs::read_dir(folder) else { return Vec::new() };
     let paths = entries.map(|entry| entry.expect("readable").path());
@@ -40,7 +40,7 @@ async fn served(node: &Node) -> (Customer, Agent, Socket) {
     (customer, ann, desk)
 }
 
-async fn the_whole_way(node: &Node) {
+async fn exchange_files(node: &Node) {
     let (customer, ann, mut desk) = served(node).await;
     let sent = photo(2_500_000);
     let upload = || customer.ask("POST", "/files?id=p1&name=the+lid.png").text_body(sent.clone());
@@ -59,22 +59,22 @@ async fn the_whole_way(node: &Node) {
     assert_eq!(headers["x-content-type-options"], "nosniff");
     let part = ask("GET", &url).header("range", "bytes=1048570-1048590").raw().await;
     assert!(part.0 == 206 && part.2 == sent[1_048_570..=1_048_590]);
-    // The same link is good on the other listener, and a changed one nowhere.
+    // The link also works on the other listener, but not after it has been altered.
     assert_eq!(ask("GET", &url.replace(&node.staff(), &node.public())).raw().await.0, 200);
     assert_eq!(ask("GET", &format!("{url}x")).send().await.code(), "link_over");
 
     let repeated = upload().send().await.good();
     assert_eq!((&repeated["seq"], &repeated["repeated"]), (&first["seq"], &json!(true)));
-    assert_eq!(files(&customer.events().await).len(), 1, "a repeat adds nothing");
+    assert_eq!(files(&customer.events().await).len(), 1, "a retry must not add a file");
 
-    // The other way, and for colleagues alone.
+    // Uploads by the agent, one of them only for staff.
     let to = |query: &str| format!("/v1/sessions/{}/files?{query}", customer.session);
     ann.ask("POST", &to("name=form.txt")).text("Please sign here.").send().await.good();
     let hidden =
         ann.ask("POST", &to("name=notes.txt&audience=staff")).text("Check them.").send().await.good();
     let events = customer.events().await;
     let names: Vec<_> = files(&events).iter().map(|event| event["name"].clone()).collect();
-    assert_eq!(names, ["the lid.png", "form.txt"], "what is for colleagues stays with them");
+    assert_eq!(names, ["the lid.png", "form.txt"], "the customer must not see the staff's file");
     let link = customer.ask("GET", &format!("/files/{}", hidden["seq"])).send().await;
     assert_eq!(link.code(), "no_file", "{}", link.text);
     let stranger = Customer::create(node, "support").await;
@@ -88,20 +88,24 @@ async fn the_whole_way(node: &Node) {
 }
 
 #[tokio::test]
-async fn a_photo_and_a_form_go_their_ways() {
+async fn files_are_exchanged_in_both_directions() {
     let node = Node::start().await;
-    the_whole_way(&node).await;
-    assert_eq!(copies(&node.data().join("files")).len(), 2, "neither repeated nor deleted bytes are left");
+    exchange_files(&node).await;
+    assert_eq!(
+        copies(&node.data().join("files")).len(),
+        2,
+        "duplicate and deleted uploads must leave no file"
+    );
 }
 
 #[tokio::test]
-async fn files_lie_in_the_store_itself_where_there_is_nothing_else() {
+async fn files_can_be_kept_in_the_store() {
     let node = Plan::new().set("HOLDFAST_FILES__URL", "store").start().await;
-    the_whole_way(&node).await;
+    exchange_files(&node).await;
 }
 
 #[tokio::test]
-async fn what_may_not_be_sent_is_refused_with_the_reason() {
+async fn a_forbidden_upload_is_rejected_with_the_reason() {
     let files = "files = { count = 2, largest = \"1MiB\", types = [\"image/*\"] }\n";
     let center = super::support::node::center();
     let center = center.replacen("[service.support]\n", &format!("[service.support]\n{files}"), 1);
@@ -113,24 +117,24 @@ async fn what_may_not_be_sent_is_refused_with_the_reason() {
     let limits = customer.ask("GET", "/files").send().await.good();
     assert_eq!((&limits["allowed"], &limits["largest"]), (&json!(true), &json!(1 << 20)));
 
-    // Two gigabytes are announced, and none of them is sent.
+    // Announce 2 GiB without sending a body.
     let address = node.public().replace("http://", "");
-    let mut line = TcpStream::connect(&address).await.expect("connected");
+    let mut connection = TcpStream::connect(&address).await.expect("connected");
     let head = format!(
         "POST /v1/sessions/{}/files?name=film.mp4 HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {}\r\ncontent-length: 2147483648\r\n\r\n",
         customer.session, customer.token
     );
-    line.write_all(head.as_bytes()).await.expect("sent");
-    let mut answer = vec![0; 4096];
-    let read = line.read(&mut answer).await.expect("answered");
-    let answer = String::from_utf8_lossy(&answer[..read]);
-    assert!(answer.starts_with("HTTP/1.1 413") && answer.contains("file_too_large"), "{answer}");
+    connection.write_all(head.as_bytes()).await.expect("sent");
+    let mut response = vec![0; 4096];
+    let read = connection.read(&mut response).await.expect("answered");
+    let response = String::from_utf8_lossy(&response[..read]);
+    assert!(response.starts_with("HTTP/1.1 413") && response.contains("file_too_large"), "{response}");
 
     assert_eq!(send("a.png", b"MZ\x90\0\x03\0\0\0 a program".to_vec()).send().await.code(), "file_type");
     assert_eq!(send("a.png", Vec::new()).send().await.code(), "malformed_field");
     let named = json!({"kind": "file", "file": "crm:1", "name": "a", "bytes": 1, "mime": "text/plain"});
     let named = customer.ask("POST", "/notices").json(&named).send().await;
-    assert_eq!(named.code(), "not_allowed", "only programs are believed where it is said what may be sent");
+    assert_eq!(named.code(), "not_allowed", "with file limits, only integrations may send file notices");
     send("/storage/camera/1.png", photo(500)).send().await.good();
     assert_eq!(self::files(&customer.events().await)[0]["name"], "1.png");
     for name in ["../../a.png", "..%5C..%5Ca.png", "/../a.png", "a/%2e%2e/b.png", ".."] {
@@ -141,26 +145,26 @@ async fn what_may_not_be_sent_is_refused_with_the_reason() {
     assert_eq!(stored.code(), "link_over");
     let last = |bytes| send("bill+3/2026...png&id=last", photo(bytes)).send();
     assert_eq!(last(500).await.good()["repeated"], false);
-    assert_eq!(last(500).await.good()["repeated"], true, "its answer may have been lost");
+    assert_eq!(last(500).await.good()["repeated"], true, "a retry must succeed at the limit");
     assert_eq!(last(600).await.code(), "message_id_reused");
     let third = send("3.png", photo(500)).send().await;
     assert_eq!((third.code().as_str(), &third.json()["limit"]), ("too_many_files", &json!(2)));
-    assert_eq!(copies(&node.data().join("files")).len(), 2, "nothing is left of what was refused");
+    assert_eq!(copies(&node.data().join("files")).len(), 2, "rejected uploads must leave no file");
 }
 
 #[tokio::test]
-async fn a_kill_in_the_middle_of_an_upload_shows_nothing_and_the_next_try_does() {
+async fn an_upload_interrupted_by_a_kill_is_invisible_and_can_be_retried() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     let address = node.public().replace("http://", "");
-    let mut line = TcpStream::connect(&address).await.expect("connected");
+    let mut connection = TcpStream::connect(&address).await.expect("connected");
     let head = format!(
         "POST /v1/sessions/{}/files?id=p1&name=a.png HTTP/1.1\r\nhost: {address}\r\nauthorization: Bearer {}\r\ncontent-length: 4000000\r\n\r\n",
         customer.session, customer.token
     );
     let sent = photo(4_000_000);
-    line.write_all(head.as_bytes()).await.expect("sent");
-    line.write_all(&sent[..3_000_000]).await.expect("sent");
+    connection.write_all(head.as_bytes()).await.expect("sent");
+    connection.write_all(&sent[..3_000_000]).await.expect("sent");
     let folder = node.data().join("files");
     let begun = || std::future::ready((!copies(&folder).is_empty()).then_some(()));
     super::support::wait::until("the first bytes to be written", begun).await;

@@ -1,4 +1,4 @@
-//! A Genesys that goes on beside: what is not ours reaches it as it came.
+//! Running beside an existing Genesys server: requests that Holdfast does not handle are forwarded unchanged.
 
 use std::sync::{Arc, Mutex};
 
@@ -11,7 +11,7 @@ use super::{check, post};
 
 type Seen = Arc<Mutex<Vec<(String, Bytes, HeaderMap)>>>;
 
-/// A small server that stands for the old one: it answers always the same, and remembers what it was asked.
+/// A mock of the Genesys server, which records its requests and always gives the same response.
 async fn old_server() -> (String, Seen) {
     let seen = Seen::default();
     let kept = Arc::clone(&seen);
@@ -22,13 +22,13 @@ async fn old_server() -> (String, Seen) {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let address = listener.local_addr().expect("an address");
     let server = axum::Router::new().fallback(answer);
-    #[expect(clippy::disallowed_methods, reason = "a server of the test's own")]
+    #[expect(clippy::disallowed_methods, reason = "the mock server ends with the test's runtime")]
     tokio::spawn(async move { axum::serve(listener, server).await });
     (format!("http://{address}/old"), seen)
 }
 
 #[tokio::test]
-async fn what_is_not_ours_goes_on_unchanged() {
+async fn foreign_requests_are_forwarded_unchanged() {
     let (old, seen) = old_server().await;
     let table = |share: u32| {
         format!("{}\n[gms]\n[service.support.gms]\nupstream = \"{old}\"\nshare = {share}\n", center())
@@ -37,9 +37,9 @@ async fn what_is_not_ours_goes_on_unchanged() {
     let base = format!("{}/genesys", node.public());
     let ours = post(&format!("{base}/2/chat/support"), &[("nickname", "Ada")]).await.good();
     check(&ours);
-    assert!(seen.lock().expect("no panic").is_empty(), "all begin here");
+    assert!(seen.lock().expect("no panic").is_empty(), "with a share of 100, Holdfast starts every chat");
 
-    // Its bytes are in no order of ours, and its key is no key of ours.
+    // The key was not issued by Holdfast, and the body would change if it were parsed and encoded again.
     let body = "secureKey=4ee1aaaa1c343c8e&message=a+b%20c&&userId=0075";
     let sent = ask("POST", &format!("{base}/2/chat/support/0001/send?x=1"))
         .header("content-type", "application/x-www-form-urlencoded")
@@ -47,17 +47,17 @@ async fn what_is_not_ours_goes_on_unchanged() {
         .text(body);
     let answer = sent.send().await;
     assert_eq!((answer.status, answer.text.as_str()), (201, "{\"old\": true}"));
-    let (uri, came, headers) = seen.lock().expect("no panic").pop().expect("a request");
-    assert_eq!((uri.as_str(), &came[..]), ("/old/2/chat/support/0001/send?x=1", body.as_bytes()));
+    let (uri, forwarded, headers) = seen.lock().expect("no panic").pop().expect("a request");
+    assert_eq!((uri.as_str(), &forwarded[..]), ("/old/2/chat/support/0001/send?x=1", body.as_bytes()));
     assert_eq!(headers.get("apikey").and_then(|key| key.to_str().ok()), Some("k"));
     assert_eq!(
         ask("GET", &format!("{base}/1/service/callback")).send().await.status,
         201,
-        "other APIs of it"
+        "other Genesys APIs are forwarded"
     );
     let comet = ask("POST", &format!("{base}/cometd/connect"))
         .text("[{\"channel\":\"/meta/connect\",\"clientId\":\"12ab\"}]");
-    assert_eq!(comet.send().await.status, 201, "a client that it knows");
+    assert_eq!(comet.send().await.status, 201, "the old server's CometD clients are forwarded");
 
     let known = seen.lock().expect("no panic").len();
     std::fs::write(node.scratch().join("next.toml"), table(0)).expect("written");
@@ -66,7 +66,7 @@ async fn what_is_not_ours_goes_on_unchanged() {
     assert_eq!(
         post(&format!("{base}/2/chat/support"), &[("nickname", "Bo")]).await.status,
         201,
-        "none begins here"
+        "with a share of 0, new chats are forwarded"
     );
     assert_eq!(seen.lock().expect("no panic").len(), known + 1);
     let key = ours["secureKey"].as_str().expect("a key");

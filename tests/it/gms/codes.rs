@@ -1,4 +1,4 @@
-//! The codes that widgets know, produced on purpose; those that need no configuration of their own are in `requests`.
+//! The error codes that widgets recognize. Those that need no special configuration are tested in `requests`.
 
 use std::io::{Read as _, Write as _};
 use std::net::{Shutdown, TcpListener, TcpStream};
@@ -11,13 +11,13 @@ use super::super::support::node::{Plan, center};
 use super::requests::upload;
 use super::{Chat, check, node, post, said};
 
-fn code(answer: &Value) -> u64 {
-    check(answer);
-    answer["errors"][0]["code"].as_u64().unwrap_or_default()
+fn code(response: &Value) -> u64 {
+    check(response);
+    response["errors"][0]["code"].as_u64().unwrap_or_default()
 }
 
 #[tokio::test]
-async fn what_a_service_asks_for_is_refused_by_its_code() {
+async fn each_unmet_requirement_of_a_service_has_its_code() {
     let more = r#"
 [gms]
 [service.support.files]
@@ -35,7 +35,7 @@ fields = [{ name = "name", label = "Name", required = true }, { name = "email", 
     let node = Plan::new().center(&(center() + more)).set("HOLDFAST_CREATE__PER_NODE", "2").start().await;
     let (chat, _) = Chat::begin(&node).await;
     let (ada, address) = (("nickname", "Ada"), ("emailAddress", "ada@example.com"));
-    for (service, fields, wanted) in [
+    for (service, fields, expected) in [
         ("form", [("lastName", "Lee"), address], 102),
         ("form", [("firstName", "Ada"), address], 103),
         ("form", [("nickname", ""), address], 161),
@@ -44,12 +44,12 @@ fields = [{ name = "name", label = "Name", required = true }, { name = "email", 
         ("form", [ada, address], 0),
         ("form", [ada, address], 240),
     ] {
-        let answer = post(&format!("{}/genesys/2/chat/{service}", node.public()), &fields).await.good();
-        assert_eq!(code(&answer), wanted, "{answer}");
+        let response = post(&format!("{}/genesys/2/chat/{service}", node.public()), &fields).await.good();
+        assert_eq!(code(&response), expected, "{response}");
     }
     let url = format!("{}/{}/file", chat.base, chat.id);
-    for (bytes, wanted) in [(2_000, 202), (10, 0), (11, 201)] {
-        assert_eq!(code(&upload(&url, &chat.key, &"x".repeat(bytes)).await.json()), wanted);
+    for (bytes, expected) in [(2_000, 202), (10, 0), (11, 201)] {
+        assert_eq!(code(&upload(&url, &chat.key, &"x".repeat(bytes)).await.json()), expected);
     }
 }
 
@@ -71,7 +71,7 @@ async fn beside(old: &TcpListener) -> Node {
 }
 
 #[tokio::test]
-async fn an_old_server_that_is_slow_talks_nonsense_or_is_away_ends_no_chat() {
+async fn a_slow_broken_or_unavailable_upstream_ends_no_chat() {
     let port = Reserved::loopback();
     let old = TcpListener::bind(port.address()).expect("a port");
     let node = beside(&old).await;
@@ -88,24 +88,24 @@ async fn an_old_server_that_is_slow_talks_nonsense_or_is_away_ends_no_chat() {
     let (nonsense, ()) = tokio::join!(refresh(), slow);
     // Dropping it is not enough: a process that another test is spawning may hold a copy of the socket.
     socket2::SockRef::from(&old).shutdown(Shutdown::Both).expect("it stops listening");
-    for (answer, wanted) in [(nonsense.good(), 500), (refresh().await.good(), 503)] {
-        assert_eq!(code(&answer), wanted);
-        let kept = ["statusCode", "chatEnded", "secureKey", "nextPosition"].map(|name| &answer[name]);
+    for (response, expected) in [(nonsense.good(), 500), (refresh().await.good(), 503)] {
+        assert_eq!(code(&response), expected);
+        let kept = ["statusCode", "chatEnded", "secureKey", "nextPosition"].map(|name| &response[name]);
         assert_eq!(json!(kept), json!([1, false, theirs.key, 7]));
     }
 }
 
 #[tokio::test]
-async fn no_path_leads_out_of_the_prefix_of_the_old_server() {
+async fn no_path_escapes_the_upstreams_prefix() {
     let port = Reserved::loopback();
     let node = beside(&TcpListener::bind(port.address()).expect("a port")).await;
     for path in ["../other", "1/%2e%2e/%2E%2E/other"] {
-        // By hand, for clients take such dots out themselves.
+        // Write the request by hand, because HTTP clients normalize dot segments.
         let mut wire = TcpStream::connect(node.public().trim_start_matches("http://")).expect("connected");
         write!(wire, "GET /genesys/{path} HTTP/1.1\r\nhost: here\r\nconnection: close\r\n\r\n")
             .expect("written");
-        let mut answer = String::new();
-        wire.read_to_string(&mut answer).expect("an answer");
-        assert!(answer.starts_with("HTTP/1.1 404"), "{answer}");
+        let mut response = String::new();
+        wire.read_to_string(&mut response).expect("an answer");
+        assert!(response.starts_with("HTTP/1.1 404"), "{response}");
     }
 }

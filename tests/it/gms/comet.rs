@@ -1,4 +1,5 @@
-//! CometD frame by frame, as clients of other makers send them: lone messages, no ids, callbacks, a node that knows nobody.
+//! CometD as third-party clients use it: single messages, missing ids, JSONP, WebSockets, and a restarted
+//! node.
 
 use serde_json::{Value, json};
 
@@ -8,7 +9,7 @@ use super::{check, node, types};
 
 const CHANNEL: &str = "/service/chatV2/Customer Support";
 
-/// A client that polls.
+/// A long-polling CometD client.
 pub(super) struct Client {
     pub url: String,
     pub id: String,
@@ -18,10 +19,14 @@ impl Client {
     pub async fn begin(node: &Node) -> Self {
         let mut client = Self { url: format!("{}/genesys/cometd", node.public()), id: String::new() };
         let hello = json!({"channel": "/meta/handshake", "version": "1.0", "supportedConnectionTypes": ["long-polling"]});
-        // One message alone, without an id, to the path that the JavaScript client takes.
-        let answers = client.raw("/handshake", &hello).await;
-        assert_eq!((&answers[0]["successful"], answers[0].get("id")), (&json!(true), None), "{answers}");
-        client.id = answers[0]["clientId"].as_str().expect("an id").to_owned();
+        // A single message without an array or an id, sent to the path that the JavaScript client uses.
+        let responses = client.raw("/handshake", &hello).await;
+        assert_eq!(
+            (&responses[0]["successful"], responses[0].get("id")),
+            (&json!(true), None),
+            "{responses}"
+        );
+        client.id = responses[0]["clientId"].as_str().expect("an id").to_owned();
         client
     }
 
@@ -31,22 +36,22 @@ impl Client {
 
     pub async fn publish(&self, data: Value) {
         let message = json!({"channel": CHANNEL, "id": "7", "clientId": self.id, "data": data});
-        let answers = self.raw("/", &json!([message])).await;
-        assert_eq!(answers, json!([{"channel": CHANNEL, "id": "7", "successful": true}]));
+        let responses = self.raw("/", &json!([message])).await;
+        assert_eq!(responses, json!([{"channel": CHANNEL, "id": "7", "successful": true}]));
     }
 
     /// Polls until there is data.
     pub async fn data(&self) -> Value {
         loop {
             let poll = json!([{"channel": "/meta/connect", "connectionType": "long-polling", "id": 9, "clientId": self.id}]);
-            let answers = self.raw("/connect", &poll).await;
-            let answers = answers.as_array().expect("a list");
-            let last = answers.last().expect("the poll's own answer");
+            let responses = self.raw("/connect", &poll).await;
+            let responses = responses.as_array().expect("a list");
+            let last = responses.last().expect("the response to the poll");
             assert_eq!(
                 (&last["channel"], &last["id"], &last["successful"]),
                 (&json!("/meta/connect"), &json!(9), &json!(true))
             );
-            if let Some(message) = answers.iter().find(|message| message["channel"] == CHANNEL) {
+            if let Some(message) = responses.iter().find(|message| message["channel"] == CHANNEL) {
                 check(&message["data"]);
                 return message["data"].clone();
             }
@@ -55,7 +60,7 @@ impl Client {
 }
 
 #[tokio::test]
-async fn a_client_that_a_node_does_not_know_begins_anew_and_misses_nothing() {
+async fn an_unknown_client_repeats_the_handshake_and_misses_nothing() {
     let mut node = node().await;
     let client = Client::begin(&node).await;
     client
@@ -65,24 +70,28 @@ async fn a_client_that_a_node_does_not_know_begins_anew_and_misses_nothing() {
     assert_eq!(types(&begun)[0], "ParticipantJoined");
     let key = &begun["secureKey"];
     client.publish(json!({"operation": "sendMessage", "message": "Hello", "secureKey": key})).await;
-    let heard = client.data().await;
-    assert_eq!(heard["messages"][0]["text"], "Hello", "{heard}");
+    let received = client.data().await;
+    assert_eq!(received["messages"][0]["text"], "Hello", "{received}");
     node.kill();
     node.start_again().await;
     let poll = json!({"channel": "/meta/connect", "id": "1", "clientId": client.id, "connectionType": "long-polling"});
-    let answers = client.raw("", &poll).await;
+    let responses = client.raw("", &poll).await;
     let unknown = json!([{"channel": "/meta/connect", "id": "1", "successful": false, "error": "402::Unknown client",
         "advice": {"reconnect": "handshake", "interval": 0}}]);
-    assert_eq!(answers, unknown);
+    assert_eq!(responses, unknown);
     let client = Client::begin(&node).await;
     let from = begun["nextPosition"].clone();
     client
         .publish(json!({"operation": "requestNotifications", "secureKey": key, "transcriptPosition": from}))
         .await;
     let again = client.data().await;
-    assert_eq!(again["messages"], heard["messages"], "under the same numbers");
+    assert_eq!(again["messages"], received["messages"], "messages must keep their indexes");
     client.publish(json!({"operation": "refresh", "secureKey": key, "transcriptPosition": -1})).await;
-    assert_eq!(client.data().await["messages"], heard["messages"], "the newest");
+    assert_eq!(
+        client.data().await["messages"],
+        received["messages"],
+        "position -1 returns the newest message"
+    );
     client.publish(json!({"operation": "refresh", "secureKey": "nobody's"})).await;
     assert_eq!(client.data().await["errors"][0]["code"], 404);
     client.publish(json!({"operation": "disconnect", "secureKey": key})).await;
@@ -90,15 +99,15 @@ async fn a_client_that_a_node_does_not_know_begins_anew_and_misses_nothing() {
 }
 
 #[tokio::test]
-async fn pages_that_cannot_ask_otherwise_poll_by_callback_and_others_over_a_websocket() {
+async fn jsonp_and_websocket_transports_work() {
     let node = node().await;
     let hello = "%5B%7B%22channel%22%3A%22%2Fmeta%2Fhandshake%22%7D%5D";
     let url = format!("{}/genesys/cometd?jsonp=jQuery1&message={hello}", node.public());
-    let answer = ask("GET", &url).send().await;
+    let response = ask("GET", &url).send().await;
     assert!(
-        answer.kind.starts_with("text/javascript") && answer.text.starts_with("/**/jQuery1([{"),
+        response.kind.starts_with("text/javascript") && response.text.starts_with("/**/jQuery1([{"),
         "{}",
-        answer.text
+        response.text
     );
     assert_eq!(
         ask("GET", &format!("{}/genesys/cometd?jsonp=alert(1)&message={hello}", node.public()))
@@ -122,7 +131,7 @@ async fn pages_that_cannot_ask_otherwise_poll_by_callback_and_others_over_a_webs
 }
 
 #[tokio::test]
-async fn a_client_whose_poll_was_lost_with_a_message_in_it_begins_anew() {
+async fn a_lost_poll_response_with_a_message_forces_a_new_handshake() {
     let node = node().await;
     let client = Client::begin(&node).await;
     let at_once = json!({"channel": "/meta/connect", "clientId": client.id, "advice": {"timeout": 0}});

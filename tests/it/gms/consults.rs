@@ -7,7 +7,7 @@ use super::super::support::node::{Plan, center};
 use super::{Chat, said, types};
 
 #[tokio::test]
-async fn a_consultant_is_neither_named_nor_heard_nor_seen_typing() {
+async fn a_consultants_name_messages_and_typing_are_hidden() {
     let sections = "[gms]\n[queue.pool]\nunit = \"demo\"\npull = true\n";
     let node = Plan::new().center(&format!("{}\n{sections}", center())).start().await;
     let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);

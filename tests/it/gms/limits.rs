@@ -103,7 +103,7 @@ async fn uploads_work_with_the_key_before_or_after_the_file() {
 }
 
 #[tokio::test]
-async fn an_upload_that_finds_no_room_is_told_to_retry() {
+async fn an_upload_without_capacity_gets_a_retryable_error() {
     let node = node().await;
     let (chat, _) = Chat::begin(&node).await;
     let url = format!("{}/{}/file", chat.base, chat.id);

@@ -1,5 +1,5 @@
-//! Many customers whose clients poll, while the node dies again and again: what each of them says and hears is there once and in order.
-//! `HOLDFAST_POLLERS=1000` plays more conversations than the gate does, each at the pace of the widgets.
+//! Many polling clients, while the node is killed repeatedly: every message is delivered once and in order.
+//! `HOLDFAST_POLLERS=1000` runs more conversations than CI does, at the polling rate of real widgets.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -17,21 +17,21 @@ use super::super::support::http::ask;
 use super::super::support::node::KEY;
 use super::{Chat, check, node};
 
-/// Conversations in the gate.
+/// The default number of conversations.
 const FEW: usize = 20;
-/// How often the node dies there.
+/// The maximum number of kills in a default run.
 const KILLS: usize = 3;
 
-#[expect(clippy::disallowed_methods, reason = "clients of others wait between two polls")]
+#[expect(clippy::disallowed_methods, reason = "third-party clients sleep between polls")]
 async fn wait(millis: u64) {
     tokio::time::sleep(Duration::from_millis(millis)).await;
 }
 
-/// A client that asks again, word for word, until it is answered.
+/// A client that retries the identical request until it succeeds.
 struct Widget {
     chat: Chat,
     seen: BTreeMap<u64, String>,
-    /// Between two polls, milliseconds.
+    /// The polling interval in milliseconds.
     pace: u64,
 }
 
@@ -42,30 +42,30 @@ impl Widget {
         fields.extend(more);
         let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
         let url = format!("{}/{}/{operation}", self.chat.base, self.chat.id);
-        let answer = loop {
+        let response = loop {
             let request = ask("POST", &url).header("content-type", "application/x-www-form-urlencoded");
-            let answer = request.text(body.clone()).maybe().await.map(|answer| answer.json());
-            match answer.filter(|answer| answer["statusCode"] == 0) {
-                Some(answer) => break answer,
+            let response = request.text(body.clone()).maybe().await.map(|response| response.json());
+            match response.filter(|response| response["statusCode"] == 0) {
+                Some(response) => break response,
                 None => wait(self.pace / 5).await,
             }
         };
-        check(&answer);
-        for message in answer["messages"].as_array().into_iter().flatten() {
+        check(&response);
+        for message in response["messages"].as_array().into_iter().flatten() {
             let index = message["index"].as_u64().expect("an index");
             assert!(index >= self.chat.next, "{index} was shown before {}", self.chat.next);
-            // The service's own words belong to nobody's turn; programs have no party.
+            // Ignore the flow's messages. Those of an integration have participant id 0.
             let is_flow = message["from"]["type"] == "External" && message["from"]["participantId"] != 0;
             if message["type"] == "Message" && !is_flow {
                 let text = message["text"].as_str().unwrap_or_default().to_owned();
                 assert!(self.seen.insert(index, text).is_none(), "{index} came twice");
             }
         }
-        self.chat.next = answer["nextPosition"].as_u64().expect("a place");
+        self.chat.next = response["nextPosition"].as_u64().expect("a place");
     }
 
-    async fn sees(&mut self, text: &str) {
-        // Only what came since counts: people say the same more than once.
+    async fn wait_for(&mut self, text: &str) {
+        // Search only new messages, because the same text may occur several times.
         let before = self.seen.len();
         while !self.seen.values().skip(before).any(|seen| seen == text) {
             wait(self.pace).await;
@@ -74,33 +74,39 @@ impl Widget {
     }
 }
 
-/// The other side, by the native API under ids.
-async fn answers(staff: &str, session: &str, (id, text): (usize, &str)) {
+/// Sends the other side's message through the native API, and retries it with the same id.
+async fn send_reply(staff: &str, session: &str, id: usize, text: &str) {
     let url = format!("{staff}/v1/sessions/{session}/messages");
     let body = json!({"id": format!("a{id}"), "text": text});
-    while ask("POST", &url).bearer(KEY).json(&body).maybe().await.is_none_or(|answer| answer.status != 200) {
+    while ask("POST", &url)
+        .bearer(KEY)
+        .json(&body)
+        .maybe()
+        .await
+        .is_none_or(|response| response.status != 200)
+    {
         wait(50).await;
     }
 }
 
 async fn converse(mut widget: Widget, staff: String, talk: Conversation) {
-    let mut said = Vec::new();
+    let mut sent = Vec::new();
     for (at, turn) in talk.turns.iter().enumerate() {
         let text = lines(&turn.text).into_owned();
         if turn.side == Side::Customer {
             widget.does("send", &[("message", &turn.text), ("messageType", "text")]).await;
         } else {
-            answers(&staff, &widget.chat.id, (at, &turn.text)).await;
-            widget.sees(&text).await;
+            send_reply(&staff, &widget.chat.id, at, &turn.text).await;
+            widget.wait_for(&text).await;
         }
-        said.push(text);
+        sent.push(text);
     }
     let seen: Vec<String> = widget.seen.into_values().collect();
-    assert_eq!(seen, said, "{}", widget.chat.id);
+    assert_eq!(seen, sent, "{}", widget.chat.id);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn pollers_say_and_hear_everything_once_while_the_node_dies() {
+async fn pollers_get_every_message_once_through_kills() {
     let many = std::env::var("HOLDFAST_POLLERS").ok().and_then(|count| count.parse().ok());
     let (count, pace) = many.map_or((FEW, 50), |count| (count, 500));
     let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/crash/corpus.jsonl");

@@ -1,4 +1,4 @@
-//! Every operation once, and what is refused.
+//! Each GMS operation, and its errors.
 
 use serde_json::{Value, json};
 
@@ -7,7 +7,7 @@ use super::super::support::node::KEY;
 use super::{Chat, check, node, post, said, types};
 
 #[tokio::test]
-async fn every_operation_answers_what_clients_insist_on_and_does_what_the_native_api_shows() {
+async fn every_operation_has_a_valid_response_and_matches_the_native_api() {
     let node = node().await;
     let (mut chat, begun) = Chat::begin(&node).await;
     assert_eq!(types(&begun)[0], "ParticipantJoined", "{begun}");
@@ -39,7 +39,7 @@ async fn every_operation_answers_what_clients_insist_on_and_does_what_the_native
     limits(&chat.does("file/limits", &[]).await);
     files(&mut chat, &node.public()).await;
 
-    // Without a place a message is answered with none, and the next number all the same.
+    // Without a transcript position, the response has no messages, but still has `nextPosition`.
     let bare = chat.raw("send", &[("message", "so?")]).await.good();
     check(&bare);
     assert!(types(&bare).is_empty() && bare["nextPosition"].as_u64() > Some(chat.next));
@@ -54,18 +54,18 @@ async fn every_operation_answers_what_clients_insist_on_and_does_what_the_native
         .filter(|event| event["type"] == "message")
         .filter_map(|event| event["text"].as_str())
         .collect();
-    assert_eq!(said(&all), texts, "both show the same");
+    assert_eq!(said(&all), texts, "both APIs must show the same messages");
     let data = native.iter().filter(|event| event["type"] == "data").map(|event| &event["set"]);
     assert_eq!(data.collect::<Vec<_>>(), [&json!({"customer.Tier": "silver"})]);
     assert!(
         !serde_json::to_string(&native).expect("text").contains("secret"),
-        "a phone's address is in no transcript"
+        "the push device id must not be in the transcript"
     );
 
     leaves(&mut chat).await;
 }
 
-/// A form with a file, as browsers send it.
+/// Uploads a file as a multipart form, as browsers do.
 pub(super) async fn upload(url: &str, key: &str, content: &str) -> Answer {
     let body = format!(
         "--b\r\ncontent-disposition: form-data; name=\"file\"; filename=\"note.txt\"\r\n\r\n{content}\r\n--b\r\n\
@@ -74,7 +74,7 @@ pub(super) async fn upload(url: &str, key: &str, content: &str) -> Answer {
     ask("POST", url).header("content-type", "multipart/form-data; boundary=b").text(body).send().await
 }
 
-/// Files go in and out by both of their addresses.
+/// Uploads at both upload URLs, downloads, and deletes.
 async fn files(chat: &mut Chat, public: &str) {
     let url = format!("{}/{}/file", chat.base, chat.id);
     let sent = upload(&url, &chat.key, "hello").await.good();
@@ -97,7 +97,7 @@ async fn files(chat: &mut Chat, public: &str) {
     assert_eq!(chat.hears("FileDeleted").await["messages"][1]["userData"]["file-id"], *id);
 }
 
-/// Who has left may still read, and says nothing more.
+/// After leaving, the customer can still read but cannot send.
 async fn leaves(chat: &mut Chat) {
     let left = chat.does("disconnect", &[]).await;
     assert_eq!(
@@ -112,13 +112,13 @@ async fn leaves(chat: &mut Chat) {
     assert_eq!((&late["statusCode"], &late["chatEnded"]), (&json!(2), &json!(true)), "{late}");
 }
 
-/// Pages read them as texts, and miss none.
-fn limits(answer: &Value) {
-    let notice = &answer["messages"][0];
+/// Widgets require every limit, each as a string.
+fn limits(response: &Value) {
+    let notice = &response["messages"][0];
     assert_eq!(
         (&notice["type"], &notice["text"]),
         (&json!("Notice"), &json!("file-client-cfg-get")),
-        "{answer}"
+        "{response}"
     );
     let data = notice["userData"].as_object().expect("limits");
     for key in [
@@ -133,17 +133,17 @@ fn limits(answer: &Value) {
         "upload-file-types",
         "delete-file",
     ] {
-        assert!(data.get(key).is_some_and(Value::is_string), "{key} in {answer}");
+        assert!(data.get(key).is_some_and(Value::is_string), "{key} in {response}");
     }
 }
 
 #[tokio::test]
-async fn what_is_refused_is_refused_in_their_words() {
+async fn errors_have_the_gms_format_and_codes() {
     let node = node().await;
     let (chat, _) = Chat::begin(&node).await;
-    let code = |answer: &Value| {
-        check(answer);
-        (answer["statusCode"].clone(), answer["chatEnded"].clone(), answer["errors"][0]["code"].clone())
+    let code = |response: &Value| {
+        check(response);
+        (response["statusCode"].clone(), response["chatEnded"].clone(), response["errors"][0]["code"].clone())
     };
     let of = |status: u64, over: bool, code: u64| (json!(status), json!(over), json!(code));
     let base = format!("{}/genesys/2/chat", node.public());
@@ -172,7 +172,7 @@ async fn what_is_refused_is_refused_in_their_words() {
 }
 
 #[tokio::test]
-async fn pages_of_any_site_may_ask_with_cookies() {
+async fn cors_allows_credentials_from_any_origin() {
     let node = node().await;
     let url = format!("{}/genesys/2/chat/support", node.public());
     let asked = ask("OPTIONS", &url)

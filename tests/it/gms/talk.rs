@@ -1,4 +1,4 @@
-//! A customer with such a client and an agent talk.
+//! A conversation between a GMS client and an agent.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use super::super::support::{Agent, Node};
 use super::{Chat, check, node, said, types};
 
 #[tokio::test]
-async fn an_agent_is_heard_and_seen_typing_through_a_kill() {
+async fn messages_and_typing_reach_the_client_through_a_kill() {
     let mut node = node().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -21,28 +21,28 @@ async fn an_agent_is_heard_and_seen_typing_through_a_kill() {
     assert_eq!(chat.hears("TypingStarted").await["messages"][0]["from"]["type"], "Agent");
     assert!(types(&chat.does("refresh", &[]).await).is_empty(), "it is shown once");
     ann.say(&mut desk, &chat.id, ("a1", "Let me look.")).await;
-    let answer = chat.does("refresh", &[]).await;
-    assert_eq!((types(&answer), said(&answer)), (vec!["Message", "TypingStopped"], vec!["Let me look."]));
+    let response = chat.does("refresh", &[]).await;
+    assert_eq!((types(&response), said(&response)), (vec!["Message", "TypingStopped"], vec!["Let me look."]));
 
     choices(&ann, &mut chat).await;
     let before = chat.clone();
     assert_eq!(said(&chat.does("send", &[("message", "Thank you")]).await), ["Thank you"]);
     node.kill();
     node.start_again().await;
-    repeats(&node, &mut chat, before).await;
+    check_retries(&node, &mut chat, before).await;
     let ended = ann.ask("POST", &format!("/v1/sessions/{}/close", chat.id)).json(&json!({})).send().await;
     ended.good();
     let over = chat.does("refresh", &[]).await;
     assert_eq!(over["chatEnded"], true, "{over}");
 }
 
-/// Widgets draw answers to press from a JSON text within the attributes.
+/// Widgets render quick replies from a JSON string in the event attributes.
 async fn choices(ann: &Agent, chat: &mut Chat) {
     let items = json!([{"id": "y", "title": "Yes"}, {"id": "n", "title": "No"}]);
     let asked = json!({"text": "Today?", "content": {"type": "quick_replies", "items": items}});
     ann.ask("POST", &format!("/v1/sessions/{}/messages", chat.id)).json(&asked).send().await.good();
-    let answer = chat.does("refresh", &[]).await;
-    let shown = &answer["messages"][0]["eventAttributes"]["structured-content"]["genesys-chat"]["content"];
+    let response = chat.does("refresh", &[]).await;
+    let shown = &response["messages"][0]["eventAttributes"]["structured-content"]["genesys-chat"]["content"];
     let shown: Value = serde_json::from_str(shown.as_str().unwrap_or_default()).expect("JSON in a text");
     assert_eq!(
         (&shown["contentType"], &shown["content"][1]["text"]),
@@ -50,8 +50,9 @@ async fn choices(ann: &Agent, chat: &mut Chat) {
     );
 }
 
-/// These clients give no ids: the same words from the same place are a repeat, on whatever node they come to.
-async fn repeats(node: &Node, chat: &mut Chat, mut before: Chat) {
+/// GMS clients send no message ids. The same text with the same transcript position is a duplicate, even
+/// after a restart.
+async fn check_retries(node: &Node, chat: &mut Chat, mut before: Chat) {
     assert_eq!(said(&before.clone().does("send", &[("message", "Thank you")]).await), ["Thank you"]);
     assert_eq!(said(&before.does("send", &[("message", "Thank you!")]).await), ["Thank you", "Thank you!"]);
     for _ in 0..2 {

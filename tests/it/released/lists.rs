@@ -1,4 +1,5 @@
-//! Names that programs, scripts and dashboards use: flags, settings, metrics with their labels, log fields, values of the chart. One a line.
+//! The released names that programs, scripts and dashboards depend on: flags, settings, metrics with their
+//! labels, log fields and chart values. The files have one name per line.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -9,39 +10,39 @@ use serde_json::Value;
 use crate::support::Node;
 use crate::support::http::ask;
 
-/// Names, in order.
+/// A sorted set of names.
 pub type Names = BTreeSet<String>;
 
-/// Fails with every released name that is gone.
+/// Asserts that every released name still exists, and lists those that do not.
 pub fn expect_all(released: &str, known: &Names) {
     let gone: Vec<&str> = released
         .lines()
         .map(|line| line.split_once(" = ").map_or(line, |(name, _)| name))
         .filter(|name| !known.contains(*name))
         .collect();
-    assert!(gone.is_empty(), "released, and gone:\n{}", gone.join("\n"));
+    assert!(gone.is_empty(), "released names are missing:\n{}", gone.join("\n"));
 }
 
-fn said(program: &Path, arguments: &[&str]) -> String {
+fn stdout_of(program: &Path, arguments: &[&str]) -> String {
     let mut command = Command::new(program);
     let output = command.args(arguments).env_clear().output().expect("the program runs");
     String::from_utf8(output.stdout).expect("text")
 }
 
-/// Every flag of every command, as its help shows it.
+/// Every command and flag that `--help` shows.
 pub fn flags(program: &Path) -> Names {
     let mut found = Names::new();
-    let mut left = vec![Vec::<String>::new()];
-    while let Some(command) = left.pop() {
+    let mut pending = vec![Vec::<String>::new()];
+    while let Some(command) = pending.pop() {
         let mut arguments: Vec<&str> = command.iter().map(String::as_str).collect();
         arguments.push("--help");
-        let help = said(program, &arguments);
+        let help = stdout_of(program, &arguments);
         let (_, commands) = help.split_once("\nCommands:\n").unwrap_or_default();
         for line in commands.lines().take_while(|line| !line.is_empty()) {
             let name = line.strip_prefix("  ").and_then(|line| line.split(' ').next()).unwrap_or_default();
             if !name.is_empty() && name != "help" {
                 found.insert([&command[..], &[name.to_owned()]].concat().join(" "));
-                left.push([&command[..], &[name.to_owned()]].concat());
+                pending.push([&command[..], &[name.to_owned()]].concat());
             }
         }
         let flags =
@@ -62,16 +63,16 @@ pub fn settings(program: &Path) -> Names {
         .collect()
 }
 
-/// The same with their defaults, as TOML where there is one.
+/// Every key with its default, in TOML syntax if it has one.
 pub fn lines_of_settings(program: &Path) -> Vec<String> {
-    let keys = said(program, &["config", "keys"]);
+    let keys = stdout_of(program, &["config", "keys"]);
     keys.lines()
         .filter(|line| line.starts_with(|c: char| c.is_ascii_lowercase()))
         .map(ToOwned::to_owned)
         .collect()
 }
 
-/// Fails unless a file with all of a release's defaults is taken.
+/// Asserts that the binary accepts a file with all of a release's defaults.
 pub fn expect_taken(program: &Path, settings: &str) {
     let folder = tempfile::tempdir().expect("a folder");
     let is_set = |line: &&str| line.split_once(" = ").is_some_and(|(_, value)| value != "(none)");
@@ -84,7 +85,7 @@ pub fn expect_taken(program: &Path, settings: &str) {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }
 
-/// Every metric with its kind and, if it has been counted, its labels.
+/// Every metric with its type, and with its label names if it has a sample.
 pub async fn metrics(node: &Node) -> Names {
     let text = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let of_line = |line: &str| {
@@ -100,7 +101,7 @@ pub async fn metrics(node: &Node) -> Names {
     text.lines().filter(|line| !line.is_empty() && !line.starts_with("# HELP")).map(of_line).collect()
 }
 
-/// Every field of every line.
+/// The field names in a JSON log.
 pub fn log_fields(log: &str) -> Names {
     let lines = log.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     lines
@@ -109,16 +110,16 @@ pub fn log_fields(log: &str) -> Names {
         .collect()
 }
 
-/// Every value of the chart, dotted.
+/// The dotted path of every chart value.
 pub fn chart_values() -> Names {
     let text =
         std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("helm/holdfast/values.yaml"));
     let values: Value = serde_saphyr::from_str(&text.expect("it is there")).expect("YAML");
-    let (mut found, mut left) = (Names::new(), vec![(String::new(), &values)]);
-    while let Some((path, value)) = left.pop() {
+    let (mut found, mut pending) = (Names::new(), vec![(String::new(), &values)]);
+    while let Some((path, value)) = pending.pop() {
         match value {
             Value::Object(inner) if !inner.is_empty() => {
-                left.extend(inner.iter().map(|(key, value)| (format!("{path}.{key}"), value)));
+                pending.extend(inner.iter().map(|(key, value)| (format!("{path}.{key}"), value)));
             }
             _ => {
                 found.insert(path.trim_start_matches('.').to_owned());

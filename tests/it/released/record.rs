@@ -1,6 +1,6 @@
-//! Makes the folder of a release by asking its program: `docs/development/releasing.md` says when.
-//! Plays each story twice; what differs is of the moment,
-//! and only its kind is kept.
+//! Records a release's directory in `tests/released` by running its binary; see
+//! `docs/development/releasing.md`. Stories run twice. For a value that differs between the runs, only its
+//! JSON type is recorded.
 
 use std::path::{Path, PathBuf};
 
@@ -11,8 +11,8 @@ use super::story::{
 use super::{DATA, LOG, lists, unpack};
 use crate::support::Node;
 
-/// What a release begins with: the stories and contact centers of the one before.
-const GIVEN: [&str; 9] = [
+/// The stories and configurations that are copied from the previous release.
+const INHERITED: [&str; 9] = [
     "center.toml",
     "center-2.toml",
     "responses.toml",
@@ -33,16 +33,17 @@ pub fn story(folder: &Path, file: &str, lines: &[Line]) {
     write(folder, file, lines.iter().map(|line| serde_json::to_string(line).expect("JSON")));
 }
 
-/// `HOLDFAST_RELEASE=NAME cargo test --test it released::record -- --ignored` makes `tests/released/NAME` with the program of this
-/// build. Stories that are there already are played as they are, so that the new things of a release can be written into them first.
+/// `HOLDFAST_RELEASE=NAME cargo test --test it released::record -- --ignored` records `tests/released/NAME`
+/// with this build. Existing files are not replaced by the previous release's, so requests for new features
+/// can be added to them first.
 #[tokio::test]
-#[ignore = "it makes files, once for each release"]
+#[ignore = "it writes files, once for each release"]
 async fn record() {
     let name = std::env::var("HOLDFAST_RELEASE").expect("HOLDFAST_RELEASE is the name of the folder");
     let last = releases().pop().expect("there is one");
     let folder = last.parent().expect("a folder").join(name);
     std::fs::create_dir_all(&folder).expect("made");
-    for file in GIVEN.iter().filter(|file| !folder.join(file).exists()) {
+    for file in INHERITED.iter().filter(|file| !folder.join(file).exists()) {
         std::fs::copy(last.join(file), folder.join(file)).expect("copied");
     }
     super::unfinished::record(&folder).await;
@@ -63,7 +64,7 @@ async fn record() {
     restore(&node.data(), &[]).await;
     node.start_again().await;
     Story::read(&folder, "data.jsonl").play(node.addresses(), &mut known).await.expect_accepted();
-    // As a power cut leaves it: some of it is in the log only.
+    // Kill the node, as a power cut would, so that some data is only in the write-ahead log.
     node.kill();
     pack(&folder.join(DATA), &node.data());
     pack(&folder.join(LOG), &log_beside(&node.data()));

@@ -1,4 +1,5 @@
-//! A story: requests in a row, each with the answer that a release gave. Today's answer may say more, and never less or other.
+//! A story is a sequence of requests with the responses that a release gave. The current response may add to
+//! a recorded one, but must not remove or change anything.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -19,7 +20,7 @@ pub const SECRETS: &str = "secrets.json";
 pub const DECIDED: &str = "decided.jsonl";
 const LOG_VARIABLE: &str = "HOLDFAST_DECISION_LOG__URL";
 
-/// What answers were kept for later requests, by name.
+/// Values that were saved from responses for use in later requests.
 pub type Names = BTreeMap<String, Value>;
 
 /// The folders of all releases, oldest first.
@@ -32,17 +33,17 @@ pub fn releases() -> Vec<PathBuf> {
     releases
 }
 
-/// A file of a folder.
+/// Reads a file of a release's directory.
 pub fn read(folder: &Path, file: &str) -> String {
     std::fs::read_to_string(folder.join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
 }
 
-/// What a story knows before it begins.
+/// The names that every story starts with.
 pub fn names() -> Names {
     Names::from([("key".to_owned(), KEY.into())])
 }
 
-/// The same with the sessions of what a release has stored.
+/// [`names`], plus the ids in a release's archived store.
 pub fn kept(folder: &Path) -> Names {
     let kept: Names = serde_json::from_str(&read(folder, "names.json")).expect("names");
     kept.into_iter().chain(names()).collect()
@@ -85,7 +86,7 @@ pub async fn restore(data: &Path, variables: &[(&str, String)]) {
     assert!(output.status.success(), "{output:?}");
 }
 
-/// A node that has the contact center of a release, the secrets that it refers to, and its decision log.
+/// A node with a release's configuration, the secrets that it refers to, and its decision log.
 pub fn plan(folder: &Path) -> Plan {
     let routes = axum::Router::new().route("/embeddings", axum::routing::post(embeddings));
     let plan = plan_with_receiver(folder, routes.fallback(|_body: axum::body::Bytes| async {}));
@@ -96,7 +97,7 @@ pub fn plan(folder: &Path) -> Plan {
     plan.set(LOG_VARIABLE, log.to_str().expect("UTF-8"))
 }
 
-/// The same without a log, and with routes that receive the node's deliveries.
+/// Like [`plan`], without a decision log, and with routes that receive the node's deliveries.
 pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
     let plan = Plan::new().center(&read(folder, "center.toml"));
     if !folder.join(SECRETS).exists() {
@@ -111,7 +112,7 @@ pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
     plan.set("HOLDFAST_SECRETS__DIRECTORY", directory.to_str().expect("UTF-8"))
 }
 
-/// An embedding model that knows one meaning: a text is about money, or it is not.
+/// A mock embedding model that only distinguishes texts about money from all others.
 async fn embeddings(body: String) -> String {
     let request: Value = serde_json::from_str(&body).expect("JSON");
     let embed = |text: &Value| {
@@ -133,38 +134,39 @@ pub fn start_receiver(routes: axum::Router) -> String {
     url
 }
 
-/// One request.
+/// One request and its recorded response.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Line {
-    /// Which listener: public, staff, ops, or that of the `mail` servers.
+    /// The target: the `public`, `staff` or `ops` listener, or the mock `mail` servers.
     pub to: String,
-    /// Method and path; `{name}` is what an earlier answer was kept as.
+    /// The method and path. `{name}` is replaced with a saved value.
     pub ask: String,
-    /// The name of the token.
+    /// The name of the saved bearer token.
     #[serde(rename = "as", skip_serializing_if = "String::is_empty")]
     pub who: String,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub headers: BTreeMap<String, String>,
     #[serde(skip_serializing_if = "Value::is_null")]
     pub body: Value,
-    /// A file of the folder as the body.
+    /// A file in the release's directory, which is sent as the body.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub file: String,
-    /// Asked again until the answer has this: a path in JSON, or a text.
+    /// The request is repeated until the response has this JSON path or contains this text.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub until: String,
-    /// What is kept of the answer: a name, and a path in JSON.
+    /// The values to save from the response: a name and a JSON path for each.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub keep: BTreeMap<String, String>,
-    /// The fields that count, where others are of the moment.
+    /// If not empty, only these fields are recorded, because the others vary.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub only: Vec<String>,
-    /// The last day on which this can be asked: conversations that were left open end by themselves.
+    /// The request is skipped from this date on, because conversations that were left open expire.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub before: String,
     pub status: u16,
-    /// JSON, where `~string` and its like stand for any; or how a text begins.
+    /// The expected JSON, in which `~string`, `~number` and so on match any value of that type. For a text
+    /// response, its beginning.
     #[serde(skip_serializing_if = "Value::is_null")]
     pub answer: Value,
 }
@@ -194,19 +196,18 @@ impl Line {
     }
 }
 
-/// Requests in a row.
+/// A sequence of requests.
 #[derive(Clone, Debug)]
 pub struct Story {
     folder: PathBuf,
-    /// The requests.
     pub lines: Vec<Line>,
 }
 
-/// What came of them, with the requests that were left out taken away.
+/// Each request that was not skipped, with the status and body of its response.
 pub struct Played(Vec<(Line, u16, Value)>);
 
 impl Story {
-    /// Reads one of a folder.
+    /// Reads a story from a release's directory.
     pub fn read(folder: &Path, file: &str) -> Self {
         let text = read(folder, file);
         let lines = text
@@ -221,7 +222,7 @@ impl Story {
         self
     }
 
-    /// Asks everything, one after the other.
+    /// Sends the requests in order.
     pub async fn play(&self, node: &Addresses, names: &mut Names) -> Played {
         let today = time_of(node).await.to_string();
         if !names.contains_key("mail") && self.lines.iter().any(|line| line.to == "mail") {
@@ -262,7 +263,7 @@ impl Story {
             let has_caught_up = !line.may_lag() || holds(&line.answer, &json).is_ok();
             (is_there && has_caught_up).then_some((answer.status, json))
         };
-        // Conversations fall asleep within a minute, which is waited for only while a release is recorded.
+        // A recording waits up to a minute for conversations to become dormant.
         let (status, answer) = until_within(PATIENCE * 4, &line.ask, asked).await;
         for (name, path) in &line.keep {
             let kept = at(&answer, path).unwrap_or_else(|| panic!("{}: no {path} in {answer}", line.ask));
@@ -273,13 +274,13 @@ impl Story {
 
     async fn request(&self, line: &Line, node: &Addresses, names: &Names) -> Answer {
         let (method, path) = line.ask.split_once(' ').expect("a method and a path");
-        let door = match line.to.as_str() {
+        let base_url = match line.to.as_str() {
             "public" => node.public.as_str(),
             "staff" => node.staff.as_str(),
             "mail" => names["mail"].as_str().expect("a URL"),
             _ => node.ops.as_str(),
         };
-        let mut request = ask(method, &format!("{door}{}", fill(path, names)));
+        let mut request = ask(method, &format!("{base_url}{}", fill(path, names)));
         if let Some(token) = names.get(&line.who) {
             request = request.bearer(token.as_str().expect("a token"));
         }
@@ -304,7 +305,7 @@ impl Played {
         }
     }
 
-    /// Fails with everything that is other than it was.
+    /// Asserts that every response matches the recorded one, and lists those that do not.
     pub fn expect_as_told(&self) {
         let mut wrong = Vec::new();
         for (line, status, answer) in &self.0 {
@@ -314,14 +315,14 @@ impl Played {
                 wrong.push(format!("{}: {other}", line.ask));
             }
         }
-        assert!(wrong.is_empty(), "what a released program relies on is otherwise:\n{}", wrong.join("\n"));
+        assert!(wrong.is_empty(), "responses differ from the released ones:\n{}", wrong.join("\n"));
     }
 
-    /// The same requests with what is alike in both of these answers. Events that happen at once are counted in any order, so numbers count
-    /// only where what is `stored` is read.
+    /// The requests, each with what the responses of two runs have in common. Concurrent events get their
+    /// seqs in any order, so seqs are recorded only for reads of `stored` data.
     pub fn both(&self, other: &Self, stored: bool) -> Vec<Line> {
         let alike = self.0.iter().zip(&other.0).map(|((line, status, one), (_, _, two))| {
-            let mut answer = alike(&counts(line, *status, one), &counts(line, *status, two));
+            let mut answer = alike(&stable_part(line, *status, one), &stable_part(line, *status, two));
             if !stored || line.ask.starts_with("POST") {
                 blur(&mut answer);
             }
@@ -358,7 +359,7 @@ fn app_code(secret: &Value, now: jiff::Timestamp) -> String {
     app.generate(now.as_second().unsigned_abs()).to_string()
 }
 
-/// What is at a dotted path.
+/// The value at a dotted path.
 fn at<'a>(value: &'a Value, path: &str) -> Option<&'a Value> {
     let step = |value: &'a Value, part: &str| match value {
         Value::Array(items) => items.get(part.parse::<usize>().ok()?),
@@ -374,8 +375,9 @@ fn fill(text: &str, names: &Names) -> String {
     })
 }
 
-/// The part of an answer that programs may rely on: of a refusal its code, and never its words.
-fn counts(line: &Line, status: u16, answer: &Value) -> Value {
+/// The part of a response that clients may rely on. For an error, that is its code and field, but not its
+/// message.
+fn stable_part(line: &Line, status: u16, answer: &Value) -> Value {
     let only: Vec<&str> = match status {
         400.. => vec!["code", "field"],
         _ => line.only.iter().map(String::as_str).collect(),
@@ -429,7 +431,7 @@ const fn kind(value: &Value) -> &'static str {
     }
 }
 
-/// Whether all that was said is still said: fields may be added, and so may items of a list.
+/// Checks that `is` has everything in `was`. It may have more fields and list items, and longer strings.
 fn holds(was: &Value, is: &Value) -> Result<(), String> {
     let other = || Err(format!("{is} instead of {was}"));
     match (was, is) {
@@ -457,14 +459,14 @@ fn holds(was: &Value, is: &Value) -> Result<(), String> {
 }
 
 #[test]
-fn an_answer_may_say_more_and_never_less() {
+fn a_response_may_add_but_not_remove_or_change() {
     let was = serde_json::json!({"a": 1, "b": ["x", {"c": "~string"}]});
-    let says = |now: Value| holds(&was, &now).is_ok();
-    assert!(says(serde_json::json!({"a": 1, "b": ["x", "y", {"c": "d", "e": 2}], "f": null})));
-    assert!(!says(serde_json::json!({"a": 2, "b": ["x", {"c": "d"}]})));
-    assert!(!says(serde_json::json!({"a": 1, "b": [{"c": "d"}, "x"]})), "in this order");
-    assert!(!says(serde_json::json!({"a": 1, "b": ["x", {"c": 7}]})));
-    assert!(!says(serde_json::json!({"b": ["x", {"c": "d"}]})));
+    let is_compatible = |now: Value| holds(&was, &now).is_ok();
+    assert!(is_compatible(serde_json::json!({"a": 1, "b": ["x", "y", {"c": "d", "e": 2}], "f": null})));
+    assert!(!is_compatible(serde_json::json!({"a": 2, "b": ["x", {"c": "d"}]})));
+    assert!(!is_compatible(serde_json::json!({"a": 1, "b": [{"c": "d"}, "x"]})), "in this order");
+    assert!(!is_compatible(serde_json::json!({"a": 1, "b": ["x", {"c": 7}]})));
+    assert!(!is_compatible(serde_json::json!({"b": ["x", {"c": "d"}]})));
 }
 
 #[test]

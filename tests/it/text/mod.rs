@@ -1,4 +1,5 @@
-//! Every text comes back letter for letter on every surface, while the chat lives and from its record.
+//! Every text is returned character for character by every API and format, during the chat and from its
+//! record.
 
 mod surfaces;
 mod table;
@@ -10,15 +11,15 @@ use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node, Socket};
 use surfaces::{of_csv, of_page, of_poll, of_sse, of_xml, same};
 
-/// Texts as (name, text), in the order in which they were said.
-type Said = Vec<(&'static str, String)>;
+/// Pairs of a name and a text, in the order in which they were sent.
+type NamedTexts = Vec<(&'static str, String)>;
 
-fn all() -> Said {
+fn all() -> NamedTexts {
     let small = table::TEXTS.iter().map(|(name, text)| (*name, (*text).to_owned()));
     small.chain(table::large()).collect()
 }
 
-/// A node that lets one sender say all of it at once.
+/// A node without a rate limit on sends.
 async fn node() -> Node {
     let unlimited = "[service.support.limits]\nevents_per_second = 0\nburst = 0\n";
     Plan::new().center(&format!("{}\n{unlimited}", center())).start().await
@@ -26,16 +27,17 @@ async fn node() -> Node {
 
 /// The text of the next message of a party.
 async fn next_of(socket: &mut Socket, party: &Value) -> String {
-    let said = |frame: &Value| {
+    let text_of = |frame: &Value| {
         let event = &frame["event"];
         (event["type"] == "message" && &event["by"] == party)
             .then(|| event["text"].as_str().map(ToOwned::to_owned))
     };
-    socket.find(said).await.expect("a text")
+    socket.find(text_of).await.expect("a text")
 }
 
-/// Customer and agent say every text, in turn over REST and WebSocket; each hears the other's at once.
-async fn talk((customer, page): (&Customer, &mut Socket), (ann, desk): (&Agent, &mut Socket)) -> Said {
+/// The customer and the agent send every text, alternating between REST and WebSocket, and each must receive
+/// the other's. Returns the expected transcript.
+async fn talk(customer: &Customer, page: &mut Socket, ann: &Agent, desk: &mut Socket) -> NamedTexts {
     let agent = page.joined("agent").await["party"]["party"].clone();
     let (party, path) = (json!(customer.party), format!("/v1/sessions/{}/messages", customer.session));
     for (number, (name, text)) in all().iter().enumerate() {
@@ -45,44 +47,44 @@ async fn talk((customer, page): (&Customer, &mut Socket), (ann, desk): (&Agent, 
         } else {
             assert!(page.send(&json!({"op": "send", "id": id, "text": text})).await);
         }
-        assert!(next_of(desk, &party).await == table::heard(text), "customer to agent: {name}");
+        assert!(next_of(desk, &party).await == table::normalized(text), "customer to agent: {name}");
         let body = json!({"id": format!("a{number}"), "text": text});
         if number % 2 == 0 {
             ann.say(desk, &customer.session, (&format!("a{number}"), text)).await;
         } else {
             ann.ask("POST", &path).json(&body).send().await.good();
         }
-        assert!(next_of(page, &agent).await == table::heard(text), "agent to customer: {name}");
+        assert!(next_of(page, &agent).await == table::normalized(text), "agent to customer: {name}");
     }
-    let heard = all().into_iter().map(|(name, text)| (name, table::heard(&text)));
-    heard.flat_map(|(name, text)| [(name, text.clone()), (name, text)]).collect()
+    let normalized = all().into_iter().map(|(name, text)| (name, table::normalized(&text)));
+    normalized.flat_map(|(name, text)| [(name, text.clone()), (name, text)]).collect()
 }
 
-/// Every way in which a customer reads.
-async fn customer_reads(customer: &Customer, said: &Said) {
+/// Checks every way in which a customer can read the conversation.
+async fn customer_reads(customer: &Customer, expected: &NamedTexts) {
     let json = customer.ask("GET", "/transcript").send().await;
-    same("customer's transcript", said, &of_page(&json.good()));
+    same("customer's transcript", expected, &of_page(&json.good()));
     let xml = customer.ask("GET", "/transcript?format=xml").send().await;
-    same("customer's XML", said, &of_xml(&xml.text));
-    same("customer's pages", said, &of_poll(&|below| customer.ask("GET", &below)).await);
-    same("customer's SSE", said, &of_sse(customer.ask("GET", "/events"), said.len()).await);
+    same("customer's XML", expected, &of_xml(&xml.text));
+    same("customer's pages", expected, &of_poll(&|below| customer.ask("GET", &below)).await);
+    same("customer's SSE", expected, &of_sse(customer.ask("GET", "/events"), expected.len()).await);
 }
 
-/// Every way in which staff read.
-async fn staff_read(ann: &Agent, session: &str, said: &Said) {
+/// Checks every way in which staff can read it.
+async fn staff_read(ann: &Agent, session: &str, expected: &NamedTexts) {
     for part in ["sessions", "records"] {
         let path = format!("/v1/{part}/{session}/transcript");
-        same(&format!("{part} JSON"), said, &of_page(&ann.ask("GET", &path).send().await.good()));
+        same(&format!("{part} JSON"), expected, &of_page(&ann.ask("GET", &path).send().await.good()));
         let xml = ann.ask("GET", &path).header("accept", "application/xml").send().await;
-        same(&format!("{part} XML"), said, &of_xml(&xml.text));
+        same(&format!("{part} XML"), expected, &of_xml(&xml.text));
     }
     let path = format!("/v1/sessions/{session}");
-    same("staff's pages", said, &of_poll(&|below| ann.ask("GET", &format!("{path}{below}"))).await);
-    same("staff's SSE", said, &of_sse(ann.ask("GET", &format!("{path}/events")), said.len()).await);
+    same("staff's pages", expected, &of_poll(&|below| ann.ask("GET", &format!("{path}{below}"))).await);
+    same("staff's SSE", expected, &of_sse(ann.ask("GET", &format!("{path}/events")), expected.len()).await);
 }
 
 #[tokio::test]
-async fn every_text_comes_back_letter_for_letter_on_every_surface() {
+async fn every_text_is_returned_unchanged_on_every_surface() {
     let node = node().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -90,12 +92,12 @@ async fn every_text_comes_back_letter_for_letter_on_every_surface() {
     let session = customer.session.clone();
     ann.accept(&mut desk, &session).await;
     let mut page = customer.socket(0).await.expect("a socket");
-    let said = talk((&customer, &mut page), (&ann, &mut desk)).await;
+    let expected = talk(&customer, &mut page, &ann, &mut desk).await;
 
-    customer_reads(&customer, &said).await;
-    staff_read(&ann, &session, &said).await;
+    customer_reads(&customer, &expected).await;
+    staff_read(&ann, &session, &expected).await;
     let mut again = customer.socket(0).await.expect("a socket");
-    for (name, text) in &said {
+    for (name, text) in &expected {
         let got = again.find(|frame| surfaces::spoken(&frame["event"])).await;
         assert!(got == *text, "a resumed socket: {name}");
     }
@@ -108,8 +110,8 @@ async fn every_text_comes_back_letter_for_letter_on_every_surface() {
         (head["state"] == "closed").then_some(())
     })
     .await;
-    customer_reads(&customer, &said).await;
-    staff_read(&ann, &session, &said).await;
+    customer_reads(&customer, &expected).await;
+    staff_read(&ann, &session, &expected).await;
 }
 
 #[tokio::test]
@@ -143,9 +145,9 @@ async fn every_text_comes_back_from_data_contact_notes_and_notices() {
 
     let transcript = ann.ask("GET", &format!("/v1/sessions/{session}/transcript")).send().await.good();
     let events = transcript["events"].as_array().expect("events");
-    let created = events.iter().find(|event| event["type"] == "created").expect("a birth");
+    let created = events.iter().find(|event| event["type"] == "created").expect("the created event");
     assert_eq!((&created["contact"], &created["data"]), (&contact, &data));
-    let texts: Vec<String> = small.iter().map(|(_, text)| table::heard(text)).collect();
+    let texts: Vec<String> = small.iter().map(|(_, text)| table::normalized(text)).collect();
     let of = |kind: &str, field: &str| -> Vec<String> {
         let those = events.iter().filter(|event| event["type"] == kind && event[field].is_string());
         those.map(|event| event[field].as_str().unwrap_or_default().to_owned()).collect()

@@ -1,33 +1,32 @@
-//! How each surface gives its texts. The XML is read by a parser that shares nothing with the server's writer. Never
-//! decides what is right.
+//! Extracts the message texts from each API and format. The XML parser is independent of the server's writer.
 
 use serde_json::{Value, json};
 
-use super::Said;
+use super::NamedTexts;
 use crate::support::http::{Ask, sse_events};
 
-/// The text of a message that a person said: the flow's greeting is not what the tests are about.
+/// The text of a message event, unless it is the flow's greeting.
 pub fn spoken(event: &Value) -> Option<String> {
     let text = event["text"].as_str().filter(|_| event["type"] == "message")?;
     (!text.starts_with("Welcome to the demo")).then(|| text.to_owned())
 }
 
-/// Fails with the name of the first text that is not the same.
+/// Asserts that the texts are equal, and names the first that differs.
 #[track_caller]
-pub fn same(surface: &str, said: &Said, got: &[String]) {
-    for ((name, text), got) in said.iter().zip(got) {
+pub fn same(surface: &str, expected: &NamedTexts, got: &[String]) {
+    for ((name, text), got) in expected.iter().zip(got) {
         let at = text.bytes().zip(got.bytes()).position(|(a, b)| a != b);
         assert!(text == got, "{surface}: {name}: {} bytes became {}, first at {at:?}", text.len(), got.len());
     }
-    assert_eq!(got.len(), said.len(), "{surface}");
+    assert_eq!(got.len(), expected.len(), "{surface}");
 }
 
-/// Of an object with `events`.
+/// The texts of an object with `events`.
 pub fn of_page(page: &Value) -> Vec<String> {
     page["events"].as_array().expect("events").iter().filter_map(spoken).collect()
 }
 
-/// By pages of seven, as a long poll that finds something gives them.
+/// The texts from long polls, in pages of seven events.
 pub async fn of_poll(ask: &impl Fn(String) -> Ask) -> Vec<String> {
     let (mut from, mut texts) = (json!(0), Vec::new());
     loop {
@@ -40,7 +39,7 @@ pub async fn of_poll(ask: &impl Fn(String) -> Ask) -> Vec<String> {
     }
 }
 
-/// Of a stream, until that many texts have come.
+/// The texts of an SSE stream, which is read until it has `count` of them.
 pub async fn of_sse(ask: Ask, count: usize) -> Vec<String> {
     let mut stream = ask.header("accept", "text/event-stream").open().await;
     let mut body = Vec::new();
@@ -57,7 +56,7 @@ fn parsed(xml: &str) -> roxmltree::Document<'_> {
     roxmltree::Document::parse(xml).expect("XML that is well formed")
 }
 
-/// Of a transcript's `message` elements.
+/// The texts of an XML transcript's `message` elements.
 pub fn of_xml(xml: &str) -> Vec<String> {
     let document = parsed(xml);
     let messages = document.root_element().children().filter(|node| node.has_tag_name("message"));
@@ -66,14 +65,14 @@ pub fn of_xml(xml: &str) -> Vec<String> {
     texts.filter(|text| !text.starts_with("Welcome to the demo")).collect()
 }
 
-/// Of its custom notices.
+/// The texts of an XML transcript's custom notices.
 pub fn notices_of_xml(xml: &str) -> Vec<String> {
     let document = parsed(xml);
     let custom = |node: &roxmltree::Node<'_, '_>| node.attribute("noticeType") == Some("USER_CUSTOM");
     document.descendants().filter(custom).map(|node| node.text().unwrap_or_default().to_owned()).collect()
 }
 
-/// Nickname and userdata of the first party of a kind.
+/// The nickname and userdata of the first party of a kind.
 pub fn party_of_xml(xml: &str, kind: &str) -> (String, Vec<(String, Value)>) {
     let document = parsed(xml);
     let info = document.descendants().find(|node| node.attribute("userType") == Some(kind)).expect("a party");
@@ -86,7 +85,7 @@ pub fn party_of_xml(xml: &str, kind: &str) -> (String, Vec<(String, Value)>) {
     (info.attribute("userNick").unwrap_or_default().to_owned(), items)
 }
 
-/// One cell of one record of a list.
+/// One cell of a session's row in a CSV list.
 pub fn of_csv(list: &str, session: &str, column: &str) -> String {
     let mut reader = csv::Reader::from_reader(list.as_bytes());
     let at = |headers: &csv::StringRecord| headers.iter().position(|name| name == column);

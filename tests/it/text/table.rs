@@ -1,5 +1,5 @@
-//! Texts that must come back as they were typed, but for their line breaks: one for each script, direction and trap. Never holds what nobody
-//! sees: control characters other than tab, line feed and return.
+//! Texts in many scripts and directions, and texts that are hard to escape. They must be returned unchanged
+//! except for line breaks, so they have no control characters other than tab, line feed and carriage return.
 
 /// Name and text.
 pub const TEXTS: [(&str, &str); 31] = [
@@ -39,12 +39,13 @@ pub const TEXTS: [(&str, &str); 31] = [
     ("one character", "\u{1f600}"),
 ];
 
-/// The text as others read it: every line break is a line feed, and nothing else is changed.
-pub fn heard(text: &str) -> String {
+/// The text as recipients get it, with every line break replaced by a line feed.
+pub fn normalized(text: &str) -> String {
     text.replace("\r\n", "\n").replace(['\r', '\u{2028}', '\u{2029}'], "\n")
 }
 
-/// The largest texts: bytes of one, two, three and four each, and of what grows most when it is escaped.
+/// Texts of the maximum size: with characters of one, two, three and four bytes, and with those that escaping
+/// expands most.
 pub fn large() -> Vec<(&'static str, String)> {
     let of = |piece: &str| piece.repeat(32 * 1024 / piece.len());
     let mut mixed = of("ab ÿ€𐍈\r\n\"<&\t");

@@ -1,4 +1,4 @@
-//! The contact center's configuration while a node runs: apply, diff, export, roll back, without a restart.
+//! Changing a running node's configuration: apply, diff, export and rollback.
 
 use std::process::Output;
 
@@ -6,7 +6,7 @@ use crate::support::http::ask;
 use crate::support::node::center;
 use crate::support::{Customer, Node};
 
-fn said(output: &Output) -> String {
+fn output_text(output: &Output) -> String {
     format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
 }
 
@@ -14,44 +14,44 @@ fn write(node: &Node, name: &str, text: &str) {
     std::fs::write(node.scratch().join(name), text).expect("written");
 }
 
-/// Whether a customer can reach a service.
+/// Whether a customer can create a session for the service.
 async fn reachable(node: &Node, service: &str) -> bool {
     let body = serde_json::json!({"service": service});
-    let answer = ask("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await;
-    answer.status == 201
+    let response = ask("POST", &format!("{}/v1/sessions", node.public())).json(&body).send().await;
+    response.status == 201
 }
 
 #[tokio::test]
-async fn a_new_service_is_there_without_a_restart_and_gone_after_rolling_back() {
+async fn a_service_is_added_and_rolled_back_without_a_restart() {
     let node = Node::start().await;
     let more = format!("{}\n[service.claims]\nunit = \"demo\"\nqueue = \"support\"\n", center());
     write(&node, "more.toml", &more);
 
     let diff = node.command_line(&["diff", "more.toml"]).await;
-    assert_eq!(diff.status.code(), Some(1), "{}", said(&diff));
-    assert!(said(&diff).contains("+ service.claims"), "{}", said(&diff));
+    assert_eq!(diff.status.code(), Some(1), "{}", output_text(&diff));
+    assert!(output_text(&diff).contains("+ service.claims"), "{}", output_text(&diff));
     assert!(!reachable(&node, "claims").await);
 
     let applied = node.command_line(&["apply", "more.toml"]).await;
-    assert!(applied.status.success(), "{}", said(&applied));
-    assert!(said(&applied).contains("version 2 is active"), "{}", said(&applied));
+    assert!(applied.status.success(), "{}", output_text(&applied));
+    assert!(output_text(&applied).contains("version 2 is active"), "{}", output_text(&applied));
     assert!(reachable(&node, "claims").await);
     let same = node.command_line(&["diff", "more.toml"]).await;
-    assert_eq!(same.status.code(), Some(0), "{}", said(&same));
+    assert_eq!(same.status.code(), Some(0), "{}", output_text(&same));
 
     let back = node.command_line(&["apply", "--version", "1"]).await;
-    assert!(said(&back).contains("version 3 is active"), "{}", said(&back));
+    assert!(output_text(&back).contains("version 3 is active"), "{}", output_text(&back));
     assert!(!reachable(&node, "claims").await);
 }
 
 #[tokio::test]
-async fn what_is_exported_can_be_applied() {
+async fn an_export_equals_the_active_configuration() {
     let node = Node::start().await;
     let export = node.command_line(&["export"]).await;
-    assert!(export.status.success(), "{}", said(&export));
+    assert!(export.status.success(), "{}", output_text(&export));
     write(&node, "export.toml", &String::from_utf8_lossy(&export.stdout));
     let diff = node.command_line(&["diff", "export.toml"]).await;
-    assert_eq!(diff.status.code(), Some(0), "{}", said(&diff));
+    assert_eq!(diff.status.code(), Some(0), "{}", output_text(&diff));
 }
 
 #[tokio::test]
@@ -60,7 +60,7 @@ async fn several_files_are_one_configuration() {
     write(&node, "one.toml", &center());
     write(&node, "two.toml", "[service.claims]\nunit = \"demo\"\nqueue = \"sales\"\n");
     let applied = node.command_line(&["apply", "one.toml", "two.toml"]).await;
-    assert!(applied.status.success(), "{}", said(&applied));
+    assert!(applied.status.success(), "{}", output_text(&applied));
     assert!(reachable(&node, "claims").await && reachable(&node, "support").await);
 }
 
@@ -68,12 +68,12 @@ async fn several_files_are_one_configuration() {
 async fn a_wrong_configuration_changes_nothing() {
     let node = Node::start().await;
     let wrong = "[service.claims]\nunit = \"demo\"\nqueue = \"support\"\n";
-    let answer = node.admin("PUT", "/v1/config").header("if-match", "1").text(wrong).send().await;
-    assert_eq!((answer.status, answer.code().as_str()), (422, "invalid_config"), "{}", answer.text);
+    let response = node.admin("PUT", "/v1/config").header("if-match", "1").text(wrong).send().await;
+    assert_eq!((response.status, response.code().as_str()), (422, "invalid_config"), "{}", response.text);
     assert!(
-        answer.json()["findings"][0].as_str().is_some_and(|line| line.contains("service.claims")),
+        response.json()["findings"][0].as_str().is_some_and(|line| line.contains("service.claims")),
         "{}",
-        answer.text
+        response.text
     );
     assert_eq!(node.admin("GET", "/v1/config").send().await.tag, "1");
     assert!(reachable(&node, "support").await);
@@ -108,12 +108,12 @@ async fn only_admins_reach_it() {
 #[tokio::test]
 async fn it_survives_a_kill_and_changes_are_audited() {
     let mut node = Node::start().await;
-    let answer = node.admin("PUT", "/v1/config").header("if-match", "1").text(center()).send().await;
-    assert_eq!(answer.good()["version"], 2);
+    let response = node.admin("PUT", "/v1/config").header("if-match", "1").text(center()).send().await;
+    assert_eq!(response.good()["version"], 2);
     node.kill();
     node.start_again().await;
-    let answer = node.admin("GET", "/v1/config").send().await;
-    assert_eq!((answer.status, answer.tag.as_str()), (200, "2"));
+    let response = node.admin("GET", "/v1/config").send().await;
+    assert_eq!((response.status, response.tag.as_str()), (200, "2"));
     assert_eq!(node.admin("GET", "/v1/config/1").send().await.status, 200);
     assert_eq!(node.admin("GET", "/v1/config/9").send().await.status, 404);
     let log = node.log();

@@ -1,8 +1,9 @@
-//! `holdfast config check` names file, line, key and what is allowed, for both kinds of configuration.
+//! `holdfast config check` reports the file, line, key and allowed values, for both kinds of configuration.
 
 use crate::support::node::{center, holdfast, run};
 
-/// Runs `config check` on a process configuration and a contact center; answers output and exit code.
+/// Runs `config check` on process settings and a contact center configuration. Returns the output and exit
+/// code.
 async fn check(process: &str, center: &str) -> (String, Option<i32>) {
     let directory = tempfile::tempdir().expect("a directory");
     std::fs::write(directory.path().join("holdfast.toml"), process).expect("written");
@@ -14,7 +15,7 @@ async fn check(process: &str, center: &str) -> (String, Option<i32>) {
 }
 
 #[tokio::test]
-async fn what_is_right_is_ok() {
+async fn a_valid_configuration_passes() {
     let (output, code) = check("[stop]\ndeadline = \"10s\"\n", &center()).await;
     assert_eq!(code, Some(0), "{output}");
     assert!(output.ends_with("ok\n"), "{output}");
@@ -62,14 +63,17 @@ async fn a_node_with_a_wrong_configuration_does_not_start() {
         .env("HOLDFAST_STOP__DEADLINE", "soon")
         .current_dir(directory.path());
     let output = run(command).await;
-    let said = String::from_utf8_lossy(&output.stderr).into_owned();
-    assert_eq!(output.status.code(), Some(2), "{said}");
-    assert!(said.contains("environment HOLDFAST_STOP__DEADLINE: stop.deadline: not a duration"), "{said}");
+    let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!(output.status.code(), Some(2), "{stderr}");
+    assert!(
+        stderr.contains("environment HOLDFAST_STOP__DEADLINE: stop.deadline: not a duration"),
+        "{stderr}"
+    );
     assert!(!directory.path().join("data").exists(), "nothing was touched");
 }
 
 #[tokio::test]
-async fn a_variable_that_sets_nothing_is_named_and_keeps_no_node_from_starting() {
+async fn an_unknown_variable_is_reported_but_does_not_prevent_a_start() {
     let directory = tempfile::tempdir().expect("a directory");
     let check = async |name: &str, value: &str| {
         let mut command = holdfast();

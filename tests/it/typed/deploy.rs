@@ -1,4 +1,4 @@
-//! The service for systemd: its own program says that the file is right, and its commands are run as they stand.
+//! The systemd unit: `systemd-analyze` accepts it, and its command starts a node.
 
 use std::path::Path;
 
@@ -10,14 +10,14 @@ use crate::support::wait::until;
 
 const UNIT: &str = include_str!("../../../deploy/holdfast.service");
 
-/// The value of a key.
+/// The value of a key in the unit file.
 fn value(key: &str) -> &'static str {
     let line = UNIT.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
     line.unwrap_or_else(|| panic!("the service has no {key}"))
 }
 
-/// The file with the places of a test in place of those of a machine.
-fn at(text: &str, home: &Path) -> String {
+/// Replaces the installation paths in `text` with the test's.
+fn with_test_paths(text: &str, home: &Path) -> String {
     let home = home.display().to_string();
     text.replace("/usr/local/bin/holdfast", env!("CARGO_BIN_EXE_holdfast"))
         .replace("/etc/holdfast", &home)
@@ -34,7 +34,7 @@ fn the_service_restarts_after_a_clean_exit() {
 async fn systemd_understands_every_line_of_the_service() {
     let home = tempfile::tempdir().expect("a folder");
     let unit = home.path().join("holdfast.service");
-    std::fs::write(&unit, at(UNIT, home.path())).expect("written");
+    std::fs::write(&unit, with_test_paths(UNIT, home.path())).expect("written");
     let mut verify = std::process::Command::new("systemd-analyze");
     verify.args(["verify", "--man=no"]).arg(&unit);
     if std::process::Command::new("systemd-analyze").arg("--version").output().is_err() {
@@ -42,10 +42,10 @@ async fn systemd_understands_every_line_of_the_service() {
         return;
     }
     let output = run(verify).await;
-    // It ends well also after a key that it does not know, and says so.
-    let said = String::from_utf8_lossy(&output.stderr);
-    let ours: Vec<&str> = said.lines().filter(|line| line.contains("holdfast.service")).collect();
-    assert!(output.status.success() && ours.is_empty(), "{said}");
+    // An unknown key causes only a warning, not a failing exit code.
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    let ours: Vec<&str> = stderr.lines().filter(|line| line.contains("holdfast.service")).collect();
+    assert!(output.status.success() && ours.is_empty(), "{stderr}");
 }
 
 #[tokio::test]
@@ -55,7 +55,7 @@ async fn the_service_starts_and_ends_a_node() {
         .map(|name| format!("[listen.{name}]\naddress = \"127.0.0.1:0\"\n"));
     std::fs::write(home.path().join("holdfast.toml"), listens.concat()).expect("written");
     std::fs::write(home.path().join("center.toml"), center()).expect("written");
-    let command = at(value("ExecStart"), home.path());
+    let command = with_test_paths(value("ExecStart"), home.path());
     let words = shlex::split(&command).expect("words");
     let mut node = holdfast();
     node.args(&words[1..]).current_dir(home.path()).stderr(std::process::Stdio::null());
@@ -64,6 +64,6 @@ async fn the_service_starts_and_ends_a_node() {
     let found = until("the service to be ready", || std::future::ready(addresses::read(&data))).await;
     assert_eq!(Some(found.pid), node.id());
     let pid = Pid::from_raw(i32::try_from(found.pid).expect("a pid")).expect("a process");
-    kill_process(pid, Signal::TERM).expect("it is told to end");
+    kill_process(pid, Signal::TERM).expect("SIGTERM is sent");
     assert!(node.wait().await.expect("it ends").success());
 }

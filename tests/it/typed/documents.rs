@@ -1,11 +1,11 @@
-//! What the documents tell people to type, typed: each block marked `sh`, against a node on the embedded store. What a cluster needs
-//! is typed in `tests/cassandra/suites/documents.rs`.
+//! Runs each `sh` block of the guides against a node on the embedded store. The guides that need a cluster
+//! are tested in `tests/cassandra/suites/documents.rs`.
 
 use crate::support::node::{KEY, Node, Plan};
 use crate::support::{Customer, Desk};
 
 #[tokio::test]
-async fn the_guide_to_the_api_holds_what_it_says() {
+async fn the_commands_of_the_api_guide_work() {
     let node = Node::start().await;
     let own = [
         ("http://127.0.0.1:7080", node.public()),
@@ -36,7 +36,7 @@ async fn a_contact_center_is_changed_and_changed_back_as_the_guide_says() {
 }
 
 #[tokio::test]
-async fn a_node_is_looked_at_as_its_runbook_says() {
+async fn the_commands_of_the_node_runbook_work() {
     let node = Node::start().await;
     Customer::create(&node, "support").await.send("m1", "Hello").await.good();
     let desk = Desk::new().set("OPS", &node.ops()).set("KEY", KEY);

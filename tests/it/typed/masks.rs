@@ -1,4 +1,4 @@
-//! Numbers that a contact center may not keep: what is stored, shown and repeated, and how a rule of one's own is tried.
+//! Masking of card and account numbers: what is stored and returned, retries, and testing a custom rule.
 
 use std::path::Path;
 
@@ -12,10 +12,10 @@ use crate::support::{Agent, Customer, Node};
 const CARD: &str = "4111111111111111";
 const ARABIC: &str = "٤١١١ ١١١١ ١١١١ ١١١١";
 const IBAN: &str = "DE89370400440532013000";
-/// Nobody hides it: what is written is found.
+/// A text that is not masked, which proves that the search finds stored text.
 const PLAIN: &str = "Xyzzyq7";
 
-/// Whether the bytes are in any file below a folder.
+/// Whether any file below the directory contains the text.
 fn is_in(folder: &Path, wanted: &str) -> bool {
     let entries = std::fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path());
     entries.into_iter().any(|path| match path.is_dir() {
@@ -32,11 +32,11 @@ async fn numbers_of_cards_and_accounts_are_stored_nowhere() {
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
-    let born = json!({
+    let creation = json!({
         "service": "support", "nick": format!("Kim {CARD}"), "text": format!("{PLAIN} {ARABIC}"),
         "contact": {"account": IBAN}, "data": {"customer.card": CARD},
     });
-    let customer = Customer::create_with(&node, &born).await;
+    let customer = Customer::create_with(&node, &creation).await;
     ann.accept(&mut desk, &customer.session).await;
     let first = customer.send("m1", &format!("my card: {CARD}, thanks")).await.good();
     let post = |below: &str, body: Value| customer.ask("POST", below).json(&body).send();
@@ -49,18 +49,18 @@ async fn numbers_of_cards_and_accounts_are_stored_nowhere() {
     assert_eq!((&again["seq"], &again["repeated"]), (&first["seq"], &json!(true)), "{again}");
     let events = customer.events().await;
     assert!(texts(&events).contains(&"my card: ************1111, thanks".to_owned()), "{events:?}");
-    let said = events.iter().find(|event| event["seq"] == first["seq"]).expect("it was said");
-    assert_eq!(said["masked"], 1, "{said}");
+    let event = events.iter().find(|event| event["seq"] == first["seq"]).expect("the message");
+    assert_eq!(event["masked"], 1, "{event}");
 
     assert!(node.stop().await.success());
-    assert!(is_in(&node.data(), PLAIN), "what is not hidden is found");
+    assert!(is_in(&node.data(), PLAIN), "unmasked text must be found");
     for number in [CARD, ARABIC, IBAN] {
         assert!(!is_in(&node.data(), number) && !node.log().contains(number), "{number}");
     }
 }
 
 #[tokio::test]
-async fn a_rule_of_ones_own_is_tried_before_it_is_applied() {
+async fn a_custom_rule_can_be_tested_before_it_is_applied() {
     let folder = tempfile::tempdir().expect("a folder");
     let write = |name: &str, text: &str| std::fs::write(folder.path().join(name), text).expect("written");
     let mask = |arguments: &[&str]| {
@@ -69,9 +69,9 @@ async fn a_rule_of_ones_own_is_tried_before_it_is_applied() {
         run(command)
     };
     write("said.txt", "I am KD-12345678\nmy card is 4111 1111 1111 1111\n");
-    let usual = mask(&["said.txt"]).await;
+    let built_in = mask(&["said.txt"]).await;
     let shown = |output: &std::process::Output| String::from_utf8_lossy(&output.stdout).into_owned();
-    assert_eq!(shown(&usual), "I am KD-12345678\nmy card is **** **** **** 1111\n");
+    assert_eq!(shown(&built_in), "I am KD-12345678\nmy card is **** **** **** 1111\n");
 
     let own = "\n[mask.customer-number]\npattern = 'KD-\\d{8}'\nreplace = \"[customer number]\"\n\
                [service.claims]\nunit = \"demo\"\nqueue = \"support\"\n";
@@ -93,12 +93,16 @@ async fn a_rule_of_ones_own_is_tried_before_it_is_applied() {
 #[tokio::test]
 async fn keys_and_urls_are_masked_and_every_write_reports_it() {
     let mut node = Node::start().await;
-    let born = json!({"service": "support", "text": CARD, "contact": {CARD: "a"}});
+    let creation = json!({"service": "support", "text": CARD, "contact": {CARD: "a"}});
     for repeated in [false, true] {
         let create = ask("POST", &format!("{}/v1/sessions", node.public()));
-        let made =
-            create.header("idempotency-key", "0123456789abcdef0123456789").json(&born).send().await.good();
-        assert_eq!((&made["masked"], &made["repeated"]), (&json!(2), &json!(repeated)), "{made}");
+        let created = create
+            .header("idempotency-key", "0123456789abcdef0123456789")
+            .json(&creation)
+            .send()
+            .await
+            .good();
+        assert_eq!((&created["masked"], &created["repeated"]), (&json!(2), &json!(repeated)), "{created}");
     }
     let customer = Customer::create(&node, "support").await;
     let url = |card: &str| json!({"id": card, "kind": "url", "url": format!("https://example.com/?c={}", ["4111", "1111", "1111", "1111"].join(card))});

@@ -1,4 +1,4 @@
-//! What operators type: the command line, and the commands of the documents.
+//! The command line, and the commands in the documentation.
 
 mod center;
 mod config;
