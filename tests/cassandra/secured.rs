@@ -19,8 +19,9 @@ const TIMEOUT: Duration = Duration::from_secs(60);
 /// Valid connection options from the environment, or `None` if the test is skipped.
 fn valid_options() -> Option<Options> {
     let points = contact_points()?;
-    let said = |name: &str| std::env::var(format!("HOLDFAST_CASSANDRA_{name}")).ok();
-    let (Some(user), Some(password), Some(ca)) = (said("USER"), said("PASSWORD"), said("CA")) else {
+    let variable = |name: &str| std::env::var(format!("HOLDFAST_CASSANDRA_{name}")).ok();
+    let (Some(user), Some(password), Some(ca)) = (variable("USER"), variable("PASSWORD"), variable("CA"))
+    else {
         eprintln!("\n!!! SKIPPED: needs servers that require TLS and a password\n");
         return None;
     };
@@ -69,7 +70,7 @@ async fn wrong_password_is_rejected_and_reported() {
     // The store reports the error and keeps retrying, because the password may be corrected on the server.
     let store = Cassandra::open(Real::start(), options, unchecked());
     let incorrect = |trouble: &String| trouble.to_lowercase().contains("incorrect");
-    let told = tokio::time::timeout(TIMEOUT, async {
+    let reported = tokio::time::timeout(TIMEOUT, async {
         loop {
             if let Some(trouble) = store.trouble().filter(incorrect) {
                 return trouble;
@@ -78,8 +79,8 @@ async fn wrong_password_is_rejected_and_reported() {
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
     });
-    let told = told.await.expect("the store reports the error");
-    assert!(!told.contains("a guess"), "{told}");
+    let reported = reported.await.expect("the store reports the error");
+    assert!(!reported.contains("a guess"), "{reported}");
     assert_eq!(store.admits(), Some(Refused::Busy));
     store.close();
 }

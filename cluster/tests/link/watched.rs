@@ -112,7 +112,7 @@ impl Watched {
 /// A node in a child process, which is killed on drop.
 pub struct Process {
     child: Child,
-    said: Arc<Mutex<Vec<String>>>,
+    output_lines: Arc<Mutex<Vec<String>>>,
     pub peer: Peer,
     _reserved: Reserved,
 }
@@ -135,16 +135,16 @@ impl Process {
         let mut lines = BufReader::new(child.stdout.take().unwrap()).lines().map_while(Result::ok);
         let address = |line: String| Some(line.split_once("listening on ")?.1.to_owned());
         let addr = lines.find_map(address).expect("the child should print its address");
-        let said = Arc::<Mutex<Vec<String>>>::default();
-        let into = Arc::clone(&said);
+        let output_lines = Arc::<Mutex<Vec<String>>>::default();
+        let into = Arc::clone(&output_lines);
         let reader = std::thread::Builder::new();
         reader.spawn(move || lines.for_each(|line| into.lock().push(line))).unwrap();
-        Self { child, said, peer: Peer::new(name, incarnation, &addr), _reserved: reserved }
+        Self { child, output_lines, peer: Peer::new(name, incarnation, &addr), _reserved: reserved }
     }
 
     /// The suspicions that the child has printed.
     pub fn suspicions(&self) -> Vec<String> {
-        self.said.lock().clone()
+        self.output_lines.lock().clone()
     }
 
     pub fn signal(&self, signal: &str) {

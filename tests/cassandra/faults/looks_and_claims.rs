@@ -28,8 +28,8 @@ async fn failed_fence_check_is_not_clean() {
             }
             let on = On::statement("from fences").carrying(&fences::partition(of));
             let rules = ground.always(&on, action);
-            let heard = promised("a fence check", ground.store.check_fence(of)).await;
-            assert!(heard.is_err(), "{action:?}, fenced {fenced}: {heard:?}");
+            let result = promised("a fence check", ground.store.check_fence(of)).await;
+            assert!(result.is_err(), "{action:?}, fenced {fenced}: {result:?}");
             assert!(rules.count() > 0, "{action:?}: the fault was not injected");
             rules.end();
             let expected = if fenced { FenceState::Fenced } else { FenceState::Clean };
@@ -52,8 +52,8 @@ async fn retried_fence_check_sees_fence() {
         ground.truth.fence(of).await.expect("the direct connection should store the fence");
         let on = On::statement("from fences").carrying(&fences::partition(of));
         let rules = ground.proxies[0].once(on, action.clone());
-        let heard = promised("a fence check", ground.store.check_fence(of)).await;
-        assert!(heard.is_err() || heard == Ok(FenceState::Fenced), "{action:?}: {heard:?}");
+        let result = promised("a fence check", ground.store.check_fence(of)).await;
+        assert!(result.is_err() || result == Ok(FenceState::Fenced), "{action:?}: {result:?}");
         rules.end();
     }))
     .await;
@@ -79,8 +79,8 @@ async fn cas_without_definite_response_is_unknown() {
             let mine = Bytes::from_static(b"mine");
             let claim =
                 ground.store.compare_and_set(Table::Config, key.clone(), before.clone(), mine.clone());
-            let heard = promised("a compare-and-set", claim).await;
-            assert!(matches!(heard, Err(WriteError::Unknown(_))), "{action:?}: {heard:?}");
+            let result = promised("a compare-and-set", claim).await;
+            assert!(matches!(result, Err(WriteError::Unknown(_))), "{action:?}: {result:?}");
             assert_eq!(rules.count(), 1, "{action:?}: the request must not be retried");
             rules.end();
             let there = ground.rows(Table::Config, &key.0).await.into_iter().next().map(|row| row.value);

@@ -50,13 +50,13 @@ async fn frozen_servers_cause_back_pressure_with_bounded_memory() {
     // Poll both sets of writes together. Some writes progress only while their caller polls them, and they
     // block later writes to the same partition.
     let answers = join(join_all(pushed), join_all(waiting));
-    let (heard, waited) = in_time("failing the writes to frozen servers", answers).await;
-    assert!(heard.iter().all(Result::is_err), "nothing is stored");
+    let (outcomes, waited) = in_time("failing the writes to frozen servers", answers).await;
+    assert!(outcomes.iter().all(Result::is_err), "nothing is stored");
     assert!(
-        heard.contains(&Err(WriteError::Refused(Refused::Busy))),
+        outcomes.contains(&Err(WriteError::Refused(Refused::Busy))),
         "writes beyond the hard limit are rejected"
     );
-    let unknown = waited.iter().filter(|heard| matches!(heard, Err(WriteError::Unknown(_)))).count();
+    let unknown = waited.iter().filter(|outcome| matches!(outcome, Err(WriteError::Unknown(_)))).count();
     assert_eq!(unknown, waited.len(), "sent writes have an unknown outcome");
     in_time("opening the circuit breaker", async {
         while stats.circuit_opened.load(Relaxed) == opened {
@@ -89,8 +89,8 @@ async fn write_to_frozen_servers_is_stored_once() {
     let key = ground.key("thaw");
     ground.proxies.iter().for_each(|proxy| proxy.freeze(true));
     let row = |number: u8| [put(Table::Journal, &key, &[number], b"row")];
-    let heard = join_all((0..20).map(async |number| write(&ground.store, &row(number)).await)).await;
-    assert!(heard.iter().all(|heard| matches!(heard, Err(WriteError::Unknown(_)))), "{heard:?}");
+    let outcomes = join_all((0..20).map(async |number| write(&ground.store, &row(number)).await)).await;
+    assert!(outcomes.iter().all(|outcome| matches!(outcome, Err(WriteError::Unknown(_)))), "{outcomes:?}");
     ground.proxies.iter().for_each(|proxy| proxy.freeze(false));
     for number in 0..20 {
         ground.store_at_last(&row(number)).await;

@@ -50,11 +50,11 @@ async fn rejected_read_is_an_error() {
         for action in [Action::Answer(fault), Action::AnswerAfter(fault)] {
             for slice in slices(&partition).into_iter().filter(|slice| fails_quickly(fault, slice)) {
                 let rules = ground.always(&on, &action);
-                let heard = in_time("a rejected read", ground.store.read(slice.clone())).await;
+                let result = in_time("a rejected read", ground.store.read(slice.clone())).await;
                 assert!(
-                    heard.is_err(),
+                    result.is_err(),
                     "{action:?}, {slice:?}: {} rows",
-                    heard.map_or(0, |page| page.rows.len())
+                    result.map_or(0, |page| page.rows.len())
                 );
                 let requests = rules.count();
                 assert!((1..=MAX_REQUESTS).contains(&requests), "{action:?}, {slice:?}: {requests} requests");
@@ -80,8 +80,8 @@ async fn read_without_response_is_an_error() {
         let (partition, on) = filled(&ground, "silent").await;
         for slice in slices(&partition) {
             let rules = ground.always(&on, action);
-            let heard = promised("a read", ground.store.read(slice.clone())).await;
-            assert!(heard.is_err(), "{action:?}: {:?}", heard.map(|page| page.rows.len()));
+            let result = promised("a read", ground.store.read(slice.clone())).await;
+            assert!(result.is_err(), "{action:?}: {:?}", result.map(|page| page.rows.len()));
             rules.end();
             assert_readable(&ground, slice).await;
         }
@@ -102,9 +102,9 @@ async fn failed_second_page_fails_the_read() {
             let pages = ground.always(&on, &Action::Count);
             let rules = ground.proxies.iter().map(|proxy| proxy.rule(on.clone(), (1, 1), action.clone()));
             let rules = rules.collect::<Vec<_>>();
-            let heard = in_time("a read of several pages", ground.store.read(slice.clone())).await;
+            let result = in_time("a read of several pages", ground.store.read(slice.clone())).await;
             assert!(pages.count() > 1, "the read should request more than one page");
-            if let Ok(page) = heard {
+            if let Ok(page) = result {
                 assert_eq!((page.rows.len(), page.more), (usize::from(ROWS), false), "{action:?}, {slice:?}");
             }
             rules.iter().for_each(crate::proxy::Hits::end);

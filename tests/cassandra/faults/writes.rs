@@ -83,8 +83,8 @@ impl TestWrite {
     async fn under(self, ground: &Ground, action: Action, lands: bool) {
         let (way, what) = (self.way, format!("{action:?}"));
         let rules = ground.always(&self.on, &action);
-        let heard = write(&ground.store, &self.mutations).await;
-        assert!(matches!(heard, Err(WriteError::Unknown(_))), "{way:?} under {what}: {heard:?}");
+        let result = write(&ground.store, &self.mutations).await;
+        assert!(matches!(result, Err(WriteError::Unknown(_))), "{way:?} under {what}: {result:?}");
         assert!(rules.count() > 0, "{way:?} under {what}: the fault was not injected");
         assert_eq!(self.landed(ground).await, lands, "{way:?} under {what}: unexpected stored state");
         rules.end();
@@ -139,9 +139,9 @@ async fn write_with_transient_fault_is_stored_or_unknown() {
         join_all(WRITE_KINDS.iter().map(async |way| {
             let written = TestWrite::new(&ground, *way, &format!("once/{fault:?}")).await;
             let _rules = ground.proxies[0].once(written.on.clone(), Action::Answer(fault));
-            let heard = write(&ground.store, &written.mutations).await;
-            let known = heard.is_ok();
-            assert!(known || matches!(heard, Err(WriteError::Unknown(_))), "{way:?}, {fault:?}: {heard:?}");
+            let result = write(&ground.store, &written.mutations).await;
+            let known = result.is_ok();
+            assert!(known || matches!(result, Err(WriteError::Unknown(_))), "{way:?}, {fault:?}: {result:?}");
             assert!(
                 !known || written.landed(&ground).await,
                 "{way:?}, {fault:?}: a confirmed write must be stored"
@@ -186,8 +186,8 @@ async fn late_write_has_no_effect() {
     let row = [put_at(table, &partition, b"a", (b"value", 1))];
     let on = On::statement("insert into active_sessions").carrying(&partition);
     let rules = ground.always(&on, &Action::Late(late.clone(), Some(Fault::WriteTimeout)));
-    let heard = write(&ground.store, &row).await;
-    assert!(matches!(heard, Err(WriteError::Unknown(_))), "{heard:?}");
+    let result = write(&ground.store, &row).await;
+    assert!(matches!(result, Err(WriteError::Unknown(_))), "{result:?}");
     rules.end();
     assert!(ground.rows(table, &partition).await.is_empty(), "the held write is not stored yet");
     ground.store_at_last(&row).await;

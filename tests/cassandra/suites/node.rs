@@ -111,15 +111,15 @@ async fn node_waits_for_cassandra_and_survives_outage() {
         eprintln!("\n!!! SKIPPED: needs a single server on this machine\n");
         return;
     };
-    let door = port.address();
+    let forwarded = port.address();
     fresh.tables().await;
-    let node = Node::start(&fresh, &door.to_string());
+    let node = Node::start(&fresh, &forwarded.to_string());
     let starting = || node.get("/readyz").filter(|(_, body)| body.contains("waiting for Cassandra"));
     let (status, body) = until("the node to report that it is waiting for Cassandra", starting);
     assert!(status == 503 && body.contains("\"phase\":\"starting\""), "{status} {body}");
     assert_eq!(node.get("/livez").map(|(status, _)| status), Some(200));
 
-    let way = tokio::spawn(passage(door, server.clone()));
+    let way = tokio::spawn(passage(forwarded, server.clone()));
     node.ready();
     node.metric("holdfast_cassandra_connected 1");
     way.abort();
@@ -127,7 +127,7 @@ async fn node_waits_for_cassandra_and_survives_outage() {
     node.metric("holdfast_cassandra_circuit_open 1");
     assert_eq!(node.get("/readyz").map(|(status, _)| status), Some(200), "the node must stay ready");
 
-    let _way = tokio::spawn(passage(door, server));
+    let _way = tokio::spawn(passage(forwarded, server));
     node.metric("holdfast_cassandra_circuit_open 0");
     node.metric("holdfast_cassandra_connected 1");
 }

@@ -58,14 +58,14 @@ async fn described(fresh: &Fresh) -> BTreeMap<String, serde_json::Value> {
 async fn steps_match_full_schema_and_are_idempotent() {
     let Some(steps) = Fresh::of("steps").await else { return };
     let whole = Fresh::of("whole").await.expect("Cassandra should be configured");
-    let mut told = Vec::new();
+    let mut reported = Vec::new();
     let did = steps
-        .apply_told(steps.config(), &mut |progress| told.push(progress))
+        .apply_told(steps.config(), &mut |progress| reported.push(progress))
         .await
         .expect("the migration should succeed");
     assert_eq!(did, all());
-    assert_eq!(told.len(), all() + 1, "progress is reported for the keyspace and for each statement");
-    assert_eq!(told[0], Progress::Made(steps.options.keyspace.clone()));
+    assert_eq!(reported.len(), all() + 1, "progress is reported for the keyspace and for each statement");
+    assert_eq!(reported[0], Progress::Made(steps.options.keyspace.clone()));
     whole.run(&format!("CREATE KEYSPACE @ WITH replication = {}", whole.one().cql())).await;
     for statement in statements(WHOLE) {
         whole.run(&named(&statement, "@")).await;
@@ -177,10 +177,14 @@ async fn lease_is_taken_over_after_expiry() {
     impatient.patience = Duration::ZERO;
     let refused = fresh.apply(impatient).await;
     assert!(matches!(&refused, Err(SchemaError::Busy(owner)) if owner == "a dead one"), "{refused:?}");
-    let mut told = Vec::new();
-    let did = fresh.apply_told(fresh.config(), &mut |progress| told.push(progress)).await;
+    let mut reported = Vec::new();
+    let did = fresh.apply_told(fresh.config(), &mut |progress| reported.push(progress)).await;
     assert_eq!(did, Ok(all()));
-    assert!(matches!(&told[0], Progress::Waits { owner, .. } if owner == "a dead one"), "{:?}", told[0]);
+    assert!(
+        matches!(&reported[0], Progress::Waits { owner, .. } if owner == "a dead one"),
+        "{:?}",
+        reported[0]
+    );
 
     // The previous holder can no longer record progress.
     let state = book.read().await.expect("the read should succeed");

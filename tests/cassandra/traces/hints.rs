@@ -28,7 +28,7 @@ impl Unhinted {
             eprintln!("    or servers without hints: `cargo xtask cassandra up --hints off`\n");
         }
         let servers = servers?;
-        tell(&servers, "disablehandoff");
+        nodetool_on_all(&servers, "disablehandoff");
         Some(Self { patience, changed: Some(servers) })
     }
 }
@@ -36,12 +36,12 @@ impl Unhinted {
 impl Drop for Unhinted {
     fn drop(&mut self) {
         if let Some(servers) = &self.changed {
-            tell(servers, "enablehandoff");
+            nodetool_on_all(servers, "enablehandoff");
         }
     }
 }
 
-fn tell(servers: &Servers, what: &str) {
+fn nodetool_on_all(servers: &Servers, what: &str) {
     (1..=servers.points().len()).for_each(|node| servers.tell(&format!("nodetool {node} -- {what}")));
 }
 

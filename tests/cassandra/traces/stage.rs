@@ -218,11 +218,11 @@ impl<'s> Play<'s> {
         // Acquire the permit within the turn. Holding it while waiting for a turn could deadlock.
         let _leave = self.stage.lives.acquire().await.expect("the semaphore is never closed");
         let run = Run::on(self.stage.options.clone(), self.salt);
-        let (told, hears) = oneshot::channel();
+        let (sender, receiver) = oneshot::channel();
         Real::start().beside(Box::new(move || {
-            let _ = told.send(live(run));
+            let _ = sender.send(live(run));
         }));
-        hears.await.expect("the nodes finish without a panic")
+        receiver.await.expect("the nodes finish without a panic")
     }
 
     /// Stores a fence on `pair`.

@@ -145,12 +145,12 @@ async fn cancellations_and_credit_for_unknown_ids_are_ignored() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dialer_disconnects_on_an_invalid_frame() {
     let (calls, counters, mut connection) = raw_acceptor().await;
-    let said = async {
+    let respond = async {
         let asked = connection.wire.next().await.unwrap().unwrap();
         assert!(matches!(decode(asked), Some((Head::Call { id: 1, .. }, _))));
         connection.wire.send(frame(Head::Cancel { id: 1 }, b"")).await.unwrap();
     };
-    let (outcome, ()) = tokio::join!(calls.call(1, Bytes::new(), PATIENCE), said);
+    let (outcome, ()) = tokio::join!(calls.call(1, Bytes::new(), PATIENCE), respond);
     assert_eq!(outcome, Err(Unknown::LinkLost.into()));
     assert_eq!(counters.figures().protocol_errors, 1);
     closed(connection).await;

@@ -65,8 +65,8 @@ fn a_verdict_cannot_be_changed() {
     let key = me.key(ConnectionKind::Calls).unwrap();
     let (challenge, request) = (Challenge::fresh(), request("a", "b"));
     let verdict = |node: &str, incarnation, refusal| Verdict { node: node.to_owned(), incarnation, refusal };
-    let told = verdict("b", 7, Some(HelloRefusal::Lane));
-    let proof = Transcript::of_acceptor(&challenge, &request, &told).prove(key);
+    let rejection = verdict("b", 7, Some(HelloRefusal::Lane));
+    let proof = Transcript::of_acceptor(&challenge, &request, &rejection).prove(key);
     for other in [
         verdict("b", 7, None),
         verdict("b", 8, Some(HelloRefusal::Lane)),

@@ -91,9 +91,9 @@ fn corruption_before_the_last_commit_is_reported_with_its_path_and_remedy() {
         file.read_exact_at(&mut byte, at).unwrap();
         file.write_all_at(&[byte[0] ^ 0x10], at).unwrap();
         let error = refusal(dir.path());
-        let said = error.to_string();
-        assert!(matches!(error, OpenError::Damaged { .. }), "{said}");
-        assert!(said.contains(path.to_str().unwrap()) && said.contains("joins again"), "{said}");
+        let message = error.to_string();
+        assert!(matches!(error, OpenError::Damaged { .. }), "{message}");
+        assert!(message.contains(path.to_str().unwrap()) && message.contains("joins again"), "{message}");
     }
 }
 

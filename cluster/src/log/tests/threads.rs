@@ -16,13 +16,13 @@ const WAIT: Duration = Duration::from_secs(10);
 fn writes_become_durable_in_submission_order() {
     let dir = tempfile::tempdir().unwrap();
     let (wal, _) = Wal::open(Lock::take(dir.path()).unwrap()).unwrap();
-    let (told, tells) = channel();
+    let (sender, results) = channel();
     for index in 1..=500 {
-        let told = told.clone();
-        wal.submit(vec![put(index)], move |result| told.send((index, result.is_ok())).unwrap());
+        let sender = sender.clone();
+        wal.submit(vec![put(index)], move |result| sender.send((index, result.is_ok())).unwrap());
     }
     for index in 1..=500 {
-        assert_eq!(tells.recv_timeout(WAIT).unwrap(), (index, true));
+        assert_eq!(results.recv_timeout(WAIT).unwrap(), (index, true));
     }
     drop(wal);
     let lock = retake(dir.path());
@@ -43,9 +43,9 @@ fn retake(dir: &std::path::Path) -> Lock {
 
 /// Writes a vote and waits until it is durable.
 fn write(wal: &Wal) {
-    let (told, tells) = channel();
-    wal.submit(vec![Op::Vote(vec![7; 200])], move |result| told.send(result.is_ok()).unwrap());
-    assert!(tells.recv_timeout(WAIT).unwrap());
+    let (sender, results) = channel();
+    wal.submit(vec![Op::Vote(vec![7; 200])], move |result| sender.send(result.is_ok()).unwrap());
+    assert!(results.recv_timeout(WAIT).unwrap());
 }
 
 /// Prints the throughput of group commit.
@@ -78,19 +78,19 @@ fn every_write_after_a_failed_one_fails() {
     let (wal, _) = Wal::open(Lock::take(dir.path()).unwrap()).unwrap();
     // The next segment cannot be created in a directory that is gone.
     std::fs::remove_dir_all(dir.path()).unwrap();
-    let (told, tells) = channel();
+    let (sender, results) = channel();
     let mut failed = 0;
     for index in 1..=200 {
-        let told = told.clone();
+        let sender = sender.clone();
         wal.submit(vec![Op::Put { index, body: vec![1; 100_000] }], move |result| {
-            told.send(result.is_ok()).unwrap();
+            sender.send(result.is_ok()).unwrap();
         });
-        let durable = tells.recv_timeout(WAIT).unwrap();
+        let durable = results.recv_timeout(WAIT).unwrap();
         failed += usize::from(!durable);
         assert!(failed == 0 || !durable, "a write succeeded after an earlier one had failed");
     }
     assert!(failed > 0);
     // This write must fail too, although it would fit into the segment that is still open.
-    wal.submit(vec![Op::Vote(vec![1])], move |result| told.send(result.is_ok()).unwrap());
-    assert!(!tells.recv_timeout(WAIT).unwrap());
+    wal.submit(vec![Op::Vote(vec![1])], move |result| sender.send(result.is_ok()).unwrap());
+    assert!(!results.recv_timeout(WAIT).unwrap());
 }

@@ -47,8 +47,8 @@ async fn a_damaged_snapshot_is_reported_with_its_path_and_remedy() {
         let mut bytes = whole.clone();
         bytes[at] ^= 0x40;
         std::fs::write(&path, bytes).unwrap();
-        let said = machine.get_current_snapshot().await.unwrap_err().to_string();
-        assert!(said.contains(path.to_str().unwrap()) && said.contains("joins again"), "{said}");
+        let message = machine.get_current_snapshot().await.unwrap_err().to_string();
+        assert!(message.contains(path.to_str().unwrap()) && message.contains("joins again"), "{message}");
     }
     std::fs::write(&path, &whole[..3]).unwrap();
     assert!(machine.get_current_snapshot().await.is_err());

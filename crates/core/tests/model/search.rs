@@ -90,7 +90,7 @@ fn traces<M: Traceable>(
     model: &M,
     found: HashMap<&'static str, Path<M::State, M::Action>>,
 ) -> BTreeMap<&'static str, (usize, String)> {
-    let told = |(property, path): (&'static str, Path<M::State, M::Action>)| {
+    let to_finding = |(property, path): (&'static str, Path<M::State, M::Action>)| {
         let mut text = format!("# {name}: {property}\n");
         let steps = path.into_vec();
         for (at, pair) in steps.windows(2).enumerate() {
@@ -104,7 +104,7 @@ fn traces<M: Traceable>(
         }
         (property, (steps.len() - 1, text))
     };
-    found.into_iter().map(told).collect()
+    found.into_iter().map(to_finding).collect()
 }
 
 /// Searches everything depth first, which needs little memory.

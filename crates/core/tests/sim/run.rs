@@ -55,7 +55,7 @@ pub struct Outcome {
     pub seconds: u64,
 }
 
-struct Stage {
+struct Simulation {
     world: World,
     oracle: Oracle,
     cluster: Cluster,
@@ -88,7 +88,7 @@ pub fn scripted(names: &[String], sessions: u64, script: impl FnOnce(&World, &Cl
     stage.finish(seed)
 }
 
-fn prepare(seed: u64, world: World, (chance, breaks): (&Rng, Breaks), names: &[String]) -> Stage {
+fn prepare(seed: u64, world: World, (chance, breaks): (&Rng, Breaks), names: &[String]) -> Simulation {
     let (oracle, met) = (Oracle::new(&world), Coverage::default());
     let begun = begin(&world, (chance, breaks), (names, &met));
     let cluster = begun.expect("the cluster should start on a store without faults");
@@ -106,7 +106,7 @@ fn prepare(seed: u64, world: World, (chance, breaks): (&Rng, Breaks), names: &[S
     };
     let (talking, broken) = (Arc::default(), Arc::default());
     let consumer = Consumer::start(&cluster, &oracle);
-    Stage { world, oracle, cluster, ground, consumer, talking, broken }
+    Simulation { world, oracle, cluster, ground, consumer, talking, broken }
 }
 
 /// Bootstraps the cluster, starts its nodes and applies the configuration.
@@ -135,7 +135,7 @@ fn begin(
     slot.lock().take()
 }
 
-impl Stage {
+impl Simulation {
     fn finish(self, seed: u64) -> Outcome {
         self.heal();
         let outcome = self.outcome(seed, &self.ground.met);

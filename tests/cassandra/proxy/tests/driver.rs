@@ -14,7 +14,7 @@ use super::super::{Action, Fault, Late, On, Proxy, Shuffle, before};
 use crate::contact_points;
 
 /// A session through a proxy, with a table of its own.
-struct Ground {
+struct Fixture {
     proxy: Proxy,
     session: Session,
     insert: PreparedStatement,
@@ -23,7 +23,7 @@ struct Ground {
     salt: u128,
 }
 
-impl Ground {
+impl Fixture {
     async fn new(table: &str) -> Option<Self> {
         let server: SocketAddr = contact_points()?.first()?.parse().expect("an address with a port");
         let proxy = before(&[server]).await.remove(0);
@@ -75,128 +75,131 @@ async fn made(table: &str) {
 
 #[tokio::test]
 async fn injects_errors_before_or_after_the_write() {
-    let Some(ground) = Ground::new("errors").await else { return };
-    ground.write("0").await.expect("the write should succeed");
-    ground.proxy.once(On::statement("INSERT INTO errors"), Action::Answer(Fault::Overloaded));
-    let heard = ground.write("1").await;
-    assert!(matches!(db(&heard), Some(DbError::Overloaded)), "{heard:?}");
-    ground.proxy.once(On::statement("INSERT INTO errors"), Action::AnswerAfter(Fault::WriteTimeout));
-    let heard = ground.write("2").await;
-    assert!(matches!(db(&heard), Some(DbError::WriteTimeout { received: 1, required: 2, .. })), "{heard:?}");
-    assert!(!ground.is_there("1").await, "the request was not forwarded");
-    assert!(ground.is_there("2").await, "the write is stored despite the error");
-    ground.proxy.once(On::statement("SELECT v"), Action::Answer(Fault::ReadFailure));
-    let heard = ground.session.execute_unpaged(&ground.select, ("0",)).await.map(|_| ());
-    assert!(matches!(db(&heard), Some(DbError::ReadFailure { numfailures: 1, .. })), "{heard:?}");
+    let Some(fixture) = Fixture::new("errors").await else { return };
+    fixture.write("0").await.expect("the write should succeed");
+    fixture.proxy.once(On::statement("INSERT INTO errors"), Action::Answer(Fault::Overloaded));
+    let result = fixture.write("1").await;
+    assert!(matches!(db(&result), Some(DbError::Overloaded)), "{result:?}");
+    fixture.proxy.once(On::statement("INSERT INTO errors"), Action::AnswerAfter(Fault::WriteTimeout));
+    let result = fixture.write("2").await;
+    assert!(
+        matches!(db(&result), Some(DbError::WriteTimeout { received: 1, required: 2, .. })),
+        "{result:?}"
+    );
+    assert!(!fixture.is_there("1").await, "the request was not forwarded");
+    assert!(fixture.is_there("2").await, "the write is stored despite the error");
+    fixture.proxy.once(On::statement("SELECT v"), Action::Answer(Fault::ReadFailure));
+    let result = fixture.session.execute_unpaged(&fixture.select, ("0",)).await.map(|_| ());
+    assert!(matches!(db(&result), Some(DbError::ReadFailure { numfailures: 1, .. })), "{result:?}");
 }
 
 #[tokio::test]
 async fn driver_reprepares_after_unprepared_error() {
-    let Some(ground) = Ground::new("forgotten").await else { return };
-    ground.proxy.once(On::statement("INSERT INTO forgotten"), Action::Answer(Fault::Unprepared));
-    let prepared = ground.proxy.always(On::prepare("INSERT INTO forgotten"), Action::Count);
-    ground.write("1").await.expect("the write should succeed");
+    let Some(fixture) = Fixture::new("forgotten").await else { return };
+    fixture.proxy.once(On::statement("INSERT INTO forgotten"), Action::Answer(Fault::Unprepared));
+    let prepared = fixture.proxy.always(On::prepare("INSERT INTO forgotten"), Action::Count);
+    fixture.write("1").await.expect("the write should succeed");
     assert_eq!(prepared.count(), 1, "the driver prepared the statement again");
-    assert!(ground.is_there("1").await);
+    assert!(fixture.is_there("1").await);
 }
 
 #[tokio::test]
 async fn driver_sees_timeouts_and_disconnects() {
-    let Some(ground) = Ground::new("silence").await else { return };
-    ground.proxy.once(On::statement("INSERT INTO silence"), Action::Swallow);
-    assert!(matches!(ground.write("1").await, Err(ExecutionError::RequestTimeout(_))));
-    ground.proxy.once(On::statement("INSERT INTO silence"), Action::DropAnswer);
-    assert!(matches!(ground.write("2").await, Err(ExecutionError::RequestTimeout(_))));
-    ground.proxy.once(On::statement("INSERT INTO silence"), Action::CutAfter);
-    let heard = ground.write("3").await;
-    let broken = |heard: &_| {
-        matches!(heard, Err(ExecutionError::LastAttemptError(RequestAttemptError::BrokenConnectionError(_))))
+    let Some(fixture) = Fixture::new("silence").await else { return };
+    fixture.proxy.once(On::statement("INSERT INTO silence"), Action::Swallow);
+    assert!(matches!(fixture.write("1").await, Err(ExecutionError::RequestTimeout(_))));
+    fixture.proxy.once(On::statement("INSERT INTO silence"), Action::DropAnswer);
+    assert!(matches!(fixture.write("2").await, Err(ExecutionError::RequestTimeout(_))));
+    fixture.proxy.once(On::statement("INSERT INTO silence"), Action::CutAfter);
+    let result = fixture.write("3").await;
+    let broken = |result: &_| {
+        matches!(result, Err(ExecutionError::LastAttemptError(RequestAttemptError::BrokenConnectionError(_))))
     };
-    assert!(broken(&heard), "{heard:?}");
-    reconnected(&ground).await;
-    ground.proxy.once(On::statement("INSERT INTO silence"), Action::Cut);
-    let heard = ground.write("4").await;
-    assert!(broken(&heard), "{heard:?}");
-    reconnected(&ground).await;
-    let there = [ground.is_there("1").await, ground.is_there("2").await, ground.is_there("3").await];
-    assert_eq!((there, ground.is_there("4").await), ([false, true, true], false));
+    assert!(broken(&result), "{result:?}");
+    reconnected(&fixture).await;
+    fixture.proxy.once(On::statement("INSERT INTO silence"), Action::Cut);
+    let result = fixture.write("4").await;
+    assert!(broken(&result), "{result:?}");
+    reconnected(&fixture).await;
+    let there = [fixture.is_there("1").await, fixture.is_there("2").await, fixture.is_there("3").await];
+    assert_eq!((there, fixture.is_there("4").await), ([false, true, true], false));
 }
 
 #[tokio::test]
 async fn late_write_is_delivered_on_demand() {
-    let Some(ground) = Ground::new("late").await else { return };
+    let Some(fixture) = Fixture::new("late").await else { return };
     let late = Late::default();
     let on = On::statement("INSERT INTO late").carrying(b"key one");
-    ground.proxy.once(on, Action::Late(late.clone(), Some(Fault::WriteTimeout)));
-    ground.write("key two").await.expect("a write of another key should succeed");
-    let heard = ground.write("key one").await;
-    assert!(matches!(db(&heard), Some(DbError::WriteTimeout { .. })), "{heard:?}");
-    assert!(!ground.is_there("key one").await, "the write is not delivered yet");
-    assert_eq!(late.land(ground.proxy.server()).await.expect("the server should be reachable"), 1);
-    assert!(ground.is_there("key one").await, "the late write should be stored");
+    fixture.proxy.once(on, Action::Late(late.clone(), Some(Fault::WriteTimeout)));
+    fixture.write("key two").await.expect("a write of another key should succeed");
+    let result = fixture.write("key one").await;
+    assert!(matches!(db(&result), Some(DbError::WriteTimeout { .. })), "{result:?}");
+    assert!(!fixture.is_there("key one").await, "the write is not delivered yet");
+    assert_eq!(late.land(fixture.proxy.server()).await.expect("the server should be reachable"), 1);
+    assert!(fixture.is_there("key one").await, "the late write should be stored");
 }
 
 #[tokio::test]
 async fn held_write_is_forwarded_when_gate_opens() {
-    let Some(ground) = Ground::new("held").await else { return };
+    let Some(fixture) = Fixture::new("held").await else { return };
     let (gate, held) = tokio::sync::watch::channel(false);
-    let mut hits = ground.proxy.once(On::statement("INSERT INTO held"), Action::Hold(held));
-    let (written, ()) = tokio::join!(ground.write("1"), async {
+    let mut hits = fixture.proxy.once(On::statement("INSERT INTO held"), Action::Hold(held));
+    let (written, ()) = tokio::join!(fixture.write("1"), async {
         hits.reach(1).await;
-        assert!(!ground.is_there("1").await, "the write is still held");
+        assert!(!fixture.is_there("1").await, "the write is still held");
         gate.send(true).expect("the proxy is waiting at the gate");
     });
     written.expect("the write should succeed once it is released");
-    assert!(ground.is_there("1").await);
+    assert!(fixture.is_there("1").await);
 }
 
 #[tokio::test]
 async fn reorders_and_delays_responses() {
-    let Some(ground) = Ground::new("orders").await else { return };
+    let Some(fixture) = Fixture::new("orders").await else { return };
     let order = tokio::sync::Mutex::new(Vec::new());
     let one = async |key: &'static str| {
-        ground.write(key).await.expect("the write should succeed");
+        fixture.write(key).await.expect("the write should succeed");
         order.lock().await.push(key);
     };
-    ground.proxy.rule(On::statement("INSERT INTO orders"), (0, 2), Action::Shuffle(Shuffle::of(2)));
+    fixture.proxy.rule(On::statement("INSERT INTO orders"), (0, 2), Action::Shuffle(Shuffle::of(2)));
     tokio::join!(one("first"), one("second"));
     assert_eq!(order.lock().await.len(), 2, "both writes should get a response");
     let by = Duration::from_millis(100);
-    ground.proxy.once(On::statement("INSERT INTO orders").carrying(b"slow"), Action::Delay(by));
+    fixture.proxy.once(On::statement("INSERT INTO orders").carrying(b"slow"), Action::Delay(by));
     tokio::join!(one("slow"), one("fast"));
     assert_eq!(order.lock().await[2..], ["fast", "slow"]);
 }
 
 #[tokio::test]
 async fn frozen_proxy_times_out_and_closed_proxy_rejects() {
-    let Some(mut ground) = Ground::new("frozen").await else { return };
-    ground.proxy.freeze(true);
-    assert!(matches!(ground.write("1").await, Err(ExecutionError::RequestTimeout(_))));
-    ground.proxy.freeze(false);
-    ground.write("2").await.expect("writes should succeed after the proxy resumes");
-    ground.proxy.close();
-    ground.write("3").await.expect_err("the proxy is closed");
-    ground.proxy.open().await;
-    reconnected(&ground).await;
-    let mut connections = ground.proxy.connections();
+    let Some(mut fixture) = Fixture::new("frozen").await else { return };
+    fixture.proxy.freeze(true);
+    assert!(matches!(fixture.write("1").await, Err(ExecutionError::RequestTimeout(_))));
+    fixture.proxy.freeze(false);
+    fixture.write("2").await.expect("writes should succeed after the proxy resumes");
+    fixture.proxy.close();
+    fixture.write("3").await.expect_err("the proxy is closed");
+    fixture.proxy.open().await;
+    reconnected(&fixture).await;
+    let mut connections = fixture.proxy.connections();
     let made = connections.count();
-    ground.proxy.cut();
+    fixture.proxy.cut();
     connections.reach(made + 1).await;
-    reconnected(&ground).await;
+    reconnected(&fixture).await;
 }
 
 /// Waits for the driver to reconnect.
-async fn reconnected(ground: &Ground) {
+async fn reconnected(fixture: &Fixture) {
     let again = async {
-        while ground.write("reconnected").await.is_err() {
+        while fixture.write("reconnected").await.is_err() {
             tokio::task::yield_now().await;
         }
     };
     tokio::time::timeout(Duration::from_secs(20), again).await.expect("the driver should reconnect");
 }
 
-fn db(heard: &Result<(), ExecutionError>) -> Option<&DbError> {
-    match heard {
+fn db(result: &Result<(), ExecutionError>) -> Option<&DbError> {
+    match result {
         Err(ExecutionError::LastAttemptError(RequestAttemptError::DbError(error, _))) => Some(error),
         _ => None,
     }

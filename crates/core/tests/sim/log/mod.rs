@@ -129,17 +129,17 @@ impl Log {
             let late = self.0.chance.happens(stale);
             let wait =
                 if late { self.0.chance.between(50_000, 3_000_000) } else { self.0.chance.below(3_000) };
-            self.tell(seen, (view.clone(), wait));
+            self.notify(seen, (view.clone(), wait));
         }
         answer
     }
 
-    fn tell(&self, seen: Arc<Seen>, (view, micros): (Arc<View>, u64)) {
+    fn notify(&self, seen: Arc<Seen>, (view, micros): (Arc<View>, u64)) {
         let log = self.clone();
         self.0.world.after(Duration::from_micros(micros), move || {
             if seen.cut.is_shut() {
                 // Retry until the partition heals.
-                log.tell(seen.clone(), (view, 100_000));
+                log.notify(seen.clone(), (view, 100_000));
                 return;
             }
             seen.see(&view);

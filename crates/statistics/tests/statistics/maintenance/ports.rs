@@ -100,9 +100,9 @@ async fn the_source_has_every_published_event_before_and_right_after_a_takeover(
     let first = node(&clock, &store).await;
     let source = first.router.journals();
     assert_eq!(source.conversation(SESSION).await, Ok(None));
-    let said = create(&*first.router).await;
+    let acknowledged = create(&*first.router).await;
     let journal = source.conversation(SESSION).await.unwrap().unwrap();
-    assert!(!journal.is_archived && journal.replay(SESSION).seq() >= said);
+    assert!(!journal.is_archived && journal.replay(SESSION).seq() >= acknowledged);
     let ready = sign_in(&*first.router).await;
     assert!(source.agent_day(ann(), 1).await.unwrap().unwrap().events.len() as u64 >= ready.0);
     assert_eq!(source.agent_day(ann(), 2).await, Ok(None));
@@ -195,12 +195,13 @@ async fn a_job_survives_a_panic_and_the_end_of_its_timestamps_and_ends_before_it
     let (shards, job) = (node(&clock, &store).await, Arc::<Troublesome>::default());
     shards.router.maintain(job.clone());
     clock.until("the panic", async || job.first_stamps.lock().len() == 1).await;
-    let said = create(&*shards.router).await;
+    let acknowledged = create(&*shards.router).await;
     clock.until("a new epoch", async || job.first_stamps.lock().len() == 3).await;
     let stamps = job.first_stamps.lock().clone();
     assert!(stamps[0] < stamps[1] && stamps[2] > stamps[0] + i64::from(K_MAX), "{stamps:?}");
     assert!(
-        act(&*shards.router, Actor::Party(PartyId(1)), "m2", Act::say("again", Audience::All)).await > said
+        act(&*shards.router, Actor::Party(PartyId(1)), "m2", Act::say("again", Audience::All)).await
+            > acknowledged
     );
     assert_eq!(Arc::strong_count(&job.alive), 2);
     shards.stop(PATIENCE).await;
