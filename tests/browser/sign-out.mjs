@@ -225,6 +225,59 @@ test("a customer continues on a second device", async ({ node, tab, person }) =>
   await phone.sees("secret question");
 });
 
+/** The launcher, with this number of unread messages. */
+const badge = (tab, count) =>
+  expect(tab.page.getByRole("button", { name: `Chat with us${count ? ` (${count})` : ""}`, exact: true })).toBeVisible();
+
+/** Alice has read Ann's first reply, and has left the site. Returns a function that makes a request as Ann. */
+async function aliceLeaves(node, tab) {
+  await aliceChats(tab);
+  const { session } = await tab.inFrame(() => JSON.parse(localStorage.getItem("holdfast.visit.help")));
+  const staff = await Staff.signIn(node, "ann");
+  const ann = (act, body = {}) => staff.call("POST", `sessions/${session}/${act}`, body);
+  await ann("pull");
+  const { seq } = await ann("messages", { text: "Let me check" });
+  const events = async () => (await staff.call("GET", `sessions/${session}/transcript`)).events;
+  await expect.poll(events).toContainEqual(expect.objectContaining({ kind: "read", read: seq }));
+  await tab.page.goto("about:blank");
+  return ann;
+}
+
+test("the launcher counts what is unread on a new device, until it is read on another", async ({ node, tab, person }) => {
+  const ann = await aliceLeaves(node, tab);
+  for (const text of ["It ships today", "Anything else?"]) await ann("messages", { text });
+  await isFindable(node);
+  const tablet = new Tab(await person(), tab.site);
+  await tablet.page.addInitScript(() => {
+    window.counts = [];
+    addEventListener("message", ({ data }) => data.holdfast === "unread" && window.counts.push(data.count));
+  });
+  await tablet.go(ALICE);
+  await badge(tablet, 2);
+  await tablet.page.screenshot({ path: `${PICTURES}/widget-unread.png` });
+  await tab.go(ALICE, OPEN);
+  await tab.sees("Anything else?");
+  await badge(tablet, 0);
+  assert.deepEqual(await tablet.page.evaluate(() => window.counts.filter(Boolean)), [2]);
+});
+
+test("a new tab counts the reply in a completed chat, marks it as new, and does so once", async ({ node, tab }) => {
+  const ann = await aliceLeaves(node, tab);
+  await ann("messages", { text: "It ships today" });
+  await ann("conclude");
+  const [later, other] = [await tab.another(), await tab.another()];
+  await other.go();
+  await badge(other, 1);
+  await other.go();
+  await badge(other, 1);
+  await later.go(ALICE);
+  await badge(later, 1);
+  await later.call(OPEN);
+  await expect(later.chat.locator(".fresh + .message")).toContainText("It ships today");
+  await later.page.screenshot({ path: `${PICTURES}/widget-new.png` });
+  await badge(other, 0);
+});
+
 test("an ended chat gives way to the next one from another device", async ({ node, tab, person }) => {
   await aliceChats(tab);
   await tab.inFrame(async () => {

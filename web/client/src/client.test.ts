@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { type Client, type ClientOptions, createClient } from "./index.ts";
+import { type Client, type ClientOptions, type Conversation, createClient } from "./index.ts";
 
 let socket: FakeSocket;
 let clients: Client[] = [];
@@ -224,4 +224,57 @@ test("a token is renewed after a day", async () => {
   await advance();
   expect(chat?.access.token).toBe("renewed");
   expect(JSON.stringify(localStorage)).toContain("renewed");
+});
+
+const LONG_AGO = "2020-01-01T00:00:00.000Z";
+const reply = (seq: number) => ({ event: { seq, at: LONG_AGO, type: "message", text: "Hello" } });
+const receipt = (seq: number, read: number) => ({ event: { seq, at: LONG_AGO, type: "notice", kind: "read", by: 1, read } });
+const joined = { event: { seq: 1, at: LONG_AGO, type: "joined", party: { party: 1, role: "customer" } } };
+const unreadOf = (chat: Conversation | null) => chat?.getSnapshot().unread.map(({ seq }) => seq);
+const receiptsSent = () => socket.send.mock.calls.map(([text]) => JSON.parse(text)).filter(({ kind }) => kind === "read");
+
+test("unread messages follow the receipts of all devices, and a replayed history counts none that were read", async () => {
+  const chat = await client().start();
+  const seen = new Set<number>();
+  chat.subscribe(() => {
+    for (const seq of unreadOf(chat) ?? []) seen.add(seq);
+  });
+  socket.receive(joined, reply(2));
+  await advance(100);
+  socket.receive(receipt(3, 2), reply(4), reply(5));
+  await advance(400);
+  expect([...seen]).toEqual([4, 5]);
+  socket.receive({ event: { seq: 6, at: LONG_AGO, type: "message_deleted", of: 5 } });
+  await advance();
+  expect(unreadOf(chat)).toEqual([4]);
+  socket.receive(receipt(7, 4));
+  await advance();
+  expect(unreadOf(chat)).toEqual([]);
+});
+
+test("a message that is read without a connection gets its receipt after the next one", async () => {
+  const first = client();
+  const chat = await first.start();
+  socket.receive(joined, reply(2));
+  await advance(400);
+  first.stop();
+  chat.markRead();
+  expect([unreadOf(chat), receiptsSent()]).toEqual([[], []]);
+  await client().resume();
+  socket.receive(joined, reply(2));
+  await advance(400);
+  expect(receiptsSent()).toMatchObject([{ seq: 2 }]);
+});
+
+test("a closed chat takes no receipt, so the device remembers what was read, for all its tabs", async () => {
+  const history = [joined, reply(2), { event: { seq: 3, at: "2020-01-02T00:00:00.000Z", type: "closed" } }];
+  const otherTab = await client().start();
+  socket.receive(...history);
+  const chat = await client().resume();
+  socket.receive(...history);
+  await advance(400);
+  expect(unreadOf(otherTab)).toEqual([2]);
+  chat?.markRead();
+  dispatchEvent(new Event("storage"));
+  expect([unreadOf(chat), unreadOf(otherTab), receiptsSent()]).toEqual([[], [], []]);
 });

@@ -248,7 +248,7 @@ export class Client {
     if (before.session !== visit.session) this.store.clear(`session.${before.session}.`);
     const [conversation, isCurrent] = [new Conversation(this, visit), this.watch()];
     const check = () => {
-      if (isCurrent()) return;
+      if (isCurrent()) return conversation.recount();
       this.stop();
       conversation.clear();
     };

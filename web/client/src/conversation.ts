@@ -18,10 +18,13 @@ import { type UploadOptions, withRetry } from "./http.ts";
 import { Queue } from "./queue.ts";
 import type { OutboxEntry } from "./thread.ts";
 import { Transcript } from "./transcript.ts";
+import { isIncoming, unreadAfter } from "./unread.ts";
 import type { Created } from "./visit.ts";
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
+/** A receipt follows its message, also in a replayed history. A message counts as unread after this pause in the events. */
+const SETTLE_MS = 300;
 
 export interface State {
   /** In order, with edits, retractions and redactions applied. */
@@ -35,6 +38,8 @@ export interface State {
   readonly answers: ReadonlyMap<number, Answer>;
   /** The last event that another party has read. */
   readonly read: number;
+  /** The messages that the customer has neither read nor answered on any device, oldest first. */
+  readonly unread: readonly Event[];
   /** The position and the estimated wait, while the customer is queued. */
   readonly queue: Partial<SessionStatus["queue"]> | null;
   /** The session's status, while the customer waits for an agent. */
@@ -75,6 +80,9 @@ export class Conversation {
   private questionSeq = 0;
   private eventCount = -1;
   private isStopped = false;
+  /** The last event before the latest pause. */
+  private settledSeq = 0;
+  private settleTimer: ReturnType<typeof setTimeout> | undefined;
   /** They run in order, so that the last one counts. */
   private deviceRequests: Promise<unknown> = Promise.resolve();
 
@@ -106,6 +114,7 @@ export class Conversation {
       onTyping: (typing) => this.transcript.setTyping(typing),
       onState: (state) => {
         this.line = state;
+        if (state === "connected") this.settle();
         this.publish();
       },
       onEnd: (why) => {
@@ -182,9 +191,18 @@ export class Conversation {
     if (this.transcript.thread.live) this.connection.transmit({ op: "typing", on, ...(on ? { preview } : {}) });
   }
 
-  /** Sends a read receipt if there is a new message. */
+  /** Marks all messages as read. Without a connection, the receipt is sent later; after the end, only this device knows. */
   markRead(): void {
-    this.transcript.markRead();
+    const { thread, eventList } = this.transcript;
+    const seq = eventList.filter((event) => isIncoming(event, this.party)).pop()?.seq ?? 0;
+    if (seq > thread.shown) thread.shown = seq;
+    if (!this.ended) this.transcript.sendReceipt(seq);
+    this.recount();
+  }
+
+  /** @internal Publishes the state if the unread messages have changed, as when another tab has shown them. */
+  recount(): void {
+    if (this.findUnread(this.state.events) !== this.state.unread) this.publish();
   }
 
   /** Registers this device for push notifications, or with null unregisters it. */
@@ -251,7 +269,11 @@ export class Conversation {
 
   private apply(event: Event): void {
     // The history is read again after a restore, which may have undone the end.
-    if (this.transcript.eventList.length === 1) this.ended = this.step = "";
+    if (this.transcript.eventList.length === 1) {
+      this.ended = this.step = "";
+      this.settledSeq = 0;
+    }
+    this.settle();
     // Of a flow's steps, a customer receives only the questions.
     if (event.type === "flow") this.step = event.state === "begun" ? event.step : "";
     if (event.type === "closed" || (event.type === "left" && event.party === this.party)) this.ended = "over";
@@ -262,6 +284,25 @@ export class Conversation {
     // A listener finds the author of each event in the state.
     if (event.type === "joined") this.publish();
     notify(this.eventListeners, event);
+  }
+
+  private settle(): void {
+    clearTimeout(this.settleTimer);
+    this.settleTimer = setTimeout(() => {
+      const { seq, shown } = this.transcript.thread;
+      this.settledSeq = seq;
+      if (!this.ended && shown <= seq) this.transcript.sendReceipt(shown);
+      this.recount();
+    }, SETTLE_MS);
+  }
+
+  /** Returns the same array while its messages are the same. */
+  private findUnread(events: readonly Event[]): readonly Event[] {
+    const { markedRead, thread, partyMap } = this.transcript;
+    const all = unreadAfter(Math.max(markedRead, thread.shown), events, this.party, partyMap);
+    const unread = all.filter(({ seq }) => seq <= this.settledSeq);
+    const before = this.state?.unread;
+    return before?.length === unread.length && unread.every((event, at) => event === before[at]) ? before : unread;
   }
 
   private readonly publish = (): void => {
@@ -278,6 +319,7 @@ export class Conversation {
       typists: transcript.typingMap,
       answers: transcript.answerMap,
       read: transcript.readUpTo,
+      unread: this.findUnread(events),
       queue: isQueued ? { ...status?.queue } : null,
       status,
       question: question?.type === "message" && (step || !ended) ? question : null,

@@ -117,6 +117,15 @@ export class Thread {
     if (mine) this.remove(mine);
   }
 
+  /** The last message that this device has shown, whether or not the server has a receipt for it. */
+  get shown(): number {
+    return this.options.store.get<number>(`${this.options.name}.shown`) ?? 0;
+  }
+
+  set shown(seq: number) {
+    if (!this.isDisposed) this.options.store.set(`${this.options.name}.shown`, seq);
+  }
+
   /** Queues a write, persists it across reloads and sends it in turn. A message may name an earlier `after`. Returns its id. */
   post(frame: Operation & { id?: string }): string {
     const full: Write = { ...frame, id: frame.id ?? (this.options.uid ?? uid)() };
@@ -201,7 +210,7 @@ export class Thread {
     this.knownSeq = 0;
     this.unverified = false;
     this.fingerprints.clear();
-    this.options.store.remove(`${this.options.name}.seq`);
+    for (const key of ["seq", "shown"]) this.options.store.remove(`${this.options.name}.${key}`);
     for (const entry of this.outbox.filter((e) => e.state !== "refused")) {
       entry.state = "sending";
       if (entry.frame.after) entry.frame.after = 0;

@@ -42,11 +42,12 @@ export class Transcript {
   partyMap = new Map<number, Party>();
   answerMap = new Map<number, Answer>();
   readUpTo = 0;
+  /** The last event that the user has read, by the receipts of all their devices. */
+  markedRead = 0;
   typingMap = new Map<number, string>();
   private flushedAt = -BATCH_MS;
   private flushTimer: Timer | undefined;
   private readonly typingTimers = new Map<number, Timer>();
-  private markedRead = 0;
 
   constructor(options: TranscriptOptions) {
     const { session, store, transmit, reconnect, probe } = options;
@@ -93,12 +94,11 @@ export class Transcript {
     this.scheduleFlush();
   }
 
-  /** Sends a read receipt if there is a new message. */
-  markRead(): void {
-    const last = this.eventList.filter((event) => isMessage(event) && event.by !== undefined && !this.mine.has(event.by)).pop();
-    if (!last || last.seq <= this.markedRead || !this.thread.live) return;
-    this.markedRead = last.seq;
-    this.thread.post({ op: "notice", kind: "read", seq: last.seq });
+  /** Sends a read receipt, unless there is one for this event or there is no connection. */
+  sendReceipt(seq: number): void {
+    if (seq <= this.markedRead || !this.thread.live) return;
+    this.markedRead = seq;
+    this.thread.post({ op: "notice", kind: "read", seq });
   }
 
   /** Stops timers and deletes the conversation's browser storage. */

@@ -2,7 +2,7 @@
 
 export { backoff, uid, wait } from "./base.ts";
 export type { ConnectionState } from "./customer.ts";
-export { redactText, withoutRetracted } from "./events.ts";
+export { isMessage, redactText, withoutRetracted } from "./events.ts";
 export { isRetryable, Network, Problem, type RequestOptions, withRetry } from "./http.ts";
 export { ReconnectingSocket } from "./socket.ts";
 export { Store } from "./store.ts";

@@ -22,6 +22,7 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
           key={model.session}
           model={model}
           id="log"
+          unread={chat.unread.first.value}
           customer={isOver ? "over" : (text, answer) => model.send(text, { answer })}
         >
           {survey === "stars" && <Stars model={model} />}

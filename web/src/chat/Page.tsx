@@ -3,7 +3,7 @@
 import { type Signal, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { ServiceShown } from "../api/index.ts";
-import { withoutMarkup } from "../conversation/view.ts";
+import { messageText, withoutMarkup } from "../conversation/view.ts";
 import { day, daysBetween, time } from "../i18n/index.ts";
 import { displayTitle } from "../i18n/names.ts";
 import { Avatar, Button, CloseIcon } from "../ui/index.tsx";
@@ -23,14 +23,18 @@ export function Page({ chat, service: { value: service } }: { chat: Chat; servic
   const isForm = chat.view.value !== "talk";
   const unread = chat.unread.count.value;
   document.title = unread ? `(${unread}) ${title}` : title;
-  const peek = isShown.value || lockedFor.value ? null : chat.unread.preview.value;
+  const preview = chat.unread.preview.value;
+  const peek = preview && !isShown.value && !lockedFor.value && messageText(preview);
   useEffect(() => tellSite("unread", { count: unread }), [unread]);
   useEffect(() => {
     document.documentElement.classList.toggle("peeks", !!peek);
     tellSite("peek", { on: !!peek });
   }, [!!peek]);
   if (lockedFor.value) return <Locked chat={chat} />;
-  if (peek) return <Peek {...peek} onClose={() => (chat.unread.preview.value = null)} />;
+  if (peek) {
+    const name = chat.model.value?.party(preview.by)?.nick ?? "";
+    return <Peek name={name} text={peek} onClose={() => (chat.unread.preview.value = undefined)} />;
+  }
   return (
     <main
       class={isForm ? "chat greets" : "chat"}

@@ -22,7 +22,7 @@ import { PageReporter } from "./site/currentPage.ts";
 import { draftScope, lockedFor, lockIfPrivate, mayLoad, noteNewChat } from "./site/customer.ts";
 import { appDevice, isShown, known, sitePage } from "./site/host.ts";
 import { client, newClient, store, storedVisit } from "./storage.ts";
-import { isLooking, Unread } from "./unread.ts";
+import { isLooking, isRecent, Unread } from "./unread.ts";
 import { viewOf } from "./view.ts";
 import { calms, Idle } from "./waiting.ts";
 
@@ -70,6 +70,9 @@ export class Chat {
   readonly canReopen = computed(
     () => this.ended.value === "over" && (this.keepsThread || !!(asked.resume && this.service.value?.continue)),
   );
+  /** Whether the browser has a conversation that could get a reply. */
+  readonly isKept = computed(() => this.ended.value !== "token" && (!!this.model.value || isUsable(storedVisit())));
+  private readonly unreadEvents = computed(() => this.state.value?.unread ?? []);
   private readonly service: ReadonlySignal<ServiceShown | null>;
   private readonly pages = new PageReporter(store);
   /** The email address from the form. */
@@ -102,7 +105,7 @@ export class Chat {
       token = next.token;
     });
     computed(() => this.state.value?.step ?? "").subscribe((step) => (this.step.value = step));
-    effect(() => this.looked());
+    effect(() => this.updateUnread());
     effect(() => {
       const [page, conversation] = [sitePage.value, this.conversation.value];
       if (page && conversation && !lockedFor.value && this.line.value === "connected") this.pages.report(conversation, page);
@@ -118,10 +121,10 @@ export class Chat {
     });
     setInterval(() => isShown.value && this.findReply(), REPLY_CHECK_MS);
     document.addEventListener("visibilitychange", () => {
-      this.looked();
+      this.updateUnread();
       void this.findReply();
     });
-    window.addEventListener("focus", () => this.looked());
+    window.addEventListener("focus", () => this.updateUnread());
   }
 
   /** Whether an invitation or a resume link opened the conversation. */
@@ -142,6 +145,7 @@ export class Chat {
 
   say(text: string): void {
     const conversation = this.conversation.value;
+    this.unread.first.value = undefined;
     if (!conversation || !this.canReopen.value || this.asks.value) conversation?.send(text);
     else if (this.keepsThread) void this.reopen(conversation, text);
     else void this.enter({ text, invited: conversation.session, continues: conversation.access.token });
@@ -162,7 +166,6 @@ export class Chat {
     this.leave();
     this.push.reset();
     this.trouble.value = "";
-    this.unread.clear();
     this.elsewhere();
   }
 
@@ -229,7 +232,6 @@ export class Chat {
   /** Replaces the connection of a locked page, which had no identity. */
   private enterIdentified(): void {
     this.show(null);
-    this.unread.clear();
     void this.enter();
   }
 
@@ -243,6 +245,7 @@ export class Chat {
   private show(conversation: Conversation | null): void {
     batch(() => {
       this.idle.over();
+      this.unread.clear();
       this.model.value = conversation && viewOf(conversation);
       this.request.value = "";
       this.view.value = conversation ? "talk" : "form";
@@ -254,11 +257,8 @@ export class Chat {
     if (model?.conversation !== conversation) return;
     if (event.type === "idle_alert" && !this.ended.value) this.idle.count(event.closes_at);
     if (calms(event, model)) this.idle.over();
-    if (event.type === "message_deleted") this.unread.preview.value = null;
-    const text = messageText(event);
-    if (text === null || model.isMine(event.by) || client.clock.now() - Date.parse(event.at) > 60_000) return;
-    if (!isLooking()) this.unread.add(model.party(event.by)?.nick ?? "", text);
-    this.looked();
+    // The receipt goes out at once, because the chat may close right after this message.
+    if (messageText(event) !== null && isRecent(event) && isLooking()) conversation.markRead();
   }
 
   private async findReply(): Promise<void> {
@@ -283,10 +283,12 @@ export class Chat {
     void this.enter();
   }
 
-  /** Somebody looks at the page: nothing is unread, and the others may know how far it was read. */
-  private looked(): void {
-    if (!isShown.value || !isLooking()) return;
-    this.unread.clear();
-    this.conversation.value?.markRead();
+  /** Marks the unread messages as read if the customer is looking, and otherwise announces them. */
+  private updateUnread(): void {
+    const unread = this.unreadEvents.value;
+    if (!isLooking()) return this.unread.show(unread);
+    if (unread[0]) this.unread.first.value = unread[0].seq;
+    this.unread.show([]);
+    this.conversation.peek()?.markRead();
   }
 }

@@ -69,6 +69,7 @@ function startChat(page: HTMLElement): void {
   });
   service.subscribe((found) => found && !found.resume_by_identity && continueWithoutToken());
   effect(() => tellSite("talking", { on: !!chat.model.value && !chat.ended.value }));
+  effect(() => tellSite("kept", { on: chat.isKept.value }));
 }
 
 if (page && (asked.notify || asked.unsubscribe)) render(<Prompt service={service} />, page);

@@ -1,27 +1,44 @@
-/** The messages that arrive while the customer is not looking at the chat. */
+/** How the widget shows unread messages: their number, a sound, a preview, and "New" in the timeline. */
 
 import { signal } from "@preact/signals";
+import type { Event } from "../../client/src/index.ts";
 import { app } from "./asked.ts";
 import { ring } from "./notify/sound.ts";
 import { lockedFor } from "./site/customer.ts";
 import { isShown } from "./site/host.ts";
+import { client } from "./storage.ts";
+
+/** An older message counts too, but does not ring or show a preview again on every page of the site. */
+const RECENT_MS = 60_000;
+
+export const isRecent = ({ at }: Event): boolean => client.clock.now() - Date.parse(at) < RECENT_MS;
 
 export const isLooking = (): boolean =>
-  isShown.peek() && !lockedFor.peek() && document.visibilityState === "visible" && (!!app || document.hasFocus());
+  isShown.value && !lockedFor.value && document.visibilityState === "visible" && (!!app || document.hasFocus());
 
 export class Unread {
   readonly count = signal(0);
-  /** The latest message while the widget is closed. It is shown above the button. */
-  readonly preview = signal<{ name: string; text: string } | null>(null);
+  /** The message that is shown above the button while the widget is closed. */
+  readonly preview = signal<Event | undefined>(undefined);
+  /** The `seq` of the first message that was unread when the customer returned. */
+  readonly first = signal<number | undefined>(undefined);
+  /** The latest message that was counted. */
+  private counted = 0;
 
-  add(name: string, text: string): void {
-    this.count.value += 1;
-    if (!isShown.value) this.preview.value = { name, text };
-    ring();
+  show(unread: readonly Event[]): void {
+    const last = unread.at(-1);
+    const isNew = last && last.seq > this.counted && isRecent(last);
+    const previewed = isNew ? last.seq : this.preview.peek()?.seq;
+    this.counted = Math.max(this.counted, last?.seq ?? 0);
+    this.count.value = unread.length;
+    this.preview.value = unread.find(({ seq }) => seq === previewed);
+    if (isNew) ring();
   }
 
+  /** Call it for each new conversation. */
   clear(): void {
-    this.count.value = 0;
-    this.preview.value = null;
+    this.counted = 0;
+    this.first.value = undefined;
+    this.show([]);
   }
 }

@@ -2,7 +2,7 @@
 
 import { batch, type ReadonlySignal, signal } from "@preact/signals";
 import type { Answer, Event, Frame, OriginalText, Party, SendOp } from "../api/index.ts";
-import { dispatch, network, type OutboxEntry, Transcript, type TranscriptOptions } from "../transport/index.ts";
+import { dispatch, isMessage, network, type OutboxEntry, Transcript, type TranscriptOptions } from "../transport/index.ts";
 import { Files, type FileTransport } from "./files/files.ts";
 
 export interface ModelOptions extends Omit<TranscriptOptions, "onChange"> {
@@ -60,6 +60,12 @@ export class ConversationModel extends Transcript {
 
   send(text: string, more: Pick<SendOp, "audience" | "content" | "answer" | "reply_to"> = {}): string {
     return this.thread.post({ op: "send", text, ...more });
+  }
+
+  /** Sends a read receipt if another party has written since the last one. */
+  markRead(): void {
+    const last = this.eventList.findLast((event) => isMessage(event) && event.by !== undefined && !this.isMine(event.by));
+    if (last) this.sendReceipt(last.seq);
   }
 
   /** Removes an unsent message and returns its text for editing. */

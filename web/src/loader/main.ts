@@ -21,6 +21,8 @@ const CUSTOMER = "holdfast.site.customer";
 /** The hashed paths of the latest 100 pages that passed a token, at 16 characters each. */
 const PAGES = "holdfast.site.pages";
 const PAGES_LENGTH_MAX = 1600;
+/** How often a tab without a running chat loads the hidden frame to look for unread replies. */
+const CHECK_EVERY_MS = 300_000;
 
 /** Reads the site's storage, after writing `value` if given. It is empty where the site forbids storage. */
 function stored(area: "localStorage" | "sessionStorage", key: string, value?: string): string {
@@ -52,6 +54,11 @@ function widget(settings: Settings) {
   const key = (name: string) => `holdfast.${name}.${settings.service}`;
   const remember = (name: string, value: boolean) => stored("sessionStorage", key(name), value ? "1" : "");
   const recall = (name: string) => !!stored("sessionStorage", key(name));
+  /** True once per tab and interval, for each reason to check. */
+  const isDue = (reason: "kept" | "identified") => {
+    const interval = `${Math.floor(Date.now() / CHECK_EVERY_MS)}`;
+    return stored("sessionStorage", key(reason)) !== interval && !!stored("sessionStorage", key(reason), interval);
+  };
 
   const attach = () => {
     if (document.body && !host.isConnected) document.body.append(host);
@@ -116,8 +123,9 @@ function widget(settings: Settings) {
   };
   const begin = () => {
     isOpen = recall("open");
-    // Who is in a conversation is there on the next page, too: agents see nobody vanish, and the count goes on.
-    if (isOpen || recall("talking") || pendingReset()) load();
+    // A running chat stays connected on the next page, and a returning customer's may have unread replies.
+    const hasReturned = stored("localStorage", key("kept")) && isDue("kept");
+    if (isOpen || recall("talking") || recall("unread") || hasReturned || pendingReset()) load();
     attach();
     show();
   };
@@ -150,8 +158,15 @@ function widget(settings: Settings) {
       hasPeek = !!on;
     },
     unread: ({ count }) => {
+      const before = unread;
       unread = Number(count) || 0;
+      // Every frame starts at 0, so only a count that falls to 0 means that the messages were read.
+      if (unread || before) remember("unread", unread > 0);
       emit("unread", unread);
+    },
+    kept: ({ on }) => {
+      stored("localStorage", key("kept"), on ? "1" : "");
+      if (!on) remember("unread", false);
     },
     talking: ({ on }) => {
       if (!!on !== recall("talking")) emit(on ? "started" : "ended");
@@ -186,11 +201,17 @@ function widget(settings: Settings) {
       if (known?.["token"]) stored("localStorage", PAGES, pages.slice(0, PAGES_LENGTH_MAX));
       const last = stored("localStorage", CUSTOMER);
       if (last && known?.["token"] && last !== subjectHash(`${known["token"]}`)) changeCustomer();
+      // The customer may have a chat on another device.
+      if (known?.["token"] && isDue("identified") && !frame) {
+        load();
+        show();
+      }
       tell({ holdfast: "identify", known });
     },
     /** Signs the customer out of the chat in every tab. The conversation stays open on the server. */
     reset: () => {
       told = [];
+      remember("identified", false);
       resetAt = `${Date.now()}`;
       stored("localStorage", RESET, resetAt);
       changeCustomer();

@@ -9,7 +9,7 @@ effect(() => store.set("sound", hasSound.value));
 let audio: AudioContext | null = null;
 
 export function ring(): void {
-  if (!hasSound.value || navigator.userActivation?.hasBeenActive === false) return;
+  if (!hasSound.peek() || navigator.userActivation?.hasBeenActive === false) return;
   try {
     audio ??= new AudioContext();
     for (const [at, pitch] of [

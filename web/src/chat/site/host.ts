@@ -36,7 +36,7 @@ export const data = signal<Record<string, string>>({});
 /** The site's origin and path. The site sends them only after `track`. */
 export const sitePage = signal("");
 
-/** Says something to the site: `ready`, `open`, `close`, `unread`, `peek`, `talking`, `track`, `reset`, `customer`. */
+/** Says something to the site: `ready`, `open`, `close`, `unread`, `peek`, `talking`, `kept`, `track`, `reset`, `customer`. */
 export function tellSite(holdfast: string, more: Record<string, unknown> = {}): void {
   const message = { holdfast, service: asked.service, ...more };
   if (isFramed) window.parent.postMessage(message, "*");
