@@ -4,10 +4,15 @@ import { Store } from "../transport/index.ts";
 
 const store = new Store("sessionStorage", "holdfast.unanswered.");
 
-export const offerQuestion = (text: string): void => void store.set("question", text.replace(/\s+/g, " "));
+/** The key names the conversation, so that its erasure also deletes a question that no editor has taken. */
+export function offerQuestion(session: string, text: string): void {
+  store.clear("");
+  store.set(`session.${session}.draft.question`, text.replace(/\s+/g, " "));
+}
 
 export function takeQuestion(): string {
-  const text = store.get<string>("question") ?? "";
-  store.remove("question");
+  const [key = ""] = store.keys("");
+  const text = store.get<string>(key) ?? "";
+  store.clear("");
   return text;
 }

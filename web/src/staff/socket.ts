@@ -8,6 +8,7 @@ import type { ErrorCode, Frame, StaffClientFrame } from "../api/index.ts";
 import type { ConversationModel, ModelOptions } from "../conversation/model.ts";
 import { StaffConversationModel } from "../conversation/staffModel.ts";
 import { type ConnectionState, network, Problem, ReconnectingSocket, type Store, wait } from "../transport/index.ts";
+import { checkStoredText, forgetErased } from "./erasures.ts";
 import { callStaff, type Me, me, remember, signedOut, tokenChanges } from "./me.ts";
 
 export interface StaffSocketOptions {
@@ -75,6 +76,7 @@ export class StaffSocket {
   start(): void {
     this.socket.start();
     this.scheduleRenewal();
+    void checkStoredText();
   }
 
   stop(): void {
@@ -176,7 +178,8 @@ export class StaffSocket {
     }
     const session = frame.session ?? frame.ack?.session ?? frame.refused?.session;
     const model = session ? this.models.value.get(session) : undefined;
-    if (model?.receive(frame) && frame.refused?.code !== "session_erased") return;
+    if (session && frame.refused?.code === "session_erased") forgetErased(session);
+    else if (model?.receive(frame)) return;
     if (session && frame.event) this.unopened.add(session);
     this.options.onFrame(frame);
   }

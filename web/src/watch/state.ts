@@ -6,6 +6,7 @@ import { isolate } from "../i18n/index.ts";
 import { staffErrorText } from "../i18n/staff/errors.ts";
 import { ask, asked } from "../staff/address.ts";
 import { choices, learnChoices } from "../staff/choices.ts";
+import { onErased } from "../staff/erasures.ts";
 import { type Me, now, retryStaff, StaffSocket } from "../staff/index.ts";
 import { Problem, Store, uid } from "../transport/index.ts";
 import { Trends } from "./board/trend.ts";
@@ -46,6 +47,7 @@ export class SupervisorState {
   /** The server's release has no board. */
   readonly isUnsupported = signal(false);
   private stopTrends = () => {};
+  private stopErasures = () => {};
   private boardRequestId = "";
   /** The agent of each `follow` request, by request id. */
   private readonly followRequests = new Map<string, string>();
@@ -62,6 +64,7 @@ export class SupervisorState {
     this.stopTrends = effect(() => {
       if (this.board.value) this.trends.add(this.board.value.queues, minute.value * 60_000);
     });
+    this.stopErasures = onErased((session) => this.drop(session));
     for (const session of store.get<string[]>("seats") ?? []) this.monitor(session);
     const { monitor: linked } = asked.peek();
     if (linked) {
@@ -73,6 +76,7 @@ export class SupervisorState {
 
   stop(): void {
     this.stopTrends();
+    this.stopErasures();
     this.socket.stop();
   }
 

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { OfferDetails } from "../../api/index.ts";
 import { ask } from "../../staff/address.ts";
+import { me } from "../../staff/me.ts";
 import { Desk } from "./desk.ts";
 
 /** A connection whose other end is the test. */
@@ -23,9 +24,13 @@ class Socket {
   }
 }
 
+const stored = () => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]);
+
 beforeEach(() => {
   vi.useFakeTimers();
   ask({ open: "" });
+  localStorage.clear();
+  sessionStorage.clear();
   vi.stubGlobal("WebSocket", Socket);
   vi.stubGlobal("fetch", () => Promise.reject(new Error("no server")));
 });
@@ -86,10 +91,40 @@ test("choosing a finished conversation shows what was redacted since", async () 
 
 test("a conversation that an erasure has stopped leaves the desk with its draft", async () => {
   const desk = await withFinished({ status: 410, code: "session_erased" }, 410);
-  desk.store.set("session.s.draft.all", "Dear Cora");
+  desk.open("s", "own").draft("all").value = "Dear Cora";
   await vi.advanceTimersByTimeAsync(5000);
   await vi.waitFor(() => expect([desk.conversations.value.size, desk.store.keys("session.s.")]).toEqual([0, []]));
+  expect(stored()).not.toContain("Cora");
   desk.stop();
+});
+
+test("a desk asks about the conversations for which the browser has text, and deletes that of erased ones", async () => {
+  for (const [storage, key, text] of [
+    [localStorage, "desk.ann.session.erased.draft.staff", "Cora's note"],
+    [localStorage, "desk.ben.session.erased.out.1", "Ben's unsent reply to Cora"],
+    [sessionStorage, "tab.holdfast.desk.ann.session.erased.draft.all", "Dear Cora"],
+    [sessionStorage, "watch.session.monitored.out.1", "Coaching about Cora"],
+    [sessionStorage, "unanswered.session.asked.draft.question", "Cora's question"],
+    [localStorage, "desk.ann.session.kept.draft.all", "Dear Dan"],
+    [localStorage, "desk.ben.session.foreign.draft.all", "Dear Eve"],
+    [sessionStorage, "tab.holdfast.desk.ann.session.empty.draft.all", ""],
+  ] as const)
+    storage.setItem(`holdfast.${key}`, JSON.stringify(text));
+  const checked: string[] = [];
+  vi.stubGlobal("fetch", async (url: string) => {
+    const session = /\/v1\/sessions\/(\w+)$/.exec(url)?.[1];
+    if (!session) throw new Error("no server");
+    checked.push(session);
+    return session === "kept" ? new Response(null, { status: 503 }) : Response.json({ code: "session_erased" }, { status: 410 });
+  });
+  me.value = { token: "t", agent: "ann" };
+  const desk = new Desk(me.value);
+  desk.start();
+  await vi.waitFor(() => expect(stored()).not.toContain("Cora"));
+  expect(checked.sort()).toEqual(["asked", "erased", "kept", "monitored"]);
+  expect(stored()).toMatch(/Dan.*Eve/);
+  desk.stop();
+  me.value = null;
 });
 
 test("a conversation that is erased later leaves a desk that is in use", async () => {

@@ -6,6 +6,7 @@ import { type ConversationModel, draft, messageText } from "../../conversation/i
 import { serviceOf } from "../../staff/choices.ts";
 import { customerName, givenName } from "../../staff/customerName.ts";
 import { DEFERRED } from "../../staff/deferral.ts";
+import { mayBeErasure } from "../../staff/erasures.ts";
 import { callStaff, type StaffSocket } from "../../staff/index.ts";
 import { recordModel } from "../../staff/record.ts";
 import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.ts";
@@ -69,8 +70,7 @@ export class Conversation {
         if (CHANGES_LISTS.includes(event.type)) desk.lists?.refresh();
         if (this.next.phase === "open" || this.next.phase === "wrap-up") this.source.value = "own";
       }
-      // An erasure closes a conversation in this way.
-      if (event.type === "closed" && event.why === "asked" && event.by === undefined) desk.rechecks?.soon(session);
+      if (mayBeErasure(event)) desk.rechecks?.soon(session);
       // A redacted field can be the source of any fact, and `created` starts them again.
       const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];
       this.next = events.reduce((facts, next) => follow(facts, next, desk.agent), this.next);

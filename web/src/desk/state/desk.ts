@@ -6,6 +6,7 @@ import type { Recipient } from "../../channels/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { learnChoices } from "../../staff/choices.ts";
+import { onErased } from "../../staff/erasures.ts";
 import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
@@ -80,6 +81,7 @@ export class Desk {
     this.ends.push(
       effect(() => this.keepFinished(this.order.value.finished)),
       markWhenSeen(this),
+      onErased((session) => this.closeErased(session)),
       isFocused.subscribe((focused) => void (focused && this.rechecks.allFinished())),
       // Whoever comes back to the window finds "New" above what came meanwhile.
       effect(() => {
@@ -216,11 +218,11 @@ export class Desk {
     this.socket.close(session);
   }
 
-  /** Also deletes its drafts. If it is being shown, the pane says that it was erased. */
-  closeErased(session: string): void {
+  /** If it is being shown, the pane says that it was erased. */
+  private closeErased(session: string): void {
+    if (!this.conversations.peek().has(session)) return;
     this.close(session, true);
     if (this.chosen.peek() === session) this.visits.load();
-    this.store.clear(`session.${session}.`);
   }
 
   /** Its workbin lists a parked conversation. Closing it would discard unsent text. */
@@ -283,7 +285,6 @@ export class Desk {
     else if (frame.agent) this.own.value = frame.agent;
     else if (frame.board) showBoard(this.board, frame.board);
     else if (frame.refused?.field === "parts") followWholeBoard(this.socket);
-    else if (frame.refused?.code === "session_erased" && frame.refused.session) this.closeErased(frame.refused.session);
     else if (frame.event && frame.session) {
       const isReleased = this.visits.released.has(frame.session);
       if (isReleased && frame.event.seq > 1) return;

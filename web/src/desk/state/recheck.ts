@@ -2,8 +2,8 @@
 
 import type { ConversationModel } from "../../conversation/index.ts";
 import { StaffConversationModel } from "../../conversation/staffModel.ts";
+import { checkStoredText, ERASED_AFTER_MS, forgetErased, isErased } from "../../staff/erasures.ts";
 import { callStaff } from "../../staff/index.ts";
-import { Problem } from "../../transport/index.ts";
 import type { Desk } from "./desk.ts";
 import { isActive } from "./facts.ts";
 import { pollWhileActive } from "./polling.ts";
@@ -14,8 +14,6 @@ const PAGES_MAX = 20;
 const ALL_EVERY = 60_000;
 /** The same while the agent works in this window without leaving it. */
 const POLL_EVERY = 600_000;
-/** An erasure stops an open conversation first, and has deleted it after so many milliseconds. */
-const ERASED_AFTER = 5000;
 
 /** Shows the stored events. Returns whether the conversation was erased; after any other error, nothing changes. */
 async function recheck(model: ConversationModel): Promise<boolean> {
@@ -30,7 +28,7 @@ async function recheck(model: ConversationModel): Promise<boolean> {
     }
     return false;
   } catch (problem) {
-    return problem instanceof Problem && problem.code === "session_erased";
+    return isErased(problem);
   }
 }
 
@@ -44,17 +42,19 @@ export class Rechecks {
 
   /** Returns the function that ends the polling. */
   start(): () => void {
-    return pollWhileActive(() => this.allFinished(), POLL_EVERY);
+    return pollWhileActive(() => {
+      this.allFinished();
+      void checkStoredText();
+    }, POLL_EVERY);
   }
 
   async now(session: string): Promise<void> {
     const one = this.desk.conversations.peek().get(session);
-    if (one && one.source.peek() !== "record" && !isActive(one.facts.peek()) && (await recheck(one.model)))
-      this.desk.closeErased(session);
+    if (one && one.source.peek() !== "record" && !isActive(one.facts.peek()) && (await recheck(one.model))) forgetErased(session);
   }
 
   soon(session: string): void {
-    setTimeout(() => void this.now(session), ERASED_AFTER);
+    setTimeout(() => void this.now(session), ERASED_AFTER_MS);
   }
 
   allFinished(): void {

@@ -3,6 +3,7 @@
 import { signal } from "@preact/signals";
 import type { Event } from "../../api/index.ts";
 import { StaffConversationModel } from "../../conversation/staffModel.ts";
+import { forgetErased, isErased } from "../../staff/erasures.ts";
 import { callStaff } from "../../staff/index.ts";
 import { readEvents } from "../../staff/record.ts";
 import { Resource } from "../../staff/requests.ts";
@@ -57,6 +58,7 @@ export class Visits {
     // An agent may read a follow-up only as a transcript.
     const entry = await callStaff("GET /v1/inbox/{session}", { path: { session } }).catch((problem) => {
       if (problem instanceof Problem && problem.retryable) throw problem;
+      if (isErased(problem)) forgetErased(session);
     });
     if (desk.chosen.peek() !== session || (desk.only && !entry?.inbox)) return;
     if (entry && entry.status !== "closed" && entry.status !== "follow_up") desk.open(session, "visit");

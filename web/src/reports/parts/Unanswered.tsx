@@ -57,7 +57,10 @@ export function Unanswered({ selection: { range, zone, filters } }: { selection:
 
 function Question({ question: { session, text, at, outcome, article }, zone }: { question: UnansweredQuestion; zone: string }) {
   const editor = (to: Record<string, string>, label: string) => (
-    <a href={`${pageAddress("responses")}?${queryString({ tab: "articles", ...to })}`} onClick={() => offerQuestion(text)}>
+    <a
+      href={`${pageAddress("responses")}?${queryString({ tab: "articles", ...to })}`}
+      onClick={() => offerQuestion(session, text)}
+    >
       {label}
     </a>
   );

@@ -2,6 +2,7 @@
 
 import { computed, type ReadonlySignal, type Signal } from "@preact/signals";
 import { type ConversationModel, draft } from "../../conversation/index.ts";
+import { checkErased, ERASED_AFTER_MS, mayBeErasure } from "../../staff/erasures.ts";
 import type { StaffSocket } from "../../staff/index.ts";
 import type { Store } from "../../transport/index.ts";
 import { EMPTY_SUMMARY, type Mode, type Summary, summarize } from "./summary.ts";
@@ -26,6 +27,7 @@ export class MonitoredChat {
       serverResumes: followed !== "",
       onEvent: (event) => {
         this.next = summarize(this.next, event, me);
+        if (mayBeErasure(event)) setTimeout(() => checkErased(session), ERASED_AFTER_MS);
       },
     });
     // Updates in the same batches as the model's events.
