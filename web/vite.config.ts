@@ -63,7 +63,7 @@ const codeSplitting = {
   groups: [
     {
       name: "shared",
-      test: /node_modules|client\/src|src\/(i18n|transport|ui)\/|src\/staff\/(?!describe|record|parts\/(Choose|Tags|FormDialog|Dialog))/,
+      test: /node_modules|client\/src|src\/(i18n|transport|ui)\/|src\/staff\/(?!describe|record|parts\/(Choose|suggestions|Tags|FormDialog|Dialog))/,
       minShareCount: 2,
     },
     { name: "talk", test: /src\/(conversation|staff)\//, minShareCount: 2 },

@@ -6,6 +6,7 @@ import { isolate } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
 import { find } from "../../staff/parts/Choose.tsx";
+import { useSuggestions } from "../../staff/parts/suggestions.ts";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { type Colleague, candidates, handleOf, typedName } from "./mentions.ts";
@@ -15,7 +16,6 @@ const TYPING_TIMEOUT_MS = 8000;
 
 /** Suggests colleagues while a name is typed after `@`. */
 export function useMentions(text: Signal<string>, team: readonly Colleague[]) {
-  const at = useSignal(0);
   const dismissed = useSignal("");
   const box = team.length > 0 ? document.querySelector<HTMLTextAreaElement>("#write") : null;
   const caret = box?.value === text.value ? box.selectionStart : text.value.length;
@@ -27,42 +27,30 @@ export function useMentions(text: Signal<string>, team: readonly Colleague[]) {
           candidates(typed, team).map((one) => ({ ...one, value: one.agent, label: one.nick || one.agent })),
           typed,
         ).slice(0, SUGGESTIONS);
-  const active = Math.min(at.value, found.length - 1);
   const insert = (colleague: Colleague | undefined) => {
     if (!box || !colleague) return;
     box.setRangeText(`${handleOf(colleague, team)} `, caret - (typed?.length ?? 0), caret, "end");
     text.value = box.value;
-    at.value = 0;
+    list.moveTo(0);
   };
-  const onKey = (key: KeyboardEvent): boolean => {
-    if (found.length === 0 || key.isComposing || key.altKey) return false;
-    const step = { ArrowDown: 1, ArrowUp: -1 }[key.key];
-    if (step) at.value = (active + step + found.length) % found.length;
-    else if (key.key === "Enter" || key.key === "Tab") insert(found[active]);
-    else if (key.key === "Escape") dismissed.value = text.value;
-    else return false;
-    key.preventDefault();
-    return true;
-  };
+  const list = useSuggestions({
+    id: "mentions",
+    count: found.length,
+    picks: ({ key }) => key === "Enter" || key === "Tab",
+    onPick: (row) => insert(found[row]),
+    onDismiss: () => (dismissed.value = text.value),
+  });
+  const onKey = (key: KeyboardEvent): boolean => found.length > 0 && !key.isComposing && !key.altKey && list.onKey(key);
   const suggestions = found.length > 0 && (
     <div id="mentions" class="menu choices" role="listbox" aria-label={tDesk("mention.title")}>
       {found.map((one, row) => (
-        // biome-ignore lint/a11y/useKeyWithClickEvents: the composer has the keys.
-        <div
-          key={one.agent}
-          id={`mentions-${row}`}
-          role="option"
-          tabIndex={-1}
-          aria-selected={row === active}
-          onPointerDown={(press) => press.preventDefault()}
-          onClick={() => insert(one)}
-        >
+        <div key={one.agent} {...list.option(row)}>
           <bdi>{one.label}</bdi> <span class="soft small-text">{one.agent}</span>
         </div>
       ))}
     </div>
   );
-  return { onKey, suggestions, list: suggestions ? { id: "mentions", row: `mentions-${active}` } : undefined };
+  return { onKey, suggestions, list: list.activeId ? { id: "mentions", row: list.activeId } : undefined };
 }
 
 export function Replying({ one: { model }, me }: { one: Conversation; me: string }) {

@@ -1,12 +1,12 @@
 /** All commands, found by typing. Each says its key. */
 
 import { useSignal } from "@preact/signals";
-import { useEffect, useRef } from "preact/hooks";
 import type { ContactSummary } from "../../api/index.ts";
 import { contactDetail, contactName, useContactSearch } from "../../contacts/index.ts";
 import { fold } from "../../i18n/fold.ts";
 import { hasLevel3 } from "../../staff/choices.ts";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
+import { useSuggestions } from "../../staff/parts/suggestions.ts";
 import { PersonIcon, SearchIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Command } from "./commands.ts";
@@ -37,8 +37,6 @@ interface PaletteProps {
 
 export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
   const text = useSignal("");
-  const at = useSignal(0);
-  const list = useRef<HTMLDivElement>(null);
   const { contacts } = useContactSearch(hasLevel3() ? text.value : "");
   const contactRows = contacts.map(
     (contact): Command => ({
@@ -62,7 +60,7 @@ export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
     // After the dialog has given the focus back.
     setTimeout(command.run);
   };
-  useEffect(() => list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: "nearest" }), [at.value]);
+  const list = useSuggestions({ id: "commands", count: rows.length, onPick: (row) => run(rows[row]), followsPointer: true });
   return (
     <Dialog label={tDesk("commands.title")} class="palette" onClose={onClose}>
       <div class="ask">
@@ -72,24 +70,18 @@ export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
           role="combobox"
           aria-expanded="true"
           aria-controls="commands"
-          aria-activedescendant={rows.length ? `command-${at.value}` : undefined}
+          aria-activedescendant={list.activeId}
           aria-label={prompt}
           placeholder={prompt}
           onInput={({ currentTarget }) => {
             text.value = currentTarget.value;
-            at.value = 0;
+            list.moveTo(0);
           }}
-          onKeyDown={(key) => {
-            const step = { ArrowDown: 1, ArrowUp: -1 }[key.key];
-            if (step) at.value = (at.value + step + rows.length) % Math.max(1, rows.length);
-            else if (key.key === "Enter" && !key.isComposing) run(rows[at.value]);
-            else return;
-            key.preventDefault();
-          }}
+          onKeyDown={list.onKey}
         />
         <kbd>Esc</kbd>
       </div>
-      <div id="commands" ref={list} role="listbox" aria-label={tDesk("commands.title")} class="found">
+      <div id="commands" role="listbox" aria-label={tDesk("commands.title")} class="found">
         {shown.map(({ group, rows: part }) => (
           <div key={group} role="group" aria-labelledby={`group-${group}`}>
             <p id={`group-${group}`} class="group">
@@ -99,17 +91,7 @@ export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
               const row = rows.indexOf(command);
               const { icon: IconComponent, key, label, detail } = command;
               return (
-                // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys.
-                <div
-                  key={row}
-                  id={`command-${row}`}
-                  class="command"
-                  role="option"
-                  tabIndex={-1}
-                  aria-selected={row === at.value}
-                  onPointerMove={() => (at.value = row)}
-                  onClick={() => run(command)}
-                >
+                <div key={row} class="command" {...list.option(row)}>
                   <IconComponent />
                   <span class="grow cut" dir="auto">
                     {label} {detail && <span class="soft small-text">{detail}</span>}

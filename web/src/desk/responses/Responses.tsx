@@ -1,49 +1,30 @@
-/** The list above the composer, and beside it how the customer will see the chosen one. */
+/** The list of standard responses above the composer, with a preview of the active one. */
 
-import { useEffect, useRef } from "preact/hooks";
 import type { SessionChannel, StandardResponse } from "../../api/index.ts";
 import { FallbackPreview, fallbackOf } from "../../channels/index.ts";
 import { ContentView, introText, Text } from "../../conversation/index.ts";
+import type { Suggestions } from "../../staff/parts/suggestions.ts";
 import { tDesk } from "../i18n.ts";
 import { FileName } from "./Attached.tsx";
-import type { Finder } from "./finder.ts";
+import { RESPONSES } from "./search.ts";
 
 import "./responses.css";
 
-export const RESPONSES = "responses";
-
 interface ResponsesProps {
-  finder: Finder;
+  found: readonly StandardResponse[];
+  list: Suggestions;
   customer: string;
   /** Null for a web chat. */
   channel: SessionChannel | null;
-  onTake: () => void;
 }
 
-export function Responses({ finder, customer, channel, onTake }: ResponsesProps) {
-  const list = useRef<HTMLDivElement>(null);
-  const found = finder.found.value;
-  const at = finder.at.value;
-  useEffect(() => list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: "nearest" }), [at]);
-  if (!found) return null;
-  const chosen = found[at];
+export function Responses({ found, list, customer, channel }: ResponsesProps) {
+  const chosen = found[list.active];
   return (
     <div class="responses">
-      <div id={RESPONSES} ref={list} role="listbox" aria-label={tDesk("responses.title")} class="found">
+      <div id={RESPONSES} role="listbox" aria-label={tDesk("responses.title")} class="found">
         {found.map((one, row) => (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the composer has the keys.
-          <div
-            key={one.name}
-            id={`${RESPONSES}-${row}`}
-            class="response"
-            role="option"
-            tabIndex={-1}
-            aria-selected={row === at}
-            onPointerMove={() => (finder.at.value = row)}
-            // The composer keeps the focus.
-            onPointerDown={(press) => press.preventDefault()}
-            onClick={onTake}
-          >
+          <div key={one.name} class="response" {...list.option(row)}>
             <b class="cut" dir="auto">
               {one.shortcut ?? one.name}
             </b>

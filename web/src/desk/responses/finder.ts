@@ -31,11 +31,6 @@ export class Finder {
     else this.answer = this.ask(typed);
   }
 
-  move(step: number): void {
-    const { length } = this.found.value ?? [];
-    if (length) this.at.value = (this.at.value + step + length) % length;
-  }
-
   /** The chosen one, as soon as the server has answered what was typed last. */
   async take(): Promise<StandardResponse | undefined> {
     await this.answer;

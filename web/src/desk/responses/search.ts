@@ -1,18 +1,21 @@
-/** The composer's search for standard responses: which keys it takes, and what becomes of the draft. */
+/** The composer's search for standard responses: the keys that it handles, and how it changes the draft. */
 
 import type { Signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { isSend } from "../../conversation/index.ts";
+import { type Suggestions, useSuggestions } from "../../staff/parts/suggestions.ts";
 import { Finder, typedIn, withResponse } from "./finder.ts";
+
+/** The id of the list element. */
+export const RESPONSES = "responses";
 
 interface Search {
   finder: Finder;
-  /** Puts the chosen response where it was looked for. */
-  take: () => Promise<void>;
+  list: Suggestions;
   onKey: (key: KeyboardEvent) => boolean;
 }
 
-/** `text` is the draft, `shown` and `file` what goes along with it; without `isOn` nothing is looked for. */
+/** `text` is the draft; `shown` and `file` are its structured content and attachment. `isOn` enables the search. */
 export function useSearch(
   session: string,
   { text, shown, file, isOn }: { text: Signal<string>; shown: Signal<string>; file: Signal<string>; isOn: boolean },
@@ -20,12 +23,13 @@ export function useSearch(
   const finder = useMemo(() => new Finder(session), [session]);
   const typed = isOn ? typedIn(text.value) : null;
   useEffect(() => finder.look(typed), [finder, typed]);
-  return useMemo(() => {
+  const onPick = useMemo(() => {
     let isTaking = false;
     let sends = false;
+    /** Replaces the search text with the active response. */
     const take = async () => {
       isTaking = true;
-      // The page may not have drawn the last letter yet.
+      // The page may not have rendered the last character yet.
       finder.look(typedIn(text.peek()));
       const response = await finder.take();
       if (response) {
@@ -37,18 +41,15 @@ export function useSearch(
       isTaking = false;
       sends = false;
     };
-    const onKey = (key: KeyboardEvent): boolean => {
-      const found = finder.found.peek();
-      if (!isOn || typedIn(text.peek()) === null || found?.length === 0) return false;
-      const step = { ArrowDown: 1, ArrowUp: -1 }[key.key];
-      if (step) finder.move(step);
-      else if (!isSend(key)) return false;
-      // Enter takes it, Enter again sends it: also when the second comes before the server's answer.
-      else if (isTaking) sends = true;
+    return (_: number, key?: KeyboardEvent) => {
+      // The first Enter inserts the response and the second sends it, even if the server has not responded yet.
+      if (key && isTaking) sends = true;
       else void take();
-      key.preventDefault();
-      return true;
     };
-    return { finder, take, onKey };
   }, [finder, text, shown, file, isOn]);
+  const count = finder.found.value?.length ?? 0;
+  const list = useSuggestions({ id: RESPONSES, count, at: finder.at, picks: isSend, onPick, followsPointer: true });
+  const onKey = (key: KeyboardEvent): boolean =>
+    isOn && typedIn(text.peek()) !== null && finder.found.peek()?.length !== 0 && list.onKey(key);
+  return { finder, list, onKey };
 }

@@ -27,8 +27,8 @@ import { tDesk } from "../i18n.ts";
 import { Attached, attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
 import { beside, withChoices } from "../responses/choices.ts";
-import { RESPONSES, Responses } from "../responses/Responses.tsx";
-import { useSearch } from "../responses/search.ts";
+import { Responses } from "../responses/Responses.tsx";
+import { RESPONSES, useSearch } from "../responses/search.ts";
 import type { Conversation, To } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { isNarrow } from "../state/view.ts";
@@ -66,7 +66,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
   const choosing = useSignal(false);
   const text = one.draft(to);
   const [shown, lines, file] = [one.draft("content"), one.draft("choices"), one.draft("file")];
-  const { finder, take, onKey } = useSearch(one.session, { text, shown, file, isOn: !isWhisper });
+  const { finder, list, onKey } = useSearch(one.session, { text, shown, file, isOn: !isWhisper });
   const found = finder.found.value;
   const quote = one.draft("quote");
   const channelObstacle = useObstacle(channel);
@@ -127,7 +127,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
     <div class="writes">
       {obstacle && <ChannelNotice obstacle={obstacle} onTemplate={onTemplate} />}
       {one.hasModel && !found && !isGuest && <AssistBar one={one} onSend={isWhisper || obstacle ? undefined : send} />}
-      {found && <Responses finder={finder} customer={customer} channel={channel} onTake={() => void take()} />}
+      {found && <Responses found={found} list={list} customer={customer} channel={channel} />}
       <Replying one={one} me={desk.agent} />
       {mention.suggestions}
       <Composer
@@ -148,7 +148,7 @@ export function Write({ desk, one, name, channel }: WriteProps) {
           sendAnd(command === "sendAndPark" ? "park" : "conclude");
           return true;
         }}
-        list={found?.length ? { id: RESPONSES, row: `${RESPONSES}-${finder.at.value}` } : mention.list}
+        list={list.activeId ? { id: RESPONSES, row: list.activeId } : mention.list}
         disabled={obstacle === "optedOut"}
         hint={
           isWhisper

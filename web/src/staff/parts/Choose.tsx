@@ -4,9 +4,11 @@
  */
 
 import { useSignal } from "@preact/signals";
-import { useId, useLayoutEffect, useRef } from "preact/hooks";
+import { useId, useLayoutEffect } from "preact/hooks";
 import { fold } from "../../i18n/fold.ts";
 import { tStaff } from "../../i18n/staff.ts";
+import { usePopover } from "./popover.ts";
+import { isArrow, useSuggestions } from "./suggestions.ts";
 
 import "./parts.css";
 
@@ -58,21 +60,18 @@ interface ChooseProps {
 
 export function Choose({ name, label, choices, text, onText, hint, trouble, onChoose, empty }: ChooseProps) {
   const id = useId();
-  const field = useRef<HTMLInputElement>(null);
-  const list = useRef<HTMLDivElement>(null);
   const isOpen = useSignal(false);
-  const at = useSignal(0);
-  // What was chosen is shown among all others; what is typed finds its own, also when it is a whole name.
+  const { anchor: field, box } = usePopover<HTMLInputElement, HTMLDivElement>({ isOpen: isOpen.value, hasAnchorWidth: true });
+  // Reopening a field with a choice lists all rows. Typed text filters them, even if it is a whole name.
   const isTyped = useSignal(false);
   const isChosen = !isTyped.value && meant(choices, text) !== undefined;
   const matches = find(choices, isChosen ? "" : text);
   const found = matches.slice(0, SHOWN);
-  const show = (open: boolean) => {
-    isOpen.value = open && choices.length > 0;
-    at.value = Math.max(0, isChosen ? found.findIndex(({ label: one }) => one === text) : 0);
+  /** Enter can arrive before the list is rendered for the latest text. It then takes that text's first match. */
+  const pointed = (row: number) => {
+    const typed = field.current?.value ?? text;
+    return typed === text ? found[row] : find(choices, typed)[0];
   };
-  /** What Enter takes. Who types fast presses it before the list was drawn anew: the text counts, not the old list. */
-  const pointed = (typed: string) => (typed === text ? found[at.value] : find(choices, typed)[0]);
   const take = (choice: Choice | undefined) => {
     if (choice) onText(choice.label);
     if (choice) onChoose?.(choice);
@@ -82,21 +81,17 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
   useLayoutEffect(() => {
     if (field.current && field.current.value !== text) field.current.value = text;
   }, [text]);
-  useLayoutEffect(() => {
-    const { current: box } = list;
-    const { current: input } = field;
-    if (!box || !input) return;
-    box.togglePopover(isOpen.value);
-    if (!isOpen.value) return;
-    const around = input.getBoundingClientRect();
-    const isBelow = around.bottom + box.offsetHeight + 8 < innerHeight;
-    Object.assign(box.style, {
-      left: `${around.left}px`,
-      width: `${around.width}px`,
-      top: `${isBelow ? around.bottom + 4 : Math.max(8, around.top - box.offsetHeight - 4)}px`,
-    });
-    box.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: "nearest" });
+  const list = useSuggestions({
+    id: `${id}-list`,
+    count: found.length,
+    picks: ({ key }) => key === "Enter" && pointed(0) !== undefined,
+    onPick: (row, key) => take(key ? pointed(row) : found[row]),
+    onDismiss: () => (isOpen.value = false),
   });
+  const show = (open: boolean) => {
+    isOpen.value = open && choices.length > 0;
+    list.moveTo(Math.max(0, isChosen ? found.findIndex(({ label: one }) => one === text) : 0));
+  };
   return (
     <div class="labelled choose">
       <label class="label" for={id}>
@@ -114,14 +109,14 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
         aria-expanded={isOpen.value}
         aria-controls={`${id}-list`}
         aria-autocomplete="list"
-        aria-activedescendant={isOpen.value && found[at.value] ? `${id}-${at.value}` : undefined}
+        aria-activedescendant={isOpen.value ? list.activeId : undefined}
         aria-invalid={trouble ? true : undefined}
         aria-describedby={trouble ? `${id}-trouble` : undefined}
         onInput={({ currentTarget }) => {
           isTyped.value = true;
           onText(currentTarget.value);
           show(true);
-          at.value = 0;
+          list.moveTo(0);
         }}
         onClick={() => {
           isTyped.value = false;
@@ -129,31 +124,15 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
         }}
         onBlur={() => show(false)}
         onKeyDown={(key) => {
-          const step = { ArrowDown: 1, ArrowUp: -1 }[key.key];
-          if (step) {
-            if (isOpen.value) at.value = (at.value + step + found.length) % Math.max(1, found.length);
-            else show(true);
-          } else if (key.key === "Enter" && isOpen.value && pointed(key.currentTarget.value))
-            take(pointed(key.currentTarget.value));
-          else if (key.key === "Escape" && isOpen.value) isOpen.value = false;
-          else return;
+          if (isOpen.value ? !list.onKey(key) : !isArrow(key)) return;
+          if (isArrow(key) && !isOpen.value) show(true);
           key.preventDefault();
           key.stopPropagation();
         }}
       />
-      <div id={`${id}-list`} ref={list} popover="manual" role="listbox" aria-label={label} class="menu choices">
+      <div id={`${id}-list`} ref={box} popover="manual" role="listbox" aria-label={label} class="menu choices">
         {found.map((choice, row) => (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys.
-          <div
-            key={choice.value + choice.group}
-            id={`${id}-${row}`}
-            role="option"
-            tabIndex={-1}
-            aria-selected={row === at.value}
-            data-value={choice.value}
-            onPointerDown={(press) => press.preventDefault()}
-            onClick={() => take(choice)}
-          >
+          <div key={choice.value + choice.group} {...list.option(row)} data-value={choice.value}>
             <span class="cut" dir="auto">
               {choice.label}
             </span>

@@ -2,14 +2,11 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useId, useRef } from "preact/hooks";
+import { useId } from "preact/hooks";
 import { Button, type Icon } from "../../ui/index.tsx";
+import { usePopover } from "./popover.ts";
 
 import "./parts.css";
-
-/** Pixels between the button and what it opens, and to the edge of the window. */
-const GAP = 4;
-const EDGE = 8;
 
 interface MenuProps {
   label: string;
@@ -33,26 +30,17 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
   const isOpen = useSignal(false);
   const made = useId();
   const own = id ?? `menu-${made}`;
-  const opener = useRef<HTMLSpanElement>(null);
-  const place = (box: HTMLElement) => {
-    const around = opener.current?.getBoundingClientRect();
-    if (!around) return;
-    const { offsetWidth: width, offsetHeight: height } = box;
-    const isRtl = getComputedStyle(box).direction === "rtl";
-    const side = isRtl ? around.right - width : around.left;
-    const below = around.bottom + GAP;
-    box.style.left = `${Math.max(EDGE, Math.min(side, innerWidth - width - EDGE))}px`;
-    box.style.top = `${below + height > innerHeight - EDGE ? Math.max(EDGE, around.top - GAP - height) : below}px`;
-  };
+  const popover = usePopover<HTMLSpanElement, HTMLDivElement>();
   return (
     <>
-      <span ref={opener} class="opener">
+      <span ref={popover.anchor} class="opener">
         <Button small bare={!!worded} popovertarget={own} {...(worded ? {} : { iconLabel: label })} title={label} class={more}>
           <IconComponent {...(worded ? {} : { size: "small" })} />
           {worded && <span class="word">{text ?? label}</span>}
         </Button>
       </span>
       <div
+        ref={popover.box}
         id={own}
         popover="auto"
         role="group"
@@ -63,7 +51,7 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
           const box = toggled.currentTarget;
           onToggle?.(box.matches(":popover-open"));
           if (!box.matches(":popover-open")) return;
-          place(box);
+          popover.place();
           enter(box);
         }}
         onClick={(click) => {
