@@ -15,6 +15,7 @@ import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
 import { type Action, addTag, assign, type Bulk, close, markSpam, onCurrent, take } from "./actions.ts";
+import { isFiltered } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
 
 import "./inbox.css";
@@ -40,10 +41,10 @@ export function BulkBar({ desk }: { desk: Desk }) {
   useLayoutEffect(() => {
     if (entries.length < bulk.selected.peek().length) bulk.selected.value = entries.map(({ session }) => session);
   }, [listed]);
-  // "Select all" leaves out the agent's live chats, which head every view.
+  // The agent's live chats are above every view and ignore its filters, so "Select all" has them only in an unfiltered Mine.
   const rest = listed
     .map(({ session }) => session)
-    .filter((session) => (view.value === "mine" && !asked.value["agent"]) || !desk.isActive(session));
+    .filter((session) => (view.value === "mine" && !isFiltered(asked.value)) || !desk.isActive(session));
   // A dialog keeps the rows that it was opened for, whatever happens to the list behind it.
   const [open, setOpen] = useState<{ Dialog: BulkDialog; entries: InboxEntry[] } | null>(null);
   const run = async (action: Action) => {

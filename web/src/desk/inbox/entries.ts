@@ -53,6 +53,8 @@ export function fromRecord(head: RecordHead): InboxEntry {
 
 export const FILTERS = ["state", "queue", "service", "channel", "agent", "unit"] as const;
 
+export const isFiltered = (wanted: Asked): boolean => [...FILTERS, "text"].some((name) => wanted[name]);
+
 export function matches(entry: InboxEntry, wanted: Asked): boolean {
   const { nick, subject, preview, queue, service, tags } = entry;
   const agent = entry.agent ?? entry.workbin?.match(/^agent:(.*)/)?.[1];

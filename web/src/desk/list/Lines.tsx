@@ -1,4 +1,4 @@
-/** The left side: the agent's status, offers, the views and their list. */
+/** The left side: the agent's status, offers, live chats, the views and their list. */
 
 import { useLayoutEffect } from "preact/hooks";
 import { isolate } from "../../i18n/index.ts";
@@ -12,6 +12,7 @@ import { isOverdue } from "../state/facts.ts";
 import { view } from "../state/view.ts";
 import { List } from "./List.tsx";
 import { ListFilter } from "./ListFilter.tsx";
+import { LiveChats, useCalmOrder } from "./LiveChats.tsx";
 import { Offer, offerTitle } from "./Offer.tsx";
 import { NoAnswer, Own } from "./Own.tsx";
 import { Views } from "./Views.tsx";
@@ -23,6 +24,7 @@ export function Lines({ desk, onCommands }: { desk: Desk; onCommands: () => void
   const shown = view.value === "contacts" ? "mine" : view.value;
   useLayoutEffect(() => desk.bulk.clear(), [shown]);
   const { value: offers } = desk.offers;
+  const calm = useCalmOrder(desk);
   return (
     <aside class="lines" aria-label={tDesk("list.title")}>
       <h1 class="unseen">{tDesk("list.title")}</h1>
@@ -46,12 +48,13 @@ export function Lines({ desk, onCommands }: { desk: Desk; onCommands: () => void
           />
         ))}
       </ul>
+      <LiveChats desk={desk} calm={calm} />
       {shown === "all" ? (
         <Finder desk={desk} />
       ) : (
         <>
           <ListFilter />
-          <List key={shown} desk={desk} view={shown} />
+          <List key={shown} desk={desk} view={shown} calm={calm} />
         </>
       )}
       <BulkBar desk={desk} />

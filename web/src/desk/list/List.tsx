@@ -1,7 +1,6 @@
-/** The conversations of a view other than All. The agent's live chats come first. */
+/** The conversations of a view other than All. The agent's live chats are listed above it. */
 
 import { useComputed, useSignal } from "@preact/signals";
-import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
 import { type Asked, asked } from "../../staff/address.ts";
@@ -11,25 +10,20 @@ import { deferred } from "../../staff/parts/deferred.tsx";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { problemText } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
-import { tDesk } from "../i18n.ts";
-import { BLANK, FILTERS, fromBoard, grouped, matches } from "../inbox/entries.ts";
+import { fromBoard, grouped, isFiltered, matches } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import { Listing, type Query } from "../inbox/listing.ts";
-import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { hold, type Order, type Part } from "../state/order.ts";
 import { isInUse, LIST_POLL_MS, pollWhileActive } from "../state/polling.ts";
 import type { View } from "../state/view.ts";
 import { EntryRow } from "./EntryRow.tsx";
-import { Line } from "./Line.tsx";
+import { type CalmOrder, Chats, chatsOf, LIVE_PARTS, toEntry } from "./LiveChats.tsx";
+import { Section } from "./Section.tsx";
 import { counts } from "./Views.tsx";
 
 const Review = deferred(async () => (await import("../../channels/review/Review.tsx")).default);
 
 type ListView = Exclude<View, "all" | "contacts">;
-
-/** Milliseconds after which a pointer that rests in the list presses nothing any more. */
-const REST = 8000;
 
 /** Rows of the board that are added at a time. */
 const BOARD_ROWS = 50;
@@ -67,23 +61,6 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
   return listing;
 }
 
-function toEntry({ session, name: nick, facts }: Conversation): InboxEntry {
-  const { service, queue, channel, assigned, tags, overdue, phase } = facts.peek();
-  const status = phase === "done" ? "closed" : phase === "wrap-up" ? "wrap_up" : "active";
-  return {
-    ...BLANK,
-    session,
-    nick,
-    service,
-    queue,
-    status,
-    channel: channel || null,
-    agent: assigned || null,
-    tags: [...tags],
-    overdue: !!overdue,
-  };
-}
-
 /** Reading a mention removes it from the server's list, but its row stays while it is open. */
 function useAssigned(desk: Desk): InboxEntry[] {
   const mention = useRef<InboxEntry>(undefined);
@@ -104,44 +81,36 @@ function useKeptSelection(desk: Desk, loaded: InboxEntry[]): InboxEntry[] {
   return rows;
 }
 
-export function List({ desk, view }: { desk: Desk; view: ListView }) {
+export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; view: ListView; calm: CalmOrder }) {
   const { value: wanted } = asked;
   const isOwn = view === "mine" && (wanted["agent"] ?? desk.agent) === desk.agent;
   const listing = useListing(desk, view, isOwn);
   const assigned = useAssigned(desk);
   const boardRows = useSignal(BOARD_ROWS);
-  const { order, onPointer, onRest } = useCalmOrder(desk);
   const isWanted = (entry: InboxEntry) => matches(entry, wanted);
   const board = view === "open" && isSupervisor.value ? desk.board.value : null;
   const onBoard = board ? fromBoard(board).filter(isWanted) : [];
   const loaded = [...onBoard.slice(0, boardRows.value), ...(isOwn ? assigned : listing.entries.value)];
-  const groups = grouped(useKeptSelection(desk, loaded).filter(isWanted), isOwn);
+  const live = LIVE_PARTS.flatMap((part) => order[part]);
+  const isListed = (entry: InboxEntry) => isWanted(entry) && !live.includes(entry.session);
+  const groups = grouped(useKeptSelection(desk, loaded).filter(isListed), isOwn);
   const entries = groups.flatMap(([, rows]) => rows);
-  const chats = (part: Part) =>
-    order[part]
-      .flatMap((session) => desk.conversations.value.get(session) ?? [])
-      .filter((one) => isWanted(toEntry(one)) && !entries.some(({ session }) => session === one.session));
-  const above: Part[] = isOwn ? ["waiting", "answered", "filing"] : ["waiting"];
-  const below: Part[] = isOwn ? ["finished"] : [];
-  const all = [...above.flatMap(chats).map(toEntry), ...entries, ...below.flatMap(chats).map(toEntry)];
-  useLayoutEffect(() => {
-    desk.lists.listed.value = all;
-  });
-  const showChats = (part: Part) => (
-    <Section key={part} class={part} title={tDesk(`list.${part}`)}>
-      {chats(part).map((one) => (
-        <Line key={one.session} desk={desk} one={one} brief={part !== "waiting"} />
-      ))}
-    </Section>
+  const finished = chatsOf(desk, isOwn ? order.finished : []).filter(
+    (one) => isWanted(toEntry(one)) && !entries.some(({ session }) => session === one.session),
   );
+  const all = [...entries, ...finished.map(toEntry)];
+  useLayoutEffect(() => {
+    desk.lists.viewRows.value = all;
+  });
+  // Live chats also belong to these views, so a view that has only those is not empty.
+  const hasLive = (isOwn || !!board) && chatsOf(desk, live).some((one) => isWanted(toEntry(one)));
   const hasMore = onBoard.length > boardRows.value || listing.data.value?.some(({ cursor }) => cursor);
   const showMore = () => {
     boardRows.value += BOARD_ROWS;
     listing.showMore();
   };
   return (
-    <div class="scroll" onPointerMove={onPointer} onPointerLeave={onRest} onFocusIn={onPointer} onFocusOut={onRest}>
-      {above.map(showChats)}
+    <div class="scroll" {...handlers}>
       {groups.map(([group, rows]) => (
         <Section key={group} class="entries" title={t(`group.${group}`)}>
           {rows.map((entry) => (
@@ -154,11 +123,11 @@ export function List({ desk, view }: { desk: Desk; view: ListView }) {
           {t("more")}
         </Button>
       )}
-      {below.map(showChats)}
+      <Chats desk={desk} part="finished" chats={finished} />
       <Remarks
         listing={listing}
         view={view}
-        isEmpty={all.length === 0 && !hasMore}
+        isEmpty={all.length === 0 && !hasMore && !hasLive}
         omitted={board ? board.more.waiting + board.more.open : 0}
       />
       {view === "follow_up" && <Review />}
@@ -166,25 +135,12 @@ export function List({ desk, view }: { desk: Desk; view: ListView }) {
   );
 }
 
-function Section({ title, class: kind, children }: { title: string; class: string; children: ComponentChildren[] }) {
-  if (children.length === 0) return null;
-  return (
-    <section class={kind} aria-label={title}>
-      <h2>
-        <b>{title}</b> {children.length}
-      </h2>
-      <ul>{children}</ul>
-    </section>
-  );
-}
-
 /** Why the list is empty or incomplete. */
 function Remarks({ listing, view, isEmpty, omitted }: { listing: Listing; view: ListView; isEmpty: boolean; omitted: number }) {
   const [pages, problem] = [listing.data.value, listing.problem.value];
   if (problem) return <ErrorLine text={servesCustomers() ? problemText(problem) : ""} />;
-  const isFiltered = [...FILTERS, "text"].some((name) => asked.value[name]);
   const texts = [
-    isEmpty && t(!pages ? "loading" : isFiltered ? "empty.filtered" : `empty.${view}`),
+    isEmpty && t(!pages ? "loading" : isFiltered(asked.value) ? "empty.filtered" : `empty.${view}`),
     pages?.some(({ partial }) => partial) && t("partial"),
     omitted > 0 && t("omitted", { count: omitted }),
   ];
@@ -193,24 +149,4 @@ function Remarks({ listing, view, isEmpty, omitted }: { listing: Listing; view: 
       {texts.filter(Boolean).join(" ")}
     </p>
   );
-}
-
-/** No row moves under a pointer that is about to press it. */
-function useCalmOrder(desk: Desk) {
-  const isHeld = useSignal(false);
-  const shown = useRef<Order>(desk.order.peek());
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const { value: next } = desk.order;
-  shown.current = isHeld.value ? hold(shown.current, next) : next;
-  const onRest = () => {
-    clearTimeout(timer.current);
-    isHeld.value = false;
-  };
-  const onPointer = () => {
-    clearTimeout(timer.current);
-    timer.current = setTimeout(onRest, REST);
-    isHeld.value = true;
-  };
-  useEffect(() => onRest, []);
-  return { order: shown.current, onPointer, onRest };
 }

@@ -20,8 +20,15 @@ export class Lists {
     this.mine.entries.value.filter((entry) => !this.desk.isActive(entry.session) && (entry.mentioned || !isLive(entry))),
   );
   readonly unread = computed((): InboxEntry[] => this.assigned.value.filter((entry) => isUnread(entry, this.desk.agent)));
-  /** The rows of the view, in the order shown. */
-  readonly listed = signal<readonly InboxEntry[]>([]);
+  /** The agent's live chats, in the order shown. */
+  readonly liveRows = signal<readonly InboxEntry[]>([]);
+  /** The rows of the view below them. A search can find a live chat too. */
+  readonly viewRows = signal<readonly InboxEntry[]>([]);
+  /** All conversations that are shown, from top to bottom. */
+  readonly listed = computed((): readonly InboxEntry[] => {
+    const live = new Set(this.liveRows.value.map(({ session }) => session));
+    return [...this.liveRows.value, ...this.viewRows.value.filter(({ session }) => !live.has(session))];
+  });
   /** Rises when the lists have probably changed. */
   readonly revision = signal(0);
   private refreshes: ReturnType<typeof setTimeout>[] = [];

@@ -43,7 +43,7 @@ function useFinds(desk: Desk): Finds {
   }, [asked.value]);
   useEffect(() => pollWhileActive(() => desk.bulk.selected.peek().length > 0 || void finds.refresh(), LIST_POLL_MS), []);
   useLayoutEffect(() => {
-    desk.lists.listed.value = finds.results.value.flatMap((result) => ("head" in result ? [fromRecord(result.head)] : []));
+    desk.lists.viewRows.value = finds.results.value.flatMap((result) => ("head" in result ? [fromRecord(result.head)] : []));
   }, [finds.results.value]);
   return finds;
 }
