@@ -1,14 +1,15 @@
 /**
- * How the pages are built, in parts, so that customers load nothing that only staff need: `vite build --mode PART`.
+ * Builds the pages in parts, so that customers load no staff code: `vite build --mode PART`.
  *
  *   public   the customer's page                                   → dist/public
- *   loader   /chat.js, one classic script for other people's sites → dist/public
+ *   loader   /chat.js, one classic script that sites embed         → dist/public
  *   client   /client.js, the client library                        → dist/public
  *   staff    desk, watch, history, reports, responses, admin, wall → dist/staff
- *   docs     the page of the API, on both listeners                → dist/docs
+ *   docs     the API reference, on both listeners                  → dist/docs
  *   markdown the Markdown parser, loaded on demand by both        → dist/docs
  *
- * Names have no hashes, so that a rolling upgrade never misses a file; line breaks stay, so that git stores differences.
+ * File names have no hashes, so that every node has them during a rolling upgrade. Bundles keep line breaks, so
+ * that git can store their differences.
  */
 
 import { fileURLToPath } from "node:url";
@@ -20,7 +21,7 @@ import { type Budgets, compact, sizes } from "./build/sizes.ts";
 
 const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
-/** The pages of each part, and how many bytes each may take. */
+/** The pages of each part, with their size budgets in bytes. */
 const PARTS: Record<string, Budgets> = {
   public: { chat: 51_000 },
   staff: { desk: 135_000, watch: 120_000, history: 1_000, reports: 63_000, responses: 60_000, admin: 120_000, wall: 60_000 },
@@ -40,7 +41,7 @@ const proxy = (door: "public" | "staff") => ({
   rewrite: (path: string) => path.slice(door.length + 1),
 });
 
-/** A part that loads later is named by its folder, too: `src/desk/i18n/de.ts` becomes desk-de.js. */
+/** The name of an on-demand chunk includes its folder: `src/desk/i18n/de.ts` becomes desk-de.js. */
 const later = ({ name, facadeModuleId }: { name: string; facadeModuleId: string | null }) => {
   const root = normalizePath(file("src/"));
   const source = facadeModuleId?.startsWith(root) ? facadeModuleId.slice(root.length) : "";
@@ -83,7 +84,7 @@ const shared: ViteUserConfig = {
   appType: "mpa",
   base: "./",
   publicDir: false,
-  // Customers come with older browsers, too: light-dark() and the like are written out for them.
+  // Customers may have older browsers, so features such as light-dark() are compiled away.
   css: {
     transformer: "lightningcss",
     lightningcss: { targets: { chrome: 100 << 16, firefox: 102 << 16, safari: (15 << 16) | (4 << 8) } },

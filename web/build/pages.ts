@@ -1,17 +1,17 @@
-/** Lets pages lie in `pages/` and be served beside `assets/`: /chat is pages/chat.html, / is pages/desk.html. */
+/** Serves the files of `pages/` beside `assets/`: /chat is pages/chat.html, and / is pages/desk.html. */
 
 import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";
 
 const read = (name: string): string => readFileSync(new URL(name, import.meta.url), "utf8");
 
-/** Scripts that pages of the first release ask for. */
+/** Scripts that pages of the first release request. */
 const OLDER: Record<string, string[]> = {
   chat: ["customer", "poll", "link", "view"],
   desk: ["agent", "conversation", "link", "view"],
 };
 
-/** A page that lies below another one. */
+/** Pages whose path is nested under another page's. */
 const BELOW: Record<string, string> = { wall: "watch/wall" };
 
 export function pages(names: readonly string[]): Plugin {
@@ -38,7 +38,7 @@ export function pages(names: readonly string[]): Plugin {
           .replaceAll(" crossorigin ", " ")
           .replace('<script type="module"', `<script src="${assets}again.js"></script>\n    <script type="module"`);
       }
-      // The page of the API finds it beside the pages of its listener.
+      // The API reference uses the copy that is built with its listener's pages.
       if (!names.includes("docs")) {
         this.emitFile({ type: "asset", fileName: "assets/again.js", source: read("./again.js") });
       }

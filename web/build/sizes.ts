@@ -1,11 +1,11 @@
-/** Prints what a browser loads for each page, packed, and fails the build when it is more than the page may take. */
+/** Prints the gzipped size of each page, and fails the build if one exceeds its budget. */
 
 import { gzipSync } from "node:zlib";
 import { minifySync, type Plugin, type Rolldown } from "vite";
 
-/** Bytes, packed: everything that the first view of a page loads. */
+/** By page: the maximum gzipped bytes of everything that its first view loads. */
 export type Budgets = Record<string, number>;
-/** Each part that loads later: a language, a rare view. */
+/** The budget of each chunk that loads on demand, such as a language or a dialog. */
 const LATER = 60_000;
 
 const packed = (source: string | Uint8Array): number => gzipSync(source, { level: 9 }).length;
@@ -57,7 +57,7 @@ export function sizes(budgets: Budgets): Plugin {
   };
 }
 
-/** A page's chunk with all that it imports at once, and their styles. */
+/** A page's chunk, its static imports and their styles. */
 function firstView(entry: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): Set<string> {
   const files = new Set<string>();
   const add = (name: string) => {

@@ -1,6 +1,6 @@
 /**
- * Every component in its states: `npm run dev`, then /stories. A component's stories lie beside it in a file `NAME.story.tsx` that
- * exports them by name; the address picks one: /stories#conversation/Timeline.
+ * A gallery of the components: run `npm run dev` and open /stories. Each `NAME.story.tsx` beside a component
+ * exports its stories by name, and the fragment selects one: /stories#conversation/Timeline.
  */
 
 import { signal } from "@preact/signals";

@@ -1,6 +1,6 @@
 /**
- * What one conversation's events add up to, over its `Thread`. It opens no connection: its owner supplies
- * `transmit`, and passes server frames to the thread.
+ * The state that a conversation's events produce, on top of its `Thread`. It opens no connection: its owner
+ * supplies `transmit`, and passes server frames to the thread.
  */
 
 import type { Answer, Event, EventOf, Party, TypingIndicator, Write } from "../../src/api/index.ts";

@@ -1,4 +1,6 @@
-/** The running conversation: waiting in line, talking, the end and what can be done then. */
+/**
+ * The widget's conversation: the queue position, the timeline, the composer, and the actions after the end.
+ */
 
 import { Attach, Composer, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/view.ts";
 import { BubbleIcon, Button, DownloadIcon } from "../ui/index.tsx";
@@ -11,7 +13,7 @@ import { Waiting } from "./Waiting.tsx";
 export function Conversation({ chat, title }: { chat: Chat; title: string }) {
   const model = chat.model.value;
   const hasEnded = chat.ended.value !== "";
-  // After the end the service may still ask something.
+  // A flow may still ask a question after the end.
   const isOver = hasEnded && !chat.asks.value;
   const survey = chat.survey.value;
   const canWrite = !isOver || (chat.canReopen.value && survey !== "comment");
@@ -77,5 +79,5 @@ function Notices({ chat }: { chat: Chat }) {
   );
 }
 
-/** What is being written stays below what comes back. */
+/** Puts the text of a rejected message above the current draft. */
 const join = (draft: string, text: string): string => (draft.trim() ? `${text}\n${draft}` : text);

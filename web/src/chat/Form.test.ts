@@ -11,13 +11,13 @@ const field = (name: string, more: Partial<FieldShown> = {}): FieldShown => ({
   ...more,
 });
 
-test("spaces are nothing, and what is optional may be empty", () => {
+test("spaces count as empty, and an optional field may be empty", () => {
   const fields = [field("name"), field("order", { required: false })];
   expect(Object.keys(check(fields, { name: "   " }))).toEqual(["name"]);
   expect(check(fields, { name: "Cora" })).toEqual({});
 });
 
-test("an address is looked at before it is sent", () => {
+test("an email address is validated before it is sent", () => {
   const fields = [field("email", { kind: "email", required: false })];
   expect(Object.keys(check(fields, { email: "cora@" }))).toEqual(["email"]);
   expect(check(fields, { email: " cora@example.com " })).toEqual({});

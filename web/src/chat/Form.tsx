@@ -1,4 +1,4 @@
-/** What is asked before the first word: the question first, then what the service wants to know. */
+/** The pre-chat form: the customer's question, followed by the service's fields. */
 
 import { useSignal } from "@preact/signals";
 import type { TargetedSubmitEvent } from "preact";
@@ -39,7 +39,7 @@ export const isEmail = (text: string): boolean => /^\S+@\S+\.\S+$/.test(text);
 
 type Troubles = Record<string, string>;
 
-/** What is wrong with the fields, by their names. Spaces are nothing. */
+/** The validation errors, by field name. A value of only spaces counts as empty. */
 export function check(fields: readonly Asked[], values: Record<string, string>): Troubles {
   const troubles: Troubles = {};
   for (const { name, kind, required } of fields) {
@@ -64,7 +64,7 @@ export function Form({ chat, service, hidden }: FormProps) {
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     if (isBusy) return;
-    // Read from the form, not from what was typed: browsers fill in fields without saying so.
+    // Values are read from the form, because autofill may fire no input event.
     const form = event.currentTarget;
     const given = new FormData(form);
     const read = (name: string) => String(given.get(name) ?? "");

@@ -1,4 +1,4 @@
-/** The top of the widget: who is there, how the line is, the menu, the way back to the site. */
+/** The widget's header: the agent, the connection state, the menu and the close button. */
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";

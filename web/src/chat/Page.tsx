@@ -66,7 +66,7 @@ export function Locked({ chat }: { chat?: Chat }) {
   );
 }
 
-/** The first words of a new message, above the site's button. */
+/** A preview of a new message, above the launcher. */
 function Peek({ name, text, onClose }: { name: string; text: string; onClose: () => void }) {
   return (
     <div class="peek">

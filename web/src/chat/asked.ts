@@ -1,4 +1,7 @@
-/** What the address of the page asks for. `chat.js` writes it; people may too: /chat?service=support&title=Support&language=de */
+/**
+ * The options in the page's URL. `chat.js` sets them, and so can a link:
+ * /chat?service=support&title=Support&language=de
+ */
 
 import { takeFragment } from "./link.ts";
 
@@ -17,11 +20,11 @@ export const asked = {
   service: query.get("service")?.trim() || "support",
   title: query.get("title") ?? "",
   language: query.get("language") ?? "",
-  /** A site's own colour, as #rrggbb. */
+  /** The site's accent color, as #rrggbb. */
   accent: query.get("accent") ?? "",
-  /** `light` or `dark`; as the reader's system else. */
+  /** `light` or `dark`. By default, the system's setting applies. */
   theme: query.get("theme") ?? "",
-  /** Somebody else's conversation that this page was invited to. */
+  /** An invitation to another customer's conversation. */
   invited: invitation && session ? { invitation, session } : null,
   resume: link("resume"),
   unsubscribe: link("unsubscribe"),

@@ -43,7 +43,10 @@ const SURVEY_STEPS = new Map<string, "stars" | "comment">([
 ]);
 
 export class Chat {
-  /** The form, the time until the server has answered it, then the conversation until a new one is begun. */
+  /**
+   * `starting` lasts from the submission of the form until the server responds. `talk` lasts until a new chat
+   * is started.
+   */
   readonly view = signal<"form" | "starting" | "talk">("form");
   readonly model = signal<ReturnType<typeof viewOf> | null>(null);
   readonly conversation = computed(() => this.model.value?.conversation);
@@ -58,7 +61,7 @@ export class Chat {
   readonly survey = computed(() => (this.ended.value ? SURVEY_STEPS.get(this.step.value) : undefined));
   /** Whether a custom flow waits for an answer from the message box, which it may do after the end too. */
   readonly asks = computed(() => this.step.value !== "" && !this.survey.value);
-  /** Why the form was not taken. */
+  /** Why the server rejected the form. */
   readonly trouble = signal("");
   readonly unread = new Unread();
   readonly idle = new Idle();
@@ -137,7 +140,7 @@ export class Chat {
     return !this.isInvited && !!this.service.value?.reopen;
   }
 
-  /** Begins a conversation with what the form holds. */
+  /** Starts a conversation with the form's values. */
   begin(fields: FormValues): void {
     if (!this.isInvited) noteNewChat();
     void this.enter(newVisit(fields, this.isInvited));
@@ -151,7 +154,10 @@ export class Chat {
     else void this.enter({ text, invited: conversation.session, continues: conversation.access.token });
   }
 
-  /** Back to the form, with all that was not sent; or to the conversation that another tab has begun meanwhile. */
+  /**
+   * Returns to the form with all unsent text, or opens the conversation that another tab has started
+   * meanwhile.
+   */
   again(): void {
     const unsent = this.state.value?.outbox.flatMap(({ frame }) => (frame.op === "send" && frame.text ? [frame.text] : [])) ?? [];
     const kept = [this.question.value, ...unsent, this.text.value].filter((text) => text.trim());
@@ -174,7 +180,7 @@ export class Chat {
     this.text.value = text;
     if (this.request.value) return;
     this.request.value = "connecting";
-    // After its survey, a closed conversation takes a goodbye and rejects anything else.
+    // After its survey, a closed conversation accepts a goodbye and rejects anything else.
     const isGoodbye =
       closed
         .getSnapshot()
@@ -192,7 +198,7 @@ export class Chat {
     if (!isGoodbye) this.say(text);
   }
 
-  /** Starts a conversation, or without fields resumes one. The form stays usable while the server is searched. */
+  /** Starts a conversation, or without fields resumes one. The form stays usable during the lookup. */
   private async enter(fields?: Start): Promise<void> {
     const stored = storedVisit(this.name);
     const creating = fields ?? (stored?.session ? null : stored);
@@ -221,7 +227,7 @@ export class Chat {
       if (next && next !== conversation && this.client === own) this.open(next);
     } catch (problem) {
       if (this.client !== own || !creating) return;
-      // The form is there again, with everything that was in it, unless its customer has signed out.
+      // Shows the form again with its input, unless the customer has signed out.
       if (creating.resume) this.name = asked.service;
       if (problem instanceof Problem) this.question.value ||= creating.text ?? "";
       this.trouble.value = entryError(creating, problem);
@@ -275,7 +281,7 @@ export class Chat {
     this.show(null);
   }
 
-  /** Another tab or device has begun a conversation: a tab with the form shows it, and any other stays. */
+  /** Opens a conversation that another tab or device has started, but only if this tab shows the form. */
   private elsewhere(asksServer = false): void {
     const visit = storedVisit(this.name);
     if (this.view.value !== "form" || !(visit ? visit.session && mayLoad(visit) : asksServer)) return;

@@ -1,11 +1,11 @@
-/** The conversation as a text to keep. */
+/** The transcript as a text file for the customer. */
 
 import type { Event } from "../api/index.ts";
 import { type ConversationView, describeForCustomer } from "../conversation/view.ts";
 import { day, fullTime, time } from "../i18n/index.ts";
 import { t } from "./i18n.ts";
 
-/** Directions and names are marked for the screen; a text file is read in other programs. */
+/** Removes the Unicode direction marks, which other programs may display. */
 const plain = (text: string): string => text.replace(/[\u2066-\u2069]/g, "");
 
 export function lines(model: ConversationView): string[] {
@@ -19,12 +19,12 @@ export function lines(model: ConversationView): string[] {
   return model.events.value.flatMap(line);
 }
 
-/** Saves it as a file that any editor opens. */
+/** Downloads the transcript. */
 export function save(model: ConversationView, title: string): void {
   const began = model.events.value[0]?.at ?? new Date().toISOString();
   const text = [title, fullTime(began), "", ...lines(model), ""].join("\r\n");
   const link = document.createElement("a");
-  // The mark at the beginning tells old editors that it is UTF-8.
+  // The byte order mark tells older editors that the file is UTF-8.
   link.href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/plain;charset=utf-8" }));
   link.download = `${t("copy.title", { day: plain(day(began)) })}.txt`;
   link.click();

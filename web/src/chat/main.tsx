@@ -1,4 +1,4 @@
-/** The customer's page begins here. */
+/** The entry point of the customer's page. */
 
 import { effect, signal } from "@preact/signals";
 import { render } from "preact";
@@ -24,7 +24,7 @@ const root = document.documentElement;
 root.classList.toggle("framed", isHosted);
 if (["light", "dark"].includes(asked.theme)) root.classList.add(asked.theme);
 
-/** The site's own colour, in the shade that the reader's light or dark page needs. */
+/** Applies the accent color, in a shade that is readable in the current color scheme. */
 function paint(): void {
   const isDark = asked.theme ? asked.theme === "dark" : dark.matches;
   const accent = asked.accent || service.value?.appearance?.accent || "";
@@ -36,8 +36,8 @@ dark.addEventListener("change", paint);
 effect(paint);
 
 const page = document.getElementById("page");
-// The page is there at once, with a name and a question, which can always be asked for. It is shown a moment later, with its language and
-// the service's own form if they come soon.
+// The page renders at once with the default form. It stays hidden for up to 500 ms, until its language and
+// the service's form have loaded.
 const spoken = setLanguage(wantedLanguages, CUSTOMER_LANGUAGES);
 const show = (found: ServiceShown | null) => {
   service.value = found;
@@ -49,9 +49,10 @@ root.classList.add("early");
 void Promise.race([Promise.all([spoken, described]), new Promise((done) => setTimeout(done, 500))]).then(() =>
   root.classList.remove("early"),
 );
-// A link that differs only in its fragment does not load the page again by itself.
+// Browsers do not reload the page for a link that differs only in its fragment.
 window.addEventListener("hashchange", () => location.reload());
-// Whoever comes into the page finds the cursor where one writes; on a phone the keyboard would hide half of it.
+// Focuses the message box when the page gets the focus. Not on touch screens, where the keyboard would cover
+// half of it.
 const toWriting = () => {
   const isFree = document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches;
   const places = isFree ? [...document.querySelectorAll<HTMLElement>("#text, #first")] : [];

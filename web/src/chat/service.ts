@@ -1,4 +1,7 @@
-/** What the service says of itself before the first word: its form, its hours. Nodes of an older release do not say it. */
+/**
+ * The service's public description, with its form and opening hours. Nodes of an earlier release do not
+ * provide it.
+ */
 
 import type { ServiceShown } from "../api/index.ts";
 import { asked, isFramed } from "./asked.ts";
@@ -21,6 +24,6 @@ export function followPreview(show: (service: ServiceShown) => void): void {
   addEventListener("submit", block, true);
 }
 
-/** Null where the node does not know: then the page asks for a name and a question. */
+/** Null if the request fails. The form then asks only for a name and a question. */
 export const describe = (): Promise<ServiceShown | null> =>
   client.service(asked.language || navigator.language).catch(() => null);

@@ -38,7 +38,10 @@ export class Idle {
 
 const PEOPLE = ["customer", "agent", "supervisor", "bot"];
 
-/** The flow's own reminder is a message too, and calms nobody; neither does a new name or having read something. */
+/**
+ * Whether an event cancels the idle countdown. The flow's own reminder, a new nickname and a read receipt do
+ * not.
+ */
 export function calms(event: Event, model: ConversationView): boolean {
   if (event.type === "message") return PEOPLE.includes(model.party(event.by)?.role ?? "");
   if (event.type === "notice") return resetsIdle(event);

@@ -27,7 +27,7 @@ const open = (session: string, more: Pick<ModelOptions, "onEvent">) =>
     ...more,
   });
 
-/** A conversation in which these things happened, the last of them so many seconds ago. */
+/** A conversation with these events, the last of which happened `ago` seconds ago. */
 function conversation(nick: string, ago: number, events: readonly Loose[]): Conversation {
   const one = new Conversation(`story-${nick}`, { socket: { open }, store, agent: "ann" }, "assigned");
   const whole: Loose[] = [

@@ -1,4 +1,4 @@
-/** The page begins here. */
+/** The entry point of the desk. */
 
 import { render } from "preact";
 import { setLanguage } from "../i18n/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Shows the listener's own openapi.json as a page to read: operations by tag, parameters, bodies, answers. It sends no request of the
- * API and renders no HTML from the document.
+ * Renders the listener's openapi.json as a reference: operations by tag, with parameters, bodies and
+ * responses. It calls no API route, and renders no HTML from the document.
  */
 
 import { render } from "preact";

@@ -1,4 +1,4 @@
-/** As much of an OpenAPI document as the page of the API shows. */
+/** The parts of an OpenAPI document that the API reference shows. */
 
 export interface Schema {
   $ref?: string;

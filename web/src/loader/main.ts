@@ -1,10 +1,10 @@
 /**
- * `<script src="https://HOST/chat.js" data-service="support"></script>` adds a chat to any site: a button, and a frame with the
- * customer's page. It reads nothing of the site except, for a service with `track_page`, its origin and
- * path. The site cannot read the conversation.
+ * `<script src="https://HOST/chat.js" data-service="support"></script>` adds a chat to any site: a button,
+ * and a frame with the customer's page. It reads nothing of the site except, for a service with `track_page`,
+ * its origin and path. The site cannot read the conversation.
  *
- * The frame hangs on the root of the document and not in its body: a site that puts a new body in place (Turbo, Astro) keeps the running
- * conversation, and the button comes back.
+ * The frame is a child of the root element, so the conversation keeps running when a site replaces its body,
+ * as Turbo and Astro do. The button is then added again.
  */
 
 import { subjectHash } from "../../client/src/index.ts";
@@ -35,7 +35,7 @@ function stored(area: "localStorage" | "sessionStorage", key: string, value?: st
   }
 }
 
-/** Button and frame, and what `window.Holdfast` offers to the site. */
+/** Creates the button and the frame, and returns the API of `window.Holdfast`. */
 function widget(settings: Settings) {
   const host = document.createElement("div");
   const button = document.createElement("button");
@@ -70,7 +70,7 @@ function widget(settings: Settings) {
   const post = (message: Message) => {
     if (isReady) frame?.contentWindow?.postMessage(message, settings.origin.origin);
   };
-  /** What a site has told is told again to each new frame. */
+  /** Sends a call of the site to the frame, and keeps it for every later frame. */
   const tell = (message: Message) => {
     message["at"] = Date.now();
     told.push(message);
@@ -91,7 +91,7 @@ function widget(settings: Settings) {
       frame.title = label;
       placeFrame(frame, isOpen ? "open" : hasPeek ? "peek" : "closed", settings);
     }
-    // The page has a button of its own to close it; until it is there, ours does it.
+    // The chat has its own close button. Until it has loaded, the launcher stays visible to close it.
     paintButton(button, settings, !isOpen || !isReady);
     button.setAttribute("aria-expanded", `${isOpen}`);
     button.setAttribute("aria-label", label + (unread ? ` (${unread})` : ""));
@@ -105,7 +105,7 @@ function widget(settings: Settings) {
     frame = own;
     isReady = false;
     attach();
-    // During an upgrade a node may lack a file of the page: it is asked for again.
+    // During a rolling upgrade a node may lack one of the page's files, so loading is retried.
     setTimeout(() => {
       if (!isReady && frame === own && tries++ < 5) load();
     }, 8000);
@@ -179,14 +179,14 @@ function widget(settings: Settings) {
     show();
   });
 
-  // A shadow root keeps the site's styles out and ours in.
+  // The shadow root isolates the button's styles from the site's.
   host.attachShadow({ mode: "open" }).append(button);
   button.type = "button";
   button.append(icon(), words);
   button.onclick = () => toggle(!isOpen);
   addEventListener("resize", show);
   addEventListener("DOMContentLoaded", attach);
-  // Whatever takes button or frame out of the page, both come back.
+  // Adds the button and the frame again if the site removes them.
   const watch = new MutationObserver(attach);
   for (const node of [document, document.documentElement]) watch.observe(node, { childList: true });
   begin();
@@ -194,7 +194,7 @@ function widget(settings: Settings) {
   return {
     open: () => toggle(true),
     close: () => toggle(false),
-    /** Who the visitor is: `{token}`, a signed identity, or `{name, email, phone}` to fill in the form. */
+    /** Identifies the visitor by a signed `{token}`, or prefills the form with `{name, email, phone}`. */
     identify: (known: Message) => {
       const path = subjectHash(location.pathname);
       const pages = path + stored("localStorage", PAGES).replace(path, "");
@@ -217,15 +217,17 @@ function widget(settings: Settings) {
       changeCustomer();
       postReset();
     },
-    /** What agents should know, such as `{order: "4711"}`. */
+    /** Sets userdata for agents, such as `{order: "4711"}`. */
     set: (data: Message) => tell({ holdfast: "set", data }),
-    /** Calls back on `open`, `close`, `unread`, `started` and `ended`; returns a function that ends it. */
+    /**
+     * Calls back on `open`, `close`, `unread`, `started` and `ended`. Returns the function that unsubscribes.
+     */
     on: (name: string, listener: Listener) => {
       const entry: [string, Listener] = [name, listener];
       listeners.push(entry);
       return () => void listeners.splice(listeners.indexOf(entry), 1);
     },
-    /** A tag that runs again changes nothing, unless it names another service. */
+    /** Running the script tag again changes nothing, unless it names another service. */
     use: (other: Settings) => {
       if (other.service === settings.service) return;
       settings = other;
@@ -249,6 +251,6 @@ if (script && known && !Array.isArray(known)) known.use(read(script));
 else if (script) {
   const made = widget(read(script));
   page.Holdfast = made;
-  // What a site asked for before the script was there: `(window.Holdfast ||= []).push(["open"])`.
+  // Runs the calls that the site queued before this script loaded: `(window.Holdfast ||= []).push(["open"])`.
   for (const [name, ...given] of early) (made[name] as (...given: never[]) => unknown)(...given);
 }

@@ -1,16 +1,19 @@
-/** What a site asks for: attributes of its script tag, or the same names in the script's address where a tag manager drops attributes. */
+/**
+ * The widget's settings: attributes of the script tag, or query parameters of its URL, for tag managers that
+ * drop attributes.
+ */
 
 export interface Settings {
-  /** Where the node is that serves the script. */
+  /** The URL of the script. */
   origin: URL;
   service: string;
-  /** On the button; an icon without words if the site gives none. */
+  /** The button's text. Without it, the button shows only an icon. */
   label: string;
   title: string;
   language: string;
   accent: string;
   theme: string;
-  /** `start` puts the button at the other side. */
+  /** `start` moves the button to the opposite corner. */
   side: string;
 }
 
@@ -37,7 +40,9 @@ export function read(script: HTMLScriptElement): Settings {
   };
 }
 
-/** The script that runs; a module or a tag manager's copy does not know itself. */
+/**
+ * This script's element. `currentScript` is not set in a module, and has no `src` in a tag manager's copy.
+ */
 export function ownScript(): HTMLScriptElement | null {
   const own = document.currentScript as HTMLScriptElement | null;
   return own?.src ? own : ([...document.querySelectorAll<HTMLScriptElement>('script[src*="/chat.js"]')].pop() ?? null);

@@ -1,4 +1,4 @@
-/** What all staff pages have around them: the rail with the pages, and the status bar that says how current they are. */
+/** The frame of all staff pages: the navigation rail, and the status bar with the time of the last update. */
 
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
@@ -30,7 +30,7 @@ const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; 
   { page: "admin", icon: SlidersIcon, word: "page.admin", isShown: () => isAdmin.value },
 ];
 
-/** Where a staff page is, whatever path a proxy puts before it. */
+/** The URL of a staff page, including any path prefix of a proxy. */
 export const pageAddress = (page: string): string => (import.meta.env.DEV ? `/${page}` : new URL(page || ".", base).href);
 
 /** A view of the inbox, with its filters and open conversation. */
@@ -65,14 +65,14 @@ export function way(from: StaffPage, to: StaffPage, isServing = true) {
 interface FrameProps {
   page: StaffPage;
   socket: StaffSocket;
-  /** The start of the status bar: the own room, the queue. */
+  /** The start of the status bar, such as the agent's load and the queues. */
   status?: ComponentChildren;
-  /** Opens the list of keys, if the page has one. */
+  /** Opens the list of shortcuts, if the page has one. */
   onKeys?: () => void;
   /** Whether leaving this page would miss offers or messages. */
   isServing?: boolean;
   class?: string;
-  /** The work: a `main`. */
+  /** The page's `main` element. */
   children: ComponentChildren;
 }
 
@@ -108,7 +108,7 @@ export function Frame({ page, socket, status, onKeys, isServing = false, class: 
   );
 }
 
-/** "Current as of 15:21:09": when the server was heard last. */
+/** "Current as of 15:21:09": the time of the last frame from the server. */
 export function AsOf({ state }: { state?: ConnectionState }) {
   const time = clockTime(asOf.value);
   return (

@@ -1,4 +1,4 @@
-/** What a page was asked to show stands in its address, so that it can be kept as a bookmark and sent to a colleague. */
+/** A page keeps its view and filters in the URL's query, so that they can be bookmarked and shared. */
 
 import { signal } from "@preact/signals";
 
@@ -9,11 +9,14 @@ function read(): Asked {
   return Object.fromEntries(filled);
 }
 
-/** The filled-in parts of the address after "?". */
+/** The query's non-empty parameters. */
 export const asked = signal<Asked>(read());
 addEventListener("popstate", () => (asked.value = read()));
 
-/** Changes some parts; an empty text takes one out. `step`: the way back leads to what was asked before. */
+/**
+ * Changes some parameters; an empty value removes one. With `step`, it adds a history entry, so that Back
+ * undoes it.
+ */
 export function ask(changes: Asked, { step = false } = {}): void {
   const next = Object.entries({ ...asked.peek(), ...changes }).filter(([, value]) => value !== "");
   const search = new URLSearchParams(next).toString();

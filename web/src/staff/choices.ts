@@ -1,4 +1,7 @@
-/** What there is to choose from: queues, colleagues, results. Older servers do not say it; then people write names by hand. */
+/**
+ * The queues, colleagues and dispositions that pickers offer. A server of an earlier release lists none, and
+ * users then type the names.
+ */
 
 import { batch, computed, signal } from "@preact/signals";
 import type { AgentChoice, ChannelChoice, Choices, ColleaguePage, ServiceChoice, WorkbinSummary } from "../api/index.ts";
@@ -16,7 +19,7 @@ const LOOKUPS_MAX = 1000;
 const TIMEOUT_MS = 5000;
 const ALL_VALID_MS = 30_000;
 
-/** Null: not known yet, or an older server. */
+/** Null until loaded, and on a server of an earlier release. */
 export const choices = signal<Choices | null>(null);
 /** Whether the colleagues exceed one page. `choices` then has only those that were searched or looked up. */
 export const isLarge = signal(false);
@@ -105,7 +108,7 @@ export async function learnChoices(): Promise<boolean> {
       choices.value = { ...next, agents };
     });
   } catch (problem) {
-    // Without an answer the last ones hold.
+    // After any other error, the previous choices stay.
     if (problem instanceof Problem && problem.status === 404) choices.value = null;
   }
   return choices.value !== null;
@@ -119,7 +122,7 @@ export const serviceTitle = (service: string): string =>
 
 export const agentName = (agent: string): string => colleague(agent)?.nick || agent;
 
-/** What came of a conversation: "money_back" is the center's word, people read "Money back". */
+/** The display name of a disposition: `money_back` becomes "Money back". */
 export const resultName = (code: string): string => displayTitle(code);
 
 export const serviceOf = (service: string): ServiceChoice | undefined =>

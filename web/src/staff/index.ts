@@ -1,4 +1,4 @@
-/** What all staff pages share: signing in, the one socket, the frame with the rail and the status bar, the time. */
+/** What all staff pages share: the sign-in, the socket, the frame and the clock. */
 
 import "./language.ts";
 

@@ -21,12 +21,15 @@ export { browserStore, type Me, staffStore } from "./storage.ts";
 /** A tab that follows a link or is in the middle of a sign-in must finish that, even if another user is signed in. */
 const isSigningIn = () => signInStep.peek() !== null || isReturning();
 
-/** Null: nobody is signed in. */
+/** Null if nobody is signed in. */
 export const me = signal<Me | null>(isSigningIn() ? null : storedSignIn());
-/** Also while it is not known, as after a sign-in on a page of an earlier release: the server decides. */
+/**
+ * Also true while the roles are unknown, as after a sign-in on a page of an earlier release. The server
+ * checks them anyway.
+ */
 export const isSupervisor = computed(() => me.value?.roles?.includes("supervisor") ?? me.value !== null);
 export const isAdmin = computed(() => me.value?.roles?.includes("admin") ?? false);
-/** Why somebody has to sign in again: the code of a refusal. */
+/** The error code that ended the sign-in. */
 export const signedOutBy = signal<ErrorCode | typeof SIGN_OUT_UNCONFIRMED>();
 
 const send = (route: string, options: RequestOptions) => request(route, { token: me.peek()?.token, ...options });
@@ -105,7 +108,7 @@ export function remember(next: Me): void {
   me.value = kept;
 }
 
-/** The token is good no more. Conversations and drafts stay for the next sign-in. */
+/** Ends a sign-in whose token is no longer valid. Conversations and drafts stay for the next one. */
 export function signedOut(why?: ErrorCode): void {
   const who = me.peek();
   if (who) forgetToken(who.token);

@@ -1,4 +1,6 @@
-/** A conversation of the records, to be read like one that is open: nobody can write into it. */
+/**
+ * Loads a conversation's record into a read-only model, which the timeline shows like an open conversation.
+ */
 
 import type { Event } from "../api/index.ts";
 import type { ConversationModel, ModelOptions } from "../conversation/model.ts";
@@ -6,7 +8,7 @@ import { StaffConversationModel } from "../conversation/staffModel.ts";
 import { Store } from "../transport/index.ts";
 import { callStaff, me } from "./me.ts";
 
-/** Reads the whole of it. `through` names a conversation that gives the right to. */
+/** Reads all its events. `through` names a conversation that grants access to it. */
 export async function readEvents(session: string, through = ""): Promise<Event[]> {
   const options = { path: { session }, query: { through }, timeoutMs: 60_000 };
   return (await callStaff("GET /v1/records/{session}/transcript", options)).events;

@@ -1,24 +1,30 @@
-/** The time on staff pages: the server's, once a second. It stands still while the server is not heard, so that no figure pretends. */
+/**
+ * The clock of the staff pages: the server's time, updated every second. It pauses while the server is
+ * silent, so that stale figures do not look current.
+ */
 
 import { signal } from "@preact/signals";
 import { tStaff } from "../i18n/staff.ts";
 import { clock } from "../transport/index.ts";
 
-/** Milliseconds of silence after which what a page shows is no longer called current. */
+/** Milliseconds of silence after which the page counts as stale. */
 const CURRENT = 5000;
 
-/** Milliseconds; moves once a second while the page is current. */
+/** In milliseconds. It advances every second while the page is current. */
 export const now = signal(clock.now());
 export const isCurrent = signal(true);
-/** When the server was heard last, by its own clock. */
+/** The time of the last frame, by the server's clock. */
 export const asOf = signal(clock.now());
 
-/** Follows `heard`, the moment of the last frame by our clock. Returns how to end that. */
+/**
+ * Runs the clock. `lastReceivedAt` returns the local time of the last frame. Returns the function that stops
+ * it.
+ */
 export function keepTime(lastReceivedAt: () => number): () => void {
   const began = Date.now();
   const beat = () => {
     const last = lastReceivedAt();
-    // A page that has just been opened has lost nothing yet.
+    // A page that has just loaded counts as current before its first frame.
     isCurrent.value = Date.now() - (last || began) < CURRENT;
     if (last) asOf.value = last + clock.skew;
     if (isCurrent.value) now.value = clock.now();

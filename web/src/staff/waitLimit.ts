@@ -1,4 +1,7 @@
-/** How long people should wait at most: what the supervisor says, kept on this computer, or what the address of a wall screen says. */
+/**
+ * The target for a customer's wait. The supervisor's choice is stored in the browser, and `limit` in the URL
+ * overrides it.
+ */
 
 import { computed, signal } from "@preact/signals";
 import { Store } from "../transport/index.ts";
@@ -23,13 +26,13 @@ export function setLimit(seconds: number): void {
 
 export type Heat = "" | "warm" | "hot";
 
-/** How far a wait has come towards the limit: amber from two thirds, red when it is over. Pure. */
+/** The urgency of a wait: amber from two thirds of the limit, and red from the limit. Pure. */
 export function heat(seconds: number, most: number): Heat {
   if (seconds >= most) return "hot";
   return seconds >= (most * 2) / 3 ? "warm" : "";
 }
 
-/** A wait that began then, as the page shows it now. */
+/** The length, progress and urgency of a wait that began at `since`. */
 export function waitOf(since: string | null | undefined): { seconds: number; part: number; heat: Heat } {
   if (!since) return { seconds: 0, part: 0, heat: "" };
   const seconds = Math.max(0, Math.floor((now.value - Date.parse(since)) / 1000));

@@ -1,4 +1,4 @@
-/** What is asked before a conversation is handed on or closed. */
+/** The dialogs that transfer and close a monitored conversation. */
 
 import { useSignal } from "@preact/signals";
 import { isolate } from "../i18n/index.ts";
@@ -22,7 +22,10 @@ export function Dialogs({ supervisor }: { supervisor: SupervisorState }) {
   );
 }
 
-/** Queues and colleagues in one list; what they are stands before the name, for both may be called alike. */
+/**
+ * Queues and colleagues in one list. Each value starts with its kind, because a queue and an agent can have
+ * the same name.
+ */
 function targets(): Choice[] {
   const queues = choices.value?.queues ?? [];
   const agents = choices.value?.agents ?? [];

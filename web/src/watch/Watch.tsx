@@ -1,4 +1,4 @@
-/** The supervisor's page: who waits, who works, what is said. */
+/** The supervisor's page: queues, agents and monitored conversations. */
 
 import { useSignal, useSignalEffect } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
@@ -68,7 +68,7 @@ function Page({ who }: { who: Me }) {
   );
 }
 
-/** The board; beside what is followed it is narrower. */
+/** The board. It is narrower beside monitored conversations. */
 export function Whole({ supervisor, board }: { supervisor: SupervisorState; board: Board }) {
   const trend = supervisor.trends.trend.value;
   const seen = inUnit(board, asked.value["unit"] ?? "");
@@ -140,13 +140,13 @@ function Limit() {
   );
 }
 
-/** The wall shows what this page shows. */
+/** The wallboard's URL, with this page's unit and wait limit. */
 function wall(): string {
   const unit = asked.value["unit"];
   return `${pageAddress("watch/wall")}?${new URLSearchParams({ ...(unit ? { unit } : {}), limit: String(limit.value) })}`;
 }
 
-/** How the last thing went that the supervisor did. It goes by itself when it was good. */
+/** The result of the supervisor's last action. A success disappears by itself, and an error stays. */
 function News({ supervisor }: { supervisor: SupervisorState }) {
   const news = supervisor.feedback.value;
   const since = useSignal(0);

@@ -11,13 +11,13 @@ import { uid } from "../transport/index.ts";
 import { tWatch } from "./i18n.ts";
 import type { SupervisorState } from "./state.ts";
 
-/** Milliseconds after which an offer that did not come will not come. */
+/** Milliseconds to wait for the offer before giving up. */
 const PATIENCE = 30_000;
 
 export class Take {
-  /** How the supervisor stands as an agent; null before the server has said it. */
+  /** The supervisor's own agent state; null until the server sends it. */
   readonly own = signal<AgentState | null>(null);
-  /** Sent here, and not offered yet. */
+  /** The conversations that the supervisor is taking over, until they have them. */
   readonly wanted = signal<ReadonlySet<string>>(new Set());
   private readonly supervisor: SupervisorState;
   /** Set while the supervisor is ready only for a takeover, with the reason to restore afterwards. */
@@ -27,7 +27,7 @@ export class Take {
     this.supervisor = supervisor;
   }
 
-  /** Whether there is room for a conversation of one's own. */
+  /** Whether the supervisor has capacity for another conversation. */
   get isPossible(): boolean {
     const { capacity = 0, busy = 0, load = busy } = this.own.value ?? {};
     return load + this.wanted.value.size < capacity;
@@ -69,7 +69,8 @@ export class Take {
 
   private async answer({ reservation, session }: OfferDetails): Promise<void> {
     const isWanted = this.wanted.value.has(session);
-    // Others come only because of the moment in which the supervisor is ready; the next agent gets them at once.
+    // Any other offer arrived only because the supervisor was briefly ready. Declining passes it to the next
+    // agent at once.
     if (!isWanted && !this.before) return;
     const options = { path: { reservation }, body: { id: uid(), session } };
     if (!isWanted) return void retryStaff("POST /v1/offers/{reservation}/decline", options).catch(() => null);

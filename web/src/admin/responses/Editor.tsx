@@ -1,4 +1,4 @@
-/** One response as a form: saved, discarded or deleted. Whatever is refused, what was typed stays. */
+/** The form that saves, discards or deletes one standard response. The input is kept after any error. */
 
 import { type Signal, useSignal } from "@preact/signals";
 import type { Wording } from "../../api/index.ts";
@@ -14,13 +14,13 @@ import { tResponses as t } from "./i18n.ts";
 import { type Draft, type Library, NEW } from "./library.ts";
 import { preview } from "./placeholders.ts";
 
-/** Why something was not done; of a mistake in a template only the server knows more. */
+/** The text of an error. For an invalid template, it is the server's message, which names the mistake. */
 export function reason(problem: unknown): string {
   if (!(problem instanceof Problem)) throw problem;
   return problem.code === "malformed_field" ? quoteNames(serverText(problem.message)) : staffErrorText(problem.details);
 }
 
-/** Without what was left empty. */
+/** Removes the fields that are empty. */
 const trimmed = ({ shortcut, category, units, text }: Wording): Wording => ({
   shortcut: shortcut?.trim().replace(/^\//, "") || null,
   category: category?.trim() || null,
@@ -43,7 +43,7 @@ interface EditorProps {
   saved: Signal<string | null>;
 }
 
-/** Saves a draft, or without `to` deletes its response. Answers why not; nothing when it is done. */
+/** Saves a draft, or without `to` deletes its response. Returns the error text, or "" on success. */
 async function store({ library, name, open, saved }: EditorProps, draft: Draft, to: Wording | null): Promise<string> {
   if (to && Object.keys(to.text).length === 0) return t("text.needed");
   if (to && !to.units?.length && !isAdmin.value) return t("units.needed");

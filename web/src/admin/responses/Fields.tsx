@@ -1,4 +1,7 @@
-/** The fields of a response: its texts by language, shortcut, category and units. They keep nothing. */
+/**
+ * The fields of a standard response: texts by language, shortcut, category and units. The editor holds their
+ * state.
+ */
 
 import { useId } from "preact/hooks";
 import type { Wording } from "../../api/index.ts";
@@ -9,7 +12,7 @@ import { Button, Field, PlusIcon } from "../../ui/index.tsx";
 import { tResponses as t } from "./i18n.ts";
 import { placeholderName, toPlaceholders, toTemplate, unknownPlaceholders, VARIABLES } from "./placeholders.ts";
 
-/** Those in which the widget speaks; a file may name any other. */
+/** The widget's languages. A configuration file may use others too. */
 const LANGUAGES = ["ar", "de", "en", "es", "fr", "it", "ja", "nl", "pl", "pt", "tr", "zh"];
 
 interface FieldsProps {

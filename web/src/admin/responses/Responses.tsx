@@ -1,4 +1,4 @@
-/** Standard responses for supervisors: the list, and one of them beside it to be changed. */
+/** The supervisors' page of standard responses: the list, with an editor beside it. */
 
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";

@@ -1,4 +1,7 @@
-/** The standard responses as the server has them, and what was typed and is not saved. Never writes over a change that its reader has not seen. */
+/**
+ * The stored standard responses and their unsaved drafts. A save never overwrites a change that the user has
+ * not seen.
+ */
 
 import { signal } from "@preact/signals";
 import type { ResponseEntries, ResponseEntry, Wording } from "../../api/index.ts";
@@ -8,13 +11,13 @@ import { backoff, Problem, Store, wait } from "../../transport/index.ts";
 export interface Draft {
   name: string;
   wording: Wording;
-  /** What the response was when typing began; null for a new one. */
+  /** The stored response when typing began; null for a new one. */
   from: Wording | null;
 }
 
-/** What stands for the name of a response that is not saved yet. */
+/** The key of the draft of a new response, which has no name yet. */
 export const NEW = "";
-/** How often a change is sent while others are faster, or no answer comes. */
+/** The maximum attempts to save, after version conflicts or lost responses. */
 const TRIES = 6;
 
 const spelled = (one: Wording | null) =>
@@ -22,7 +25,7 @@ const spelled = (one: Wording | null) =>
 
 export class Library {
   readonly entries = signal<ResponseEntries | null>(null);
-  /** By name. They outlive a reload. */
+  /** By name. They survive a reload. */
   readonly drafts = signal(new Map<string, Draft>());
   readonly #store: Store;
 
@@ -45,11 +48,14 @@ export class Library {
 
   async load(): Promise<void> {
     const read = await callStaff("GET /v1/responses/entries", {});
-    // Another node may be a moment behind.
+    // Another node may still return an older version.
     if (read.version >= (this.entries.value?.version ?? 0)) this.entries.value = read;
   }
 
-  /** Makes `to` of a response, or deletes it. False when it is not `from` any more; changes of other responses do not matter. */
+  /**
+   * Replaces a response with `to`, or deletes it. Returns false if it no longer equals `from`. Changes to
+   * other responses are no conflict.
+   */
   async change(name: string, from: Wording | null, to: Wording | null): Promise<boolean> {
     for (let attempt = 0; ; attempt += 1) {
       try {

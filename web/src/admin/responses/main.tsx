@@ -1,4 +1,4 @@
-/** The page begins here. */
+/** The entry point of the standard responses page. */
 
 import { render } from "preact";
 import { setLanguage } from "../../i18n/index.ts";

@@ -1,4 +1,6 @@
-/** Two soft notes when something was said while nobody looks. Browsers allow them once somebody has clicked or typed on the page. */
+/**
+ * Plays two notes for an unread message. Browsers allow sound only after a click or key press on the page.
+ */
 
 import { effect, signal } from "@preact/signals";
 import { store } from "../storage.ts";
@@ -18,7 +20,7 @@ export function ring(): void {
     ] as const)
       note(audio, audio.currentTime + at, pitch);
   } catch {
-    // No sound card, or the browser allows none.
+    // There is no audio device, or the browser blocks sound.
   }
 }
 

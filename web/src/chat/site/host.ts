@@ -1,13 +1,13 @@
 /**
- * What the framing page or app and this one say to each other. The site learns numbers and states, never what was said; it may tell who its
- * visitor is.
+ * The messages between this page and the site or app that hosts it. The host receives counts and states,
+ * never chat text, and may identify its visitor.
  */
 
 import { signal } from "@preact/signals";
 import type { PushRegistration } from "../../../client/src/index.ts";
 import { app, asked, isFramed, isHosted } from "../asked.ts";
 
-/** What a site tells by `Holdfast.identify` and `Holdfast.set`. */
+/** The values that a site passes to `Holdfast.identify`. */
 export interface Known {
   /** A signed identity. */
   token?: string;
@@ -27,7 +27,7 @@ type FromSite =
 
 const PAGE_LENGTH_MAX = 512;
 
-/** Whether the frame is open on the site; a page of its own always is. */
+/** Whether the site shows the frame. It is always true for a page in its own tab. */
 export const isShown = signal(!isHosted);
 /** The app's push token. */
 export const appDevice = signal<PushRegistration | null>(null);
@@ -36,7 +36,10 @@ export const data = signal<Record<string, string>>({});
 /** The site's origin and path. The site sends them only after `track`. */
 export const sitePage = signal("");
 
-/** Says something to the site: `ready`, `open`, `close`, `unread`, `peek`, `talking`, `kept`, `track`, `reset`, `customer`. */
+/**
+ * Sends a message to the site: `ready`, `open`, `close`, `unread`, `peek`, `talking`, `kept`, `track`,
+ * `reset` or `customer`.
+ */
 export function tellSite(holdfast: string, more: Record<string, unknown> = {}): void {
   const message = { holdfast, service: asked.service, ...more };
   if (isFramed) window.parent.postMessage(message, "*");
@@ -57,7 +60,7 @@ onSite((message) => {
   if (message.holdfast === "page") sitePage.value = String(message.page).slice(0, PAGE_LENGTH_MAX);
 });
 
-/** A site may give numbers, or nothing. */
+/** Converts a site's values to strings, and drops null and undefined ones. */
 export const strings = (given: object): Record<string, string> =>
   Object.fromEntries(
     Object.entries(given ?? {}).flatMap(([key, value]) => (value === null || value === undefined ? [] : [[key, String(value)]])),

@@ -1,26 +1,26 @@
 /**
- * Sounds, made by the browser itself. A ring is planned for as long as an offer lasts, all at once: timers of a page that nobody looks
- * at run once a minute, its sound goes on in time.
+ * Sounds, generated with Web Audio. All rings of an offer are scheduled in advance, because a background tab
+ * runs its timers only once a minute, while scheduled audio stays on time.
  */
 
 import { signal } from "@preact/signals";
 
 /** Seconds from one ring to the next. */
 const PAUSE = 3;
-/** Seconds that are planned at most. */
+/** The maximum duration of the ringing, in seconds. */
 const LONGEST = 120;
-/** Two tones that carry without being shrill, as [hertz, seconds from the beginning]. */
+/** The two tones of a ring, as [hertz, offset in seconds]. */
 const RING = [
   [659, 0],
   [880, 0.16],
 ] as const;
 
-/** The browser makes no sound before somebody has pressed something on the page. */
+/** Whether the browser blocks sound, as it does until the first click or key press. */
 export const isMute = signal(false);
 
 let context: AudioContext | null = null;
 
-/** Called when somebody presses something: from then on the page may ring. */
+/** Enables audio. Call it during a click or key press. */
 export function wakeBell(): void {
   context ??= typeof AudioContext === "undefined" ? null : new AudioContext();
   if (!context || context.state === "running") return;
@@ -45,7 +45,7 @@ function tone(at: number, hertz: number, volume: number): OscillatorNode | null 
   return voice;
 }
 
-/** Rings for so many seconds; returns how to end it. */
+/** Rings for this many seconds. Returns the function that stops it. */
 export function ring(seconds: number, volume: number): () => void {
   wakeBell();
   const begin = context?.currentTime ?? 0;
@@ -58,7 +58,7 @@ export function ring(seconds: number, volume: number): () => void {
   };
 }
 
-/** One soft tone: somebody has written. */
+/** A single soft tone for a new message. */
 export function chime(volume: number): void {
   wakeBell();
   tone(context?.currentTime ?? 0, 587, volume / 2);

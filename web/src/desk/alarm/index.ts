@@ -1,4 +1,7 @@
-/** Rings when somebody is offered, and says when somebody has written, wherever the agent looks. It never takes the focus. */
+/**
+ * Alerts the agent to offers and new messages, even while the desk is in the background. It never takes the
+ * focus.
+ */
 
 import { computed, effect, signal } from "@preact/signals";
 import type { OfferDetails } from "../../api/index.ts";
@@ -15,11 +18,11 @@ import { Tabs } from "./tabs.ts";
 
 export { isMute } from "./bell.ts";
 
-/** Milliseconds from one soft tone to the next, however many write. */
+/** The minimum time between two chimes, in milliseconds. */
 const PAUSE = 10_000;
 
 const settings = new Store("localStorage", "holdfast.desk.");
-/** How loud the desk is on this computer. */
+/** The volume levels. The choice is stored in this browser. */
 export const LOUDNESS = { off: 0, low: 0.06, full: 0.25 } as const;
 export type Loudness = keyof typeof LOUDNESS;
 export const loudness = signal<Loudness>(settings.get<Loudness>("loudness") ?? "full");
@@ -30,12 +33,12 @@ export function setLoudness(value: Loudness): void {
   chime(LOUDNESS[value]);
 }
 
-/** The browser asks once whether this page may show notifications; it wants to be asked when somebody presses something. */
+/** Requests the permission to show notifications. Browsers allow that only during a click or key press. */
 export function allowNotifications(): void {
   if (typeof Notification !== "undefined" && Notification.permission === "default") void Notification.requestPermission();
 }
 
-/** Follows the desk until the returned function is called. */
+/** Alerts to the desk's offers and messages until the returned function is called. */
 export function beginAlarm(desk: Desk): () => void {
   const tabs = new Tabs(desk.agent);
   const ringing = new Map<string, () => void>();
@@ -64,7 +67,7 @@ export function beginAlarm(desk: Desk): () => void {
     }
   });
 
-  // What is written into the conversation that somebody looks at needs no sound.
+  // A message in the conversation that the agent is looking at needs no sound.
   const unread = computed(() =>
     desk.held.value
       .filter((one) => !isFocused.value || one !== desk.current.value)

@@ -1,4 +1,4 @@
-/** What shows of the desk while its tab is in the background: its title and its icon. */
+/** The tab's title and icon, which show the desk's state while it is in the background. */
 
 import { LOGO_PATH } from "../../ui/logo.ts";
 
@@ -8,7 +8,7 @@ const draw = (ground: string, ink: string, more = ""): string =>
       `<path d="${LOGO_PATH}" fill="none" stroke="${ink}" stroke-width="1.7" stroke-linecap="round"/>${more}</svg>`,
   )}`;
 
-/** Calm, somebody has written, somebody is offered. */
+/** For no news, unread messages, and an offer. */
 const ICONS = {
   calm: draw("#0b5f74", "#fff"),
   unread: draw("#0b5f74", "#fff", '<circle cx="19" cy="5" r="5" fill="#f3b766"/>'),

@@ -1,6 +1,6 @@
 /**
- * Several tabs of one agent: one of them rings, and none shows a notification while somebody looks at another. Where the browser has no
- * locks (plain http), each tab speaks for itself.
+ * Coordinates an agent's tabs: only one rings, and none shows a notification while any has the focus. Without
+ * Web Locks, as over plain HTTP, every tab rings.
  */
 
 import { uid } from "../../transport/index.ts";
@@ -8,12 +8,12 @@ import { uid } from "../../transport/index.ts";
 interface Word {
   tab: string;
   looked: boolean;
-  /** A new tab asks the others where somebody looks. */
+  /** Set by a new tab, to ask the others whether they have the focus. */
   asks?: true;
 }
 
 export class Tabs {
-  /** Whether this tab rings for all. */
+  /** Whether this is the tab that rings. */
   isFirst = !navigator.locks;
   private readonly id = uid();
   private readonly looked = new Set<string>();
@@ -28,7 +28,7 @@ export class Tabs {
     for (const event of ["focus", "blur"]) window.addEventListener(event, () => this.tell(), { signal });
     window.addEventListener("pagehide", () => this.tell({ looked: false }), { signal });
     this.tell({ asks: true });
-    // Held until the tab is closed; then the next one has it.
+    // The lock is held until the tab closes, and then passes to the next one.
     navigator.locks
       ?.request(name, { signal }, () => {
         this.isFirst = true;
@@ -37,7 +37,7 @@ export class Tabs {
       .catch(() => {});
   }
 
-  /** Whether somebody looks at this desk, in whichever tab. */
+  /** Whether any tab of this desk has the focus. */
   get isLookedAt(): boolean {
     return document.hasFocus() || this.looked.size > 0;
   }

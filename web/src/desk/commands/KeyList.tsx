@@ -1,4 +1,4 @@
-/** All keys of the desk. A press on one, then on the new keys, changes it. */
+/** The list of keyboard shortcuts. To change one, the user selects it and presses the new keys. */
 
 import { useSignal } from "@preact/signals";
 import { availableTags, choices, hasInbox, hasLevel3, mayPark } from "../../staff/choices.ts";
@@ -47,7 +47,7 @@ export function KeyList({ onClose }: { onClose: () => void }) {
     key.preventDefault();
     key.stopPropagation();
     const next = key.key === "Escape" ? null : pressed(key);
-    // A bare letter would be taken out of every text.
+    // A shortcut needs Ctrl, Alt or a function key. Otherwise its character could no longer be typed.
     const isGood = next === null || /^(Ctrl|Alt) |^F\d+$/.test(next);
     trouble.value = isGood && changeKey(name, next) ? "" : tDesk(isGood ? "keys.taken" : "keys.bare", { key: next ?? "" });
     asks.value = null;

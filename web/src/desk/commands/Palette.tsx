@@ -1,4 +1,4 @@
-/** All commands, found by typing. Each says its key. */
+/** The command palette: a searchable list of all commands, with their shortcuts. */
 
 import { useSignal } from "@preact/signals";
 import type { ContactSummary } from "../../api/index.ts";
@@ -15,10 +15,10 @@ import { keyOf } from "./keys.ts";
 import "./palette.css";
 
 const GROUPS = ["here", "self", "others", "contacts"] as const;
-/** Rows of a group while nothing was typed, and when something was. */
+/** The maximum rows per group, without and with a search text. */
 const SHOWN = { all: 8, found: 12 };
 
-/** Those in which every word of the text begins a word, best first. Pure. */
+/** The commands in whose label every search word is the start of a word. Pure. */
 export function findCommands(all: readonly Command[], text: string): Command[] {
   const words = fold(text).split(/\s+/).filter(Boolean);
   return all.filter(({ label }) => {
@@ -28,7 +28,7 @@ export function findCommands(all: readonly Command[], text: string): Command[] {
 }
 
 interface PaletteProps {
-  /** Taken once, when it opens: nothing moves while somebody chooses. */
+  /** A snapshot from when the palette opened, so that no row moves while the user chooses. */
   all: readonly Command[];
   customer: string;
   onContact: (contact: ContactSummary) => void;
@@ -57,7 +57,7 @@ export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
   const run = (command: Command | undefined) => {
     if (!command) return;
     onClose();
-    // After the dialog has given the focus back.
+    // Runs after the dialog has restored the focus.
     setTimeout(command.run);
   };
   const list = useSuggestions({ id: "commands", count: rows.length, onPick: (row) => run(rows[row]), followsPointer: true });

@@ -1,4 +1,4 @@
-/** Everything that can be done on the desk, once: the palette lists it, the keys do it. */
+/** The desk's commands, which both the palette and the keyboard shortcuts run. */
 
 import { ask } from "../../staff/address.ts";
 import { customerName } from "../../staff/customerName.ts";
@@ -43,17 +43,17 @@ export interface Command {
   run: () => void;
 }
 
-/** What the page itself does, as only it can. */
+/** The actions that change the page's own state. */
 export interface Page {
   showCommands: () => void;
   showKeys: () => void;
-  /** In a narrow window; a wide one always shows it. */
+  /** Opens or closes the contact panel in a narrow window. A wide one always shows it. */
   showPerson: (open?: boolean) => void;
 }
 
 export const writeOn = (): void => document.getElementById("write")?.focus();
 
-/** What makes sense just now, in the order of the palette. */
+/** The commands that are available now, in the palette's order. */
 export function commands(desk: Desk, page: Page): Command[] {
   return [...here(desk, page), ...self(desk, page), ...others(desk), ...newMessageCommands(desk), ...takeCommands(desk)];
 }
@@ -202,7 +202,7 @@ function finish(): void {
   else toggleMenu(FINISH_MENU);
 }
 
-/** Does what a key stands for; false when that is nothing just now. */
+/** Runs the command of a shortcut. Returns false if it is not available now. */
 export function press({ name, nth }: { name: KeyName; nth?: number }, desk: Desk, page: Page): boolean {
   const always: Partial<Record<KeyName, () => void>> = { commands: page.showCommands, write: writeOn, part: nextPart };
   if (always[name]) {
@@ -219,7 +219,7 @@ export function press({ name, nth }: { name: KeyName; nth?: number }, desk: Desk
   return command !== undefined;
 }
 
-/** From part to part: list, messages, composer, person. */
+/** Moves the focus to the next area: the list, the timeline, the composer, the contact panel. */
 function nextPart(): void {
   const parts = [document.querySelector(".line.here") ? ".line.here" : "#ready", ".roll", "#write", ".side button, .side input"]
     .map((selector) => document.querySelector<HTMLElement>(selector))

@@ -1,9 +1,12 @@
-/** The keys of the desk, in one table. People may change them in the list that `?` opens; theirs stay on the computer. */
+/**
+ * The desk's keyboard shortcuts. Users can change them in the list that `?` opens; changes are stored in the
+ * browser.
+ */
 
 import { signal } from "@preact/signals";
 import { Store } from "../../transport/index.ts";
 
-/** Every command; those without a key are in the palette alone. */
+/** The default shortcuts. A command without one is only in the palette. */
 export const KEYS = {
   commands: "Ctrl K",
   keys: "?",
@@ -27,7 +30,7 @@ export const KEYS = {
   sendAndComplete: "Ctrl Shift Enter",
 } as const;
 export type KeyName = keyof typeof KEYS;
-/** Those that mean a fixed place or a row of keys. */
+/** The shortcuts that users cannot change. */
 export const FIXED: readonly KeyName[] = ["keys", "nth", "part", "write", "sendAndPark", "sendAndComplete"];
 
 const store = new Store("localStorage", "holdfast.desk.");
@@ -35,7 +38,7 @@ const own = signal<Partial<Record<KeyName, string>>>(store.get("keys") ?? {});
 
 export const keyOf = (name: KeyName): string => own.value[name] ?? KEYS[name];
 
-/** Gives a command another key; null takes the usual one back. False: another command has it. */
+/** Assigns a shortcut, or with null restores the default. Returns false if another command has it. */
 export function changeKey(name: KeyName, key: string | null): boolean {
   const names = Object.keys(KEYS) as KeyName[];
   if (key && names.some((other) => other !== name && keyOf(other) === key)) return false;
@@ -50,8 +53,9 @@ const NAMES: Record<string, string> = { ArrowDown: "↓", ArrowUp: "↑", Escape
 type Press = Pick<KeyboardEvent, "key" | "code" | "altKey" | "ctrlKey" | "metaKey" | "shiftKey">;
 
 /**
- * What was pressed, as the table writes it. Option and a letter make "å" on a Mac, so then the key's place counts; elsewhere what is
- * printed on it does. Cmd counts as Ctrl. AltGr writes characters and is no command.
+ * A key press in the notation of `KEYS`. The character counts if it is a plain letter or digit, and otherwise
+ * the physical key, because Option+A types "å" on a Mac. Cmd counts as Ctrl. AltGr types characters, and is
+ * never a shortcut.
  */
 export function pressed({ key, code, altKey, ctrlKey, metaKey, shiftKey }: Press): string | null {
   if (altKey && ctrlKey) return null;

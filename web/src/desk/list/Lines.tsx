@@ -29,7 +29,7 @@ export function Lines({ desk, onCommands }: { desk: Desk; onCommands: () => void
     <aside class="lines" aria-label={tDesk("list.title")}>
       <h1 class="unseen">{tDesk("list.title")}</h1>
       <Own desk={desk} onCommands={onCommands} />
-      {/* Said once for each offer; the seconds would be said every second. */}
+      {/* Announces each offer once, without its countdown, which a screen reader would repeat every second. */}
       <p class="unseen" role="alert">
         {offers[0] && offerTitle(offers[0], "notify.offer")}
       </p>

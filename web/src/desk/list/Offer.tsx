@@ -1,4 +1,7 @@
-/** Somebody who is offered: who, what, since when, and how long the offer stands. The first one rings, the others take one line each. */
+/**
+ * An offer, with its customer, question, wait and remaining time. The first one rings, and the others take
+ * one line each.
+ */
 
 import type { OfferDetails } from "../../api/index.ts";
 import { ChannelBadge } from "../../channels/index.ts";

@@ -1,4 +1,7 @@
-/** The agent's own state: ready with one press, not ready with a reason. */
+/**
+ * The agent's status control: one click makes them available, and a menu has the reasons for being
+ * unavailable.
+ */
 
 import { choices } from "../../staff/choices.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
@@ -9,10 +12,10 @@ import { keyOf } from "../commands/keys.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
-/** Where the server names no reasons. */
+/** The default reasons, if the server lists none. */
 const REASONS = ["break", "lunch", "after call work", "training"];
 
-/** The usual reasons are translated; what a center has thought of itself stands as it wrote it. */
+/** Translates the built-in reasons. Custom ones are shown as configured. */
 export function reasonName(reason: string): string {
   const known = {
     break: "reason.break",

@@ -1,4 +1,4 @@
-/** The start of the status bar: how much room the agent has, who waits in line, what waits for the connection. */
+/** The start of the status bar: the agent's load, the queues with waiting customers, and unsent messages. */
 
 import { isolate } from "../../i18n/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
@@ -8,7 +8,7 @@ import { isMute, loudness } from "../alarm/index.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
-/** Queues that fit into the bar: those whose people wait longest. */
+/** The number of queues in the bar. Those with the longest waits are shown. */
 const QUEUES = 2;
 
 const isText = ({ frame }: OutboxEntry): boolean => frame.op === "send" || frame.op === "note";

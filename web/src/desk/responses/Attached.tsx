@@ -1,10 +1,10 @@
-/** The file of a standard response, until the message that it goes with is sent. */
+/** The attachment of a standard response, shown in the composer until the message is sent. */
 
 import type { Signal } from "@preact/signals";
 import { Button, CloseIcon, FileIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 
-/** What a draft holds of it. */
+/** Parses the attachment that a draft stores. */
 export const attached = (draft: string): [response: string, name: string] => JSON.parse(draft);
 
 export function FileName({ name }: { name: string }) {

@@ -1,4 +1,6 @@
-/** What goes along with the message that is being written: choices to write, or what a standard response shows. */
+/**
+ * The structured content of the draft: choices that the agent types, or the content of a standard response.
+ */
 
 import type { Signal } from "@preact/signals";
 import { ContentView } from "../../conversation/index.ts";
@@ -7,9 +9,9 @@ import { tDesk } from "../i18n.ts";
 import { beside } from "./choices.ts";
 
 interface BesideProps {
-  /** What a response shows, as JSON. */
+  /** The content of a standard response, as JSON. */
   shown: Signal<string>;
-  /** Choices, one a line. */
+  /** The agent's choices, one per line. */
   lines: Signal<string>;
   isOpen: Signal<boolean>;
 }

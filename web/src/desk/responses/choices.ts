@@ -1,12 +1,15 @@
-/** What goes along with a message: choices that the agent writes, one a line, or what a standard response shows. Pure. */
+/** Builds a message's structured content from the agent's choices or from a standard response. Pure. */
 
 import type { Content } from "../../api/index.ts";
 import { introText, numbered } from "../../conversation/index.ts";
 
-/** As many short choices are pressed; more, or longer ones, are a list. */
+/** The limits of quick replies. More choices, or longer ones, become a list. */
 const FEW = { choices: 5, letters: 24 };
 
-/** The content of a message, from what a response shows (JSON) or from lines. */
+/**
+ * The standard response's content (`shown`, as JSON) if there is one, or else one choice for each of the
+ * `lines`.
+ */
 export function beside(shown: string, lines: string): Content | undefined {
   if (shown) return JSON.parse(shown) as Content;
   const titles = lines
@@ -21,7 +24,7 @@ export function beside(shown: string, lines: string): Content | undefined {
   };
 }
 
-/** The text with the choices in words below it, unless it names them already. */
+/** Appends the choices as numbered lines, unless the text already lists them. */
 export function withChoices(text: string, content: Content | undefined): string {
   if (!content || !["quick_replies", "list"].includes(content.type) || introText(text, content) !== text) return text;
   return `${text}\n${numbered(content.items.map(({ title = "" }) => title))}`;

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { beside, withChoices } from "./choices.ts";
 import { typedIn, withResponse } from "./finder.ts";
 
-test("a slash begins a search at the beginning of a line alone", () => {
+test("only a slash at the start of a line begins a search", () => {
   expect(typedIn("/")).toBe("");
   expect(typedIn("/ref")).toBe("ref");
   expect(typedIn("Hello\n/steel lid")).toBe("steel lid");
@@ -10,7 +10,7 @@ test("a slash begins a search at the beginning of a line alone", () => {
   expect(withResponse("Hello\n/ref", "$& is money")).toBe("Hello\n$& is money");
 });
 
-test("choices are lines, and the text says them, too", () => {
+test("each line becomes a choice, and the text lists them too", () => {
   expect(beside("", " \n")).toBeUndefined();
   const few = beside("", "Today\n\n Tomorrow ");
   expect(few).toEqual({

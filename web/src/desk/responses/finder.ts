@@ -1,17 +1,20 @@
-/** Standard responses: found while one types after a slash, filled in by the server for this conversation. */
+/**
+ * Searches standard responses while the agent types after a slash. The server fills in their placeholders for
+ * this conversation.
+ */
 
 import { signal } from "@preact/signals";
 import type { StandardResponse } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
 
-/** What stands after the slash at the beginning of the last line; null when nothing is looked for. */
+/** The search text after a slash that starts the last line; null if there is none. */
 export const typedIn = (text: string): string | null => text.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null;
 
-/** The text with a response in the place of what was typed for it. */
+/** Replaces the slash and the search text with a response. */
 export const withResponse = (text: string, response: string): string => text.replace(/\/[^\n/]*$/, () => response);
 
 export class Finder {
-  /** Null until the first answer. */
+  /** Null until the server first responds. */
   readonly found = signal<readonly StandardResponse[] | null>(null);
   readonly at = signal(0);
   private readonly session: string;
@@ -22,7 +25,7 @@ export class Finder {
     this.session = session;
   }
 
-  /** Looks for what was typed; null ends it. What is found is always as the server knows it now. */
+  /** Searches for this text, or with null ends the search. Results are not cached. */
   look(typed: string | null): void {
     if (typed === this.typed) return;
     this.typed = typed;
@@ -31,7 +34,7 @@ export class Finder {
     else this.answer = this.ask(typed);
   }
 
-  /** The chosen one, as soon as the server has answered what was typed last. */
+  /** The active response, once the results for the latest text have arrived. */
   async take(): Promise<StandardResponse | undefined> {
     await this.answer;
     return this.found.value?.[this.at.value];

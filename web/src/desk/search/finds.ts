@@ -20,14 +20,14 @@ export class Finds {
   readonly completeFrom = signal("");
   /** Conversations that count toward a report's figure but were erased, or that the user may not open. */
   readonly unlisted = signal(0);
-  /** The server does not answer yet. */
+  /** Whether the server is slow to respond. */
   readonly isSlow = signal(false);
   private view: View = "conversations";
   private asked = "";
   private cursor: string | null = null;
   private turn = 0;
 
-  /** Asks anew, unless this is what is shown. */
+  /** Runs a search, unless its results are already shown. */
   async search(asked: Asked): Promise<void> {
     const [view, next] = [viewOf(asked), query(asked).toString()];
     if (view === this.view && next === this.asked && this.turn > 0 && this.state.peek() !== "refused") return;

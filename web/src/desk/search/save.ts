@@ -1,4 +1,4 @@
-/** Files to keep: every record that matches, whatever number of pages that is, and single transcripts. */
+/** Downloads: all pages of a search as one file, and single transcripts. */
 
 import { signal } from "@preact/signals";
 import type { RecordHead } from "../../api/index.ts";
@@ -8,13 +8,13 @@ import { base, Problem, wait } from "../../transport/index.ts";
 import { query } from "./search.ts";
 
 const PAGE = 500;
-/** Rows after which a file ends: more than a spreadsheet opens. */
+/** The maximum rows of a file, which is about what a spreadsheet can open. */
 const MOST = 1_000_000;
 
-/** How many rows are there while a file is made; null: none is. */
+/** The rows that the running download has read; null if none is running. */
 export const saving = signal<{ rows: number } | null>(null);
 
-/** Repeats what nobody answered: reading changes nothing. */
+/** Retries a failed request, which is safe because it only reads. */
 async function get(path: string): Promise<Response> {
   for (let attempt = 1; ; attempt += 1) {
     const headers = { Authorization: `Bearer ${me.peek()?.token ?? ""}` };
@@ -28,7 +28,7 @@ async function get(path: string): Promise<Response> {
   }
 }
 
-/** Nodes of 0.2.0 reject `bom`, and one may answer during a rolling upgrade. */
+/** Nodes of 0.2.0 reject `bom`, and one may respond during a rolling upgrade. */
 const getWithBom = (path: string): Promise<Response> =>
   get(`${path}&bom=true`).catch((problem) =>
     problem instanceof Problem && !problem.retryable ? get(path) : Promise.reject(problem),
@@ -41,12 +41,12 @@ function hand(parts: string[], type: string, name: string): void {
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
 
-/** One table of several: the first line of each names the columns. */
+/** Removes the header row, which every page of a CSV response repeats. */
 export const withoutHead = (table: string): string => table.slice(table.indexOf("\n") + 1);
 
 const rowsOf = (table: string): number => table.split("\n").length - 1;
 
-/** All that match, as one file. It ends early, and says so by its return, when `saving` is emptied. */
+/** Downloads all matches as one file. Clearing `saving` cancels it, and it then returns false. */
 export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<boolean> {
   const own = { rows: 0 };
   saving.value = own;
@@ -84,7 +84,7 @@ export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<bool
   }
 }
 
-/** One conversation, as the server writes it. */
+/** Downloads one transcript in the server's format. */
 export async function saveTranscript(session: string, kind: "json" | "xml"): Promise<void> {
   const answer = await get(`v1/records/${session}/transcript?format=${kind}`);
   hand([await answer.text()], answer.headers.get("Content-Type") ?? "", `conversation-${session}.${kind}`);

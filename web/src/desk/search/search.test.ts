@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { contactOf, fromDay, isBackwards, query, toDay, without } from "./search.ts";
 
-test("a day that was chosen comes back as the same day, and the last one counts whole", () => {
+test("a chosen day survives the URL, and the last day is included", () => {
   expect(toDay("from", fromDay("from", "2026-12-01"))).toBe("2026-12-01");
   expect(toDay("to", fromDay("to", "2026-12-31"))).toBe("2026-12-31");
   const length = Date.parse(fromDay("to", "2026-12-24")) - Date.parse(fromDay("from", "2026-12-24"));
@@ -9,7 +9,7 @@ test("a day that was chosen comes back as the same day, and the last one counts 
   expect(fromDay("from", "yesterday")).toBe("");
 });
 
-test("a person is found by what they gave, plus signs included", () => {
+test("a contact search detects its attribute, and keeps plus signs", () => {
   expect(contactOf("cora+shop@example.com")).toEqual(["email", "cora+shop@example.com"]);
   expect(contactOf("+49 30 123456")).toEqual(["phone", "+49 30 123456"]);
   expect(contactOf("Cora")).toEqual(["name", "Cora"]);
@@ -17,12 +17,12 @@ test("a person is found by what they gave, plus signs included", () => {
   expect(query({ contact: "+4930123456" }).toString()).toBe("contact.phone=%2B4930123456");
 });
 
-test("only what the list knows is asked of the server", () => {
+test("only known filters are sent to the server", () => {
   expect(query({ agent: "ann", session: "x", state: "" }).toString()).toBe("agent=ann");
   expect(query({ from: "2026-12-01" }).get("from")).toBe(fromDay("from", "2026-12-01"));
 });
 
-test("an end before the beginning is noticed, one and the same day is not", () => {
+test("a reversed period is detected, but a single day is valid", () => {
   expect(isBackwards({ from: fromDay("from", "2026-12-02"), to: fromDay("to", "2026-12-01") })).toBe(true);
   expect(isBackwards({ from: fromDay("from", "2026-12-02"), to: fromDay("to", "2026-12-02") })).toBe(false);
   expect(isBackwards({ from: "2026-12-02", to: "2026-12-02" })).toBe(false);

@@ -1,4 +1,4 @@
-/** From the address of the page to the question that the server is asked, and back. Pure. */
+/** Converts between the filters in the page's URL and the server's query. Pure. */
 
 import type { Asked } from "../../staff/address.ts";
 
@@ -39,14 +39,14 @@ export function without(asked: Asked, filter: Filter, value: string): Asked {
   return { [filter]: remaining.join(",") };
 }
 
-/** The states of a record that people tell apart. */
+/** The record states that the filter offers. */
 export const STATES = ["open", "offline", "closed"] as const;
 
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
 
 export const isDay = (text: string): boolean => DAY.test(text);
 
-/** The beginning of a day in the reader's zone; null for what is no day. `2026-12-24` */
+/** The start of a day such as `2026-12-24` in the user's time zone; null for an invalid date. */
 function midnight(day: string, later = 0): Date | null {
   if (!DAY.test(day)) return null;
   const [year = 0, month = 0, date = 0] = day.split("-").map(Number);
@@ -54,13 +54,13 @@ function midnight(day: string, later = 0): Date | null {
   return Number.isNaN(at.getTime()) ? null : at;
 }
 
-/** "2026-12-24" for a moment, in the reader's zone. */
+/** The date of an instant in the user's time zone, such as "2026-12-24". */
 export function dayOf(at: Date): string {
   const two = (part: number) => String(part).padStart(2, "0");
   return `${String(at.getFullYear()).padStart(4, "0")}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
 }
 
-/** "2026-12-24T00:00:00+01:00": with its zone, so that a colleague elsewhere finds the same. */
+/** "2026-12-24T00:00:00+01:00". The offset makes a shared link find the same results in another time zone. */
 function moment(at: Date): string {
   const two = (part: number) => String(Math.floor(part)).padStart(2, "0");
   const offset = -at.getTimezoneOffset();
@@ -68,13 +68,13 @@ function moment(at: Date): string {
   return `${dayOf(at)}T${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}${zone}`;
 }
 
-/** What the address says when somebody chooses a day; the last day counts whole. */
+/** The URL's value for a chosen day. `to` is the following midnight, so that the last day is included. */
 export function fromDay(filter: "from" | "to", day: string): string {
   const at = midnight(day, filter === "to" ? 1 : 0);
   return at ? moment(at) : "";
 }
 
-/** The day that a form shows for what the address says. */
+/** The day that the form shows for a value in the URL. */
 export function toDay(filter: "from" | "to", said: string): string {
   if (DAY.test(said)) return said;
   const at = new Date(said);
@@ -82,7 +82,10 @@ export function toDay(filter: "from" | "to", said: string): string {
   return dayOf(filter === "to" ? new Date(at.getTime() - 1) : at);
 }
 
-/** A person is looked for by what they gave: an address with @ is e-mail, digits are a phone, `order=48213` names the field. */
+/**
+ * The contact attribute that a search text refers to: `order=48213` names it, a text with @ is an email
+ * address, digits are a phone number, and anything else is a name.
+ */
 export function contactOf(text: string): [key: string, value: string] {
   const said = text.trim();
   const [, key, value] = said.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
@@ -91,7 +94,9 @@ export function contactOf(text: string): [key: string, value: string] {
   return /^[+\d][\d\s()/-]{4,}$/.test(said) ? ["phone", said] : ["name", said];
 }
 
-/** The query of the view's route. Days are the reader's, except in a report, which names its zone. */
+/**
+ * The query of the view's route. Days are in the user's time zone, except in a report, which names its own.
+ */
 export function query(asked: Asked): URLSearchParams {
   const out = new URLSearchParams();
   const isLocal = viewOf(asked) !== "figure";
@@ -107,7 +112,7 @@ export function query(asked: Asked): URLSearchParams {
   return out;
 }
 
-/** Whether the end lies before the beginning. */
+/** Whether the period ends before it starts. */
 export function isBackwards({ from, to }: Asked): boolean {
   return !!from && !!to && Date.parse(to) <= Date.parse(from) && !(DAY.test(to) && to === from);
 }

@@ -119,7 +119,7 @@ function Elsewhere({ desk, one }: DoneProps) {
 function Footer({ desk, one, text, children }: DoneProps & { text: string; children: ComponentChildren }) {
   const box = useRef<HTMLDivElement>(null);
   const isDone = one.facts.value.phase === "done";
-  // The form that was sent is gone, so the keyboard goes on here; it is taken from nowhere else.
+  // The submitted form has disappeared with the focus, which moves here unless another element has it.
   useEffect(() => {
     if (isDone && document.activeElement === document.body) box.current?.querySelector("button")?.focus();
   }, []);

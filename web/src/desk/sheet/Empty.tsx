@@ -1,4 +1,4 @@
-/** No conversation is open: whether one will come by itself. */
+/** The pane without a conversation: why none is open, and whether the agent will get offers. */
 
 import { customerName } from "../../staff/customerName.ts";
 import { Button } from "../../ui/index.tsx";

@@ -1,4 +1,4 @@
-/** Who writes and about what, and the actions on the conversation. */
+/** The conversation's header: the customer, the subject and the actions. */
 
 import { useMemo } from "preact/hooks";
 import { SUBJECT } from "../../channels/email.ts";

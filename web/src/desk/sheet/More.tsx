@@ -1,4 +1,4 @@
-/** What is done seldom with a conversation that is open. */
+/** The menu of less common actions on an open conversation. */
 
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, MoreIcon } from "../../ui/index.tsx";

@@ -1,4 +1,4 @@
-/** An earlier conversation, read in place of the present one. */
+/** An earlier conversation, shown in place of the current one. */
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";

@@ -1,4 +1,4 @@
-/** The open conversation: what was said, what is on its way, and where the next word is written. */
+/** The open conversation: its timeline, pending writes and composer. */
 
 import { useEffect } from "preact/hooks";
 import type { ProblemDetails, SessionChannel } from "../../api/index.ts";
@@ -39,7 +39,7 @@ interface SheetProps {
   onPerson: () => void;
 }
 
-/** What a refused write was, for those that have no text. */
+/** Labels of rejected writes that have no text. */
 const WRITES: Record<string, Parameters<typeof tDesk>[0]> = {
   transfer: "transfer.go",
   conclude: "finish.go",
@@ -172,10 +172,10 @@ function ConversationTags({ one }: { one: Conversation }) {
   );
 }
 
-/** Refusals that the same text would meet again. */
+/** Statuses with which the same message would be rejected again. */
 const FOR_GOOD = [410, 413, 422];
 
-/** What was refused can be sent once more; what has not left the page yet can be taken back. */
+/** Offers to resend a rejected message, or to withdraw one that has not been sent yet. */
 function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
   const { state, tried, frame, refusal } = entry;
   if (frame.op !== "send") return null;
@@ -194,7 +194,7 @@ function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
   );
 }
 
-/** What changes how one works just now: no connection, a chat that is about to close, a silent customer. */
+/** Notices above the composer, such as a lost connection, an imminent idle close or an absent customer. */
 function Notices({ desk, one }: { desk: Desk; one: Conversation }) {
   const { closesAt, phase, here, customer, email, inbox, parked } = one.facts.value;
   const left = closesAt ? Math.max(0, (Date.parse(closesAt) - now.value) / 1000) : 0;

@@ -1,4 +1,4 @@
-/** Hands the conversation to another queue or to a colleague, with a word for whoever takes it. */
+/** Transfers the conversation to a queue or a colleague, with an optional note. */
 
 import { useSignal } from "@preact/signals";
 import { isolate } from "../../i18n/index.ts";
@@ -43,7 +43,7 @@ export function Transfer({ one }: { one: Conversation }) {
   const all = [...ofKind(QUEUE), ...stepsOf(one.facts.value.service), ...ofKind(AGENT)];
   const hasSteps = all.some(({ value }) => value.startsWith(STEP));
   const submit = (form: HTMLFormElement) => {
-    // Read from the form, so that it counts however it came there.
+    // Values are read from the form, so that they count even if no input event reported them.
     const fields = new FormData(form);
     const typed = String(fields.get("target") ?? "").trim();
     const choice = meant(all, typed) ?? all.find(({ value }) => value.slice(QUEUE.length).toLowerCase() === typed.toLowerCase());

@@ -1,4 +1,7 @@
-/** The composer of the desk: to the customer, or to colleagues; then it turns plum before the first letter. */
+/**
+ * The desk's composer, for replies and internal notes. It turns purple as soon as an internal note is
+ * selected.
+ */
 
 import { useSignal } from "@preact/signals";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";

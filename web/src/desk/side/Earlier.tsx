@@ -1,4 +1,6 @@
-/** Earlier conversations of the same person. One opens in place of the timeline, so that the answer can be written beside it. */
+/**
+ * The customer's earlier conversations. One opens in place of the timeline, and the composer stays available.
+ */
 
 import { useSignal, useSignalEffect } from "@preact/signals";
 import type { RecordHead } from "../../api/index.ts";
@@ -23,7 +25,7 @@ export function Earlier({ one }: { one: Conversation }) {
       .then((records) => {
         found.value = records;
       })
-      // It is an extra: the next opening asks again.
+      // The list is optional, and loads again when the conversation is next opened.
       .catch(() => {});
   });
   if (found.value.length === 0) return null;

@@ -1,4 +1,4 @@
-/** Who is in the conversation, and who of them the customer does not see. */
+/** The conversation's participants, and which of them are hidden from the customer. */
 
 import { customerName } from "../../staff/customerName.ts";
 import { Avatar, BotIcon } from "../../ui/index.tsx";

@@ -1,4 +1,4 @@
-/** Who writes, and whether that is proved or only said; what the site told about them. */
+/** The customer's details, whether they are verified, and the userdata from the site. */
 
 import { Attribute } from "../../contacts/index.ts";
 import { isolate } from "../../i18n/index.ts";

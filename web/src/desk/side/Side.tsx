@@ -1,4 +1,4 @@
-/** The right side: who the customer is, what was before, who is here, and what came of it. */
+/** The side panel: the customer, their earlier conversations and the participants. */
 
 import { hasLevel3, serviceOf } from "../../staff/choices.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
@@ -16,7 +16,7 @@ import "./side.css";
 interface SideProps {
   desk: Desk;
   one: Conversation;
-  /** In a narrow window it lies over the conversation while this is true. */
+  /** Whether the panel covers the conversation in a narrow window. */
   isOpen: boolean;
   onClose: () => void;
 }

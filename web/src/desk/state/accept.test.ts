@@ -4,7 +4,7 @@ import { ask } from "../../staff/address.ts";
 import { me } from "../../staff/me.ts";
 import { Desk } from "./desk.ts";
 
-/** A connection whose other end is the test. */
+/** A WebSocket whose server is the test. */
 class Socket {
   static readonly OPEN = 1;
   static last: Socket;

@@ -13,7 +13,7 @@ import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.
 import { type Facts, follow, isActive, isServing, NOTHING, withAccess } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
 
-/** Whom the composer speaks to. */
+/** The audience of the composer. */
 export type To = "all" | "staff";
 
 /** `began` is the last `seq` that was shown when the agent began the reply. */
@@ -42,12 +42,12 @@ export class Conversation {
   readonly session: string;
   readonly model: ConversationModel;
   readonly facts: ReadonlySignal<Facts>;
-  /** Messages of the customer that nobody has read on this desk. */
+  /** The number of messages that the agent has not read. */
   readonly unread: ReadonlySignal<number>;
   readonly to: Signal<To> = signal("all");
   /** The first event that was new when the conversation was opened. */
   readonly fresh = signal<number | undefined>(undefined);
-  /** An earlier conversation of the same person, which is read in place of this one. */
+  /** An earlier conversation of the same customer, which is shown in place of this one. */
   readonly past = signal<RecordHead | null>(null);
   readonly dialog = signal<"invite" | "park" | "template" | "routing" | null>(null);
   readonly source: Signal<Source>;
@@ -86,7 +86,7 @@ export class Conversation {
         ? { ...derived.value, phase: "reading", isClosed: true }
         : withAccess(derived.value, this.source.value === "visit"),
     );
-    // What was written down for the result has arrived with it.
+    // The outcome and its notes are stored now, so their drafts are obsolete.
     effect(() => {
       if (this.facts.value.phase === "done")
         for (const what of ["finish", "result", "park"] as const) this.draft(what).value = "";
@@ -117,17 +117,17 @@ export class Conversation {
     return this.model.outbox.value.some(({ frame }) => frame.kind !== "read") || !!this.model.files?.uploads.value.length;
   }
 
-  /** Text for customers and text for colleagues wait apart, so that none is sent to the wrong people. */
+  /** Replies and internal notes have separate drafts, so that neither is sent to the wrong audience. */
   draft(what: Draft): Signal<string> {
     return draft(this.store, `session.${this.session}.draft.${what}`);
   }
 
-  /** What was written here and never sent. */
+  /** The draft of a reply, or else of an internal note. */
   get unsent(): string {
     return this.draft("all").value.trim() || this.draft("staff").value.trim();
   }
 
-  /** A text that was taken back stands in the field from which it came, before what is written there. */
+  /** Returns a withdrawn message to the draft of its audience, above any text that is there. */
   writeAgain(text: string, { frame }: OutboxEntry): void {
     this.to.value = frame.audience === "staff" || frame.op === "note" ? "staff" : "all";
     const draft = this.draft(this.to.value);
@@ -136,7 +136,7 @@ export class Conversation {
     if (frame.reply_to) this.draft("quote").value = String(frame.reply_to);
   }
 
-  /** Takes back what was refused of one kind: a better try follows. */
+  /** Removes the rejected writes of one kind, before a new attempt. */
   forget(op: string): void {
     const { value: outbox } = this.model.outbox;
     for (const entry of outbox) if (entry.frame.op === op && entry.state === "refused") this.model.withdraw(entry);
@@ -196,13 +196,13 @@ export class Conversation {
     return this.model.events.peek().at(-1)?.seq ?? 0;
   }
 
-  /** Goes out of it; the customer stays, and waits for somebody else if nobody serves them. */
+  /** Leaves the conversation without closing it. If no agent remains, the customer is queued again. */
   leave(): void {
-    // biome-ignore lint/suspicious/noThenProperty: the API calls it so, and nobody awaits a frame.
+    // biome-ignore lint/suspicious/noThenProperty: the field name of the API.
     this.model.thread.post({ op: "leave", then: "keep" });
   }
 
-  /** The reader looks at the end of it. */
+  /** Marks all events that are shown as read. */
   look(): void {
     this.seen.value = this.model.events.value.at(-1)?.seq ?? 0;
     const { here, me, phase } = this.facts.peek();
@@ -220,7 +220,7 @@ export class Conversation {
     return true;
   }
 
-  /** The reader has opened it: "New" stands above what came meanwhile. */
+  /** Puts the "New" marker above the first unread message. */
   open(): void {
     this.fresh.value = this.news().at(-1);
   }

@@ -1,4 +1,4 @@
-/** The desk of one agent: conversations, offers, the own state, and everything that can be done with them. It draws nothing. */
+/** The state and actions of one agent's desk: conversations, offers and availability. It renders nothing. */
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
 import type { AgentState, Board, Frame, OfferDetails } from "../../api/index.ts";
@@ -24,24 +24,24 @@ import { sweep } from "./sweep.ts";
 import { isNarrow, view } from "./view.ts";
 import { Visits } from "./visits.ts";
 
-/** Finished conversations that stay in the list, to be read once more. */
+/** The number of completed conversations that stay in the list. */
 const FINISHED = 10;
-/** Milliseconds after a connection in which old messages arrive; nothing sounds for them. */
+/** Milliseconds after connecting in which the history arrives. Its messages play no sound. */
 const SETTLE = 3000;
 
 export class Desk {
   readonly agent: string;
   readonly socket: StaffSocket;
-  /** Drafts and what is unsent outlive the tab; they are the agent's own. */
+  /** The agent's drafts and unsent messages, which survive closing the tab. */
   readonly store: Store;
   readonly conversations = signal<ReadonlyMap<string, Conversation>>(new Map());
   readonly own = signal<AgentState | null>(null);
-  /** What the agent wants to be, until the server has said yes. */
+  /** The requested availability, until the server confirms it. */
   readonly wanted = signal<"ready" | "not_ready" | null>(null);
   readonly board = signal<Board | null>(null);
-  /** What went wrong with something that has no place of its own on the page. */
+  /** An error that has no other place on the page. */
   readonly trouble = signal("");
-  /** What is open lives as long as the tab. */
+  /** The completed conversations that this tab lists. */
   private readonly tab: Store;
   readonly chosen = computed((): string | null => this.only ?? asked.value["open"]?.toLowerCase() ?? null);
   readonly current = computed(() =>
@@ -83,7 +83,7 @@ export class Desk {
       markWhenSeen(this),
       onErased((session) => this.closeErased(session)),
       isFocused.subscribe((focused) => void (focused && this.rechecks.allFinished())),
-      // Whoever comes back to the window finds "New" above what came meanwhile.
+      // An agent who returns to the window sees "New" above the messages that arrived meanwhile.
       effect(() => {
         if (isFocused.value) untracked(() => this.current.value?.unread.value && this.current.value.open());
       }),
@@ -109,7 +109,7 @@ export class Desk {
     return clock.now();
   }
 
-  /** Whether what arrives now is new, not the past that comes with a connection. */
+  /** Whether arriving events are new, rather than the history that follows a connection. */
   get isSettled(): boolean {
     return Date.now() - this.since > SETTLE;
   }
@@ -184,7 +184,7 @@ export class Desk {
     this.offered.end(reservation);
     const { model } = this.open(session, "assigned");
     this.choose(session);
-    // The id is the reservation's, so that a repeat after a reload is the same request.
+    // The id derives from the reservation, so that a retry after a reload is the same request.
     model.thread.post({ op: "accept", reservation, id: `accept-${reservation}` });
   }
 
@@ -204,7 +204,7 @@ export class Desk {
     }
   }
 
-  /** Takes a conversation off the desk, with what the browser kept of it. */
+  /** Removes a conversation from the desk, and deletes its browser storage. */
   close(session: string, staysChosen = false): void {
     const rest = new Map(this.conversations.value);
     if (rest.get(session)?.source.peek() === "record") rest.get(session)?.model.dispose();
@@ -245,7 +245,7 @@ export class Desk {
     return one;
   }
 
-  /** An offer that could not be taken any more leaves a word and no empty conversation. */
+  /** If accepting an offer is rejected, shows the error and removes the empty conversation. */
   private watchRefusal({ session, model }: Conversation): void {
     const end = effect(() => {
       const refused = model.outbox.value.find(({ frame, state }) => frame.op === "accept" && state === "refused");
@@ -268,7 +268,10 @@ export class Desk {
     setTimeout(() => this.settle(before), SETTLE);
   }
 
-  /** What was open before may not be ours any more: the server has shown nothing of it. What was taken since is about to be shown. */
+  /**
+   * Closes the conversations from before the connection for which the server sent no event: they are no
+   * longer the agent's. Those accepted since then stay, because their events are still to come.
+   */
   private settle(before: ReadonlySet<string>): void {
     if (this.socket.state.value !== "connected") return;
     for (const { session, model } of this.held.value) {

@@ -1,4 +1,4 @@
-/** Whether somebody looks at this window. */
+/** Whether this window has the focus. */
 
 import { signal } from "@preact/signals";
 

@@ -1,19 +1,21 @@
-/** Who is offered to this agent just now. An offer goes when the server says so, or a moment after its time. */
+/** The agent's current offers. One is removed when the server ends it, or shortly after its deadline. */
 
 import { signal } from "@preact/signals";
 import type { OfferDetails } from "../../api/index.ts";
 import { clock } from "../../transport/index.ts";
 
-/** Milliseconds that the server may be late with the end of an offer, and with showing again what still stands after a loss. */
+/**
+ * Milliseconds to wait for the server to end an expired offer, or to repeat an open one after a reconnect.
+ */
 const LATE = 2000;
 
 export interface Offered extends OfferDetails {
-  /** When this page heard of it, by the server's clock. */
+  /** When this page received it, by the server's clock. */
   heard: number;
 }
 
 export class Offers {
-  /** The one that runs out first stands first. */
+  /** Sorted by deadline, earliest first. */
   readonly all = signal<readonly Offered[]>([]);
   private told = new Set<string>();
 
@@ -29,7 +31,9 @@ export class Offers {
     if (this.all.value.some((offer) => offer.reservation === reservation)) this.all.value = this.without(reservation);
   }
 
-  /** After a loss the server says again what stands; the rest has ended meanwhile. */
+  /**
+   * After a reconnect, the server repeats the open offers. This removes the others, which ended meanwhile.
+   */
   proveAgain(): void {
     this.told = new Set();
     setTimeout(() => {

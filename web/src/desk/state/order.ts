@@ -1,9 +1,9 @@
-/** In which part of the list a conversation stands, and in which order. Pure. */
+/** Groups and sorts the agent's live chats for the list. Pure. */
 
 import { computed, type ReadonlySignal } from "@preact/signals";
 import type { Facts } from "./facts.ts";
 
-/** From top to bottom. `filing`: the chat is over, what came of it is not written down yet. */
+/** From top to bottom. `filing` is wrap-up: the chat has ended, but the agent has not completed it. */
 export const PARTS = ["waiting", "answered", "filing", "finished"] as const;
 export type Part = (typeof PARTS)[number];
 export type Order = Record<Part, readonly string[]>;
@@ -19,7 +19,7 @@ export function partOf({ phase, since }: Facts): Part {
   return since || phase === "taking" ? "waiting" : "answered";
 }
 
-/** Who has waited longest stands first; what was answered or finished last stands first. */
+/** Waiting chats have the longest wait first; answered and completed ones have the most recent first. */
 const BY: Record<Part, (a: Facts, b: Facts) => number> = {
   waiting: (a, b) => compare(a.since ?? "~", b.since ?? "~"),
   answered: (a, b) => compare(b.last?.at ?? "", a.last?.at ?? ""),
@@ -38,7 +38,9 @@ export function arrange(all: readonly Placed[]): Order {
   return { waiting: part("waiting"), answered: part("answered"), filing: part("filing"), finished: part("finished") };
 }
 
-/** The same object as long as nobody has changed places, so that the list is not drawn for each letter that somebody writes. */
+/**
+ * Returns the same object until the order changes, so that the list does not render again for every event.
+ */
 export function steady(next: () => Order): ReadonlySignal<Order> {
   let last: Order | undefined;
   return computed(() => {
@@ -49,7 +51,10 @@ export function steady(next: () => Order): ReadonlySignal<Order> {
   });
 }
 
-/** The order that was shown, as long as somebody is about to press a row: what has gone is left out, what is new comes last. */
+/**
+ * Keeps the order that is shown while the user is about to click. Removed rows are dropped, and new ones are
+ * appended.
+ */
 export function hold(shown: Order, next: Order): Order {
   const there = new Set(PARTS.flatMap((part) => next[part]));
   const known = new Set(PARTS.flatMap((part) => shown[part]));

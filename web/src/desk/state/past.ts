@@ -1,10 +1,10 @@
-/** Earlier conversations of the person that one talks to. */
+/** The customer's earlier conversations. */
 
 import type { RecordHead } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
 import type { Facts } from "./facts.ts";
 
-/** Whether a record is of the person whom the facts describe. Pure. */
+/** Whether a record belongs to the customer of these facts. Pure. */
 export const isSame = (
   { contact, identity }: Pick<Facts, "contact" | "identity">,
   past: Pick<RecordHead, "contact" | "identity">,
@@ -12,7 +12,10 @@ export const isSame = (
   (identity !== "" && past.identity === identity) ||
   Object.entries(contact).some(([key, value]) => value !== "" && past.contact[key] === value);
 
-/** Newest first. An older server passes over the question and answers with every record, so each is looked at. */
+/**
+ * Newest first. A server of an earlier release ignores `through` and returns all records, so they are
+ * filtered here too.
+ */
 export async function findPast(session: string, facts: Pick<Facts, "contact" | "identity">): Promise<RecordHead[]> {
   const { records } = await callStaff("GET /v1/records", { query: { through: session, limit: 50 } });
   return records.filter((past) => past.session !== session && isSame(facts, past));

@@ -15,7 +15,7 @@ export function markWhenSeen(desk: Desk): () => void {
     current.model.events.value;
     const timer = setTimeout(async () => {
       current.look();
-      // After an error it stays unread, and the next look tries again.
+      // After an error it stays unread, and the next time it is shown tries again.
       if (await current.markSeen().catch(() => false)) desk.lists.refresh();
     }, GLANCE);
     return () => clearTimeout(timer);

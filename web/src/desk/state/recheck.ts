@@ -10,9 +10,9 @@ import { pollWhileActive } from "./polling.ts";
 
 const PAGE_EVENTS = 500;
 const PAGES_MAX = 20;
-/** The least milliseconds between two reads of all finished conversations. */
+/** The minimum time between two reads of all completed conversations, in milliseconds. */
 const ALL_EVERY = 60_000;
-/** The same while the agent works in this window without leaving it. */
+/** The interval of those reads while the agent works without leaving this window. */
 const POLL_EVERY = 600_000;
 
 /** Shows the stored events. Returns whether the conversation was erased; after any other error, nothing changes. */

@@ -73,7 +73,7 @@ describe("the list", () => {
     },
   });
 
-  test("whoever has waited longest stands first, what was answered last stands first", () => {
+  test("the longest wait comes first, and so does the latest reply", () => {
     const order = arrange([placed("b", 5), placed("a", 2), placed("d", null, 1), placed("c", null, 9)]);
     expect([order.waiting, order.answered]).toEqual([
       ["a", "b"],
@@ -81,7 +81,7 @@ describe("the list", () => {
     ]);
   });
 
-  test("no row moves under the pointer; who is new comes last, who is gone leaves", () => {
+  test("a frozen order appends new rows and drops removed ones", () => {
     const shown = arrange([placed("a", 1), placed("b", 2), placed("c", 3)]);
     const next = arrange([placed("a", null), placed("c", 3), placed("d", 0)]);
     expect(hold(shown, next).waiting).toEqual(["a", "c", "d"]);
@@ -99,17 +99,17 @@ describe("keys", () => {
     ...more,
   });
 
-  test("the letter that is printed on the key counts, and its place where Option writes a sign", () => {
+  test("a shortcut uses the key's letter, or its position where Option types a symbol", () => {
     expect(pressed(key("a", "KeyQ", { altKey: true }))).toBe("Alt A");
     expect(pressed(key("å", "KeyA", { altKey: true }))).toBe("Alt A");
     expect(pressed(key("k", "KeyK", { metaKey: true }))).toBe("Ctrl K");
   });
 
-  test("AltGr writes, it commands nothing", () => {
+  test("AltGr is never a shortcut", () => {
     expect(commandOf(key("@", "KeyQ", { altKey: true, ctrlKey: true }))).toBeNull();
   });
 
-  test("a letter that is typed is no command", () => {
+  test("a plain letter is not a shortcut", () => {
     expect(commandOf(key("a", "KeyA"))).toBeNull();
     expect(commandOf(key("3", "Digit3", { altKey: true }))).toEqual({ name: "nth", nth: 3 });
   });

@@ -1,10 +1,12 @@
-/** Throws away what the browser kept of conversations that this desk has not seen for long. */
+/**
+ * Deletes the stored drafts and unsent messages of conversations that this desk has not had open for a week.
+ */
 
 import type { Store } from "../../transport/index.ts";
 
-/** Milliseconds that an unsent text is kept for a conversation that does not come back: a week. */
+/** One week, in milliseconds. */
 const KEPT = 7 * 86_400_000;
-/** Milliseconds until the server has shown what is still ours. */
+/** The delay in milliseconds, in which the server streams the conversations that the agent still has. */
 const LATER = 30_000;
 
 export function sweep(store: Store, open: () => Iterable<string>): void {

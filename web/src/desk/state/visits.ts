@@ -1,4 +1,7 @@
-/** Opens conversations that the agent does not hold, and releases them afterwards. Reading takes nothing. */
+/**
+ * Opens conversations that the agent does not hold, and releases them afterwards. Reading one does not assign
+ * it.
+ */
 
 import { signal } from "@preact/signals";
 import type { Event } from "../../api/index.ts";

@@ -1,6 +1,6 @@
 /**
- * One thing from a long list, found by typing: a queue, a colleague, a result. What is typed by hand counts, too, if it is the name of
- * one. The list lies above everything, so that no column cuts it off.
+ * A combobox that selects one item of a long list, such as a queue, a colleague or a disposition. Typing an
+ * item's whole name selects it too. The list is a popover, so that no column clips it.
  */
 
 import { useSignal } from "@preact/signals";
@@ -15,7 +15,7 @@ import "./parts.css";
 export interface Choice {
   value: string;
   label: string;
-  /** A second name by which it is found, and what tells it from others. */
+  /** A second text that is searched too, and distinguishes choices with the same label. */
   hint?: string;
   group?: string;
   /** Shown in place of the hint, and not searched. */
@@ -25,7 +25,10 @@ export interface Choice {
 /** Rows that are shown at once; typing finds the others. */
 const SHOWN = 50;
 
-/** Those whose names contain every word, the ones that begin with it first. Pure. */
+/**
+ * The choices that contain every word. Exact matches come first, then within a group those that start with
+ * the first word. Pure.
+ */
 export function find<Row extends Choice>(choices: readonly Row[], text: string): Row[] {
   const words = fold(text).split(/\s+/);
   const found = choices.filter(({ label, hint = "", value }) => {
@@ -39,13 +42,13 @@ export function find<Row extends Choice>(choices: readonly Row[], text: string):
   return found.sort((a, b) => isWhole(a) - isWhole(b) || (a.group === b.group ? starts(a) - starts(b) : 0));
 }
 
-/** The one that was meant by a text: its name or its label, in whatever case. */
+/** The choice whose value or label equals the text, ignoring case and accents. */
 export const meant = <Row extends Choice>(choices: readonly Row[], text: string): Row | undefined =>
   choices.find(({ value }) => value === text) ??
   choices.find(({ value, label }) => [value, label].some((name) => fold(name) === fold(text)));
 
 interface ChooseProps {
-  /** Of the form field, whose value is what is typed or the label of what was chosen. */
+  /** The name of the form field. Its value is the typed text, or the label of the choice. */
   name: string;
   label: string;
   choices: readonly Choice[];

@@ -1,4 +1,7 @@
-/** What lies above the whole page until Escape or a press beside it. The browser keeps the focus inside and gives it back after. */
+/**
+ * A modal dialog, which Escape or a click outside closes. The browser traps the focus in it, and restores it
+ * afterwards.
+ */
 
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";

@@ -1,4 +1,4 @@
-/** A button that opens something small beside it: choices, a form. Escape and a press elsewhere close it, as browsers do for popovers. */
+/** A button that opens a menu or a small form in a native popover. Escape or a click outside closes it. */
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
@@ -11,11 +11,11 @@ import "./parts.css";
 interface MenuProps {
   label: string;
   icon: Icon;
-  /** Shows the word beside the icon. */
+  /** Shows the label beside the icon. */
   worded?: boolean;
-  /** What is inside is filled in, so a press there does not close it. */
+  /** The content is a form, so a click inside does not close it. */
   form?: boolean;
-  /** The id of what is opened, so that a command can open it, too. */
+  /** The popover's id, for `toggleMenu`. */
   id?: string;
   class?: string;
   /** Renders the content only while it is open. */
@@ -75,9 +75,10 @@ function enter(box: HTMLElement): void {
   if (!box.contains(document.activeElement)) box.querySelector<HTMLElement>("[autofocus], input, select, button")?.focus();
 }
 
-/** Opens or closes what a `Menu` with this id opens. */
+/** Opens or closes the `Menu` with this id. */
 export const toggleMenu = (id: string): void => {
   const box = document.getElementById(id);
-  // At once: `toggle` comes later than the next keys of a quick hand, which would be written to the customer.
+  // Moves the focus at once. A fast typist's next keys arrive before the `toggle` event, and would go into
+  // the reply.
   if (box?.togglePopover()) enter(box);
 };

@@ -1,4 +1,4 @@
-/** Agents by what they can take. One press follows all conversations of one, also those that come. */
+/** Agents grouped by availability. One click monitors all current and future conversations of an agent. */
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";

@@ -1,4 +1,4 @@
-/** The queues, the worst first. The name of one lists its conversations. */
+/** The queues, the most urgent first. A queue's name links to its conversations. */
 
 import type { QueueRow } from "../../api/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
@@ -89,7 +89,7 @@ function Queue({ row, trend }: { row: QueueRow; trend: Trend }) {
 const WIDTH = 110;
 const HEIGHT = 20;
 
-/** A line of how many waited; it has gaps where nobody looked. */
+/** A sparkline of the number of waiting customers, with gaps where the page was not open. */
 function Hour({ counts }: { counts: readonly (number | undefined)[] }) {
   const most = Math.max(0, ...counts.map((count) => count ?? 0));
   const step = WIDTH / (counts.length - 1);

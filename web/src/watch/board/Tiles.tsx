@@ -1,4 +1,4 @@
-/** The figures that say how the hour goes; the same on the page and on the wall. */
+/** The key figures of the monitor and the wallboard. */
 
 import type { Board } from "../../api/index.ts";
 import { asked } from "../../staff/address.ts";

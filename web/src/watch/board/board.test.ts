@@ -34,7 +34,7 @@ const row = (session: string, nick: string, more = {}) => ({
   ...more,
 });
 
-test("the queue whose people wait longest stands first, then the one that nobody could serve", () => {
+test("queues are sorted by the longest wait, then by having no ready agent", () => {
   const order = worstFirst([
     queue("calm", 0, null),
     queue("new", 3, "2026-12-24T12:05:00Z"),
@@ -44,7 +44,7 @@ test("the queue whose people wait longest stands first, then the one that nobody
   expect(order.map((one) => one.queue)).toEqual(["old", "new", "alone", "calm"]);
 });
 
-test("who is signed out with open conversations needs a look; who is signed out without is not shown", () => {
+test("a signed-out agent is flagged with open conversations, and omitted without", () => {
   const all = groups([
     agent("Hugo", "signed_out", 2),
     agent("Ida", "signed_out", 0),
@@ -64,12 +64,12 @@ test("a wait is amber from two thirds of the limit and red when it is over", () 
   expect([79, 80, 119, 120].map((seconds) => heat(seconds, 120))).toEqual(["", "warm", "warm", "hot"]);
 });
 
-test("rows keep their places under the hand: new ones come last, those that are gone stay visible", () => {
+test("a frozen list appends new rows and keeps removed ones visible", () => {
   const held = hold(["a", "b", "c"], ["d", "c", "a"], (row) => row);
   expect(held.map(({ row, gone }) => (gone ? `(${row})` : row))).toEqual(["a", "(b)", "c", "d"]);
 });
 
-test("the last hour has a number for each minute in which the page looked", () => {
+test("the last hour has a number for each sampled minute", () => {
   const start = 1_000_000 * 60_000;
   let trend = grow({}, [queue("web", 3, null)], start);
   trend = grow(trend, [queue("web", 1, null)], start + 20_000);

@@ -1,8 +1,10 @@
-/** The board as the server tells it, and what a supervisor wants to know of it: who waits longest, where nobody is, who has room. Pure. */
+/** Sorts and groups the queues and agents of the server's board. Pure. */
 
 import type { AgentRow, OpenRow, QueueRow } from "../../api/index.ts";
 
-/** Where people wait longest; then where nobody could take them; then where most wait. */
+/**
+ * Sorts by the longest wait, then puts queues without a ready agent first, then sorts by the number waiting.
+ */
 export function worstFirst(queues: readonly QueueRow[]): QueueRow[] {
   const since = ({ longest_since: at }: QueueRow) => (at ? Date.parse(at) : Number.POSITIVE_INFINITY);
   const alone = ({ waiting, ready }: QueueRow) => (waiting > 0 && ready === 0 ? 0 : 1);
@@ -18,8 +20,8 @@ export const isActive = ({ state, agent }: OpenRow): boolean => state === "onlin
 export type Group = "look" | "room" | "full" | "away";
 
 /**
- * Agents by what they can take. Who has conversations and is not signed in needs a look: their customers talk to nobody. Who is
- * signed out and has none is left out.
+ * Groups agents by availability. `look` has those who are signed out but still have conversations, which
+ * nobody is answering. Other signed-out agents are omitted.
  */
 export function groups(agents: readonly AgentRow[]): Map<Group, AgentRow[]> {
   const out = new Map<Group, AgentRow[]>([

@@ -1,15 +1,18 @@
-/** Lists that hold still: while the pointer or the keyboard is in one, no row changes its place, so nobody presses the wrong one. */
+/**
+ * Freezes a list's order while it has the pointer or the keyboard focus, so that the user does not click the
+ * wrong row.
+ */
 
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 
 export interface Still<Row> {
   row: Row;
-  /** It is not in the list any more, and goes when the hand is gone. */
+  /** The row has left the list, and is shown only until the list is unfrozen. */
   gone: boolean;
 }
 
-/** The rows in the order in which they stood, then new ones. Pure. */
+/** The rows in their previous order, followed by new ones. Pure. */
 export function hold<Row>(before: readonly Row[], rows: readonly Row[], keyOf: (row: Row) => string): Still<Row>[] {
   const fresh = new Map(rows.map((row) => [keyOf(row), row]));
   const stood = before.map((row) => {
@@ -20,7 +23,7 @@ export function hold<Row>(before: readonly Row[], rows: readonly Row[], keyOf: (
   return [...stood, ...[...fresh.values()].map((row) => ({ row, gone: false }))];
 }
 
-/** `question`: what the rows answer. The answer to another question is a list of its own. */
+/** `question` identifies the list's filter. When it changes, the order is not kept. */
 export function useStill<Row>(rows: readonly Row[], keyOf: (row: Row) => string, question = "") {
   const isTouched = useSignal(false);
   const before = useRef<readonly Row[]>(rows);
@@ -32,7 +35,10 @@ export function useStill<Row>(rows: readonly Row[], keyOf: (row: Row) => string,
   const touch = (on: boolean) => () => (isTouched.value = on);
   return {
     list,
-    /** For the element around the rows. A press with the mouse leaves a focus that nobody works with. */
+    /**
+     * The handlers for the rows' container. The focus that a mouse click leaves behind does not freeze the
+     * list.
+     */
     hands: {
       onPointerEnter: touch(true),
       onPointerLeave: touch(false),

@@ -1,4 +1,7 @@
-/** How many waited in each queue, minute by minute, for as long as this page has seen it: one hour at most. */
+/**
+ * The number of waiting customers in each queue, for each minute of the last hour in which this page was
+ * open.
+ */
 
 import { signal } from "@preact/signals";
 import type { QueueRow } from "../../api/index.ts";
@@ -8,10 +11,10 @@ import type { Store } from "../../transport/index.ts";
 export const SPAN = 60;
 const MINUTE = 60_000;
 
-/** The most that waited in a minute, by the minute's number since 1970. */
+/** By queue and by minute since 1970: the highest number of waiting customers. */
 export type Trend = Record<string, Record<number, number>>;
 
-/** With what the board says now. What is older than an hour is forgotten. Pure. */
+/** Adds the board's current numbers, and drops those older than an hour. Pure. */
 export function grow(trend: Trend, queues: readonly QueueRow[], at: number): Trend {
   const minute = Math.floor(at / MINUTE);
   const next: Trend = {};
@@ -22,13 +25,13 @@ export function grow(trend: Trend, queues: readonly QueueRow[], at: number): Tre
   return next;
 }
 
-/** One number for each minute of the last hour, the newest last; undefined while the page did not look. Pure. */
+/** One number for each minute of the last hour, the newest last; undefined where there is no sample. Pure. */
 export function minutes(trend: Trend, queue: string, at: number): (number | undefined)[] {
   const first = Math.floor(at / MINUTE) - SPAN + 1;
   return Array.from({ length: SPAN }, (_, minute) => trend[queue]?.[first + minute]);
 }
 
-/** The trend of this page; it outlives a reload. */
+/** This tab's trend, which survives a reload. */
 export class Trends {
   readonly trend = signal<Trend>({});
   private readonly store: Store;

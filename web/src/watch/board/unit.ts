@@ -1,9 +1,9 @@
-/** The board of one part of the company. */
+/** Filters the board by unit. */
 
 import type { Board } from "../../api/index.ts";
 import { choices, colleague } from "../../staff/choices.ts";
 
-/** What belongs to one part of the company. */
+/** The whole board if `unit` is empty. */
 export function inUnit(board: Board, unit: string): Board {
   const known = choices.value;
   if (!unit || !known) return board;

@@ -1,6 +1,6 @@
 /**
- * The screen on the wall: four figures and the queues, for the other end of the room. Nothing to press, and nothing that ends it: it
- * comes back after every loss, renews its sign-in, and loads itself anew at night, so that it has the pages of the present release.
+ * The wallboard: the key figures and the queues, readable across a room. It runs unattended: it reconnects,
+ * renews its sign-in, and reloads every night to get the current release.
  */
 
 import { useSignal } from "@preact/signals";
@@ -22,7 +22,7 @@ import { ServiceLevel, Today } from "./Today.tsx";
 
 import "./wall.css";
 
-/** Queues that can be read from far away; they are the worst. */
+/** The number of queues that stay readable from a distance. The most urgent ones are shown. */
 const ROWS = 8;
 
 export function Wall() {
@@ -138,7 +138,7 @@ function Queue({ row: { queue, waiting, longest_since: since, ready }, today }: 
   );
 }
 
-/** Asks the screen not to go dark; browsers take that back when the page was hidden. */
+/** Keeps the screen on. Browsers release the wake lock when the page is hidden, so it is requested again. */
 function stayAwake(): () => void {
   const keep = () => {
     if (document.visibilityState === "visible") void navigator.wakeLock?.request("screen").catch(() => null);

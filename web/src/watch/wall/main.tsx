@@ -1,4 +1,4 @@
-/** The wall screen begins here. */
+/** The entry point of the wallboard. */
 
 import { render } from "preact";
 import { setLanguage } from "../../i18n/index.ts";

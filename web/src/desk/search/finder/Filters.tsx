@@ -1,4 +1,4 @@
-/** All filters in one form. It opens with what holds now. */
+/** The form with all filters, filled in with the active ones. */
 
 import { type Signal, useSignal } from "@preact/signals";
 import { isolate } from "../../../i18n/index.ts";
@@ -31,7 +31,7 @@ const TAGS_MAX = 8;
 export function Filters() {
   return (
     <Menu label={tHistory("filter.add")} icon={PlusIcon} worded form class="add">
-      {/* Made anew for each question, so that the fields show what holds. */}
+      {/* The key resets the fields whenever the search changes. */}
       <Form key={JSON.stringify(asked.value)} held={asked.value} />
     </Menu>
   );
@@ -134,7 +134,7 @@ function Selects({ held }: { held: Asked }) {
   );
 }
 
-/** A part of its own: a letter that is typed here leaves the other fields as they are. */
+/** A separate component, so that typing here does not render the other fields again. */
 function Agent({ held, text, trouble }: { held: string; text: Signal<string | null>; trouble: Signal<string> }) {
   const empty = useColleagues(() => (text.value ? [text.value] : []));
   return (
@@ -157,7 +157,7 @@ interface SelectProps {
   name: "queue" | "service" | "state" | "disposition" | "channel" | "missed_deadline" | "tag";
   held: Asked;
   any: string;
-  /** Without a list any text can be asked for. */
+  /** Without choices, the field accepts any text. */
   all: string[][] | undefined;
 }
 
@@ -168,7 +168,7 @@ function Select({ name, held, any, all }: SelectProps) {
   const label = tHistory(`filter.${name}`);
   if (!all) return <Field label={label} name={name} defaultValue={value} />;
   const list = all.map(([key = "", word = key]) => ({ value: key, label: word }));
-  // What the address asks for stays, also when it is offered no more.
+  // A value from the URL stays selectable, even if it is no longer configured.
   if (value && !list.some((one) => one.value === value)) list.push({ value, label: value });
   return (
     <Field

@@ -1,4 +1,4 @@
-/** The search, its filters and what it found. */
+/** The view All: the search field, its filters and the results. */
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";

@@ -1,4 +1,4 @@
-/** Saves all that match as a file, and says how far it is. */
+/** Downloads all results as a file, and shows the progress. */
 
 import { useSignal } from "@preact/signals";
 import { asked } from "../../../staff/address.ts";

@@ -14,7 +14,7 @@ const events = [
 ];
 const all = events.map((event, n) => ({ seq: n + 1, at: at(n * 10), audience: "all", ...event }) as Event);
 
-test("a conversation comes to a wait, a talk, who served and who coached; who only watched is not named", () => {
+test("the summary has the wait, the duration, agents and coaches, but no silent monitor", () => {
   expect(sum(all)).toEqual({
     nick: "Leyla",
     waited: 15,
@@ -26,6 +26,6 @@ test("a conversation comes to a wait, a talk, who served and who coached; who on
   });
 });
 
-test("who was never answered waited until the end", () => {
+test("an unanswered customer waited until the end", () => {
   expect(sum(all.slice(0, 2))).toMatchObject({ waited: 5, talked: null, agents: [] });
 });

@@ -1,13 +1,13 @@
-/** What a whole conversation comes to: how long somebody waited and talked, who served and who coached. Pure. */
+/** Summarizes a conversation: its wait, its duration, and who served and coached. Pure. */
 
 import type { Event } from "../../../api/index.ts";
 
 export interface Sum {
   nick: string;
-  /** Seconds; null: nobody waited, nobody answered. */
+  /** In seconds. `waited` is null if there was no wait, and `talked` if no agent took the conversation. */
   waited: number | null;
   talked: number | null;
-  /** Sign-in names, in the order in which they came. */
+  /** Sign-in names, in the order of joining. */
   agents: string[];
   coaches: string[];
   result: string;
