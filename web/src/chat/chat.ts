@@ -124,6 +124,7 @@ export class Chat {
     });
     setInterval(() => isShown.value && this.findReply(), REPLY_CHECK_MS);
     document.addEventListener("visibilitychange", () => {
+      this.unread.noteAppearance();
       this.updateUnread();
       void this.findReply();
     });
@@ -252,6 +253,7 @@ export class Chat {
     batch(() => {
       this.idle.over();
       this.unread.clear();
+      this.unread.noteAppearance();
       this.model.value = conversation && viewOf(conversation);
       this.request.value = "";
       this.view.value = conversation ? "talk" : "form";
@@ -292,7 +294,7 @@ export class Chat {
   /** Marks the unread messages as read if the customer is looking, and otherwise announces them. */
   private updateUnread(): void {
     const unread = this.unreadEvents.value;
-    if (!isLooking()) return this.unread.show(unread);
+    if (!this.unread.isSeen(unread)) return this.unread.show(unread);
     if (unread[0]) this.unread.first.value = unread[0].seq;
     this.unread.show([]);
     this.conversation.peek()?.markRead();

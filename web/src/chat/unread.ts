@@ -10,11 +10,14 @@ import { client } from "./storage.ts";
 
 /** An older message counts too, but does not ring or show a preview again on every page of the site. */
 const RECENT_MS = 60_000;
+/** The precision of `client.clock`. */
+const CLOCK_ERROR_MS = 1000;
 
 export const isRecent = ({ at }: Event): boolean => client.clock.now() - Date.parse(at) < RECENT_MS;
 
-export const isLooking = (): boolean =>
-  isShown.value && !lockedFor.value && document.visibilityState === "visible" && (!!app || document.hasFocus());
+const isVisible = (): boolean => isShown.value && !lockedFor.value && document.visibilityState === "visible";
+
+export const isLooking = (): boolean => isVisible() && (!!app || document.hasFocus());
 
 export class Unread {
   readonly count = signal(0);
@@ -24,6 +27,18 @@ export class Unread {
   readonly first = signal<number | undefined>(undefined);
   /** The latest message that was counted. */
   private counted = 0;
+  /** When the chat last appeared, by the server's clock. */
+  private appearedAt = 0;
+
+  noteAppearance(): void {
+    this.appearedAt = client.clock.now();
+  }
+
+  /** A widget that stays open across the site's pages has no focus. What it shows when it appears is read anyway. */
+  isSeen(unread: readonly Event[]): boolean {
+    const wasThere = ({ at }: Event) => Date.parse(at) < this.appearedAt + CLOCK_ERROR_MS;
+    return isLooking() || (isVisible() && unread.length > 0 && unread.every(wasThere));
+  }
 
   show(unread: readonly Event[]): void {
     const last = unread.at(-1);
