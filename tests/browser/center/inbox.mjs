@@ -125,7 +125,7 @@ const STEPS = {
     await sue.results(/Transferred to \W?Support/);
     await sue.act("Take", "Sean Murphy", "Mei Chen");
     await sue.results(/Mei Chen: You do not have enough free capacity/, "Sean Murphy: Taken");
-    await expect(sue.row("Sean Murphy")).toContainText("Open · Sue");
+    await expect(sue.list().locator(".hit", { hasText: "Sean Murphy" })).toContainText("Open · Sue");
     await look(sue.page, "inbox-bulk", { phone: true });
     await sue.press("Complete");
     await sue.dialog().getByLabel("Outcome").selectOption("solved");
