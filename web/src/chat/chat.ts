@@ -43,10 +43,7 @@ const SURVEY_STEPS = new Map<string, "stars" | "comment">([
 ]);
 
 export class Chat {
-  /**
-   * `starting` lasts from the submission of the form until the server responds. `talk` lasts until a new chat
-   * is started.
-   */
+  /** `starting` lasts until the server responds to the form, and `talk` until a new chat is started. */
   readonly view = signal<"form" | "starting" | "talk">("form");
   readonly model = signal<ReturnType<typeof viewOf> | null>(null);
   readonly conversation = computed(() => this.model.value?.conversation);

@@ -128,7 +128,6 @@ export class Desk {
     return this.chosenFrom !== false && (this.chosenFrom === focusedElement || document.activeElement === document.body);
   }
 
-  /** Opens a conversation on the desk. */
   choose(session: string | null, byHand = true): void {
     // On a phone, the keyboard would cover the question.
     this.chosenFrom = byHand && !isNarrow() && focusedElement;
@@ -268,10 +267,7 @@ export class Desk {
     setTimeout(() => this.settle(before), SETTLE);
   }
 
-  /**
-   * Closes the conversations from before the connection for which the server sent no event: they are no
-   * longer the agent's. Those accepted since then stay, because their events are still to come.
-   */
+  /** Closes what was open before the connection and got no event since: it is no longer the agent's. */
   private settle(before: ReadonlySet<string>): void {
     if (this.socket.state.value !== "connected") return;
     for (const { session, model } of this.held.value) {
