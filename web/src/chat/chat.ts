@@ -22,7 +22,7 @@ import { PageReporter } from "./site/currentPage.ts";
 import { draftScope, lockedFor, lockIfPrivate, mayLoad, noteNewChat } from "./site/customer.ts";
 import { appDevice, isShown, known, sitePage } from "./site/host.ts";
 import { client, newClient, store, storedVisit } from "./storage.ts";
-import { isLooking, Unread } from "./unread.ts";
+import { isLooking, isRecent, Unread } from "./unread.ts";
 import { viewOf } from "./view.ts";
 import { calms, Idle } from "./waiting.ts";
 
@@ -43,7 +43,7 @@ const SURVEY_STEPS = new Map<string, "stars" | "comment">([
 ]);
 
 export class Chat {
-  /** The form, the time until the server has answered it, then the conversation until a new one is begun. */
+  /** `starting` lasts until the server responds to the form, and `talk` until a new chat is started. */
   readonly view = signal<"form" | "starting" | "talk">("form");
   readonly model = signal<ReturnType<typeof viewOf> | null>(null);
   readonly conversation = computed(() => this.model.value?.conversation);
@@ -58,7 +58,7 @@ export class Chat {
   readonly survey = computed(() => (this.ended.value ? SURVEY_STEPS.get(this.step.value) : undefined));
   /** Whether a custom flow waits for an answer from the message box, which it may do after the end too. */
   readonly asks = computed(() => this.step.value !== "" && !this.survey.value);
-  /** Why the form was not taken. */
+  /** Why the server rejected the form. */
   readonly trouble = signal("");
   readonly unread = new Unread();
   readonly idle = new Idle();
@@ -70,6 +70,9 @@ export class Chat {
   readonly canReopen = computed(
     () => this.ended.value === "over" && (this.keepsThread || !!(asked.resume && this.service.value?.continue)),
   );
+  /** Whether the browser has a conversation that could get a reply. */
+  readonly isKept = computed(() => this.ended.value !== "token" && (!!this.model.value || isUsable(storedVisit())));
+  private readonly unreadEvents = computed(() => this.state.value?.unread ?? []);
   private readonly service: ReadonlySignal<ServiceShown | null>;
   private readonly pages = new PageReporter(store);
   /** The email address from the form. */
@@ -102,7 +105,7 @@ export class Chat {
       token = next.token;
     });
     computed(() => this.state.value?.step ?? "").subscribe((step) => (this.step.value = step));
-    effect(() => this.looked());
+    effect(() => this.updateUnread());
     effect(() => {
       const [page, conversation] = [sitePage.value, this.conversation.value];
       if (page && conversation && !lockedFor.value && this.line.value === "connected") this.pages.report(conversation, page);
@@ -118,10 +121,11 @@ export class Chat {
     });
     setInterval(() => isShown.value && this.findReply(), REPLY_CHECK_MS);
     document.addEventListener("visibilitychange", () => {
-      this.looked();
+      this.unread.noteAppearance();
+      this.updateUnread();
       void this.findReply();
     });
-    window.addEventListener("focus", () => this.looked());
+    window.addEventListener("focus", () => this.updateUnread());
   }
 
   /** Whether an invitation or a resume link opened the conversation. */
@@ -134,7 +138,7 @@ export class Chat {
     return !this.isInvited && !!this.service.value?.reopen;
   }
 
-  /** Begins a conversation with what the form holds. */
+  /** Starts a conversation with the form's values. */
   begin(fields: FormValues): void {
     if (!this.isInvited) noteNewChat();
     void this.enter(newVisit(fields, this.isInvited));
@@ -142,12 +146,16 @@ export class Chat {
 
   say(text: string): void {
     const conversation = this.conversation.value;
+    this.unread.first.value = undefined;
     if (!conversation || !this.canReopen.value || this.asks.value) conversation?.send(text);
     else if (this.keepsThread) void this.reopen(conversation, text);
     else void this.enter({ text, invited: conversation.session, continues: conversation.access.token });
   }
 
-  /** Back to the form, with all that was not sent; or to the conversation that another tab has begun meanwhile. */
+  /**
+   * Returns to the form with all unsent text, or opens the conversation that another tab has started
+   * meanwhile.
+   */
   again(): void {
     const unsent = this.state.value?.outbox.flatMap(({ frame }) => (frame.op === "send" && frame.text ? [frame.text] : [])) ?? [];
     const kept = [this.question.value, ...unsent, this.text.value].filter((text) => text.trim());
@@ -162,7 +170,6 @@ export class Chat {
     this.leave();
     this.push.reset();
     this.trouble.value = "";
-    this.unread.clear();
     this.elsewhere();
   }
 
@@ -171,7 +178,7 @@ export class Chat {
     this.text.value = text;
     if (this.request.value) return;
     this.request.value = "connecting";
-    // After its survey, a closed conversation takes a goodbye and rejects anything else.
+    // After its survey, a closed conversation accepts a goodbye and rejects anything else.
     const isGoodbye =
       closed
         .getSnapshot()
@@ -189,7 +196,7 @@ export class Chat {
     if (!isGoodbye) this.say(text);
   }
 
-  /** Starts a conversation, or without fields resumes one. The form stays usable while the server is searched. */
+  /** Starts a conversation, or without fields resumes one. The form stays usable during the lookup. */
   private async enter(fields?: Start): Promise<void> {
     const stored = storedVisit(this.name);
     const creating = fields ?? (stored?.session ? null : stored);
@@ -218,7 +225,7 @@ export class Chat {
       if (next && next !== conversation && this.client === own) this.open(next);
     } catch (problem) {
       if (this.client !== own || !creating) return;
-      // The form is there again, with everything that was in it, unless its customer has signed out.
+      // Shows the form again with its input, unless the customer has signed out.
       if (creating.resume) this.name = asked.service;
       if (problem instanceof Problem) this.question.value ||= creating.text ?? "";
       this.trouble.value = entryError(creating, problem);
@@ -229,7 +236,6 @@ export class Chat {
   /** Replaces the connection of a locked page, which had no identity. */
   private enterIdentified(): void {
     this.show(null);
-    this.unread.clear();
     void this.enter();
   }
 
@@ -243,6 +249,8 @@ export class Chat {
   private show(conversation: Conversation | null): void {
     batch(() => {
       this.idle.over();
+      this.unread.clear();
+      this.unread.noteAppearance();
       this.model.value = conversation && viewOf(conversation);
       this.request.value = "";
       this.view.value = conversation ? "talk" : "form";
@@ -254,11 +262,8 @@ export class Chat {
     if (model?.conversation !== conversation) return;
     if (event.type === "idle_alert" && !this.ended.value) this.idle.count(event.closes_at);
     if (calms(event, model)) this.idle.over();
-    if (event.type === "message_deleted") this.unread.preview.value = null;
-    const text = messageText(event);
-    if (text === null || model.isMine(event.by) || client.clock.now() - Date.parse(event.at) > 60_000) return;
-    if (!isLooking()) this.unread.add(model.party(event.by)?.nick ?? "", text);
-    this.looked();
+    // The receipt goes out at once, because the chat may close right after this message.
+    if (messageText(event) !== null && isRecent(event) && isLooking()) conversation.markRead();
   }
 
   private async findReply(): Promise<void> {
@@ -275,7 +280,7 @@ export class Chat {
     this.show(null);
   }
 
-  /** Another tab or device has begun a conversation: a tab with the form shows it, and any other stays. */
+  /** Opens a conversation that another tab or device has started, but only if this tab shows the form. */
   private elsewhere(asksServer = false): void {
     const visit = storedVisit(this.name);
     if (this.view.value !== "form" || !(visit ? visit.session && mayLoad(visit) : asksServer)) return;
@@ -283,10 +288,12 @@ export class Chat {
     void this.enter();
   }
 
-  /** Somebody looks at the page: nothing is unread, and the others may know how far it was read. */
-  private looked(): void {
-    if (!isShown.value || !isLooking()) return;
-    this.unread.clear();
-    this.conversation.value?.markRead();
+  /** Marks the unread messages as read if the customer is looking, and otherwise announces them. */
+  private updateUnread(): void {
+    const unread = this.unreadEvents.value;
+    if (!this.unread.isSeen(unread)) return this.unread.show(unread);
+    if (unread[0]) this.unread.first.value = unread[0].seq;
+    this.unread.show([]);
+    this.conversation.peek()?.markRead();
   }
 }

@@ -1,4 +1,4 @@
-/** The desk of one agent: conversations, offers, the own state, and everything that can be done with them. It draws nothing. */
+/** The state and actions of one agent's desk: conversations, offers and availability. It renders nothing. */
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
 import type { AgentState, Board, Frame, OfferDetails } from "../../api/index.ts";
@@ -6,6 +6,7 @@ import type { Recipient } from "../../channels/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { learnChoices } from "../../staff/choices.ts";
+import { onErased } from "../../staff/erasures.ts";
 import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
@@ -23,24 +24,24 @@ import { sweep } from "./sweep.ts";
 import { isNarrow, view } from "./view.ts";
 import { Visits } from "./visits.ts";
 
-/** Finished conversations that stay in the list, to be read once more. */
+/** The number of completed conversations that stay in the list. */
 const FINISHED = 10;
-/** Milliseconds after a connection in which old messages arrive; nothing sounds for them. */
+/** Milliseconds after connecting in which the history arrives. Its messages play no sound. */
 const SETTLE = 3000;
 
 export class Desk {
   readonly agent: string;
   readonly socket: StaffSocket;
-  /** Drafts and what is unsent outlive the tab; they are the agent's own. */
+  /** The agent's drafts and unsent messages, which survive closing the tab. */
   readonly store: Store;
   readonly conversations = signal<ReadonlyMap<string, Conversation>>(new Map());
   readonly own = signal<AgentState | null>(null);
-  /** What the agent wants to be, until the server has said yes. */
+  /** The requested availability, until the server confirms it. */
   readonly wanted = signal<"ready" | "not_ready" | null>(null);
   readonly board = signal<Board | null>(null);
-  /** What went wrong with something that has no place of its own on the page. */
+  /** An error that has no other place on the page. */
   readonly trouble = signal("");
-  /** What is open lives as long as the tab. */
+  /** The completed conversations that this tab lists. */
   private readonly tab: Store;
   readonly chosen = computed((): string | null => this.only ?? asked.value["open"]?.toLowerCase() ?? null);
   readonly current = computed(() =>
@@ -80,8 +81,9 @@ export class Desk {
     this.ends.push(
       effect(() => this.keepFinished(this.order.value.finished)),
       markWhenSeen(this),
+      onErased((session) => this.closeErased(session)),
       isFocused.subscribe((focused) => void (focused && this.rechecks.allFinished())),
-      // Whoever comes back to the window finds "New" above what came meanwhile.
+      // An agent who returns to the window sees "New" above the messages that arrived meanwhile.
       effect(() => {
         if (isFocused.value) untracked(() => this.current.value?.unread.value && this.current.value.open());
       }),
@@ -107,7 +109,7 @@ export class Desk {
     return clock.now();
   }
 
-  /** Whether what arrives now is new, not the past that comes with a connection. */
+  /** Whether arriving events are new, rather than the history that follows a connection. */
   get isSettled(): boolean {
     return Date.now() - this.since > SETTLE;
   }
@@ -126,7 +128,6 @@ export class Desk {
     return this.chosenFrom !== false && (this.chosenFrom === focusedElement || document.activeElement === document.body);
   }
 
-  /** Opens a conversation on the desk. */
   choose(session: string | null, byHand = true): void {
     // On a phone, the keyboard would cover the question.
     this.chosenFrom = byHand && !isNarrow() && focusedElement;
@@ -182,7 +183,7 @@ export class Desk {
     this.offered.end(reservation);
     const { model } = this.open(session, "assigned");
     this.choose(session);
-    // The id is the reservation's, so that a repeat after a reload is the same request.
+    // The id derives from the reservation, so that a retry after a reload is the same request.
     model.thread.post({ op: "accept", reservation, id: `accept-${reservation}` });
   }
 
@@ -202,7 +203,7 @@ export class Desk {
     }
   }
 
-  /** Takes a conversation off the desk, with what the browser kept of it. */
+  /** Removes a conversation from the desk, and deletes its browser storage. */
   close(session: string, staysChosen = false): void {
     const rest = new Map(this.conversations.value);
     if (rest.get(session)?.source.peek() === "record") rest.get(session)?.model.dispose();
@@ -216,11 +217,11 @@ export class Desk {
     this.socket.close(session);
   }
 
-  /** Also deletes its drafts. If it is being shown, the pane says that it was erased. */
-  closeErased(session: string): void {
+  /** If it is being shown, the pane says that it was erased. */
+  private closeErased(session: string): void {
+    if (!this.conversations.peek().has(session)) return;
     this.close(session, true);
     if (this.chosen.peek() === session) this.visits.load();
-    this.store.clear(`session.${session}.`);
   }
 
   /** Its workbin lists a parked conversation. Closing it would discard unsent text. */
@@ -243,7 +244,7 @@ export class Desk {
     return one;
   }
 
-  /** An offer that could not be taken any more leaves a word and no empty conversation. */
+  /** If accepting an offer is rejected, shows the error and removes the empty conversation. */
   private watchRefusal({ session, model }: Conversation): void {
     const end = effect(() => {
       const refused = model.outbox.value.find(({ frame, state }) => frame.op === "accept" && state === "refused");
@@ -266,7 +267,7 @@ export class Desk {
     setTimeout(() => this.settle(before), SETTLE);
   }
 
-  /** What was open before may not be ours any more: the server has shown nothing of it. What was taken since is about to be shown. */
+  /** Closes what was open before the connection and got no event since: it is no longer the agent's. */
   private settle(before: ReadonlySet<string>): void {
     if (this.socket.state.value !== "connected") return;
     for (const { session, model } of this.held.value) {
@@ -283,7 +284,6 @@ export class Desk {
     else if (frame.agent) this.own.value = frame.agent;
     else if (frame.board) showBoard(this.board, frame.board);
     else if (frame.refused?.field === "parts") followWholeBoard(this.socket);
-    else if (frame.refused?.code === "session_erased" && frame.refused.session) this.closeErased(frame.refused.session);
     else if (frame.event && frame.session) {
       const isReleased = this.visits.released.has(frame.session);
       if (isReleased && frame.event.seq > 1) return;

@@ -1,19 +1,21 @@
 /**
- * One thing from a long list, found by typing: a queue, a colleague, a result. What is typed by hand counts, too, if it is the name of
- * one. The list lies above everything, so that no column cuts it off.
+ * A combobox that selects one item of a long list, such as a queue, a colleague or a disposition. Typing an
+ * item's whole name selects it too. The list is a popover, so that no column clips it.
  */
 
 import { useSignal } from "@preact/signals";
-import { useId, useLayoutEffect, useRef } from "preact/hooks";
+import { useId, useLayoutEffect } from "preact/hooks";
 import { fold } from "../../i18n/fold.ts";
 import { tStaff } from "../../i18n/staff.ts";
+import { usePopover } from "./popover.ts";
+import { isArrow, useSuggestions } from "./suggestions.ts";
 
 import "./parts.css";
 
 export interface Choice {
   value: string;
   label: string;
-  /** A second name by which it is found, and what tells it from others. */
+  /** A second text that is searched too, and distinguishes choices with the same label. */
   hint?: string;
   group?: string;
   /** Shown in place of the hint, and not searched. */
@@ -23,7 +25,10 @@ export interface Choice {
 /** Rows that are shown at once; typing finds the others. */
 const SHOWN = 50;
 
-/** Those whose names contain every word, the ones that begin with it first. Pure. */
+/**
+ * The choices that contain every word. Exact matches come first, then within a group those that start with
+ * the first word. Pure.
+ */
 export function find<Row extends Choice>(choices: readonly Row[], text: string): Row[] {
   const words = fold(text).split(/\s+/);
   const found = choices.filter(({ label, hint = "", value }) => {
@@ -37,13 +42,13 @@ export function find<Row extends Choice>(choices: readonly Row[], text: string):
   return found.sort((a, b) => isWhole(a) - isWhole(b) || (a.group === b.group ? starts(a) - starts(b) : 0));
 }
 
-/** The one that was meant by a text: its name or its label, in whatever case. */
+/** The choice whose value or label equals the text, ignoring case and accents. */
 export const meant = <Row extends Choice>(choices: readonly Row[], text: string): Row | undefined =>
   choices.find(({ value }) => value === text) ??
   choices.find(({ value, label }) => [value, label].some((name) => fold(name) === fold(text)));
 
 interface ChooseProps {
-  /** Of the form field, whose value is what is typed or the label of what was chosen. */
+  /** The name of the form field. Its value is the typed text, or the label of the choice. */
   name: string;
   label: string;
   choices: readonly Choice[];
@@ -58,21 +63,18 @@ interface ChooseProps {
 
 export function Choose({ name, label, choices, text, onText, hint, trouble, onChoose, empty }: ChooseProps) {
   const id = useId();
-  const field = useRef<HTMLInputElement>(null);
-  const list = useRef<HTMLDivElement>(null);
   const isOpen = useSignal(false);
-  const at = useSignal(0);
-  // What was chosen is shown among all others; what is typed finds its own, also when it is a whole name.
+  const { anchor: field, box } = usePopover<HTMLInputElement, HTMLDivElement>({ isOpen: isOpen.value, hasAnchorWidth: true });
+  // Reopening a field with a choice lists all rows. Typed text filters them, even if it is a whole name.
   const isTyped = useSignal(false);
   const isChosen = !isTyped.value && meant(choices, text) !== undefined;
   const matches = find(choices, isChosen ? "" : text);
   const found = matches.slice(0, SHOWN);
-  const show = (open: boolean) => {
-    isOpen.value = open && choices.length > 0;
-    at.value = Math.max(0, isChosen ? found.findIndex(({ label: one }) => one === text) : 0);
+  /** Enter can arrive before the list is rendered for the latest text. It then takes that text's first match. */
+  const pointed = (row: number) => {
+    const typed = field.current?.value ?? text;
+    return typed === text ? found[row] : find(choices, typed)[0];
   };
-  /** What Enter takes. Who types fast presses it before the list was drawn anew: the text counts, not the old list. */
-  const pointed = (typed: string) => (typed === text ? found[at.value] : find(choices, typed)[0]);
   const take = (choice: Choice | undefined) => {
     if (choice) onText(choice.label);
     if (choice) onChoose?.(choice);
@@ -82,21 +84,17 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
   useLayoutEffect(() => {
     if (field.current && field.current.value !== text) field.current.value = text;
   }, [text]);
-  useLayoutEffect(() => {
-    const { current: box } = list;
-    const { current: input } = field;
-    if (!box || !input) return;
-    box.togglePopover(isOpen.value);
-    if (!isOpen.value) return;
-    const around = input.getBoundingClientRect();
-    const isBelow = around.bottom + box.offsetHeight + 8 < innerHeight;
-    Object.assign(box.style, {
-      left: `${around.left}px`,
-      width: `${around.width}px`,
-      top: `${isBelow ? around.bottom + 4 : Math.max(8, around.top - box.offsetHeight - 4)}px`,
-    });
-    box.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: "nearest" });
+  const list = useSuggestions({
+    id: `${id}-list`,
+    count: found.length,
+    picks: ({ key }) => key === "Enter" && pointed(0) !== undefined,
+    onPick: (row, key) => take(key ? pointed(row) : found[row]),
+    onDismiss: () => (isOpen.value = false),
   });
+  const show = (open: boolean) => {
+    isOpen.value = open && choices.length > 0;
+    list.moveTo(Math.max(0, isChosen ? found.findIndex(({ label: one }) => one === text) : 0));
+  };
   return (
     <div class="labelled choose">
       <label class="label" for={id}>
@@ -114,14 +112,14 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
         aria-expanded={isOpen.value}
         aria-controls={`${id}-list`}
         aria-autocomplete="list"
-        aria-activedescendant={isOpen.value && found[at.value] ? `${id}-${at.value}` : undefined}
+        aria-activedescendant={isOpen.value ? list.activeId : undefined}
         aria-invalid={trouble ? true : undefined}
         aria-describedby={trouble ? `${id}-trouble` : undefined}
         onInput={({ currentTarget }) => {
           isTyped.value = true;
           onText(currentTarget.value);
           show(true);
-          at.value = 0;
+          list.moveTo(0);
         }}
         onClick={() => {
           isTyped.value = false;
@@ -129,31 +127,15 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
         }}
         onBlur={() => show(false)}
         onKeyDown={(key) => {
-          const step = { ArrowDown: 1, ArrowUp: -1 }[key.key];
-          if (step) {
-            if (isOpen.value) at.value = (at.value + step + found.length) % Math.max(1, found.length);
-            else show(true);
-          } else if (key.key === "Enter" && isOpen.value && pointed(key.currentTarget.value))
-            take(pointed(key.currentTarget.value));
-          else if (key.key === "Escape" && isOpen.value) isOpen.value = false;
-          else return;
+          if (isOpen.value ? !list.onKey(key) : !isArrow(key)) return;
+          if (isArrow(key) && !isOpen.value) show(true);
           key.preventDefault();
           key.stopPropagation();
         }}
       />
-      <div id={`${id}-list`} ref={list} popover="manual" role="listbox" aria-label={label} class="menu choices">
+      <div id={`${id}-list`} ref={box} popover="manual" role="listbox" aria-label={label} class="menu choices">
         {found.map((choice, row) => (
-          // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys.
-          <div
-            key={choice.value + choice.group}
-            id={`${id}-${row}`}
-            role="option"
-            tabIndex={-1}
-            aria-selected={row === at.value}
-            data-value={choice.value}
-            onPointerDown={(press) => press.preventDefault()}
-            onClick={() => take(choice)}
-          >
+          <div key={choice.value + choice.group} {...list.option(row)} data-value={choice.value}>
             <span class="cut" dir="auto">
               {choice.label}
             </span>

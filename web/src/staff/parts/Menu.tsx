@@ -1,24 +1,21 @@
-/** A button that opens something small beside it: choices, a form. Escape and a press elsewhere close it, as browsers do for popovers. */
+/** A button that opens a menu or a small form in a native popover. Escape or a click outside closes it. */
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useId, useRef } from "preact/hooks";
+import { useId } from "preact/hooks";
 import { Button, type Icon } from "../../ui/index.tsx";
+import { usePopover } from "./popover.ts";
 
 import "./parts.css";
-
-/** Pixels between the button and what it opens, and to the edge of the window. */
-const GAP = 4;
-const EDGE = 8;
 
 interface MenuProps {
   label: string;
   icon: Icon;
-  /** Shows the word beside the icon. */
+  /** Shows the label beside the icon. */
   worded?: boolean;
-  /** What is inside is filled in, so a press there does not close it. */
+  /** The content is a form, so a click inside does not close it. */
   form?: boolean;
-  /** The id of what is opened, so that a command can open it, too. */
+  /** The popover's id, for `toggleMenu`. */
   id?: string;
   class?: string;
   /** Renders the content only while it is open. */
@@ -33,26 +30,17 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
   const isOpen = useSignal(false);
   const made = useId();
   const own = id ?? `menu-${made}`;
-  const opener = useRef<HTMLSpanElement>(null);
-  const place = (box: HTMLElement) => {
-    const around = opener.current?.getBoundingClientRect();
-    if (!around) return;
-    const { offsetWidth: width, offsetHeight: height } = box;
-    const isRtl = getComputedStyle(box).direction === "rtl";
-    const side = isRtl ? around.right - width : around.left;
-    const below = around.bottom + GAP;
-    box.style.left = `${Math.max(EDGE, Math.min(side, innerWidth - width - EDGE))}px`;
-    box.style.top = `${below + height > innerHeight - EDGE ? Math.max(EDGE, around.top - GAP - height) : below}px`;
-  };
+  const popover = usePopover<HTMLSpanElement, HTMLDivElement>();
   return (
     <>
-      <span ref={opener} class="opener">
+      <span ref={popover.anchor} class="opener">
         <Button small bare={!!worded} popovertarget={own} {...(worded ? {} : { iconLabel: label })} title={label} class={more}>
           <IconComponent {...(worded ? {} : { size: "small" })} />
           {worded && <span class="word">{text ?? label}</span>}
         </Button>
       </span>
       <div
+        ref={popover.box}
         id={own}
         popover="auto"
         role="group"
@@ -63,7 +51,7 @@ export function Menu({ label, icon: IconComponent, worded, form, id, class: more
           const box = toggled.currentTarget;
           onToggle?.(box.matches(":popover-open"));
           if (!box.matches(":popover-open")) return;
-          place(box);
+          popover.place();
           enter(box);
         }}
         onClick={(click) => {
@@ -87,9 +75,10 @@ function enter(box: HTMLElement): void {
   if (!box.contains(document.activeElement)) box.querySelector<HTMLElement>("[autofocus], input, select, button")?.focus();
 }
 
-/** Opens or closes what a `Menu` with this id opens. */
+/** Opens or closes the `Menu` with this id. */
 export const toggleMenu = (id: string): void => {
   const box = document.getElementById(id);
-  // At once: `toggle` comes later than the next keys of a quick hand, which would be written to the customer.
+  // Moves the focus at once. A fast typist's next keys arrive before the `toggle` event, and would go into
+  // the reply.
   if (box?.togglePopover()) enter(box);
 };

@@ -1,4 +1,4 @@
-/** The search, its filters and what it found. */
+/** The view All: the search field, its filters and the results. */
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
@@ -43,7 +43,7 @@ function useFinds(desk: Desk): Finds {
   }, [asked.value]);
   useEffect(() => pollWhileActive(() => desk.bulk.selected.peek().length > 0 || void finds.refresh(), LIST_POLL_MS), []);
   useLayoutEffect(() => {
-    desk.lists.listed.value = finds.results.value.flatMap((result) => ("head" in result ? [fromRecord(result.head)] : []));
+    desk.lists.viewRows.value = finds.results.value.flatMap((result) => ("head" in result ? [fromRecord(result.head)] : []));
   }, [finds.results.value]);
   return finds;
 }
