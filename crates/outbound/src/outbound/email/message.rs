@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use holdfast_channels::render::html;
 use jiff::Timestamp;
 use lettre::Address;
-use lettre::message::header::{ContentType, HeaderName, HeaderValue, MIME_VERSION_1_0};
+use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message, MessageBuilder, MultiPart};
 
 use super::server::ascii_domain;
@@ -43,10 +43,7 @@ pub(super) fn build(id: &str, from: Mailbox, email: &Email) -> Result<Message, F
 /// `id` becomes the `Message-ID`, by which most mailboxes recognize a duplicate.
 pub(super) fn headers(id: &str, from: Mailbox, email: &Email) -> Result<MessageBuilder, Failure> {
     let builder = addressed(id, from, &email.to, &email.subject)?;
-    Ok(builder
-        .header(MIME_VERSION_1_0)
-        .header(ContentType::TEXT_PLAIN)
-        .raw_header(automatic("auto-generated")))
+    Ok(builder.header(ContentType::TEXT_PLAIN).raw_header(automatic("auto-generated")))
 }
 
 /// Suppresses out-of-office replies (RFC 3834).
