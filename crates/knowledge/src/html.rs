@@ -1,14 +1,16 @@
 //! Converts untrusted HTML to Markdown. The parser's time grows with the square of the nesting depth, and the
 //! converter is recursive, so size and depth are checked first.
 
+use holdfast_spreadsheet::shorten;
 use htmd::element_handler::{HandlerResult, Handlers};
 use htmd::node::{Node, Tree};
 use htmd::options::{BulletListMarker, Options};
 use htmd::{Element, HtmlToMarkdown};
 use url::Url;
 
-use crate::audience::Fields;
-use crate::tables;
+use crate::audience::{Evidence, Fields};
+use crate::hidden::{HiddenElements, VisibleHtml};
+use crate::{Concern, tables};
 
 /// The largest document.
 pub const BYTES_MAX: usize = 2 << 20;
@@ -19,10 +21,10 @@ const UNCLOSED_MAX: usize = 256;
 const TAGS_MAX: usize = 50_000;
 const ATTRIBUTES_MAX: usize = 256;
 
-const VOID: &str = "area base br col embed hr img input link meta param source track wbr";
+pub(crate) const VOID: &str = "area base br col embed hr img input link meta param source track wbr";
 /// A start tag of one of these ends an open sibling.
 const OPTIONAL_END: &str = "p li dd dt td th tr option";
-const NEVER_TEXT: &str = "head script style noscript template svg img iframe object";
+const NEVER_TEXT: &str = "head script style noscript template svg img iframe object audio video canvas datalist dialog textarea noembed";
 const NAVIGATION: [&str; 5] = ["nav", "aside", "footer", "select", "dialog"];
 
 /// Why a document is not converted.
@@ -132,6 +134,8 @@ pub(crate) struct Page {
     pub language: Option<String>,
     pub canonical_url: Option<String>,
     pub markdown: String,
+    /// Set if hidden text was removed.
+    pub concern: Option<Concern>,
 }
 
 /// Converts the page's `main` or only `article`, or else its body, without navigation.
@@ -146,23 +150,28 @@ pub(crate) fn page(html: &str, base: Option<&Url>, fields: &mut Fields) -> Resul
     let canonical_url = canonical.and_then(|link| Some(link.attr("href")?.to_string()));
     let own = canonical_url.and_then(|url| resolve(&url, base));
     let base = own.as_ref().or(base);
+    let (hidden, mut concern) = (HiddenElements::of(&root), None);
     let markdown = match first("main").or(only_article) {
-        Some(content) => convert(&content, &NAVIGATION, base)?,
-        None => convert(&root, &[&NAVIGATION[..], &["header"]].concat(), base)?,
+        Some(content) => convert_visible(&content, &hidden, &NAVIGATION, base, &mut concern)?,
+        None => {
+            convert_visible(&root, &hidden, &[&NAVIGATION[..], &["header"]].concat(), base, &mut concern)?
+        }
     };
     Ok(Page {
         title: first("title").and_then(|title| Some(title.first_child()?.text()?.to_string())),
         language: first("html").and_then(|html| Some(html.attr("lang")?.to_string())),
         canonical_url: own.map(String::from),
         markdown,
+        concern,
     })
 }
 
 /// Converts the body of an article.
-pub(crate) fn fragment(html: &str, base: Option<&Url>, fields: &mut Fields) -> Result<String, HtmlError> {
+pub(crate) fn fragment(html: &str, base: Option<&Url>, evidence: &mut Evidence) -> Result<String, HtmlError> {
     let tree = parse(html)?;
-    add_fields(&tree.root(), fields);
-    convert(&tree.root(), &[], base)
+    let root = tree.root();
+    add_fields(&root, &mut evidence.fields);
+    convert_visible(&root, &HiddenElements::of(&root), &[], base, &mut evidence.concern)
 }
 
 /// Collects what `meta` elements and attributes say about the audience.
@@ -193,7 +202,23 @@ pub(crate) fn destination(url: &str) -> String {
     url.replace('(', "%28").replace(')', "%29").replace(' ', "%20")
 }
 
-fn convert(node: &Node<'_>, skip_tags: &[&str], base: Option<&Url>) -> Result<String, HtmlError> {
+/// Sets `concern` if it removes hidden text.
+fn convert_visible(
+    node: &Node<'_>,
+    hidden: &HiddenElements,
+    skip_tags: &[&str],
+    base: Option<&Url>,
+    concern: &mut Option<Concern>,
+) -> Result<String, HtmlError> {
+    let skipped: Vec<&str> = skip_tags.iter().copied().chain(NEVER_TEXT.split(' ')).collect();
+    let mut visible = VisibleHtml::default();
+    hidden.write_visible(node, &skipped, &mut visible);
+    let Some(tag) = visible.first_hidden else { return convert(node, skipped, base) };
+    *concern = Some(Concern::Removed(shorten(&tag)));
+    convert(&parse(&visible.html)?.root(), skipped, base)
+}
+
+fn convert(node: &Node<'_>, skipped: Vec<&str>, base: Option<&Url>) -> Result<String, HtmlError> {
     let base = base.cloned();
     let link = move |handlers: &dyn Handlers, element: &Element<'_>| {
         let text = handlers.walk_children_content(element.node, element.context);
@@ -215,7 +240,6 @@ fn convert(node: &Node<'_>, skip_tags: &[&str], base: Option<&Url>) -> Result<St
         pad_table_cells: false,
         ..Options::default()
     };
-    let skipped = skip_tags.iter().copied().chain(NEVER_TEXT.split(' ')).collect();
     let converter =
         HtmlToMarkdown::builder().options(options).add_handler(vec!["a"], link).skip_tags(skipped);
     converter.build().convert(node).map(|text| tables::as_lists(&text)).map_err(|_| HtmlError::Invalid)

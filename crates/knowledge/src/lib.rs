@@ -7,8 +7,8 @@
 //! |---|---|
 //! | `article`, `passages` | An article, its limits and its parts |
 //! | [`catalog`] | One version of all articles, and the changes that lead to the next |
-//! | [`html`], [`import`], `tables` | Read files |
-//! | `audience`, `markup` | Decide who may read an article, and remove the markup of site generators |
+//! | [`html`], `hidden`, [`import`], `tables` | Read files |
+//! | `audience`, `markup` | Decide who may read an article, and remove HTML and the markup of site generators |
 //! | [`index`], `keywords`, `question`, `terms`, [`vectors`] | Rank articles by keywords and embeddings |
 //! | [`answer`], [`placeholders`] | Check what a chat model wrote |
 //! | [`texts`] | The bot's built-in messages |
@@ -19,6 +19,7 @@ mod article;
 mod audience;
 pub mod catalog;
 pub mod eval;
+mod hidden;
 pub mod html;
 pub mod import;
 pub mod index;

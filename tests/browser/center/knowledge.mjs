@@ -14,7 +14,7 @@ const MARKUP = "<img src=x onerror=alert()>";
 const SUMMARY = `Uta asks about gift wrapping. ${MARKUP}`;
 const QUESTION = "Gibt es Geschenkpapier?";
 const FILES = {
-  "returns.md": `---\nquestions: [How do I return an item?]\n---\n# Returns\nYou have **30 days**. ${MARKUP}`,
+  "returns.md": `---\nquestions: [How do I return an item?]\n---\n# Returns\nYou have **30 days**. \`${MARKUP}\``,
   "faq.csv":
     "Title;Text;Internal\nShipping;Pay to DE89 3704 0044 0532 0130 00.;no\nLate returns;Accept an item for 45 days.;perhaps\n",
   "broken.json": "[{",

@@ -67,3 +67,15 @@ async fn a_gap_between_cursor_pages_removes_nothing() {
     assert!(String::from_utf8_lossy(&output.stderr).contains("seems to be missing"), "{output:?}");
     assert_eq!(import(&node, &files(&pages, true)).await.good()["changes"], json!([]));
 }
+
+#[tokio::test]
+async fn imported_html_leaves_only_its_visible_text() {
+    let node = start("").await;
+    let markdown = "# A\n<div align=\"center\">\n<p>Free <b>returns</b><img alt=\"SECRET\">\n</div>";
+    let page = "<h1>B</h1><p>Free <b>returns</b><p style='display: none'>SECRET";
+    import(&node, &files(&[("a.md", markdown), ("b.html", page)], false)).await.good();
+    for id in ["a", "b"] {
+        let article = admin(&node, "GET", &format!("/v1/knowledge/articles/{id}")).send().await.good();
+        assert_eq!(article["text"], "Free **returns**", "{id}");
+    }
+}

@@ -78,8 +78,8 @@ fn wording(article: &Article, captions: &[String]) -> Option<String> {
 
 impl Article {
     /// Enforces what holds for every public article, whether imported, typed or stored by an earlier release: its
-    /// title is not marked as internal, and its text has no markup that only a site generator would use. It removes
-    /// the markup or makes the article internal. A second call changes nothing.
+    /// title is not marked as internal, and it has neither HTML nor markup that only a site generator would use. It
+    /// removes the markup or makes the article internal. A second call changes nothing.
     pub fn screen(&mut self) -> Option<Concern> {
         if self.internal {
             return None;
@@ -94,13 +94,22 @@ impl Article {
         if words::is_marked(&self.title) {
             return Err(Concern::Marked(shorten(&self.title)));
         }
-        let plain = markup::plain(&self.text, Dialect::Text)?;
-        let Some(removed) = plain.lost.or(plain.removed) else { return Ok(None) };
-        let cleaned =
-            Self { text: plain.text, ..self.clone() }.validated().map_err(|_| Concern::OnlyMarkup)?;
+        let (title, text) =
+            (markup::plain(&self.title, Dialect::Text)?, markup::plain(&self.text, Dialect::Text)?);
+        // A title is not Markdown.
+        let plain_title = if title.removed.is_some() { title.text.replace("**", "") } else { title.text };
+        let Some(removed) = text.lost.or(text.removed).or(title.removed) else { return Ok(None) };
+        let cleaned = Self { title: plain_title, text: text.text, ..self.clone() }
+            .validated()
+            .map_err(|_| Concern::OnlyMarkup)?;
+        if words::is_marked(&cleaned.title) {
+            return Err(Concern::Marked(shorten(&cleaned.title)));
+        }
         // Removing markup can join the pieces of other markup.
-        if let Some(left) = markup::plain(&cleaned.text, Dialect::Text)?.removed {
-            return Err(Concern::UnknownMarkup(left));
+        for part in [&cleaned.title, &cleaned.text] {
+            if let Some(left) = markup::plain(part, Dialect::Text)?.removed {
+                return Err(Concern::UnknownMarkup(left));
+            }
         }
         *self = cleaned;
         Ok(Some(Concern::Removed(removed)))

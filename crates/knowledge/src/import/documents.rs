@@ -68,8 +68,11 @@ pub(super) fn html(path: &str, bytes: &[u8], location: Option<&Url>) -> Result<C
     let text = decode(bytes, declared_encoding(bytes))?;
     let (FrontMatter { mut fields, .. }, source) = FrontMatter::read(text.trim_start())?;
     let mut page = html::page(source, location, &mut fields)?;
-    let mut evidence =
-        Evidence { captions: Vec::from_iter(page.title.clone()), ..Evidence::unless_draft(fields)? };
+    let mut evidence = Evidence {
+        captions: Vec::from_iter(page.title.clone()),
+        concern: page.concern.take(),
+        ..Evidence::unless_draft(fields)?
+    };
     // A page with front matter is a template.
     if source != text.trim_start() {
         page.markdown = without_markup(&page.markdown, Dialect::Site, &mut evidence);

@@ -56,7 +56,7 @@ fn article(
         text: html::fragment(
             content["body"].as_str().unwrap_or_default(),
             url.as_ref().or(base),
-            &mut evidence.fields,
+            &mut evidence,
         )?,
         language: language.map(str::to_owned),
         url: url.map(String::from),

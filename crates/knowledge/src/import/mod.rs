@@ -326,7 +326,7 @@ impl Importer {
         }
         // Help centers put HTML into their spreadsheets.
         if file.is_table && article.text.starts_with('<') && article.text.contains("</") {
-            article.text = html::fragment(&article.text, self.base.as_ref(), &mut evidence.fields)?;
+            article.text = html::fragment(&article.text, self.base.as_ref(), &mut evidence)?;
         }
         Ok((article, evidence))
     }

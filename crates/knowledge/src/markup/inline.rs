@@ -54,6 +54,9 @@ impl Scanner<'_> {
                 self.comment(rest).or_else(|| self.shortcode(rest)).or_else(|| self.expression(rest))
             }
             [b'<', b'%' | b'?', ..] if is_file => self.comment(rest).or(Some((2, Action::Reject))),
+            [b'<', b'!' | b'?', next, ..] if next.is_ascii_alphabetic() || *next == b'[' => {
+                Some(self.declaration(rest))
+            }
             [b'<', ..] => self.comment(rest).or_else(|| self.element(rest)),
             [b'%', b'%', ..] => self.percent_comment(rest),
             [b'!', b'[', b'[', ..] if is_file => Some((WIKI_LINK.find(rest)?.end(), Action::Lose)),

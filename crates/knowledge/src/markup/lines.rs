@@ -22,7 +22,8 @@ impl Scanner<'_> {
     pub(super) fn line(&mut self, rest: &str) -> Token {
         let (line, at) = (rest.lines().next()?.trim_end(), self.source.len() - rest.len());
         let code = self.indented_code.get(self.indented_code.partition_point(|code| code.end <= at));
-        if self.dialect < Dialect::Site && code.is_some_and(|code| code.contains(&at)) {
+        let may_be_code = self.dialect < Dialect::Site && self.open_blocks == 0;
+        if may_be_code && code.is_some_and(|code| code.contains(&at)) {
             return Some((line.len(), Action::Keep));
         }
         if self.fence_end.take_if(|end| rest.len() - line.len() <= *end).is_some() && line.starts_with("```")

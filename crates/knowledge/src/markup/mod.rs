@@ -1,6 +1,7 @@
-//! Reduces the source of a site generator to plain Markdown. Comments and program code are removed, and layout
-//! components leave their text. Anything else that encloses text may hide it, and is an error.
+//! Reduces HTML and the source of a site generator to plain Markdown. Comments and program code are removed, and
+//! layout leaves its text. Anything else that encloses text may hide it, and is an error.
 
+mod elements;
 mod inline;
 mod lines;
 mod tags;
@@ -54,8 +55,10 @@ type Token = Option<(usize, Action)>;
 struct Scanner<'a> {
     source: &'a str,
     dialect: Dialect,
-    /// The names in end tags, which tell `<Tab>` the component from `<Tab>` the key.
-    closed: BTreeSet<&'a str>,
+    /// The names in end tags, in lower case, which tell `<Tab>` the component from `<Tab>` the key.
+    closed: BTreeSet<String>,
+    /// HTML blocks whose end tag has yet to come. Within them, indentation does not mean code.
+    open_blocks: usize,
     indented_code: Vec<Range<usize>>,
     searched: Cell<usize>,
     /// The indentation of a component's content, which would make it code. The next line sets it.
@@ -72,7 +75,8 @@ pub(crate) fn plain(source: &str, dialect: Dialect) -> Result<Plain, Concern> {
     let mut scanner = Scanner {
         source,
         dialect,
-        closed: source.split("</").skip(1).map(tags::name).collect(),
+        closed: source.split("</").skip(1).map(|tag| tags::name(tag).to_ascii_lowercase()).collect(),
+        open_blocks: 0,
         indented_code: if dialect < Dialect::Site { indented_code(source) } else { Vec::new() },
         searched: Cell::new(0),
         margin: Some(0),
@@ -201,4 +205,4 @@ macro_rules! pattern {
             std::sync::LazyLock::new(|| regex::Regex::new(concat!($($part),+)).expect("a valid pattern"));
     };
 }
-use pattern;
+pub(crate) use pattern;

@@ -1,8 +1,9 @@
-//! Named markup: JSX and Vue components, HTML elements, Hugo shortcodes, and Liquid, Jinja and GitBook tags.
+//! Named markup: attributes, layout components, Hugo shortcodes, and Liquid, Jinja and GitBook tags.
 
 use super::{Action, Dialect, Scanner, Token, pattern};
 use crate::audience::words::{is_label, is_marked, is_tag, words};
 use crate::audience::{Fields, Verdict};
+use crate::hidden;
 use crate::html::{destination, is_listed};
 
 /// A component whose name has only these words shows its content to every reader.
@@ -13,11 +14,7 @@ const LAYOUT: &str = "abstract accordion admonition alert aside attention badge 
     question quote raw rawhtml ref row section seealso step stepper steps success summary tab table tabpane tabs \
     text tip title tldr tooltip v warn warning";
 /// The content of these is never shown.
-const UNSHOWN: &str = "comment comments capture macro todo script style head svg";
-const HTML_BLOCKS: &str = "article aside blockquote br center dd details div dl dt figcaption figure footer h1 h2 \
-    h3 h4 h5 h6 header hr main ol p section summary table tbody tfoot thead tr ul";
-const HTML_INLINE: &str = "a abbr audio b button cite code col colgroup del em font i iframe img input ins kbd \
-    label li mark picture pre s small source span strong sub sup td th u video";
+pub(super) const UNSHOWN: &str = "comment comments capture macro todo script style head svg";
 
 pattern!(ATTRIBUTE = r#"(?:([A-Za-z:@][A-Za-z0-9:_-]*) *= *\{?)?("[^"]*"|'[^']*'|[^\s"'{},]+)"#);
 
@@ -27,35 +24,36 @@ pub(super) fn name(tag: &str) -> &str {
 }
 
 /// Names and values. A flag or a positional argument has no name.
-fn attributes(text: &str) -> impl Iterator<Item = (&str, &str)> {
+pub(super) fn attributes(text: &str) -> impl Iterator<Item = (&str, &str)> {
     ATTRIBUTE.captures_iter(text).map(|found| {
         let [name, value] = [1, 2].map(|group| found.get(group).map_or("", |it| it.as_str()));
         (name, value.trim_matches(['"', '\'']))
     })
 }
 
-fn attribute<'a>(text: &'a str, names: &[&str]) -> Option<&'a str> {
-    attributes(text).find(|(name, _)| names.contains(name)).map(|(_, value)| value)
+pub(super) fn attribute<'a>(text: &'a str, names: &[&str]) -> Option<&'a str> {
+    attributes(text)
+        .find(|(name, _)| names.iter().any(|it| it.eq_ignore_ascii_case(name)))
+        .map(|(_, value)| value)
 }
 
 /// Whether attributes hide their element from some readers.
 pub(super) fn restricts(text: &str) -> bool {
     let mut fields = Fields::default();
-    let hides = attributes(text).any(|(name, value)| {
+    let is_conditional = attributes(text).any(|(name, value)| {
         fields.add_attribute(name, value);
-        let is_class = name.is_empty() || name.starts_with("class");
-        is_listed("hidden if v-if v-show when", name)
-            || is_class && value.split([' ', '.', ':']).any(|class| is_listed("hidden hide d-none", class))
+        is_listed("if v-if v-show when", name)
             || (name.is_empty() || is_listed("type style kind variant value role for", name)) && is_tag(value)
     });
-    let style = text.replace([' ', '"', '\''], "");
-    hides
-        || fields.verdict > Verdict::Public
-        || style.contains("display:none")
-        || style.contains("visibility:hidden")
+    is_conditional || fields.verdict > Verdict::Public || hides(text)
 }
 
-fn is_layout(name: &str) -> bool {
+/// Whether attributes hide their element from all readers.
+pub(super) fn hides(text: &str) -> bool {
+    attributes(text).any(|(name, value)| hidden::hides(name, value)) || hidden::is_hiding_style(text)
+}
+
+pub(super) fn is_layout(name: &str) -> bool {
     words(name).iter().all(|word| is_listed(LAYOUT, word))
 }
 
@@ -84,12 +82,11 @@ impl Scanner<'_> {
     }
 
     /// Removes everything through the end tag that matches the tag at the start.
-    fn unshown(&mut self, rest: &str, tag: &str, (open, close): (&str, &str)) -> (usize, Action) {
-        self.detect(Dialect::Site);
+    pub(super) fn unshown(&self, rest: &str, tag: &str, (open, close): (&str, &str)) -> (usize, Action) {
         let mut depth = 0;
         let end = rest.match_indices(open).map(|(at, _)| at).find(|at| {
             let (found, is_end, _) = parts(&rest[at + open.len()..]);
-            depth += i32::from(found == tag) * if is_end { -1 } else { 1 };
+            depth += i32::from(found.eq_ignore_ascii_case(tag)) * if is_end { -1 } else { 1 };
             depth == 0
         });
         let length = end.and_then(|at| Some(at + self.span(&rest[at..], open, close)?));
@@ -131,79 +128,6 @@ impl Scanner<'_> {
             _ => Action::Lose,
         };
         Some((length, action))
-    }
-
-    pub(super) fn element(&mut self, rest: &str) -> Token {
-        let is_end = rest.starts_with("</");
-        let start = 1 + usize::from(is_end);
-        let name = name(&rest[start..]);
-        let (after, lower) = (&rest[start + name.len()..], name.to_ascii_lowercase());
-        let is_fragment = self.dialect == Dialect::Mdx && rest[start..].starts_with('>');
-        if !is_fragment && !name.starts_with(char::is_alphabetic)
-            || !after.starts_with(['>', '/', ' ', '\t', '\n'])
-        {
-            return None;
-        }
-        let is_paired = self.closed.contains(name);
-        let Some(end) = self.code_length(after, ">") else {
-            return (is_paired && self.dialect > Dialect::Text).then_some((rest.len(), Action::Reject));
-        };
-        let (more, length) = (&after[..end - 1], start + name.len() + end);
-        let (is_empty, is_file) = (more.ends_with('/'), self.dialect > Dialect::Text);
-        let is_html = is_listed(HTML_BLOCKS, &lower) || is_listed(HTML_INLINE, &lower);
-        let is_component = name != lower && name != name.to_ascii_uppercase();
-        let action = if !is_paired && !is_empty && !is_listed("br hr img input source col", &lower) {
-            return None;
-        } else if is_tag(name) || is_paired && lower != "a" && restricts(more) {
-            Action::Reject
-        } else if is_listed(UNSHOWN, &lower)
-            && !is_end
-            && !is_empty
-            && (is_file || more.starts_with(" setup"))
-        {
-            return Some(self.unshown(rest, name, ("<", ">")));
-        } else if is_html && !is_component {
-            if is_file
-                && (is_listed("details figure", name) || more.contains(" class") || more.contains(" style="))
-            {
-                self.detect(Dialect::Site);
-            }
-            (self.dialect >= Dialect::Site).then(|| self.html(&lower, is_end, more))?
-        } else if !(is_file || is_component && is_layout(name)) {
-            return None;
-        } else if is_empty && !is_layout(name) {
-            self.detect(Dialect::Site);
-            Action::Lose
-        } else if name == "Link" {
-            self.html("a", is_end, more)
-        } else {
-            self.block(name, more, "")
-        };
-        Some((length, action))
-    }
-
-    fn html(&mut self, name: &str, is_end: bool, attributes: &str) -> Action {
-        let text = match (name, is_end) {
-            ("a", false) => {
-                self.link =
-                    attribute(attributes, &["href", "to"]).filter(|it| !it.starts_with('#')).map(destination);
-                if self.link.is_some() { "[" } else { "" }
-            }
-            ("a", true) => {
-                return self.link.take().map_or(Action::Remove, |url| Action::Replace(format!("]({url})")));
-            }
-            ("b" | "strong", _) => "**",
-            ("del" | "s", _) => "~~",
-            ("li", false) => "\n- ",
-            // A line break would end the row of a table.
-            ("td" | "th", true) | ("br", _) => " ",
-            _ if is_listed(HTML_BLOCKS, name) => {
-                self.margin = None;
-                "\n"
-            }
-            _ => "",
-        };
-        Action::Replace(text.to_owned())
     }
 }
 

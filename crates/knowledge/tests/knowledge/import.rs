@@ -131,7 +131,7 @@ fn comments_are_removed_and_tables_become_lists() {
     let table = "<table><tr><th>To<th>Price<tr><td>France<td>9 €</table>";
     for (path, text, expected) in [
         ("a.md", "<!-- a --><!-- b -->\n\nC<!-- d\n\ne --> `<!-- f -->`", "C `<!-- f -->`"),
-        ("a.md", "<div>\n<!-- a -->B</div>", "<div>\nB</div>"),
+        ("a.md", "<div>\n<!-- a -->B</div>", "B"),
         (
             "a.md",
             "A\n\n| To | Price |\n|-|-|\n| France | 9 € |\n| Spain |\n\nB",

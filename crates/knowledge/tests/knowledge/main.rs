@@ -2,6 +2,7 @@
 
 mod answers;
 mod audience;
+mod html;
 mod import;
 mod markup;
 mod search;

@@ -51,7 +51,7 @@ const SOURCES: [(&str, &str); 14] = [
 ];
 
 /// The article as a node loads it from the store.
-fn stored(title: &str, text: &str) -> Article {
+pub(crate) fn stored(title: &str, text: &str) -> Article {
     let article = Article { id: "a".into(), title: title.into(), text: text.into(), ..Article::default() };
     Entry::stored(Hash::of(&[]), article).article.clone()
 }
@@ -109,7 +109,7 @@ fn prose_and_code_are_kept() {
         let (article, warning) = one("a.md", text);
         assert_eq!((article.text.as_str(), warning.as_str()), (text, ""));
     }
-    let typed = "{{ 7 * 7 }} {% if a %}%%name%%{% endif %} <b>A</b> {# of items}";
+    let typed = "{{ 7 * 7 }} {% if a %}%%name%%{% endif %} <Enter> {# of items}";
     assert!(stored("A", typed).text == typed && !stored("A", typed).internal);
 }
 
