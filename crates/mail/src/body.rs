@@ -1,12 +1,13 @@
 //! Selects the text and the files among an email's parts.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
 use crate::mime::{self, Encoding, Part};
 use crate::relay::Attached;
-use crate::unpack::{Budget, Container};
+use crate::unpack::{Budget, Container, Role, walk_parts};
 use crate::{Forward, Headers, Unreadable, alternative, credentials, digest, headers, html, quotes};
 
 /// Bytes of text that are read: twice what a conversation stores, which marks its own cut.
@@ -14,8 +15,10 @@ pub(crate) const TEXT_BYTES: usize = 256 << 10;
 /// Encoded bytes of all text parts that are decoded.
 const SOURCE_BYTES: usize = 8 << 20;
 /// Parts that mean nothing without the original email.
-const SIGNATURES: [&str; 3] =
+pub(crate) const SIGNATURES: [&str; 3] =
     ["application/pkcs7-signature", "application/x-pkcs7-signature", "application/pgp-signature"];
+const ATTACHED_EMAIL: &str = "---------- Attached email ----------";
+const NOT_READ: &str = "This email could not be read.";
 
 pattern!(LINK = r"(?i-u:https?)://[!#-;=?-~]+");
 
@@ -58,6 +61,10 @@ pub struct FileLocation {
     encoding: Encoding,
 }
 
+/// Decoded parts of an email, by the hash of their content.
+#[derive(Default)]
+pub struct DecodedFiles(BTreeMap<String, Vec<u8>>);
+
 #[derive(Default)]
 struct Collector {
     text: String,
@@ -81,6 +88,8 @@ struct Opened {
     files: Vec<Attachment>,
     is_kept: bool,
     is_read: bool,
+    /// Whether it is an email whose bytes were read as they are, so that its files are ranges of it.
+    is_verbatim: bool,
 }
 
 impl Body {
@@ -204,10 +213,13 @@ impl Collector {
         let (range, container) =
             (part.offset..part.offset + part.content.len(), Container::of(part, &content));
         let unpacked = container.and_then(|container| self.unpack(container, part, &content));
-        let Opened { mut files, is_kept, is_read } = unpacked
+        if unpacked.is_none() && container == Some(Container::Email) {
+            append(&mut self.appendix, &format!("{ATTACHED_EMAIL}\n{NOT_READ}"));
+        }
+        let Opened { mut files, is_kept, is_read, is_verbatim } = unpacked
             .unwrap_or_else(|| Opened { is_kept: !self.withhold_file(part, &content), ..Opened::default() });
         let is_text_email = is_read && files.is_empty() && container == Some(Container::Email);
-        if container == Some(Container::Email) && *content == *part.content {
+        if is_verbatim && *content == *part.content {
             for FileLocation { range, .. } in files.iter_mut().map(|file| &mut file.location) {
                 *range = part.offset + range.start..part.offset + range.end;
             }
@@ -244,14 +256,12 @@ impl Collector {
 
     /// Replaces a file that may have a credential with its text, or else with a notice. Returns whether it did.
     fn withhold_file(&mut self, part: &Part<'_>, content: &[u8]) -> bool {
-        let is_media = ["image/", "audio/", "video/"].iter().any(|kind| part.mime.starts_with(kind))
-            && !part.mime.ends_with("xml");
         // Markup can split a link. A file beyond the limits of text must not make the email unreadable.
         let is_text =
             part.mime.starts_with("text/") && self.source_bytes + part.content.len() <= SOURCE_BYTES / 2;
         let text = if is_text { self.read_text(part).ok() } else { None };
         let is_secret = self.concerns_account
-            || !is_media && credentials::occur_in(content)
+            || credentials::may_occur_in_type(&part.mime) && credentials::occur_in(content)
             || text.as_ref().is_some_and(credentials::occur_in);
         if is_secret {
             let name = headers::line(part.head.file_name().unwrap_or(&part.mime));
@@ -296,7 +306,10 @@ impl Collector {
             let fields = ["From", "Date", "Subject"].into_iter().filter(|name| head.has(name));
             let fields: String =
                 fields.map(|name| format!("{name}: {}\n", headers::line(&head.text(name)))).collect();
-            append(&mut self.appendix, &format!("---------- Attached email ----------\n{fields}\n{text}"));
+            append(&mut self.appendix, &format!("{ATTACHED_EMAIL}\n{fields}\n{text}"));
+            if !is_read || fields.is_empty() && text.is_empty() && inner.files.is_empty() {
+                append(&mut self.appendix, NOT_READ);
+            }
             let forwards =
                 if self.attached.is_empty() { inner.forwards(&headers, &text) } else { Vec::new() };
             self.attached.push(Attached { headers, text, forwards });
@@ -315,7 +328,8 @@ impl Collector {
         {
             return Some(Opened { is_kept: true, ..Opened::default() });
         }
-        Some(Opened { files: inner.files, is_kept: is_needed && !is_secret, is_read })
+        let is_verbatim = container == Container::Email && *unpacked.entity == *content;
+        Some(Opened { files: inner.files, is_kept: is_needed && !is_secret, is_read, is_verbatim })
     }
 
     /// Outlook repeats the text of a `winmail.dat` outside it.
@@ -336,7 +350,7 @@ fn append(all: &mut String, text: &str) {
     }
 }
 
-fn is_attached(part: &Part<'_>) -> bool {
+pub(crate) fn is_attached(part: &Part<'_>) -> bool {
     part.head.keyword("Content-Disposition") == "attachment"
 }
 
@@ -370,34 +384,61 @@ impl FileLocation {
     /// The file, if these bytes of `range` are its encoded form.
     #[must_use]
     pub fn decode(&self, encoded: &[u8]) -> Option<Vec<u8>> {
-        let content = self.encoding.decode(encoded).ok()?;
-        let container = Container::of_unnamed(&content);
-        self.extract(content, Some(container), &mut Budget::default())
+        self.decode_all(encoded).take(self)
+    }
+
+    /// Like [`Self::decode`], but if the file is in a container, also all other parts of that.
+    #[must_use]
+    pub fn decode_all(&self, encoded: &[u8]) -> DecodedFiles {
+        let mut files = DecodedFiles::default();
+        let Ok(content) = self.encoding.decode(encoded) else { return files };
+        if digest(&[&content]) == self.digest {
+            files.0.insert(self.digest.clone(), content.into_owned());
+        } else {
+            let add = &mut |_: Role, _: &str, part: Cow<'_, [u8]>| files.add(part);
+            Container::of_unnamed(&content).walk(&content, None, 0, &mut Budget::default(), add);
+        }
+        files
     }
 
     /// The file, if it is anywhere in this email.
     #[must_use]
     pub fn find_in(&self, raw: &[u8]) -> Option<Vec<u8>> {
-        let mut budget = Budget::default();
-        mime::parse(raw).ok()?.leaves().into_iter().find_map(|part| {
-            let content = part.encoding().decode(part.content).ok()?;
-            let container = Container::of(part, &content);
-            self.extract(content, container, &mut budget)
-        })
+        DecodedFiles::of_email(raw).take(self)
+    }
+}
+
+impl DecodedFiles {
+    /// All parts of an email, also those in containers.
+    #[must_use]
+    pub fn of_email(raw: &[u8]) -> Self {
+        let mut files = Self::default();
+        if let Ok(root) = mime::parse(raw) {
+            walk_parts(&root, 0, &mut Budget::default(), &mut |_, _, part| files.add(part));
+        }
+        files
     }
 
-    fn extract(
-        &self,
-        content: Cow<'_, [u8]>,
-        container: Option<Container>,
-        budget: &mut Budget,
-    ) -> Option<Vec<u8>> {
-        let is_wanted = |content: &[u8]| digest(&[content]) == self.digest;
-        if is_wanted(&content) {
-            Some(content.into_owned())
-        } else {
-            container?.find(&content, 0, budget, &is_wanted)
-        }
+    /// The content of a file, if it is among them.
+    #[must_use]
+    pub fn get(&self, file: &FileLocation) -> Option<&[u8]> {
+        self.0.get(&file.digest).map(Vec::as_slice)
+    }
+
+    /// Whether there is more than one.
+    #[must_use]
+    pub fn has_several(&self) -> bool {
+        self.0.len() > 1
+    }
+
+    /// Like [`Self::get`], without a copy.
+    #[must_use]
+    pub fn take(mut self, file: &FileLocation) -> Option<Vec<u8>> {
+        self.0.remove(&file.digest)
+    }
+
+    fn add(&mut self, content: Cow<'_, [u8]>) {
+        self.0.insert(digest(&[&content]), content.into_owned());
     }
 }
 

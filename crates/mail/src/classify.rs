@@ -13,11 +13,14 @@ pattern!(DELAY_SUBJECT = r"(?i-u)^(warning|delayed|delivery delayed)|notificatio
 pattern!(DELAY_TEXT = r"(?i-u)warning (message )?only|only a (temporary|warning)|not need to re-?send");
 // Reports and responders that lack the standard headers. A customer's parcel can be undeliverable too.
 pattern!(
-    ROBOT_SUBJECT = "^((undeliverable|unzustellbar|non remis|returned mail|delivery failure|automatic reply|\
-                     auto[- ]?(reply|response)|automatische antwort|réponse automatique|respuesta automática) ?:|\
-                     out of (the )?office|mail delivery (fail|status|system)|mail system error|failure notice|\
-                     delivery status notification|undeliver(ed|able) (mail|message)|(email )?(abuse|feedback) report|\
-                     complaint about message from)"
+    REPORT_SUBJECT = "^((undeliverable|unzustellbar|non remis|returned mail|delivery failure) ?:|\
+                      mail delivery (fail|status|system)|mail system error|failure notice|\
+                      delivery status notification|undeliver(ed|able) (mail|message)|(email )?(abuse|feedback) report|\
+                      complaint about message from)"
+);
+pattern!(
+    RESPONDER_SUBJECT = "^((automatic reply|auto[- ]?(reply|response)|automatische antwort|réponse automatique|\
+                         respuesta automática) ?:|out of (the )?office)"
 );
 pattern!(ROBOT_SENDER = r"(?i-u)^(mail[-_.]?(er)?[-_.]?d(ae|ea)mon|post[-_.]master|(double-)?bounces?)[-+@]");
 pattern!(
@@ -40,6 +43,36 @@ pub enum Kind {
     Bulk,
 }
 
+/// What the subject and the text suggest. That is weaker evidence than headers, because people choose their words.
+#[derive(Default)]
+pub(crate) struct Wording {
+    /// Whether nothing else makes the email [`Kind::Bulk`].
+    pub(crate) decides_kind: bool,
+    /// Whether nothing else tells it from a person's post to a group.
+    pub(crate) decides_post: bool,
+    pub(crate) has_responder_subject: bool,
+}
+
+impl Wording {
+    /// `kind` is the result of [`classify`].
+    pub(crate) fn read(head: &Head, parts: &[&Part<'_>], kind: &Kind) -> Self {
+        let has_robot_subject = has_robot_subject(head);
+        Self {
+            decides_kind: *kind == Kind::Message
+                && (has_robot_subject
+                    || parts.first().is_some_and(|part| reads_like_report(&part.excerpt()))),
+            decides_post: has_robot_subject && !is_generated(head),
+            has_responder_subject: RESPONDER_SUBJECT.is_match(&head.text("Subject").to_lowercase()),
+        }
+    }
+}
+
+pub(crate) fn has_robot_subject(head: &Head) -> bool {
+    let subject = head.text("Subject").to_lowercase();
+    REPORT_SUBJECT.is_match(&subject) || RESPONDER_SUBJECT.is_match(&subject)
+}
+
+/// The kind that its headers and parts show, without [`Wording`].
 pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> Kind {
     let report = parts.iter().find(|part| part.mime.ends_with("delivery-status"));
     let from = headers.from.as_ref().map_or_else(|| head.value("From"), |from| from.address.clone());
@@ -64,7 +97,6 @@ pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> K
         || head.has("List-Id")
         || head.has("List-Unsubscribe")
         || ROBOT_SENDER.is_match(&from)
-        || parts.first().is_some_and(|part| reads_like_report(&part.excerpt()))
     {
         Kind::Bulk
     } else {
@@ -76,7 +108,6 @@ pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> K
 pub(crate) fn is_generated(head: &Head) -> bool {
     !matches!(head.keyword("Auto-Submitted").as_str(), "" | "no")
         || head.keyword("Content-Type") == "multipart/report"
-        || ROBOT_SUBJECT.is_match(&head.text("Subject").to_lowercase())
         || matches!(head.keyword("Precedence").as_str(), "bulk" | "junk") && !head.has("List-Post")
 }
 

@@ -2,6 +2,7 @@
 
 use mail_parser::{Address, Message};
 
+use crate::classify::Wording;
 use crate::mime::Head;
 use crate::relay::sender_in;
 use crate::{AuthenticationResults, Dmarc, Relay, TrustedServer, classify, credentials};
@@ -47,6 +48,7 @@ pub struct Headers {
     /// Whether a header other than a postmaster's address marks it as a mail server's report.
     pub is_from_server: bool,
     pub(crate) has_reply_prefix: bool,
+    pub(crate) wording: Wording,
     has_several_authors: bool,
 }
 
@@ -89,6 +91,7 @@ impl Headers {
             message_id: ids(&format!("<{}>", head.text("Message-ID"))).into_iter().next(),
             references,
             authentication: head.values("Authentication-Results").next().map(AuthenticationResults::parse),
+            wording: Wording::default(),
             has_several_authors: authors > 1 || head.values("From").count() > 1,
         }
     }
@@ -97,6 +100,12 @@ impl Headers {
     #[must_use]
     pub fn is_reply(&self) -> bool {
         self.has_reply_prefix || !self.references.is_empty()
+    }
+
+    /// Whether its subject starts like that of a vacation responder.
+    #[must_use]
+    pub const fn has_responder_subject(&self) -> bool {
+        self.wording.has_responder_subject
     }
 
     /// Whether it is an invitation or a password reset, or answers or forwards one.

@@ -43,11 +43,13 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 pub use self::authentication::{AuthenticationResults, Dmarc, TrustedServer};
-pub use self::body::{Attachment, Body, FileLocation};
+pub use self::body::{Attachment, Body, DecodedFiles, FileLocation};
 pub use self::classify::Kind;
+use self::classify::Wording;
 pub use self::headers::{Headers, REMOVED_ID, Sender};
 pub use self::relay::{Forward, Relay, is_at_public_provider, is_no_reply, lines_below_headers};
 pub use self::token::{ReplyToken, ServiceHash, Thread, TokenKey, Topic};
+pub use self::unpack::{Contents, PackedFile};
 
 /// The largest email that is read.
 pub const EMAIL_BYTES: usize = 40 << 20;
@@ -92,13 +94,26 @@ impl Email {
         Self::read_with(raw, size, true)
     }
 
+    /// Classifies it by its headers and parts alone. An authenticated person may well write "Delivery failure" or
+    /// paste a server's error.
+    pub fn ignore_wording(&mut self) {
+        if self.headers.wording.decides_kind {
+            self.kind = Kind::Message;
+        }
+        self.headers.relay.is_post |= self.headers.wording.decides_post;
+    }
+
     fn read_with(raw: &[u8], size: usize, keeps_files_packed: bool) -> Self {
         let (head, body_start) = mime::head(raw);
-        let headers = Headers::read(&head);
+        let mut headers = Headers::read(&head);
         let root =
             if size.max(raw.len()) > EMAIL_BYTES { Err(Unreadable::TooLarge) } else { mime::parse(raw) };
         let leaves = root.as_ref().map(mime::Part::leaves).unwrap_or_default();
-        let kind = classify::classify(&head, &headers, &leaves);
+        let mut kind = classify::classify(&head, &headers, &leaves);
+        headers.wording = Wording::read(&head, &leaves, &kind);
+        if headers.wording.decides_kind {
+            kind = Kind::Bulk;
+        }
         let mut tokens = token::find(&format!("{} {}", head.text("In-Reply-To"), head.text("References")));
         if matches!(kind, Kind::Bounce { .. } | Kind::Delay) {
             tokens.extend(token::find(&String::from_utf8_lossy(&raw[..raw.len().min(HEADER_BYTES)])));

@@ -87,7 +87,7 @@ impl Relay {
             original_from: first(&["X-Original-From", "Original-From"]),
             original_sender: first(&["X-Original-Sender", "X-Google-Original-From", "X-MailFrom"]),
             group: named.map(|it| it.address).chain(identified.cloned()).collect(),
-            is_post: !classify::is_generated(head),
+            is_post: !classify::is_generated(head) && !classify::has_robot_subject(head),
         }
     }
 }

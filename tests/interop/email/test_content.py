@@ -61,15 +61,26 @@ def openssl(options, content):
     return subprocess.run(command, input=content, cwd=servers.root, capture_output=True, check=True).stdout
 
 
+def attach_winmail(message, files):
+    content = b"\x78\x9f\x3e\x22\0\0"
+    for name, data in files.items():
+        for key, value in {0x69002: b"", 0x18010: name.encode() + b"\0", 0x6800F: data}.items():
+            content += struct.pack("<BII", 2, key, len(value)) + value + b"\0\0"
+    message.add_attachment(content, "application", "ms-tnef", filename="winmail.dat")
+    return message
+
+
+def erase(session):
+    contact = node.wait(session, type="identified")[0]["contact_id"]
+    erasure = node.call("/v1/admin/erasures", {"contact_id": contact, "reference": "test", "confirmed_count": 1})
+    until("the erasure", lambda: node.call(f"/v1/admin/erasures/{erasure['id']}")["status"] != "running")
+
+
 class Content(unittest.TestCase):
     def test_unpacked_files_are_stored_exported_and_erased(self):
-        attributes = {0x69002: b"", 0x18010: b"packed.txt\0", 0x6800F: b"canary packed"}
-        winmail = b"\x78\x9f\x3e\x22\0\0" + b"".join(
-            struct.pack("<BII", 2, key, len(value)) + value + b"\0\0" for key, value in attributes.items()
-        )
         inner = attach(compose("carrier", "<html>canary attached</html>"), b"canary inner", "inner.txt")
         content = compose("packer", "canary signed")
-        content.add_attachment(winmail, "application", "ms-tnef", filename="winmail.dat")
+        attach_winmail(content, {"packed.txt": b"canary packed"})
         content.add_attachment(inner)
         message = compose("packer", "")
         for options in ("-sign -nodetach -signer server.pem -inkey server.key", "-encrypt server.pem"):
@@ -86,8 +97,7 @@ class Content(unittest.TestCase):
                 {b"canary packed", b"canary inner"}, set(map(export.read, export.namelist()))
             )
         self.assertTrue(files_with(b"canary packed"))
-        erasure = node.call("/v1/admin/erasures", subject | {"reference": "test", "confirmed_count": 1})
-        until("the erasure", lambda: node.call(f"/v1/admin/erasures/{erasure['id']}")["status"] != "running")
+        erase(session)
         node.stop()
         self.addCleanup(node.start)
         command = [BINARY, "store", "compact", "--data", "data"]
@@ -99,9 +109,8 @@ class Content(unittest.TestCase):
         abuse.set_type("multipart/report")
         abuse.set_param("report-type", "feedback-report")
         away = compose("away", "Please call me.", Auto_Submitted="auto-replied")
-        servers.send(
-            "ask", abuse, away, compose("no-reply", "Hi"), compose("mx", "Hi", "Undeliverable: Order")
-        )
+        report = compose("mx", "Hi", "Undeliverable: Order", dmarc="none")
+        servers.send("ask", abuse, away, compose("no-reply", "Hi"), report)
         servers.place("ask", compose("old", "Question"), time.time() - 3 * 86400)
         for name in ("abuse", "away", "no-reply", "mx", "old"):
             (session,) = until(
@@ -110,6 +119,58 @@ class Content(unittest.TestCase):
             )
             node.wait(session, type="queued")
             self.assertEqual((node.events(session, outcome="sent"), customers.emails(name)), ([], []))
+
+    def test_wording_does_not_make_an_authenticated_person_a_robot(self):
+        emails = {
+            "parcel": compose("parcel", "Where is it?", "Delivery failure: order 7"),
+            "chairs": compose("chairs", "Will you get more?", "Out of office chairs"),
+            "pasted": compose("pasted", "The shop says 550 5.1.1 unknown user"),
+        }
+        servers.send("ask", *emails.values(), compose("it@shop.test", "Help", "Returned mail: why", dmarc="none"))
+        for name in emails:
+            self.assertIn("Which order?", text_of(customers.wait(name)))
+        node.wait(node.session("unverified:it@shop.test"), outcome="sent")
+
+    def test_a_container_with_a_rejected_file_is_not_stored(self):
+        message = compose("smuggler", "See the emails")
+        message.add_attachment(attach(compose("a", "Run it"), b"MZ\x90\0" + bytes(99), "a.exe"), filename="bad.eml")
+        message.add_attachment(attach(compose("b", "Read it"), b"Notes"), filename="good.eml")
+        servers.send("help", message)
+        session = node.session("smuggler")
+        until("the downloads", lambda: servers.count("help") == 0)
+        self.assertCountEqual([it["name"] for it in node.events(session, kind="file")], ["good.eml", "notes.txt"])
+
+    def test_a_saved_email_is_read_in_any_encoding(self):
+        for encoding, line_end in (("utf-8-sig", "\r\n"), ("utf-16", "\r\n"), ("ascii", "\r")):
+            inner = attach(compose("carrier", "It is lost"), b"Receipt")
+            del inner["Authentication-Results"]
+            saved = bytes(inner).decode().replace("\r\n", line_end).encode(encoding)
+            message = compose(encoding, "See the email")
+            message.add_attachment(saved, "application", "octet-stream", filename="saved.eml")
+            servers.send("help", message)
+            session = node.session(encoding)
+            self.assertRegex(node.texts(session)[0], "(?s)From: carrier@.*It is lost")
+            self.assertEqual(node.download(session, node.wait(session, name="notes.txt", kind="file")[0]), b"Receipt")
+
+    def test_the_review_list_hides_what_was_redacted_or_erased(self):
+        def listed():
+            return {(it["from"], it["subject"]) for it in node.call("/v1/channels/ask/review")["emails"]}
+
+        for name in ("open", "closed", "erased"):
+            head = bytes(compose(name, "", f"PIN {name}")).partition(b"Content-Type")[0]
+            servers.place("ask", head + b"Content-Type: multipart/mixed\r\n\r\nText")
+        servers.place("ask", compose("ask@shop.test", "Done", "Re: PIN erased"))
+        until("the moves", lambda: servers.count("ask", "Review") == 4)
+        self.assertIn(("erased@customer.test", "PIN erased"), listed())
+        node.act(node.session("closed"), "close")
+        node.wait(node.session("closed"), type="stopped")
+        for session in map(node.session, ("open", "closed")):
+            (seq,) = [it["seq"] for it in node.events(session, type="data") if "customer.subject" in it["set"]]
+            body = {"field": "data.customer.subject", "ranges": [{"start": 0, "end": 3}]}
+            node.call(f"/v1/sessions/{session}/messages/{seq}/redact", body)
+        erase(node.session("erased"))
+        redacted = {(f"{name}@customer.test", f"*** {name}") for name in ("open", "closed")}
+        self.assertEqual(listed(), redacted | {(None, None), ("ask@shop.test", None)})
 
     def test_a_flow_reads_an_answer_without_its_signature(self):
         servers.send("ask", compose("cora", "Question"))
@@ -167,6 +228,15 @@ class Providers(unittest.TestCase):
         responses.clear()
         node.wait(session, 4, email=True)
 
+    def test_a_container_is_fetched_once_for_all_its_files(self):
+        commands, files = [], {f"{number}.txt": f"File {number}".encode() for number in range(30)}
+        imap.answer = commands.append
+        servers.send("quirk", attach_winmail(compose("many", "Thirty files"), files))
+        session = node.session("many")
+        stored = {it["name"]: node.download(session, it) for it in node.wait(session, 30, kind="file")}
+        self.assertEqual(stored, files)
+        self.assertEqual(len(re.findall(rb"BODY\.PEEK\[]<[1-9]", b"".join(commands))), 1)
+
     def test_missing_access_after_the_login_is_a_rejected_login(self):
         self.respond(imap, {b"SELECT|STATUS": b"TAG BAD User is authenticated but not connected."})
         self.assertIn("rejected the login", status("credentials_rejected")["last_error"]["detail"])
@@ -187,7 +257,9 @@ class Providers(unittest.TestCase):
         self.respond(smtp, {b"^RCPT": b"552 5.2.2 The recipient's mailbox is over quota"})
         node.act(session, "messages", text="Lost")
         node.wait(session, outcome="failed")
-        for number, reply in enumerate([b"550 5.4.5 Limit exceeded", b"554 5.2.2 Mailbox full"], 1):
+        # Microsoft 365 appends diagnostics, far beyond the standard's 512 bytes for a line.
+        long_reply = b"554 5.2.2 Mailbox full; " + b"0.35250:0A000000, " * 100
+        for number, reply in enumerate([b"550 5.4.5 Limit exceeded", b"554 5.2.2 Mailbox full", long_reply], 1):
             responses = self.respond(smtp, {b"^DATA": reply})
             node.act(session, "messages", text="Answer")
             until("the error", lambda: "sending quota" in status("credentials_rejected")["last_error"]["fix"])
@@ -200,6 +272,13 @@ class Providers(unittest.TestCase):
             responses.clear()
             self.assertEqual(text_of(customers.wait("quota", number)), "Answer")
             status("ok")
+
+    def test_a_long_reply_line_is_read(self):
+        servers.send("quirk", compose("verbose", "Question"))
+        session = node.session("verbose")
+        self.respond(smtp, {b"^RCPT": b"550-5.1.1 " + b"a" * 2000 + b"\r\n550 5.1.1 " + b"b" * 2000})
+        node.act(session, "messages", text="Lost")
+        node.wait(session, outcome="failed", reason="unreachable")
 
     def test_a_challenged_token_is_renewed_with_the_latest_refresh_token(self):
         offer = {b"^EHLO": b"250-mx\r\n250 AUTH XOAUTH2"}

@@ -195,7 +195,7 @@ RELAYS = {
     "site": lambda it: compose("wordpress@shop.test", f"Name: Cora\nEmail: {it}\nMessage: Question"),
     "host": lambda it: compose("www-data@host.test", f"Email: {it}\nMessage: Question"),
     "shape": lambda it: compose(
-        "info@www.shop.test", f"Neu\n\nName: Cora\nE-Mail: {it}\nNachricht:\nQuestion"
+        "noreply@www.shop.test", f"Neu\n\nName: Cora\nE-Mail: {it}\nNachricht:\nQuestion"
     ),
     "own": lambda it: compose("greet@shop.test", "Question", Reply_To=f"help@shop.test, {it}"),
     "group": lambda it: posted("greet@shop.test", "greet@shop.test", X_Original_From=f"Cora <{it}>"),
@@ -254,6 +254,14 @@ class Origins(unittest.TestCase):
         deliver(*(compose("uma@shop.test", it) for it in texts), mailbox="help")
         self.assertCountEqual(node.texts(node.session("uma@shop.test")), texts)
 
+    def test_a_colleague_who_writes_like_a_form_stays_the_customer(self):
+        texts = ["Name: Bob\nEmail: bob@customer.test\nRequest: a laptop", "Name: Eva\nRequest: a desk"]
+        deliver(*(compose("hr@shop.test", it) for it in texts), compose("pr@shop.test", texts[0], dmarc="none"))
+        self.assertNotIn("unverified:bob@customer.test", node.addresses_by_session().values())
+        self.assertCountEqual(node.texts(node.session("hr@shop.test")), texts)
+        for address in ("hr@shop.test", "unverified:pr@shop.test"):
+            node.wait(node.session(address), outcome="sent")
+
     def test_the_user_in_a_notice_of_our_site_gets_no_automatic_reply(self):
         deliver(compose("wordpress@shop.test", "New user\n\nUsername: reg\nEmail: reg@customer.test"))
         node.wait(node.session("unverified:reg"), outcome="skipped")
@@ -275,8 +283,8 @@ class Origins(unittest.TestCase):
             found = [it for it, to in node.addresses_by_session().items() if to and to.endswith(sender)]
             return found if len(found) == count else None
 
-        deliver(*(compose("web1@shop.test", f"Name: {it}\nEmail: none\nMessage: Hi") for it in "AB"))
-        until("a conversation for each", lambda: sessions("web1@shop.test", 2))
+        deliver(*(compose("webform@shop.test", f"Name: {it}\nEmail: none\nMessage: Hi") for it in "AB"))
+        until("a conversation for each", lambda: sessions("webform@shop.test", 2))
         for sender, mailbox in (("form@shop.test", "greet"), ("no-reply@relay.test", "help")):
             deliver(*[compose(sender, "One"), compose(sender, "Two")] * 2, mailbox=mailbox)
             found = until(sender, lambda sender=sender: sessions(sender, 2))

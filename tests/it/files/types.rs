@@ -96,3 +96,26 @@ async fn files_are_recognized_as_programs_save_them() {
         assert_eq!(link["mime"], expected, "{name}");
     }
 }
+
+#[tokio::test]
+async fn a_saved_email_is_rejected_with_any_of_its_files() {
+    let email = |name: &str, base64: &str| {
+        format!(
+            "Content-Type: application/pdf; name={name}\r\nContent-Transfer-Encoding: base64\r\n\r\n{base64}"
+        )
+    };
+    let program = email("a.exe", "TVqQAAMAAAAEAAAA");
+    let node = Plan::new().start().await;
+    let customer = Customer::create(&node, "support").await;
+    let upload =
+        async |content: Vec<u8>| customer.ask("POST", "/files?name=a.eml").text_body(content).send().await;
+    upload(email("a.pdf", "JVBERi0xLjcK").into_bytes()).await.good();
+    for content in [
+        utf16(&format!("\u{feff}{program}"), u16::to_le_bytes),
+        format!("Content-Type: message/rfc822\r\n\r\n{program}").into_bytes(),
+        ("Content-Type: message/rfc822\r\n\r\n".repeat(9) + &program).into_bytes(),
+        program.into_bytes(),
+    ] {
+        assert_eq!(upload(content).await.code(), REJECTED);
+    }
+}

@@ -172,3 +172,23 @@ async fn a_stored_link_is_hidden_from_readers() {
     assert!(whole.len() == text.len() && whole.starts_with(b"Try xxxxxx"), "{whole:?}");
     assert_eq!(ask("GET", &url).header("range", "bytes=30-59").raw().await.2, whole[30..60]);
 }
+
+#[tokio::test]
+async fn staff_download_no_document_with_a_private_link() {
+    let (node, _smtp, customer, email) = emailed().await;
+    let token = email.token("resume");
+    for (name, start) in
+        [("a.pdf", "%PDF-1.4\n\0("), ("a.doc", "{\\rtf1 "), ("a.docx", "PK\x03\x04\x14\0\x06\0 ")]
+    {
+        let content = format!("{start}https://shop.example/#resume={token}) Tj");
+        let file = customer.ask("POST", &format!("/files?name={name}")).text(&content).send().await.good();
+        let url = format!("{}/v1/sessions/{}/files/{}", node.staff(), customer.session, file["seq"]);
+        let link = ask("GET", &url).bearer(KEY).send().await.good();
+        let read = ask("GET", &format!("{}{}", node.staff(), link["url"].as_str().unwrap())).raw().await.2;
+        let hidden = token.replace(|c: char| c.is_ascii_alphanumeric(), "x");
+        assert_eq!(String::from_utf8_lossy(&read), content.replace(token, &hidden), "{name}");
+    }
+    let entries = crate::admin::access_export::export(&node, &json!({ "session": customer.session })).await;
+    let exported = crate::admin::access_export::text(&entries, "conversations/", ".pdf");
+    assert!(exported.starts_with("%PDF") && !exported.contains(token), "{exported}");
+}

@@ -146,10 +146,10 @@ struct ReviewEmail {
     folder: String,
     #[schema(required)]
     received_at: Option<Moment>,
-    /// Masked, and only for supervisors.
+    /// Masked, and only for supervisors. Null once its conversation is erased.
     #[schema(required)]
     from: Option<String>,
-    /// Masked, and only for supervisors.
+    /// Masked and redacted, and only for supervisors. Null once its conversation is erased.
     #[schema(required)]
     subject: Option<String>,
 }

@@ -47,7 +47,8 @@ impl FileHost for ChannelFiles {
 async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingFile) -> Result<(), Problem> {
     let files = store(shared)?;
     let summary = shared.sessions().summary(principal(Actor::System), download.session).await?;
-    let (mut ground, center) = (Ground::new(shared, &summary), shared.center());
+    let (mut ground, center) =
+        (Ground { is_from_channel: true, ..Ground::new(shared, &summary) }, shared.center());
     if center.services.get(&summary.head.service).is_some_and(|service| center.features(service).inbox) {
         ground.rules = email::file_rules(ground.rules, &download.media);
     }
@@ -64,7 +65,7 @@ async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingF
     ground.admit(&file, incoming.size.unwrap_or(0))?;
     let mut upload = files.begin(download.session).await?;
     let mut body = Body::from_stream(incoming.chunks).into_data_stream();
-    let Received { bytes, mime, sha256, scanned } =
+    let Received { bytes, mime, sha256, scanned, .. } =
         match receive(shared, (files, &mut upload), (&file, &ground), &mut body).await {
             Ok(received) => received,
             Err(problem) => {

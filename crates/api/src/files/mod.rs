@@ -1,6 +1,7 @@
 //! What public and staff routes do with files in the same way, given who asks; and other interfaces, too. Who may send one is asked before the
 //! first byte, and again of the session's owner when all are here; who may have one is whoever may see the event that shared it.
 
+mod contents;
 pub mod import;
 pub mod relay;
 mod serve;
@@ -13,6 +14,7 @@ use utoipa::ToSchema;
 
 #[doc(hidden)]
 pub use serve::repeat_removal;
+pub(crate) use serve::text_for_staff;
 pub use serve::{Link, download, link, remove};
 pub(crate) use upload::upload_as_asked;
 pub use upload::{NewFile, upload, upload_at_least};
@@ -56,6 +58,8 @@ struct Ground {
     repeats: bool,
     /// Whether a colleague's reply since `after` rejects it.
     is_guarded: bool,
+    /// Whether the file arrived on a channel, also from somebody who is no party.
+    is_from_channel: bool,
 }
 
 impl Ground {
@@ -69,7 +73,7 @@ impl Ground {
         }
         let served = summary.head.parking.is_some()
             || summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
-        Self { rules, sent: summary.files, served, repeats: false, is_guarded: false }
+        Self { rules, sent: summary.files, served, repeats: false, is_guarded: false, is_from_channel: false }
     }
 }
 

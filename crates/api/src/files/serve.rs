@@ -181,8 +181,8 @@ pub async fn download(
     if !files.is_available(copy).await? {
         return Err(Code::FileGone.into());
     }
-    let is_text = file.mime.starts_with("text/") || file.mime.starts_with("message/");
-    let mut response = Response::new(if is_text && file.grant.is_some() {
+    let may_have_links = holdfast_mail::credentials::may_occur_in_type(&file.mime);
+    let mut response = Response::new(if may_have_links && file.grant.is_some() {
         text_for_staff(files.clone(), copy, (from, to), file.bytes)
     } else {
         Body::from_stream(files.read(copy, (from, to)))
@@ -203,15 +203,15 @@ pub async fn download(
 
 /// A range of a text file without the customer's private links. Each block is read with a margin, so that no
 /// choice of ranges reveals a link piece by piece.
-fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
+pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
     const BLOCK_BYTES: usize = 1 << 20;
     const MARGIN_BYTES: u64 = 4096;
     Body::from_stream(stream::iter((from..to).step_by(BLOCK_BYTES)).then(move |start| {
         let (first, end) = (start.saturating_sub(MARGIN_BYTES), to.min(start + BLOCK_BYTES as u64));
         let pieces = files.read(copy, (first, size.min(end + MARGIN_BYTES)));
+        let files = files.clone();
         async move {
-            let mut block = pieces.try_collect::<Vec<_>>().await?.concat();
-            holdfast_mail::credentials::overwrite_stored_links(&mut block);
+            let mut block = files.without_links(pieces.try_collect::<Vec<_>>().await?.concat()).await?;
             block.truncate((end - first) as usize);
             Ok::<_, FilesError>(block.split_off(block.len().min((start - first) as usize)))
         }

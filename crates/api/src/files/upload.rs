@@ -8,7 +8,7 @@ use aws_lc_rs::digest::{Context, SHA256};
 use axum::body::{Body, BodyDataStream, Bytes};
 use futures_util::StreamExt as _;
 
-use super::{Ground, store};
+use super::{Ground, contents, store};
 use crate::ApiState;
 use crate::center::{FileRefusal, Scan as Wanted};
 use crate::http::Params;
@@ -23,6 +23,7 @@ use crate::session::refusal::Refusal;
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::types::file::FileId;
 use crate::types::{Audience, MessageId, Seq, SessionId};
+use holdfast_mail::Contents;
 use holdfast_outbound::files::kind::Detector;
 use holdfast_outbound::files::scanner::{Scan, ScannerAway, Verdict};
 use holdfast_outbound::files::slots::Slot;
@@ -53,6 +54,8 @@ pub(super) struct Received {
     pub(super) mime: &'static str,
     pub(super) sha256: [u8; 32],
     pub(super) scanned: bool,
+    /// Its first bytes.
+    pub(super) start: Vec<u8>,
 }
 
 /// Takes a file and shares it. What is begun goes on when the sender is gone.
@@ -280,7 +283,12 @@ pub(super) async fn receive(
     upload.finish().await?;
     let mut sha256 = [0; 32];
     sha256.copy_from_slice(hash.finish().as_ref());
-    Ok(Received { bytes, mime, sha256, scanned })
+    let received = Received { bytes, mime, sha256, scanned, start: head.start };
+    // Staff may send on what they have received elsewhere.
+    if ground.is_from_channel || matches!(file.who.by, Actor::Party(_)) {
+        contents::check(shared, upload.copy, &file.name, &received, &ground.rules).await?;
+    }
+    Ok(received)
 }
 
 /// The media type of a file that is arriving.
@@ -288,12 +296,14 @@ pub(super) async fn receive(
 struct Head {
     detector: Detector,
     mime: Option<&'static str>,
+    start: Vec<u8>,
 }
 
 impl Head {
     /// Rejects a type that is not allowed as soon as it is known.
     fn see(&mut self, part: &[u8], of: (&NewFile, &Ground)) -> Result<(), Problem> {
         self.detector.push(part);
+        self.start.extend(part.iter().take(Contents::START_BYTES - self.start.len()));
         if self.detector.has_enough() {
             self.mime(of)?;
         }
@@ -318,13 +328,13 @@ async fn next(shared: &Arc<ApiState>, body: &mut BodyDataStream) -> Result<Optio
 }
 
 /// The scanner beside an upload, as the service wants it.
-struct Scanned {
+pub(super) struct Scanned {
     scan: Option<Scan>,
     must: bool,
 }
 
 impl Scanned {
-    async fn begin(files: &Files, wanted: Option<Wanted>) -> Result<Self, Problem> {
+    pub(super) async fn begin(files: &Files, wanted: Option<Wanted>) -> Result<Self, Problem> {
         let must = match wanted {
             Some(Wanted::Off) => return Ok(Self { scan: None, must: false }),
             Some(Wanted::Must) => true,
@@ -351,7 +361,7 @@ impl Scanned {
         if self.must { Err(Code::ScannerUnavailable.into()) } else { Ok(()) }
     }
 
-    async fn show(&mut self, part: &[u8]) -> Result<(), Problem> {
+    pub(super) async fn show(&mut self, part: &[u8]) -> Result<(), Problem> {
         let Some(scan) = &mut self.scan else { return Ok(()) };
         match scan.show(part).await {
             Ok(()) => Ok(()),
@@ -360,7 +370,7 @@ impl Scanned {
     }
 
     /// Whether a scanner has seen all of it; a refusal if it found something.
-    async fn passed(mut self, shared: &ApiState) -> Result<bool, Problem> {
+    pub(super) async fn passed(mut self, shared: &ApiState) -> Result<bool, Problem> {
         let Some(scan) = self.scan.take() else { return Ok(false) };
         let began = shared.runtime.monotonic();
         let verdict = scan.verdict().await;

@@ -113,7 +113,14 @@ pub fn without_stored_links(text: &str) -> Cow<'_, str> {
     text
 }
 
-/// The same for a part of a stored text file, whose length must not change.
+/// Whether a file of this media type is searched for credentials. In pictures and recordings, a match would be a
+/// coincidence.
+#[must_use]
+pub fn may_occur_in_type(mime: &str) -> bool {
+    mime.ends_with("xml") || !["image/", "audio/", "video/"].iter().any(|kind| mime.starts_with(kind))
+}
+
+/// Like [`without_stored_links`] for a part of a stored file, whose length must not change.
 pub fn overwrite_stored_links(content: &mut [u8]) {
     // Every token has `AAA`. One of these pairs remains of it after wrapping or Base64.
     let text = String::from_utf8_lossy(content);

@@ -1,5 +1,7 @@
 //! Opens the parts that contain other parts. Each yields a MIME entity, which is read like an email.
 
+mod contents;
+mod eml;
 mod rtf;
 mod saved;
 mod signed;
@@ -7,6 +9,8 @@ mod tnef;
 
 use std::borrow::Cow;
 
+pub use self::contents::{Contents, PackedFile};
+pub(crate) use self::contents::{Role, walk_parts};
 use crate::EMAIL_BYTES;
 use crate::mime::{self, Part};
 
@@ -44,9 +48,15 @@ pub(crate) struct Unpacked<'a> {
 
 impl Container {
     pub(crate) fn of(part: &Part<'_>, content: &[u8]) -> Option<Self> {
-        let name = part.head.file_name().unwrap_or_default().to_ascii_lowercase();
-        let is_email =
-            matches!(part.mime.as_str(), "message/rfc822" | "message/global") || name.ends_with(".eml");
+        let is_email = matches!(part.mime.as_str(), "message/rfc822" | "message/global");
+        Self::of_file(part.head.file_name().unwrap_or_default(), content)
+            .or_else(|| is_email.then(|| Self::of_unnamed(content)))
+    }
+
+    fn of_file(name: &str, content: &[u8]) -> Option<Self> {
+        // Windows drops dots and spaces at the end of a name.
+        let name = name.trim_end_matches(['.', ' ']).to_ascii_lowercase();
+        let is_email = name.ends_with(".eml");
         let is_saved = name.ends_with(".msg") && content.starts_with(COMPOUND);
         Self::detect(content).or_else(|| (is_email || is_saved).then(|| Self::of_unnamed(content)))
     }
@@ -89,29 +99,11 @@ impl Container {
             return None;
         }
         match self {
-            Self::Email => Some(Unpacked { entity: content.into(), is_complete: false }),
+            Self::Email => eml::unpack(content),
             Self::Tnef => tnef::unpack(content, &mut budget.bytes),
             Self::Smime => signed::unpack(content, name),
             Self::Saved => saved::unpack(content, &mut budget.bytes),
         }
-    }
-
-    /// The first file within it that `is_wanted` accepts.
-    pub(crate) fn find(
-        self,
-        content: &[u8],
-        depth: usize,
-        budget: &mut Budget,
-        is_wanted: &dyn Fn(&[u8]) -> bool,
-    ) -> Option<Vec<u8>> {
-        let unpacked = self.open(content, None, depth, budget)?;
-        budget.parse(&unpacked.entity)?.leaves().into_iter().find_map(|part| {
-            let inner = part.encoding().decode(part.content).ok()?;
-            if is_wanted(&inner) {
-                return Some(inner.into_owned());
-            }
-            Self::of(part, &inner)?.find(&inner, depth + 1, budget, is_wanted)
-        })
     }
 }
 

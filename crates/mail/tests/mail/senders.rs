@@ -105,6 +105,25 @@ fn automatic_mail_is_classified() {
 }
 
 #[test]
+fn only_wording_can_be_ignored() {
+    for (headers, text, expected) in [
+        ("Subject: Delivery failure: order 7\n", "", Kind::Message),
+        ("Subject: Out of office chairs\n", "", Kind::Message),
+        ("", "550 5.1.1 User unknown", Kind::Message),
+        ("Subject: Delivery failure: order 7\nAuto-Submitted: auto-generated\n", "", Kind::Bulk),
+    ] {
+        let mut email = email(headers, text);
+        assert_eq!(email.kind, Kind::Bulk, "{headers}");
+        email.ignore_wording();
+        assert_eq!(
+            (email.headers.relay.is_post, email.kind),
+            (expected == Kind::Message, expected),
+            "{headers}"
+        );
+    }
+}
+
+#[test]
 fn header_values_are_one_line() {
     let encoded = "=?utf-8?q?a=0D=0ABcc:_b?=";
     let headers =

@@ -2,7 +2,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use holdfast_mail::Email;
+use holdfast_mail::{Contents, Email};
 use proptest::prelude::*;
 use proptest::sample::Index;
 
@@ -152,6 +152,55 @@ fn no_unpacked_text_or_file_keeps_a_credential() {
         for (text, files) in [read(&attached("message/rfc822", direct.as_bytes())), read(&direct)] {
             assert!(files.is_empty() && text.contains("[removed]") && !text.contains("hk_"), "{text}");
         }
+    }
+}
+
+#[test]
+fn a_saved_email_is_read_in_any_encoding_and_with_any_line_ends() {
+    let email = format!(
+        "From: jo@example.com\nContent-Type: multipart/mixed; boundary=b\n\n--b\n\nGrüße\n--b\n{}\n--b--\n",
+        attached("image/png; name=a.png", b"photo")
+    );
+    for line_end in ["\n", "\r\n", "\r", "\r\r\n"] {
+        for start in ["", "\u{feff}", line_end] {
+            let text = format!("{start}{}", email.replace('\n', line_end));
+            let utf16 = |unit: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(unit).collect::<Vec<_>>();
+            let unencoded = format!("Content-Type: message/rfc822\n\n{text}");
+            let encoded = [text.clone().into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)]
+                .map(|content| attached("application/octet-stream; name=a.eml", &content));
+            for (shown, files) in encoded.iter().chain([&unencoded]).map(|raw| read(raw)) {
+                assert!(shown.ends_with("From: jo@example.com\n\nGrüße"), "{text:?}: {shown}");
+                assert_eq!(files[1..], [("a.png".to_owned(), b"photo".to_vec())], "{text:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn an_attached_email_that_cannot_be_read_leaves_a_notice() {
+    for content in [&b"\xff\xfe\0\0F\0\0\0"[..], b"Content-Type: multipart/mixed\n\nText", b"\x1f\x8b\x08"] {
+        assert!(read(&attached("message/rfc822", content)).0.ends_with("could not be read."), "{content:?}");
+    }
+}
+
+#[test]
+fn the_contents_of_a_container_omit_no_file() {
+    let key = format!("hk_{}", "0123456789abcdef".repeat(4));
+    let program = attached("application/octet-stream; name=a.exe", b"MZ");
+    for (email, names, has_unread_part) in [
+        ("Subject: Text\n\nHello".to_owned(), vec![], false),
+        (attached("application/pkcs7-signature; name=smime.p7s", &smime(3, b"")), vec![], false),
+        (attached("message/rfc822", program.as_bytes()), vec!["a.exe"], false),
+        (attached("application/pkcs7-signature; name=a.exe", b"MZ"), vec!["a.exe"], false),
+        (attached("application/octet-stream; name=a.exe", key.as_bytes()), vec!["a.exe"], false),
+        (attached("application/ms-tnef", &winmail(RTF, b"x")), vec!["Schäden.txt"], false),
+        (attached("application/octet-stream; name=a.msg", &saved(b"PK")), vec!["a.zip", "a.msg"], false),
+        (format!("Content-Type: multipart/mixed\n\n{program}"), vec![], true),
+        ("Content-Type: message/rfc822\n\n".repeat(4) + &program, vec![""], true),
+    ] {
+        let contents = Contents::read("a.EML ", email.as_bytes());
+        let found: Vec<_> = contents.files.iter().map(|it| it.name.as_str()).collect();
+        assert_eq!((found, contents.has_unread_part), (names, has_unread_part), "{email}");
     }
 }
 

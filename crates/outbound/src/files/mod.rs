@@ -37,7 +37,7 @@ use futures_util::stream::BoxStream;
 use holdfast_encryption::files::FileCipher;
 
 use crate::limits;
-use crate::runtime::Runtime;
+use crate::runtime::{Runtime, oneshot};
 use crate::shard::api::background::erasure::Holds;
 use crate::types::{SessionId, Time};
 use backend::FileBackend;
@@ -131,6 +131,19 @@ impl Files {
         (from, to): (u64, u64),
     ) -> BoxStream<'static, Result<Bytes, FilesError>> {
         self.reader(copy, from..to)
+    }
+
+    /// Overwrites the private links in a part of a file. It runs on another thread, so that it delays no chat.
+    ///
+    /// # Errors
+    /// That thread has failed.
+    pub async fn without_links(&self, mut content: Vec<u8>) -> Result<Vec<u8>, FilesError> {
+        let (done, result) = oneshot::channel();
+        self.runtime.beside(Box::new(move || {
+            holdfast_mail::credentials::overwrite_stored_links(&mut content);
+            drop(done.send(content));
+        }));
+        result.await.map_err(|_| FilesError::Away("the search for private links has failed".into()))
     }
 
     /// Whether a copy is there.

@@ -14,7 +14,8 @@ const SHOWN: [&str; 4] = ["image/png", "image/jpeg", "image/gif", "image/webp"];
 const PLAYABLE: [&str; 7] =
     ["audio/ogg", "audio/mpeg", "audio/mp4", "audio/aac", "audio/x-wav", "audio/x-flac", "audio/webm"];
 
-const UNKNOWN: &str = "application/octet-stream";
+/// The type of a file that is not recognized.
+pub const UNKNOWN: &str = "application/octet-stream";
 const DOC: &str = "application/msword";
 const XLS: &str = "application/vnd.ms-excel";
 const PPT: &str = "application/vnd.ms-powerpoint";

@@ -8,7 +8,7 @@ use parking_lot::Mutex;
 
 use super::adapters::{self, Built};
 use super::hosts::AllowedHosts;
-use super::mailbox::Connection;
+use super::mailbox::Downloads;
 use crate::center::messaging::Channel;
 
 /// Addresses whose rate is tracked. Further ones are limited only by the provider.
@@ -30,8 +30,8 @@ pub struct Account {
     pub(super) hosts: AllowedHosts,
     /// Locked while a token is fetched, so that a node fetches it once.
     pub(super) token: tokio::sync::Mutex<Option<Token>>,
-    /// The IMAP connection for attachments.
-    pub(super) downloads: tokio::sync::Mutex<Option<Connection>>,
+    /// Locked while an attachment is fetched from the mailbox.
+    pub(super) downloads: tokio::sync::Mutex<Downloads>,
     buckets: Mutex<AddressBuckets>,
 }
 

@@ -130,10 +130,16 @@ impl Channels {
             })?;
         let timed_out = || Err(ImportError::Temporary("the download timed out".to_owned()));
         if let Some(mailbox) = account.config.mailbox() {
-            // The lock also limits memory to one file.
-            let mut connection = account.downloads.lock().await;
-            let attempt = self.import_from_mailbox(mailbox, &mut connection, download);
-            return self.timeout(ATTEMPT_TIMEOUT, attempt).await.unwrap_or_else(timed_out);
+            // The lock also limits memory to one file and one container.
+            let mut downloads = account.downloads.lock().await;
+            let attempt = self.import_from_mailbox(mailbox, &mut downloads, download);
+            let result = self.timeout(ATTEMPT_TIMEOUT, attempt).await.unwrap_or_else(timed_out);
+            drop(downloads);
+            // The lock is fair, so this succeeds only if no other download is waiting.
+            if let Ok(mut idle) = account.downloads.try_lock() {
+                idle.forget_files();
+            }
+            return result;
         }
         // The semaphore is never closed.
         let _permit = self.downloads.acquire().await;

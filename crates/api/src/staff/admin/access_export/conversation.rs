@@ -29,6 +29,8 @@ pub(super) struct Transcript {
 
 #[derive(Serialize)]
 pub(super) struct UploadedFile {
+    #[serde(skip)]
+    pub may_have_links: bool,
     /// Relative to the transcript's folder.
     pub path: String,
     pub bytes: u64,
@@ -107,9 +109,10 @@ fn without_contact_data(event: &Event) -> Option<Event> {
 }
 
 fn uploaded(event: &Event) -> Option<(Seq, UploadedFile)> {
-    let EventKind::Notice(Notice::File { file, name, bytes, .. }) = &event.what else { return None };
+    let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what else { return None };
+    let may_have_links = holdfast_mail::credentials::may_occur_in_type(mime);
     let path = format!("files/{}-{}", event.seq, safe_name(name));
-    Some((event.seq, UploadedFile { path, bytes: *bytes, key: FileId::parse(file)?.key }))
+    Some((event.seq, UploadedFile { may_have_links, path, bytes: *bytes, key: FileId::parse(file)?.key }))
 }
 
 impl Transcript {

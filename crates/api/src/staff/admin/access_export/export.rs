@@ -6,10 +6,11 @@ use futures_util::TryStreamExt as _;
 use serde_json::{Value, json};
 
 use super::archive::{Archive, internal};
-use super::conversation::{JSON_END, Outline, Transcript};
+use super::conversation::{JSON_END, Outline, Transcript, UploadedFile};
 use super::html;
 use crate::ApiState;
 use crate::contact::{Contact, Item, limits};
+use crate::files::text_for_staff;
 use crate::http::download::BodySender;
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
@@ -155,7 +156,7 @@ impl Export {
         let (folder, session) = (transcript.folder(), transcript.session.id());
         for (seq, file) in std::mem::take(&mut transcript.files) {
             let (copy, path) = (FileCopy { session, key: file.key }, format!("{folder}/{}", file.path));
-            if self.write_file(archive, path, copy, file.bytes).await? {
+            if self.write_file(archive, path, copy, &file).await? {
                 transcript.files.insert(seq, file);
             }
         }
@@ -201,16 +202,22 @@ impl Export {
         archive: &mut Archive<'_>,
         path: String,
         copy: FileCopy,
-        bytes: u64,
+        file: &UploadedFile,
     ) -> Result<bool> {
         let Some(files) = &self.shared.files else { return Ok(false) };
         if !files.is_available(copy).await? {
             return Ok(false);
         }
         archive.add(path, "").await?;
-        let (mut pieces, mut written) = (files.read(copy, (0, bytes)), 0);
-        while written < bytes {
-            let piece = pieces.try_next().await?.ok_or_else(|| internal("a stored file is truncated"))?;
+        let content = if file.may_have_links {
+            text_for_staff(files.clone(), copy, (0, file.bytes), file.bytes)
+        } else {
+            axum::body::Body::from_stream(files.read(copy, (0, file.bytes)))
+        };
+        let (mut pieces, mut written) = (content.into_data_stream(), 0);
+        while written < file.bytes {
+            let piece = pieces.try_next().await.map_err(unavailable)?;
+            let piece = piece.ok_or_else(|| internal("a stored file is truncated"))?;
             written += piece.len() as u64;
             archive.append(piece).await?;
         }

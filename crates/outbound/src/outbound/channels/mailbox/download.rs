@@ -4,7 +4,7 @@
 use bytes::Bytes;
 use futures_util::{StreamExt as _, stream};
 use holdfast_channels::Reason;
-use holdfast_mail::{Attachment, Body, EMAIL_BYTES, FileLocation, Headers};
+use holdfast_mail::{Attachment, Body, DecodedFiles, EMAIL_BYTES, FileLocation, Headers};
 
 use super::imap::Connection;
 use super::receive::{Arrival, present};
@@ -19,6 +19,21 @@ const CANDIDATES_MAX: usize = 100;
 const CHUNK_BYTES: usize = 256 << 10;
 /// A larger inline picture is a photo or a screenshot, not a logo.
 const SIGNATURE_FILE_BYTES: usize = 64 << 10;
+
+/// What the downloads from one mailbox share.
+#[derive(Default)]
+pub(in crate::outbound::channels) struct Downloads {
+    /// `None` at first, and after it has failed.
+    connection: Option<Connection>,
+    /// The files of the latest container, so that it is fetched and unpacked once for all of them.
+    unpacked: DecodedFiles,
+}
+
+impl Downloads {
+    pub(in crate::outbound::channels) fn forget_files(&mut self) {
+        self.unpacked = DecodedFiles::default();
+    }
+}
 
 /// A file's stored location: `UIDVALIDITY UID SIZE <MESSAGE-ID> PART`.
 struct Locator {
@@ -39,8 +54,8 @@ pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file:
         details: present([
             (email::CHANNEL, Some(arrival.channel.to_owned())),
             (email::PICTURE, file.is_inline.then(|| file.location.digest.clone())),
-            // Its files are judged one by one. It must not carry a rejected one, and needs no other format.
             (email::CONTAINER, file.is_text_email.then(String::new)),
+            // The files of a container are also stored one by one, so its sender is not asked for another format.
             (email::SIGNATURE_FILE, (is_signature || file.is_unpacked).then(String::new)),
         ]),
         name: file.name.clone(),
@@ -69,50 +84,73 @@ impl Locator {
 }
 
 impl Channels {
-    /// One attempt. `kept` has a connection afterwards unless that has failed.
+    /// One attempt.
     pub(in crate::outbound::channels) async fn import_from_mailbox(
         &self,
         mailbox: &Mailbox,
-        kept: &mut Option<Connection>,
+        downloads: &mut Downloads,
         download: &Download,
     ) -> Result<(), ImportError> {
         let missing = || ImportError::Failed("the email is no longer in the mailbox".to_owned());
-        let temporary = |error: Reason| ImportError::Temporary(error.to_string());
         let locator = Locator::parse(&download.media.location).ok_or_else(missing)?;
-        let mut imap = match kept.take() {
-            Some(imap) => imap,
-            None => Connection::open(self.shared().map_err(temporary)?, mailbox).await.map_err(temporary)?,
+        let content = match downloads.unpacked.get(&locator.part) {
+            Some(content) => Some(content.to_vec()),
+            None => self
+                .fetch_file(mailbox, downloads, &locator)
+                .await
+                .map_err(|error| ImportError::Temporary(error.to_string()))?,
         };
-        let content = self.find_file(&mut imap, mailbox, &locator).await.map_err(temporary)?;
-        *kept = Some(imap);
         let file = incoming(download.media.name.clone(), &Bytes::from(content.ok_or_else(missing)?));
         self.file_host.import(download, file).await
     }
 
-    async fn find_file(
+    async fn fetch_file(
+        &self,
+        mailbox: &Mailbox,
+        downloads: &mut Downloads,
+        locator: &Locator,
+    ) -> Result<Option<Vec<u8>>, Reason> {
+        let mut imap = match downloads.connection.take() {
+            Some(imap) => imap,
+            None => Connection::open(self.shared()?, mailbox).await?,
+        };
+        let files = self.find_files(&mut imap, mailbox, locator).await?;
+        downloads.connection = Some(imap);
+        if !files.has_several() {
+            return Ok(files.take(&locator.part));
+        }
+        downloads.unpacked = files;
+        Ok(downloads.unpacked.get(&locator.part).map(<[u8]>::to_vec))
+    }
+
+    /// The file and those that were decoded with it; empty if it is not in the mailbox.
+    async fn find_files(
         &self,
         imap: &mut Connection,
         mailbox: &Mailbox,
         locator: &Locator,
-    ) -> Result<Option<Vec<u8>>, Reason> {
+    ) -> Result<DecodedFiles, Reason> {
+        let has_file = |files: &DecodedFiles| files.get(&locator.part).is_some();
         if imap.select(&mailbox.folder).await? == locator.validity {
-            let encoded = imap.fetch(locator.uid, locator.part.range.clone()).await?;
+            let encoded = imap.fetch(locator.uid, locator.part.range.clone()).await?.unwrap_or_default();
             let part = locator.part.clone();
-            if let Some(content) = self.blocking(move || part.decode(&encoded?)).await.flatten() {
-                return Ok(Some(content));
+            if let Some(files) = self.blocking(move || part.decode_all(&encoded)).await.filter(has_file) {
+                return Ok(files);
             }
         }
         imap.create_folders(mailbox).await?;
         for folder in [&mailbox.folder, &mailbox.processed_folder] {
             imap.select(folder).await?;
             for uid in imap.search(&locator.criteria).await?.into_iter().take(CANDIDATES_MAX) {
-                let (raw, part) = (imap.fetch(uid, 0..EMAIL_BYTES).await?, locator.part.clone());
-                if let Some(content) = self.blocking(move || part.find_in(&raw?)).await.flatten() {
-                    return Ok(Some(content));
+                let raw = imap.fetch(uid, 0..EMAIL_BYTES).await?.unwrap_or_default();
+                if let Some(files) =
+                    self.blocking(move || DecodedFiles::of_email(&raw)).await.filter(has_file)
+                {
+                    return Ok(files);
                 }
             }
         }
-        Ok(None)
+        Ok(DecodedFiles::default())
     }
 }
 

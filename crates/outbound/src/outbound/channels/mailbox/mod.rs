@@ -9,6 +9,7 @@
 //! | `receive` | Decides where an email belongs, and converts it |
 //! | `thread` | Topics, Cc addresses, and emails for another person's thread |
 //! | `review` | Lists what could not be read |
+//! | `stored` | Finds what a conversation still shows of such an email |
 //! | `refresh` | Stores a replaced refresh token |
 //! | `download` | Fetches an attachment |
 //! | `send` | Collects the content of a reply |
@@ -25,6 +26,7 @@ mod receive;
 mod refresh;
 mod review;
 mod send;
+mod stored;
 mod thread;
 
 use std::sync::{Arc, Weak};
@@ -37,7 +39,7 @@ use holdfast_channels::{
 };
 use holdfast_mail::TrustedServer;
 
-pub(super) use self::imap::Connection;
+pub(super) use self::download::Downloads;
 use self::reader::Reader;
 #[doc(hidden)]
 pub use self::review::Unread;

@@ -92,6 +92,22 @@ impl Arrival<'_> {
         Some(Origin { sender, relays, forward, is_anonymous, is_verified, kind, token })
     }
 
+    /// Whether its sender is a colleague or authenticated, so that words alone must not make it a robot's email.
+    /// A responder's subject on an answer to our email is more than words: a person's reply keeps our subject.
+    pub(super) fn outweighs_wording(&self, email: &Email, key: &TokenKey) -> bool {
+        let Some(from) = &email.headers.from else { return false };
+        let is_known = match email.headers.dmarc(trusted_server(self.mailbox)) {
+            Dmarc::Pass => true,
+            Dmarc::Fail => false,
+            // Servers do not authenticate what their own users submit.
+            Dmarc::Unknown => {
+                self.is_internal(&from.address) && self.is_person(&email.headers, &from.address)
+                    || key.latest(&email.tokens, Some(&ascii_address(&from.address))).is_some()
+            }
+        };
+        is_known && !(email.headers.has_responder_subject() && self.answers_us(email, key))
+    }
+
     /// The other person whom the author names: in a forward, in `Reply-To`, or in a field of a contact form.
     fn named_origin<'e>(&self, email: &'e Email, author: &str) -> Option<(Sender, Option<&'e Forward>)> {
         let (headers, body) = (&email.headers, email.body.as_ref().ok());
@@ -184,7 +200,7 @@ impl Arrival<'_> {
             || headers.relay.group.iter().any(|it| is_same(it, address))
     }
 
-    /// Whether a form sent it. An employee's signature or template has their own address.
+    /// Whether a form sent it. A colleague may write such fields too, so they count only from a no-reply address.
     fn is_form_email(&self, email: &Email, author: &str) -> bool {
         let is_filled_in = |body: &Body| {
             body.forwards.is_empty()
@@ -193,6 +209,7 @@ impl Arrival<'_> {
         };
         self.is_form(author)
             || self.is_internal(author)
+                && is_no_reply(author)
                 && !self.is_staff(author)
                 && email.headers.references.is_empty()
                 && email.body.as_ref().is_ok_and(is_filled_in)

@@ -193,7 +193,8 @@ impl<'a> Reader<'a> {
         let (center, secret) = (self.channels.router.center(), self.channels.router.secret());
         let (channel, mailbox, validity) = (self.name, self.mailbox, self.validity);
         let arrival = Arrival { center: &center, channel, mailbox, secret, validity, listed };
-        let mut intake = email.map_or_else(|| Review::Malformed.into(), |email| arrival.intake(&email));
+        let mut intake =
+            email.map_or_else(|| Review::Malformed.into(), |mut email| arrival.intake(&mut email));
         if self.channels.runtime.now().since(arrived) > ANSWER_WITHIN {
             let kind = intake.event.as_mut().and_then(|event| event.facts.get_mut(email::KIND));
             kind.into_iter()

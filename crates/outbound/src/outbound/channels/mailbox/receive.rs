@@ -83,8 +83,12 @@ impl From<Review> for Intake {
 }
 
 impl Arrival<'_> {
-    pub(super) fn intake(&self, email: &Email) -> Intake {
+    pub(super) fn intake(&self, email: &mut Email) -> Intake {
         let key = TokenKey::new(&self.secret, self.channel);
+        if self.outweighs_wording(email, &key) {
+            email.ignore_wording();
+        }
+        let email = &*email;
         let origin = self.origin(email, &key);
         if let Some(copy) = origin.as_ref().and_then(|origin| self.own_copy(email, origin)) {
             return copy;

@@ -1,16 +1,19 @@
-//! Lists the emails that could not be read. The mailbox is the only record, so nothing has to be erased here, and an
-//! email leaves the list when somebody moves or deletes it.
+//! Lists the emails that could not be read. The mailbox is the list's only record, so an email leaves it when
+//! somebody moves or deletes it. A sender or subject that a conversation has received is taken from there, so that
+//! redaction and erasure apply.
 
 use std::time::Duration;
 
-use holdfast_channels::Reason;
-use holdfast_mail::{Email, HEADER_BYTES, Kind};
+use holdfast_channels::{ErrorClass, Reason};
+use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES, Kind, REMOVED_ID};
 
 use super::imap::{Connection, timed_out};
 use super::reader::since;
-use super::receive::{Arrival, Review};
+use super::receive::{Arrival, Intake, Review, is_same};
 use crate::center::messaging::Mailbox;
 use crate::outbound::channels::Channels;
+use crate::session::email as keys;
+use crate::shard::api::messaging::inbound::InboundKind;
 use crate::types::Time;
 
 const PAGE: usize = 20;
@@ -73,26 +76,56 @@ impl Channels {
             Unread { reason: UNAVAILABLE, folder: mailbox.review_folder.clone(), ..Unread::default() };
         let Some(listed) = imap.list(&[uid]).await?.pop() else { return Ok(unread) };
         unread.arrived = Some(listed.arrived);
-        let Some(raw) = imap.try_fetch(uid, 0..2 * HEADER_BYTES).await? else { return Ok(unread) };
+        // Of a larger email, the reader has derived the id from as many bytes.
+        let wanted = if listed.size > EMAIL_BYTES { HEADER_BYTES } else { 2 * HEADER_BYTES };
+        let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(unread) };
         let is_cut = raw.len() == 2 * HEADER_BYTES;
-        let Some(email) = self.blocking(move || Email::read(&raw, listed.size)).await else {
+        let Some(mut email) = self.blocking(move || Email::read(&raw, listed.size)).await else {
             return Ok(Unread { reason: Review::Malformed.label(), ..unread });
         };
         let (center, secret) = (self.router.center(), self.router.secret());
         let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
-        let intake = arrival.intake(&email);
+        let intake = arrival.intake(&mut email);
         let reason = match intake.review.or(intake.unmatched) {
             Some(reason) => reason.label(),
             None if matches!(email.kind, Kind::Bounce { .. }) => Review::UnknownBounce.label(),
             None if is_cut => "unreadable",
             None => Review::Rejected.label(),
         };
-        Ok(Unread {
-            reason,
-            from: email.headers.from.map(|it| it.address),
-            subject: Some(email.headers.subject),
-            ..unread
-        })
+        self.with_headers(Unread { reason, ..unread }, channel, email, intake).await
+    }
+
+    /// Adds the sender and the subject, unless they may have been redacted or erased.
+    async fn with_headers(
+        &self,
+        unread: Unread,
+        channel: &str,
+        email: Email,
+        intake: Intake,
+    ) -> Result<Unread, Reason> {
+        let Email { headers, tokens, .. } = email;
+        let from = headers.from.as_ref().map(|it| it.address.clone());
+        let is_customers =
+            |kind: &InboundKind| intake.unmatched.is_none() && !matches!(kind, InboundKind::Receipt(_));
+        let Some(event) = intake.event.as_ref().filter(|event| is_customers(&event.kind)) else {
+            // No conversation has it, but it may repeat the subject of one.
+            let is_copy =
+                headers.is_reply() || !tokens.is_empty() || headers.message_id.as_deref() == Some(REMOVED_ID);
+            return Ok(Unread { from, subject: (!is_copy).then_some(headers.subject), ..unread });
+        };
+        let stored = self.stored_userdata(channel, event).await.map_err(|_| {
+            Reason::new(ErrorClass::Transient, "The conversation of an email cannot be read. Try again.")
+        })?;
+        let Some(mut stored) = stored else { return Ok(unread) };
+        // A sender other than the customer is stored among the other recipients.
+        let is_redacted = |from: &str| {
+            let [received, kept] = [&event.data, &stored].map(|data| {
+                data.get(keys::CC).is_some_and(|cc| keys::addresses(cc).any(|it| is_same(it, from)))
+            });
+            received && !kept
+        };
+        let from = from.filter(|from| !is_redacted(from));
+        Ok(Unread { from, subject: Some(stored.remove(keys::SUBJECT).unwrap_or_default()), ..unread })
     }
 }
 
