@@ -1,5 +1,5 @@
-//! Recognizes the HTML elements that a browser does not display. External style sheets are unknown, except for
-//! the usual names of classes.
+//! Recognizes the HTML elements that a browser does not display. External style sheets are unknown, except
+//! for the usual names of classes.
 
 use std::collections::BTreeSet;
 

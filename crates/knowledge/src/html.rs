@@ -24,7 +24,8 @@ const ATTRIBUTES_MAX: usize = 256;
 pub(crate) const VOID: &str = "area base br col embed hr img input link meta param source track wbr";
 /// A start tag of one of these ends an open sibling.
 const OPTIONAL_END: &str = "p li dd dt td th tr option";
-const NEVER_TEXT: &str = "head script style noscript template svg img iframe object audio video canvas datalist dialog textarea noembed";
+const NEVER_TEXT: &str = "head script style noscript template svg img iframe object audio video canvas \
+    datalist dialog textarea noembed";
 const NAVIGATION: [&str; 5] = ["nav", "aside", "footer", "select", "dialog"];
 
 /// Why a document is not converted.

@@ -43,7 +43,8 @@ pub enum Kind {
     Bulk,
 }
 
-/// What the subject and the text suggest. That is weaker evidence than headers, because people choose their words.
+/// What the subject and the text suggest. That is weaker evidence than headers, because people choose their
+/// words.
 #[derive(Default)]
 pub(crate) struct Wording {
     /// Whether nothing else makes the email [`Kind::Bulk`].

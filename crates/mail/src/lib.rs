@@ -94,8 +94,8 @@ impl Email {
         Self::read_with(raw, size, true)
     }
 
-    /// Classifies it by its headers and parts alone. An authenticated person may well write "Delivery failure" or
-    /// paste a server's error.
+    /// Classifies it by its headers and parts alone. An authenticated person may well write "Delivery
+    /// failure" or paste a server's error.
     pub fn ignore_wording(&mut self) {
         if self.headers.wording.decides_kind {
             self.kind = Kind::Message;

@@ -72,7 +72,9 @@ def attach_winmail(message, files):
 
 def erase(session):
     contact = node.wait(session, type="identified")[0]["contact_id"]
-    erasure = node.call("/v1/admin/erasures", {"contact_id": contact, "reference": "test", "confirmed_count": 1})
+    erasure = node.call(
+        "/v1/admin/erasures", {"contact_id": contact, "reference": "test", "confirmed_count": 1}
+    )
     until("the erasure", lambda: node.call(f"/v1/admin/erasures/{erasure['id']}")["status"] != "running")
 
 
@@ -126,19 +128,25 @@ class Content(unittest.TestCase):
             "chairs": compose("chairs", "Will you get more?", "Out of office chairs"),
             "pasted": compose("pasted", "The shop says 550 5.1.1 unknown user"),
         }
-        servers.send("ask", *emails.values(), compose("it@shop.test", "Help", "Returned mail: why", dmarc="none"))
+        servers.send(
+            "ask", *emails.values(), compose("it@shop.test", "Help", "Returned mail: why", dmarc="none")
+        )
         for name in emails:
             self.assertIn("Which order?", text_of(customers.wait(name)))
         node.wait(node.session("unverified:it@shop.test"), outcome="sent")
 
     def test_a_container_with_a_rejected_file_is_not_stored(self):
         message = compose("smuggler", "See the emails")
-        message.add_attachment(attach(compose("a", "Run it"), b"MZ\x90\0" + bytes(99), "a.exe"), filename="bad.eml")
+        message.add_attachment(
+            attach(compose("a", "Run it"), b"MZ\x90\0" + bytes(99), "a.exe"), filename="bad.eml"
+        )
         message.add_attachment(attach(compose("b", "Read it"), b"Notes"), filename="good.eml")
         servers.send("help", message)
         session = node.session("smuggler")
         until("the downloads", lambda: servers.count("help") == 0)
-        self.assertCountEqual([it["name"] for it in node.events(session, kind="file")], ["good.eml", "notes.txt"])
+        self.assertCountEqual(
+            [it["name"] for it in node.events(session, kind="file")], ["good.eml", "notes.txt"]
+        )
 
     def test_a_saved_email_is_read_in_any_encoding(self):
         for encoding, line_end in (("utf-8-sig", "\r\n"), ("utf-16", "\r\n"), ("ascii", "\r")):
@@ -150,7 +158,9 @@ class Content(unittest.TestCase):
             servers.send("help", message)
             session = node.session(encoding)
             self.assertRegex(node.texts(session)[0], "(?s)From: carrier@.*It is lost")
-            self.assertEqual(node.download(session, node.wait(session, name="notes.txt", kind="file")[0]), b"Receipt")
+            self.assertEqual(
+                node.download(session, node.wait(session, name="notes.txt", kind="file")[0]), b"Receipt"
+            )
 
     def test_the_review_list_hides_what_was_redacted_or_erased(self):
         def listed():
@@ -165,7 +175,9 @@ class Content(unittest.TestCase):
         node.act(node.session("closed"), "close")
         node.wait(node.session("closed"), type="stopped")
         for session in map(node.session, ("open", "closed")):
-            (seq,) = [it["seq"] for it in node.events(session, type="data") if "customer.subject" in it["set"]]
+            (seq,) = [
+                it["seq"] for it in node.events(session, type="data") if "customer.subject" in it["set"]
+            ]
             body = {"field": "data.customer.subject", "ranges": [{"start": 0, "end": 3}]}
             node.call(f"/v1/sessions/{session}/messages/{seq}/redact", body)
         erase(node.session("erased"))
@@ -259,7 +271,9 @@ class Providers(unittest.TestCase):
         node.wait(session, outcome="failed")
         # Microsoft 365 appends diagnostics, far beyond the standard's 512 bytes for a line.
         long_reply = b"554 5.2.2 Mailbox full; " + b"0.35250:0A000000, " * 100
-        for number, reply in enumerate([b"550 5.4.5 Limit exceeded", b"554 5.2.2 Mailbox full", long_reply], 1):
+        for number, reply in enumerate(
+            [b"550 5.4.5 Limit exceeded", b"554 5.2.2 Mailbox full", long_reply], 1
+        ):
             responses = self.respond(smtp, {b"^DATA": reply})
             node.act(session, "messages", text="Answer")
             until("the error", lambda: "sending quota" in status("credentials_rejected")["last_error"]["fix"])

@@ -256,7 +256,9 @@ class Origins(unittest.TestCase):
 
     def test_a_colleague_who_writes_like_a_form_stays_the_customer(self):
         texts = ["Name: Bob\nEmail: bob@customer.test\nRequest: a laptop", "Name: Eva\nRequest: a desk"]
-        deliver(*(compose("hr@shop.test", it) for it in texts), compose("pr@shop.test", texts[0], dmarc="none"))
+        deliver(
+            *(compose("hr@shop.test", it) for it in texts), compose("pr@shop.test", texts[0], dmarc="none")
+        )
         self.assertNotIn("unverified:bob@customer.test", node.addresses_by_session().values())
         self.assertCountEqual(node.texts(node.session("hr@shop.test")), texts)
         for address in ("hr@shop.test", "unverified:pr@shop.test"):
@@ -283,8 +285,8 @@ class Origins(unittest.TestCase):
             found = [it for it, to in node.addresses_by_session().items() if to and to.endswith(sender)]
             return found if len(found) == count else None
 
-        deliver(*(compose("webform@shop.test", f"Name: {it}\nEmail: none\nMessage: Hi") for it in "AB"))
-        until("a conversation for each", lambda: sessions("webform@shop.test", 2))
+        deliver(*(compose("website@shop.test", f"Name: {it}\nEmail: none\nMessage: Hi") for it in "AB"))
+        until("a conversation for each", lambda: sessions("website@shop.test", 2))
         for sender, mailbox in (("form@shop.test", "greet"), ("no-reply@relay.test", "help")):
             deliver(*[compose(sender, "One"), compose(sender, "Two")] * 2, mailbox=mailbox)
             found = until(sender, lambda sender=sender: sessions(sender, 2))

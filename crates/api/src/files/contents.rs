@@ -1,5 +1,5 @@
-//! Applies the file rules to the files within a container, such as an attached email, so that it cannot carry a
-//! file that would be rejected on its own.
+//! Applies the file rules to the files within a container, such as an attached email, so that it cannot carry
+//! a file that would be rejected on its own.
 
 use futures_util::TryStreamExt as _;
 use holdfast_mail::{Contents, EMAIL_BYTES};

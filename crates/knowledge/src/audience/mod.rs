@@ -78,8 +78,8 @@ fn wording(article: &Article, captions: &[String]) -> Option<String> {
 
 impl Article {
     /// Enforces what holds for every public article, whether imported, typed or stored by an earlier release: its
-    /// title is not marked as internal, and it has neither HTML nor markup that only a site generator would use. It
-    /// removes the markup or makes the article internal. A second call changes nothing.
+    /// title is not marked as internal, and it has neither HTML nor markup that only a site generator would
+    /// use. It removes the markup or makes the article internal. A second call changes nothing.
     pub fn screen(&mut self) -> Option<Concern> {
         if self.internal {
             return None;

@@ -10,8 +10,8 @@ use crate::html::{VOID, destination, is_listed};
 const BLOCKS: &str = "address article aside blockquote body caption center dd details div dl dt fieldset \
     figcaption figure footer form h1 h2 h3 h4 h5 h6 header hgroup hr html legend main menu nav ol p section \
     summary table tbody tfoot thead tr ul";
-const INLINE: &str = "a abbr b bdi bdo big button cite code colgroup data del dfn em font i ins kbd label li mark \
-    picture pre q rp rt ruby s samp small span strike strong sub sup td th time tt u var";
+const INLINE: &str = "a abbr b bdi bdo big button cite code colgroup data del dfn em font i ins kbd label li \
+    mark picture pre q rp rt ruby s samp small span strike strong sub sup td th time tt u var";
 /// A browser displays something else in place of their content.
 const REPLACED: &str = "audio iframe noscript title video";
 /// At the start of a line or within a block, these are tags even without attributes and an end tag.

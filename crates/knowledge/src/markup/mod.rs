@@ -1,5 +1,5 @@
-//! Reduces HTML and the source of a site generator to plain Markdown. Comments and program code are removed, and
-//! layout leaves its text. Anything else that encloses text may hide it, and is an error.
+//! Reduces HTML and the source of a site generator to plain Markdown. Comments and program code are removed,
+//! and layout leaves its text. Anything else that encloses text may hide it, and is an error.
 
 mod elements;
 mod inline;

@@ -113,8 +113,8 @@ pub fn without_stored_links(text: &str) -> Cow<'_, str> {
     text
 }
 
-/// Whether a file of this media type is searched for credentials. In pictures and recordings, a match would be a
-/// coincidence.
+/// Whether a file of this media type is searched for credentials. In pictures and recordings, a match would
+/// be a coincidence.
 #[must_use]
 pub fn may_occur_in_type(mime: &str) -> bool {
     mime.ends_with("xml") || !["image/", "audio/", "video/"].iter().any(|kind| mime.starts_with(kind))

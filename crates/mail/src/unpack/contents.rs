@@ -1,5 +1,5 @@
-//! Lists everything that a container holds. Unlike [`crate::Body`], it omits no part, because whoever gets the
-//! container can open all of them.
+//! Lists everything that a container holds. Unlike [`crate::Body`], it omits no part, because whoever gets
+//! the container can open all of them.
 
 use std::borrow::Cow;
 

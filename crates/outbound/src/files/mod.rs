@@ -133,7 +133,8 @@ impl Files {
         self.reader(copy, from..to)
     }
 
-    /// Overwrites the private links in a part of a file. It runs on another thread, so that it delays no chat.
+    /// Overwrites the private links in a part of a file. It runs on another thread, so that it delays no
+    /// chat.
     ///
     /// # Errors
     /// That thread has failed.

@@ -55,7 +55,8 @@ pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file:
             (email::CHANNEL, Some(arrival.channel.to_owned())),
             (email::PICTURE, file.is_inline.then(|| file.location.digest.clone())),
             (email::CONTAINER, file.is_text_email.then(String::new)),
-            // The files of a container are also stored one by one, so its sender is not asked for another format.
+            // The files of a container are also stored one by one, so its sender is not asked for another
+            // format.
             (email::SIGNATURE_FILE, (is_signature || file.is_unpacked).then(String::new)),
         ]),
         name: file.name.clone(),

@@ -92,8 +92,9 @@ impl Arrival<'_> {
         Some(Origin { sender, relays, forward, is_anonymous, is_verified, kind, token })
     }
 
-    /// Whether its sender is a colleague or authenticated, so that words alone must not make it a robot's email.
-    /// A responder's subject on an answer to our email is more than words: a person's reply keeps our subject.
+    /// Whether its sender is a colleague or authenticated, so that words alone must not make it a robot's
+    /// email. A responder's subject on an answer to our email is more than words: a person's reply keeps our
+    /// subject.
     pub(super) fn outweighs_wording(&self, email: &Email, key: &TokenKey) -> bool {
         let Some(from) = &email.headers.from else { return false };
         let is_known = match email.headers.dmarc(trusted_server(self.mailbox)) {
@@ -200,7 +201,8 @@ impl Arrival<'_> {
             || headers.relay.group.iter().any(|it| is_same(it, address))
     }
 
-    /// Whether a form sent it. A colleague may write such fields too, so they count only from a no-reply address.
+    /// Whether a form sent it. A colleague may write such fields too, so they count only from a no-reply
+    /// address.
     fn is_form_email(&self, email: &Email, author: &str) -> bool {
         let is_filled_in = |body: &Body| {
             body.forwards.is_empty()

@@ -1,6 +1,6 @@
 //! Lists the emails that could not be read. The mailbox is the list's only record, so an email leaves it when
-//! somebody moves or deletes it. A sender or subject that a conversation has received is taken from there, so that
-//! redaction and erasure apply.
+//! somebody moves or deletes it. A sender or subject that a conversation has received is taken from there, so
+//! that redaction and erasure apply.
 
 use std::time::Duration;
 

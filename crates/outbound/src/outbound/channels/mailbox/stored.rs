@@ -1,5 +1,5 @@
-//! Finds what a conversation still shows of an email. The mailbox keeps the original, which redaction, retention
-//! and erasure do not reach.
+//! Finds what a conversation still shows of an email. The mailbox keeps the original, which redaction,
+//! retention and erasure do not reach.
 
 use std::collections::BTreeMap;
 
