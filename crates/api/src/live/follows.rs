@@ -113,7 +113,7 @@ impl Connection {
                     return Ok(());
                 }
                 if at.follows.agents.len() >= AGENTS {
-                    return Err(Code::TooMany.into());
+                    return Err(Problem::too_many("followed agents", AGENTS));
                 }
                 at.follows.agents.insert(agent.clone(), Followed { number, sessions: BTreeMap::new() });
                 jobs::followed(&self.jobs, &self.shared, at, (number, agent), false);

@@ -11,7 +11,7 @@ use crate::http::meter::Sent;
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
 use crate::json::frames::{CustomerServerFrame, Frame, Op};
-use crate::limits::MALFORMED_FRAMES;
+use crate::limits::{MALFORMED_FRAMES, WATCHES};
 use crate::session::input::{Act, ActRequest};
 use crate::staff::admin::audit::Event;
 use crate::staff::{join_act, lookup, require_writer};
@@ -143,7 +143,9 @@ impl Connection {
         let session = acts::required("session", session)?;
         match frame.op {
             Op::Watch | Op::Unwatch if self.peer.only.is_some() => return Err(Code::NotAllowed.into()),
-            Op::Watch if self.watches.is_full() => return Err(Code::TooMany.into()),
+            Op::Watch if self.watches.is_full() => {
+                return Err(Problem::too_many("watched conversations", WATCHES));
+            }
             Op::Watch => self.watch(session, Seq(frame.from.unwrap_or(0))),
             Op::Unwatch => {
                 if self.watches.end(session) {

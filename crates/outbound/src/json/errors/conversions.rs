@@ -3,7 +3,7 @@
 use holdfast_privacy::PrivacyError;
 use holdfast_records::server::RecordsError;
 
-use super::{Code, Problem};
+use super::{Code, Problem, field_messages};
 use crate::contact::ContactError;
 use crate::files::FilesError;
 
@@ -96,6 +96,6 @@ impl From<ContactError> for Problem {
 
 /// The error for a field of a contact that would exceed its limit.
 pub fn too_large(field: &'static str, limit: u64) -> Problem {
-    let detail = format!("`{field}` would exceed its limit of {limit}.");
+    let detail = field_messages::contact_too_large(field, limit);
     Problem { limit: Some(limit), ..Problem::field(Code::TooLarge, field, detail) }
 }

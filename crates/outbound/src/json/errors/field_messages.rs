@@ -3,16 +3,22 @@
 use std::borrow::Cow;
 
 use crate::center::FileRefusal;
+use crate::limits::{DEVICE_BYTES, NAME_CHARS};
 
-/// The field's display name, as the subject of a sentence.
-fn label(field: &str) -> &'static str {
-    match field {
+/// Some fields limit both their entries and their bytes. Every limit on entries is below this number, and every
+/// such limit on bytes above it.
+const ENTRIES_BELOW: u64 = 1_024;
+
+/// The field as the subject of a sentence: its display name, or else its name in the API.
+fn label(field: &str) -> Cow<'static, str> {
+    Cow::Borrowed(match field {
         "text" | "preview" => "The message",
         "note" => "The note",
         "nick" => "The name",
         "url" => "The URL",
-        "name" | "file" | "mime" => "The file name",
-        "contact" | "contact key" => "The contact information",
+        "contact" => "The contact information",
+        "contact key" => "A key of `contact`",
+        "data key" => "A key of `data`",
         "disposition" => "The disposition",
         "reason" => "The reason",
         "device" => "The device name",
@@ -26,35 +32,70 @@ fn label(field: &str) -> &'static str {
         "answer" => "The answer",
         "template" => "A template",
         "values" => "The values",
-        "reply_to" => "`reply_to`",
-        _ => "The request",
+        "body" | "request" => "The request",
+        _ => return format!("`{field}`").into(),
+    })
+}
+
+/// What a limit counts.
+enum Unit {
+    Bytes,
+    Characters,
+    Entries,
+    /// Bytes of a text that a person types.
+    TypedBytes,
+}
+
+/// A rejection carries only a field and a number, also between nodes. Where a field has limits in two units, the
+/// number identifies the unit. A limit is in bytes unless its field is listed here.
+fn unit(field: &str, limit: u64) -> Unit {
+    match field {
+        "text" | "preview" | "note" => Unit::TypedBytes,
+        "device" if limit == DEVICE_BYTES as u64 => Unit::Bytes,
+        "file" if limit == NAME_CHARS as u64 => Unit::Characters,
+        "nick" | "name" | "mime" | "device" | "disposition" | "tag" | "done" | "emoji" | "contact key" => {
+            Unit::Characters
+        }
+        "acts" | "files" | "rows" => Unit::Entries,
+        "contact" | "data" | "content" | "answer" if limit < ENTRIES_BELOW => Unit::Entries,
+        _ => Unit::Bytes,
     }
 }
 
 /// The field exceeds its limit.
 pub(super) fn too_large(field: &str, limit: u64) -> String {
+    let (label, unit) = (label(field), unit(field, limit));
     let (size, limit) = (exact_size(limit), thousands(limit));
-    match field {
-        "body" | "data key" => format!("{} is too large: the limit is {size}.", label(field)),
-        "entries" => format!("A request can have at most {limit} entries."),
-        "parties" => format!("This conversation already has {limit} participants."),
-        "tags" => format!("A conversation or contact can have at most {limit} tags."),
-        "ranges" => format!("A redaction can have at most {limit} ranges."),
-        "redactions" => {
+    match (field, unit) {
+        ("entries", _) => format!("A request can have at most {limit} entries."),
+        ("parties", _) => format!("This conversation already has {limit} participants."),
+        ("tags", _) => format!("A conversation or contact can have at most {limit} tags."),
+        ("ranges", _) => format!("A redaction can have at most {limit} ranges."),
+        ("redactions", _) => {
             format!("This conversation already has {limit} redactions. Redact more after it has ended.")
         }
-        "consults" => format!("This conversation already has {limit} consults and conferences."),
-        "text" | "preview" | "note" => {
-            format!(
-                "{} is too long: the limit is {limit} characters, fewer with accents or emoji. \
-                 Please send it in parts.",
-                label(field)
-            )
+        ("consults", _) => format!("This conversation already has {limit} consults and conferences."),
+        ("mentions", _) => format!("A conversation can have at most {limit} unread mentions."),
+        ("forward", _) => format!("A conversation can have at most {limit} forwards."),
+        ("events", _) => {
+            format!("A conversation can have at most {limit} further events after it has ended.")
         }
-        "contact" | "data" | "content" | "answer" => {
-            format!("{} is too large: the limit is {limit} bytes or entries.", label(field))
-        }
-        _ => format!("{} is too long: the limit is {limit} characters.", label(field)),
+        (_, Unit::Bytes) => format!("{label} is too large: the limit is {size}."),
+        (_, Unit::Characters) => format!("{label} is too long: the limit is {limit} characters."),
+        (_, Unit::Entries) => format!("{label} has too many entries: the limit is {limit}."),
+        (_, Unit::TypedBytes) => format!(
+            "{label} is too long: the limit is {limit} characters, fewer with accents or emoji. \
+             Please send it in parts."
+        ),
+    }
+}
+
+/// A field of a contact would exceed its limit.
+pub(super) fn contact_too_large(field: &str, limit: u64) -> String {
+    match field {
+        "version" => format!("`{field}` would exceed its limit of {limit} changes."),
+        _ if limit < ENTRIES_BELOW => format!("`{field}` would exceed its limit of {limit} entries."),
+        _ => format!("`{field}` would exceed its limit of {limit} bytes."),
     }
 }
 
@@ -123,5 +164,27 @@ mod tests {
         assert_eq!(too_large("nick", 128), "The name is too long: the limit is 128 characters.");
         assert_eq!([9_999, 262_144, 3_145_729].map(thousands), ["9999", "262,144", "3,145,729"]);
         assert_eq!(malformed("note", "is empty"), "The note is empty.");
+    }
+
+    #[test]
+    fn each_limit_of_a_field_with_two_has_its_own_unit() {
+        use crate::contact::limits as contact;
+        use crate::limits::{
+            CONTACT_BYTES, CONTACT_KEYS, CONTENT_BYTES, CONTENT_ITEMS, DATA_BYTES, DATA_KEYS,
+        };
+        for (field, entries, bytes) in [
+            ("data", DATA_KEYS, DATA_BYTES),
+            ("contact", CONTACT_KEYS, CONTACT_BYTES),
+            ("content", CONTENT_ITEMS, CONTENT_BYTES),
+        ] {
+            assert!(too_large(field, entries as u64).contains("entries"), "{field}");
+            assert!(too_large(field, bytes as u64).ends_with("KiB."), "{field}");
+        }
+        for entries in [contact::ATTRIBUTES, contact::IDENTIFIERS, contact::NOTES] {
+            assert!(contact_too_large("set", entries as u64).ends_with("entries."));
+        }
+        assert!(contact_too_large("text", contact::NOTE_BYTES as u64).ends_with("bytes."));
+        assert!(too_large("device", DEVICE_BYTES as u64).ends_with("bytes."));
+        assert!(too_large("device", crate::limits::NICK_CHARS as u64).ends_with("characters."));
     }
 }

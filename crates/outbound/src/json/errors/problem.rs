@@ -63,6 +63,13 @@ impl Problem {
         Self { limit: Some(limit), ..Self::field(Code::TooLarge, field, detail) }
     }
 
+    /// A connection has as many of something as it may. `what` is a plural.
+    #[must_use]
+    pub fn too_many(what: &str, limit: usize) -> Self {
+        let detail = format!("A connection can have at most {limit} {what}. Close some first.");
+        Self { detail: detail.into(), limit: Some(limit as u64), ..Code::TooMany.into() }
+    }
+
     /// A temporary error.
     #[must_use]
     pub fn retry_after(code: Code, retry_ms: u64) -> Self {
