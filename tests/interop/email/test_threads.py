@@ -49,6 +49,7 @@ roles = ["agent"]
 email = "agent@customer.test"
 units = ["demo"]
 """
+INTERNAL = {"internal": True}
 
 
 def setUpModule():
@@ -371,7 +372,7 @@ class Compose(unittest.TestCase):
         )
         self.assertEqual(files[0].get_payload(decode=True), b"numbat")
         target = {"contact_id": node.wait(source, type="identified")[0]["contact_id"]}
-        with zipfile.ZipFile(io.BytesIO(node.call("/v1/admin/access-exports", target))) as archive:
+        with zipfile.ZipFile(io.BytesIO(node.call("/v1/admin/access-exports", target | INTERNAL))) as archive:
             exported = b"".join(map(archive.read, archive.namelist())).decode()
         words = ("Quokka", "wombat@customer.test", "Bilby")
         self.assertEqual([word for word in words if word not in exported], [])
@@ -402,7 +403,7 @@ class Compose(unittest.TestCase):
         target = {"contact_id": node.wait(source, type="identified")[0]["contact_id"]}
         kept, brief = forward(source, "help"), forward(control, "slow")
         until("retention", lambda: all(map(is_erased, (source, control, brief))))
-        with zipfile.ZipFile(io.BytesIO(node.call("/v1/admin/access-exports", target))) as archive:
+        with zipfile.ZipFile(io.BytesIO(node.call("/v1/admin/access-exports", target | INTERNAL))) as archive:
             self.assertIn(b"Expire source", b"".join(map(archive.read, archive.namelist())))
         hold = node.call("/v1/admin/holds", target | {"reference": "Case"})["hold"]["id"]
         preview = node.call("/v1/admin/erasures?dry_run=true", target)["conversations"]

@@ -27,7 +27,7 @@ const MARKUP: &str = "<script>alert(1)</script> & \"Grüße\"";
 
 type Entries = BTreeMap<String, Vec<u8>>;
 
-pub(super) async fn export(node: &Node, body: &Value) -> Entries {
+pub async fn export(node: &Node, body: &Value) -> Entries {
     let (status, headers, bytes) = admin(node, "POST", ROUTE).json(body).raw().await;
     assert_eq!(status, 200, "{}", String::from_utf8_lossy(&bytes));
     assert_eq!(headers["content-type"], "application/zip");
@@ -42,7 +42,7 @@ pub(super) async fn export(node: &Node, body: &Value) -> Entries {
 }
 
 /// The text of all files whose path starts and ends like this.
-pub(super) fn text(entries: &Entries, start: &str, end: &str) -> String {
+pub fn text(entries: &Entries, start: &str, end: &str) -> String {
     let matching = entries.iter().filter(|(path, _)| path.starts_with(start) && path.ends_with(end));
     matching.map(|(_, content)| String::from_utf8_lossy(content)).collect()
 }

@@ -1,7 +1,7 @@
 //! The admin API, the audit log, privacy and the records commands.
 
 mod access;
-mod access_export;
+pub mod access_export;
 pub mod accounts;
 mod appearance;
 mod audit;

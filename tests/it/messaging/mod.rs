@@ -10,6 +10,7 @@ mod gateway;
 mod inbound;
 mod leave_message;
 mod moderation;
+mod outbound_starts;
 mod push;
 mod reply_address;
 mod resume;

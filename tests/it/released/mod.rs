@@ -7,7 +7,7 @@ mod file_modes;
 mod first_release;
 mod job_rows;
 mod lists;
-mod mail;
+pub mod mail;
 mod record;
 mod reports;
 mod restore;

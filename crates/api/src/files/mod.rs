@@ -13,6 +13,7 @@ use utoipa::ToSchema;
 
 #[doc(hidden)]
 pub use serve::repeat_removal;
+pub(crate) use serve::text_for_staff;
 pub use serve::{Link, download, link, remove};
 pub(crate) use upload::upload_as_asked;
 pub use upload::{NewFile, upload, upload_at_least};

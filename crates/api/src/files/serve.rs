@@ -203,7 +203,7 @@ pub async fn download(
 
 /// A range of a text file without the customer's private links. Each block is read with a margin, so that no
 /// choice of ranges reveals a link piece by piece.
-fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
+pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
     const BLOCK_BYTES: usize = 1 << 20;
     const MARGIN_BYTES: u64 = 4096;
     Body::from_stream(stream::iter((from..to).step_by(BLOCK_BYTES)).then(move |start| {

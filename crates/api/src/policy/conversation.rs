@@ -1,5 +1,6 @@
 //! Permits for one conversation. Routes under `/v1/sessions` and `/v1/records`, and the socket, share one rule.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::http::HeaderMap;
@@ -22,7 +23,7 @@ use crate::limits::{PAGE_EVENTS, RECORDS_PAGE};
 use crate::outbound::knowledge::assist::{ModelMasks, Transcript};
 use crate::routing::WaitReport;
 use crate::session::event::{Actor, EventKind, MessageRedacted};
-use crate::session::{RecordState, Refusal};
+use crate::session::{Head, RecordState, Refusal};
 use crate::shard::api::background::erasure::Holds as _;
 use crate::shard::api::background::{Scan, SourceError};
 use crate::shard::api::contacts::erased;
@@ -324,6 +325,8 @@ pub struct Redactable {
 
 /// The pages of a thread that one redaction covers.
 const THREAD_PAGES_MAX: usize = 20;
+/// The forwards, and forwards of those, that one redaction covers.
+const FORWARDS_MAX: usize = 1_000;
 
 impl Redactable {
     /// For repeating a logged redaction after a restore; `None` if the store lacks the conversation.
@@ -374,6 +377,38 @@ impl Redactable {
             later.push(self.for_heir(next, scan.state.head().unit));
         }
         Ok((earlier, later))
+    }
+
+    /// The conversations of the threads in which it was forwarded, and their forwards in turn.
+    pub async fn forwards(&self) -> Result<Vec<Self>, Problem> {
+        let (mut found, mut sources) = (BTreeMap::new(), vec![self.clone()]);
+        while let Some(source) = sources.pop().filter(|_| found.len() < FORWARDS_MAX) {
+            let links = source.head().await?.and_then(|head| head.email).unwrap_or_default();
+            for session in links.forwards.iter().filter_map(|id| SessionId::parse(id)) {
+                let copy = Self { session, ..source.clone() };
+                let Some(head) = copy.head().await?.filter(|_| !found.contains_key(&session)) else {
+                    continue;
+                };
+                // An API key can write the link, so the copy must confirm it.
+                if head.forwarded_from() != Some(source.session) {
+                    continue;
+                }
+                let copy = Self { thread: head.thread.unwrap_or(session), ..copy };
+                let (_, later) = copy.thread_around().await?;
+                let members = later.into_iter().chain([copy]);
+                sources.extend(members.filter(|it| found.insert(it.session, it.clone()).is_none()));
+            }
+        }
+        Ok(found.into_values().collect())
+    }
+
+    /// `None` if the conversation was erased, or never created.
+    async fn head(&self) -> Result<Option<Head>, Problem> {
+        match self.router.summary(self.who.clone(), self.session).await {
+            Ok(summary) => Ok(Some(summary.head)),
+            Err(RequestError::Refused(Refusal::NoSession | Refusal::Erased)) => Ok(None),
+            Err(error) => Err(error.into()),
+        }
     }
 
     fn for_heir(&self, session: SessionId, unit: String) -> Self {

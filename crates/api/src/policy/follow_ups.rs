@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use super::initiator::Initiator;
 use super::{Caller, Permission, Rights};
 use crate::ApiState;
 use crate::auth::Staff;
@@ -17,7 +18,7 @@ use crate::staff::admin::audit::outcome;
 use crate::staff::contacts::errors::unavailable;
 use crate::store::addresses::AddressFlags;
 use crate::store::contacts::Hasher;
-use crate::types::{MessageId, SessionId};
+use crate::types::{AgentId, MessageId, SessionId};
 
 /// The most later conversations of a thread that one request skips.
 const LATER_MAX: usize = 256;
@@ -183,6 +184,12 @@ impl ListedConversation<'_> {
             end.next = self.next_in_thread(end.next).await?;
         }
         Err(Code::ReopenExpired.into())
+    }
+
+    /// The agent who chose the customer of the thread, unless that customer has written since.
+    pub async fn started_by(&self, end: &ThreadEnd) -> Result<Option<AgentId>, Problem> {
+        let initiator = Initiator::of(&self.caller.shared, end.last.head.id).await?;
+        Ok(self.caller.rights().account().and_then(|own| initiator.author(own)).cloned())
     }
 
     /// The id after `session`. An imported one was derived from another store's secret, so it is looked up.

@@ -1,13 +1,11 @@
 //! Reads the messages and files that an email forwards, and links their conversation to the copy.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::sync::Arc;
 
-use axum::body::Body;
 use holdfast_mail::{TokenKey, credentials};
 
-use super::{Caller, Read};
+use super::{Caller, Permission, Read};
 use crate::center::{Files, Service};
 use crate::files::{self, NewFile};
 use crate::json::bodies::Forward;
@@ -15,9 +13,9 @@ use crate::json::errors::{Code, Problem};
 use crate::json::time::Moment;
 use crate::limits::PAGE_EVENTS;
 use crate::session::amendments::Amendments;
-use crate::session::email;
 use crate::session::event::{Actor, Event, EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
+use crate::session::{email, forward};
 use crate::shard::api::Principal;
 use crate::types::file::FileId;
 use crate::types::{Audience, MessageId, Seq, SessionId};
@@ -37,6 +35,12 @@ pub struct Forwarded {
 
 fn invalid() -> Problem {
     Problem::malformed("forward", "`forward` must name 1 to 100 messages or files that the customer can see.")
+}
+
+fn without_credentials(text: &str) -> String {
+    let mut text = text.to_owned();
+    credentials::remove(&mut text);
+    text
 }
 
 impl Caller {
@@ -63,13 +67,23 @@ impl Caller {
         if head.ended.is_some() {
             return Err(Code::SessionClosed.into());
         }
+        self.require_right_to_change(source).await?;
         let mut forwarded =
             Forwarded { caller: self.clone(), source, text: String::new(), files: Vec::new() };
         for (author, event) in forwarded.select(conversation.reader().who, &asked.messages).await? {
             forwarded.add(&author, &event, service).await?;
         }
-        credentials::remove(&mut forwarded.text);
         Ok(forwarded)
+    }
+
+    /// Only a conversation's owner knows who may change it. It checks an empty change like any other, and stores
+    /// nothing.
+    async fn require_right_to_change(&self, session: SessionId) -> Result<(), Problem> {
+        let (who, act) =
+            (self.acting(Permission::Write)?, Act::Data { set: BTreeMap::new(), remove: Vec::new() });
+        let request = ActRequest { by: who.by.clone(), id: self.shared.draw_id(), after: None, act };
+        self.router.ask(who, session, request).await?;
+        Ok(())
     }
 }
 
@@ -111,13 +125,13 @@ impl Forwarded {
             if !files::store(&self.caller.shared)?.is_available(copy).await? {
                 return Err(Code::FileGone.into());
             }
-            self.files.push((copy, name.clone(), *bytes));
-            let _ = write!(self.text, "\n\n📎 {name}");
+            let name = without_credentials(name);
+            self.text += &forward::quote_file(&name);
+            self.files.push((copy, name, *bytes));
         } else if let EventKind::Message { text, .. } | EventKind::Notice(Notice::Url(text)) = &event.what {
-            // A customer's text must not become a link with a hidden target.
-            let text = text.replace("](", "] (");
-            let day = Moment(event.at).to_string();
-            let _ = write!(self.text, "\n\n{day:.10} {author}\n> {}", text.replace('\n', "\n> "));
+            let day = format!("{:.10}", Moment(event.at).to_string());
+            self.text +=
+                &forward::quote_message(&day, &without_credentials(author), &without_credentials(text));
         } else {
             return Err(invalid());
         }
@@ -149,7 +163,9 @@ impl Forwarded {
                 audience: Audience::All,
                 length: Some(bytes),
             };
-            let content = Body::from_stream(files::store(&self.caller.shared)?.read(copy, (0, bytes)));
+            // The file leaves the system, so it is cleaned whatever its type.
+            let content =
+                files::text_for_staff(files::store(&self.caller.shared)?.clone(), copy, (0, bytes), bytes);
             files::upload(&self.caller.shared, file, content).await?;
         }
         Ok(())

@@ -6,6 +6,7 @@ use axum::Json;
 use axum::response::{IntoResponse as _, Response};
 
 use super::inbox_counts::Unattended;
+use super::initiator::Initiator;
 use super::{Caller, Conversation, Permission, latest_follow_up_count, orphans};
 use crate::center::{Agent, StaffRole};
 use crate::json::errors::{Code, Problem};
@@ -112,6 +113,12 @@ impl Conversation {
         let mut page = self.caller.router.thread(head.thread.unwrap_or(head.id), paging).await?;
         // A service may have moved to another unit between two conversations.
         page.heads.retain(|(_, head)| rights.covers(Permission::OpenWorkbins, &head.unit, true));
+        // On a channel, an agent's message joins the thread of whichever address they enter.
+        if let Some(agent) = rights.account().filter(|_| !rights.unit_wide(Permission::OpenWorkbins))
+            && !Initiator::of(&self.caller.shared, head.id).await?.admits(agent)
+        {
+            page.heads.retain(|(id, other)| *id == head.id || other.agents.contains(agent));
+        }
         Ok(page)
     }
 }

@@ -21,6 +21,7 @@ mod follow_ups;
 mod forward;
 mod inbox;
 mod inbox_counts;
+mod initiator;
 mod lists;
 mod mailbox;
 mod orphans;

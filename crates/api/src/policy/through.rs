@@ -1,10 +1,12 @@
 //! Access to a customer's other conversations by `through=SESSION`. An agent may read them while they hold or
 //! are offered a conversation with that customer that was routed to them: those of the same contact, and in
 //! their own units those of its thread. A conversation without a contact is recognized by an attribute that
-//! identifies a customer. Access is checked and audited at every request.
+//! identifies a customer. Access is checked and audited at every request. `initiator` decides for a thread that
+//! an agent started.
 
 use super::contacts::contact_id_of;
 use super::conversation::own_summary;
+use super::initiator::Initiator;
 use super::rules::identifying_attribute;
 use super::{Permission, Rights};
 use crate::ApiState;
@@ -16,12 +18,12 @@ use crate::contact::scope::readable_units;
 use crate::http::Params;
 use crate::http::params::Given;
 use crate::json::errors::{Code, Problem};
-use crate::session::event::{Actor, EventKind};
+use crate::session::event::Actor;
 use crate::session::{Head, RecordState};
 use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, StaffRouter, Summary};
 use crate::staff::contacts::errors::unavailable;
-use crate::types::{ContactId, Purpose, Seq, SessionId};
+use crate::types::{ContactId, Purpose, SessionId};
 
 /// Permission to read one customer's other conversations.
 #[derive(Clone, Debug)]
@@ -111,7 +113,7 @@ pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId)
     Ok(summary.head.state != RecordState::Closed && is_routed_to(shared, who, &summary).await?)
 }
 
-/// Whether the agent holds, is offered or is assigned the conversation, and did not choose its contact attributes.
+/// Whether the agent holds, is offered or is assigned the conversation, and did not choose its customer.
 async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
     let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
     let status = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
@@ -124,15 +126,7 @@ async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> 
         Stage::Engaged => is_present || summary.head.state == RecordState::Offline,
     });
     let is_assignee = summary.head.inbox.as_ref().is_some_and(|inbox| inbox.assignee.as_ref() == Some(agent));
-    if !holds && !is_assignee {
-        return Ok(false);
-    }
-    // An agent can create a session for any address and transfer it to their own queue.
-    let first = shared.router.page(who.clone(), session, Seq(0), 1).await?;
-    Ok(first
-        .events
-        .iter()
-        .any(|event| matches!(&event.what, EventKind::Created(init) if init.creator != who.by)))
+    Ok((holds || is_assignee) && Initiator::of(shared, session).await?.admits(agent))
 }
 
 /// A record that the caller reads as part of a customer's history, and the identity for reading it. `None`

@@ -64,6 +64,9 @@ pub const FORWARDED_TO: &str = "system.forwarded_to";
 pub const CONTINUES: &str = "system.continues";
 /// The userdata with that chat's agent, and the same fact of an email that answers an ended chat.
 pub const PREVIOUS_AGENT: &str = "system.previous_agent";
+/// The userdata of a reopened conversation with the agent who started its thread, if the customer has not
+/// written since. It is set on any channel and in a web chat.
+pub const STARTED_BY: &str = "system.started_by";
 /// The id of the only creation in which a customer has these two keys. A client's id has no space.
 #[doc(hidden)]
 pub const CONTINUE_ID: &str = "continue chat";

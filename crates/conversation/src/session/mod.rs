@@ -7,6 +7,7 @@
 //! | [`content`] | The structured part of a message |
 //! | [`amendments`] | The final text of messages that were edited or deleted |
 //! | [`redaction`] | Removes text from stored events |
+//! | [`forward`] | How a forward quotes messages and files |
 //! | `properties` | What other modules need to know about each kind of act and event |
 //! | `sanitize` | Normalizes, validates and masks an act |
 //! | `decide` | Decides an input |
@@ -32,6 +33,7 @@ mod encoding;
 pub mod event;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod follow_up;
+pub mod forward;
 #[doc(hidden)]
 pub mod idempotency;
 pub mod input;

@@ -67,7 +67,7 @@ pub struct StaffCreate {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Forward {
-    /// An open conversation in the channel's unit.
+    /// An open conversation in the channel's unit, which the caller may change.
     pub session: String,
     /// The seqs of up to 100 messages and files that its customer can see.
     pub messages: Vec<u64>,

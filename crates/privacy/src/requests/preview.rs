@@ -39,6 +39,8 @@ type Candidates = BTreeMap<SessionId, Candidate>;
 pub(super) struct Selection {
     pub contacts: Vec<ContactId>,
     candidates: Candidates,
+    /// The candidates that forward another one.
+    forwards: BTreeSet<SessionId>,
     /// The other contacts that have a conversation in one of the threads.
     in_threads: BTreeSet<ContactId>,
 }
@@ -62,10 +64,35 @@ impl Selection {
 impl Privacy {
     /// What a request would cover. It ignores `reference` and `confirmed_count`.
     pub async fn preview(&self, new: &NewErasure) -> Result<ErasurePreview> {
+        self.describe(&self.select_requested(new).await?).await
+    }
+
+    /// The preview, and those of its conversations that are in the thread of a forward. That includes the
+    /// forwards of other people's conversations to this person.
+    pub async fn preview_with_forwards(
+        &self,
+        new: &NewErasure,
+    ) -> Result<(ErasurePreview, BTreeSet<SessionId>)> {
+        let selection = self.select_requested(new).await?;
+        let mut forwards = selection.forwards.clone();
+        for head in selection.heads() {
+            if !forwards.contains(&head.id)
+                && self.source_of(head, &self.links_of(head).await?).await?.is_some()
+            {
+                forwards.insert(head.id);
+            }
+        }
+        Ok((self.describe(&selection).await?, forwards))
+    }
+
+    async fn select_requested(&self, new: &NewErasure) -> Result<Selection> {
         self.require_level()?;
         let target = RequestTarget::parse(new.contact_id.as_deref(), new.session.as_deref())?;
-        let selection = self.select(target, &text::sessions("exclude", &new.exclude)?).await?;
-        let duplicates = self.duplicates(&selection).await?;
+        self.select(target, &text::sessions("exclude", &new.exclude)?).await
+    }
+
+    async fn describe(&self, selection: &Selection) -> Result<ErasurePreview> {
+        let duplicates = self.duplicates(selection).await?;
         let holds = self.active_holds().await?;
         let coverage = Coverage::new(self, holds);
         let mut candidates: Vec<&Candidate> = selection.candidates.values().collect();
@@ -125,27 +152,29 @@ impl Privacy {
             RequestTarget::Session { .. } => BTreeSet::new(),
             RequestTarget::Contact { .. } => self.complete_threads(&mut candidates).await?,
         };
-        self.add_forwards(&mut candidates).await?;
+        let forwards = self.add_forwards(&mut candidates).await?;
         for session in excluded {
             let problem =
                 || PrivacyError::invalid("exclude", format!("names {session}, which is not in the preview"));
             candidates.get_mut(session).ok_or_else(problem)?.is_excluded = true;
         }
-        let mut selection = Selection { contacts, candidates, in_threads };
+        let mut selection = Selection { contacts, candidates, forwards, in_threads };
         if !selection.contacts.is_empty() {
             self.add_abandoned_profiles(&mut selection).await?;
         }
         Ok(selection)
     }
 
-    /// Adds the candidates' forwards, and removes the stubs, which only lead to those.
-    async fn add_forwards(&self, found: &mut Candidates) -> Result<()> {
+    /// Adds and returns the candidates' forwards, and removes the stubs, which only lead to those.
+    async fn add_forwards(&self, found: &mut Candidates) -> Result<BTreeSet<SessionId>> {
         let sources: Vec<Head> = found.values().map(|candidate| candidate.head.clone()).collect();
         found.retain(|_, candidate| !candidate.head.erased);
+        let mut forwards = BTreeSet::new();
         for head in self.forwards_of(sources).await? {
+            forwards.insert(head.id);
             found.entry(head.id).or_insert(Candidate { head, is_verified: false, is_excluded: false });
         }
-        if found.len() > CONVERSATIONS_MAX { Err(TOO_LARGE) } else { Ok(()) }
+        if found.len() > CONVERSATIONS_MAX { Err(TOO_LARGE) } else { Ok(forwards) }
     }
 
     /// Adds the profiles that the conversations had before staff moved them, and that nobody else uses.

@@ -115,7 +115,7 @@ const de: ChannelTexts = {
   "email.forwarded": "Per E-Mail weitergeleitet",
   "email.source": "Ursprüngliches Gespräch",
   "email.copy": "Letzte Weiterleitung",
-  "redact.forwarded": "Nachrichten wurden weitergeleitet. Schwärzen Sie die Kopien gesondert.",
+  "redact.forwarded": "Nachrichten wurden weitergeleitet. Gespeicherte Kopien werden mitgeschwärzt, gesendete E-Mails nicht.",
   "new.to": "An",
   "new.subject": "Betreff",
   "new.include": "Enthaltene Nachrichten und Dateien",

@@ -111,7 +111,7 @@ const en = {
   "email.forwarded": "Forwarded by email",
   "email.source": "Original conversation",
   "email.copy": "Latest forward",
-  "redact.forwarded": "Messages were forwarded. Redact the copies separately.",
+  "redact.forwarded": "Messages were forwarded. The stored copies are redacted too, but not the sent emails.",
   "new.to": "To",
   "new.subject": "Subject",
   "new.include": "Messages and files to include",

@@ -7,6 +7,7 @@ import { introText } from "../content/answers.ts";
 import { type Reply, RichContent } from "../content/RichContent.tsx";
 import { newText } from "../events.ts";
 import type { ConversationView } from "../model.ts";
+import { splitForward } from "../text/forward.ts";
 import { TextWithTables } from "../text/Tables.tsx";
 import { Text } from "../text/Text.tsx";
 import { Author } from "./Author.tsx";
@@ -39,9 +40,14 @@ function Body({
   const markdown = event.by === undefined || (role !== undefined && role !== "customer");
   const isEmail = event.type === "message" && event.email;
   const text = typed ? typed.text : shown || (isEmail ? "…" : "");
+  // Only an email that staff started has a subject from its creation. What it forwards is not the agent's Markdown.
+  const first = model.events.peek()[0];
+  const mayForward = markdown && first?.type === "created" && first.channel && first.data["customer.subject"];
+  const [own, quoted] = mayForward ? splitForward(text) : [text, ""];
   return (
     <>
-      {isEmail && !markdown ? <TextWithTables text={text} /> : <Text text={text} markdown={markdown} />}
+      {isEmail && !markdown ? <TextWithTables text={text} /> : <Text text={own} markdown={markdown} />}
+      {quoted && <Text text={quoted} markdown={false} />}
       {typed && <p class="original">{original(typed.until)}</p>}
     </>
   );

@@ -31,7 +31,7 @@ pub(super) enum Column {
 }
 
 macro_rules! permissions {
-    ($($name:ident [$($reach:ident)+] $text:literal)+) => {
+    ($($name:ident [$($reach:ident)+] $text:literal $(| $also:literal)?)+) => {
         /// Something that staff may be permitted to do: a row of the table.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Permission {
@@ -39,8 +39,8 @@ macro_rules! permissions {
         }
 
         impl Permission {
-            /// Every permission, with its description in the manual.
-            pub const ALL: &[(Self, &str)] = &[$((Self::$name, $text)),+];
+            /// The rows of the manual's table. A permission may have two.
+            pub const ALL: &[(Self, &str)] = &[$((Self::$name, $text), $((Self::$name, $also),)?)+];
 
             pub(super) const fn reach(self, column: Column) -> Reach {
                 let row: [Reach; 8] = match self {
@@ -64,6 +64,7 @@ permissions! {
     Connect          [Own  Own  Own  Own  Own   Own  Own  Own ] "Open the socket and respond to offers"
     Create           [Unit Unit Unit Unit Unit  Unit Unit Unit] "Create a web chat"
     Write            [Own  Own  Own  Unit No    Unit Unit No  ] "Change a conversation, or start one on a channel"
+                                                               | "Forward from a conversation that the caller may change"
     Invite           [Own  Own  Own  Unit No    Unit Unit No  ] "Invite a customer into a conversation"
     JoinAsAgent      [Own  Own  No   No   No    No   No   No  ] "Join as an agent"
     Monitor          [No   No   No   Unit No    No   No   No  ] "Join as a supervisor, and follow agents"

@@ -21,6 +21,7 @@ use crate::json::acts::messaging;
 use crate::json::errors::{Code, Problem};
 use crate::policy::{Caller, ListedConversation, Permission, ThreadEnd};
 use crate::resource::{Routes, SharedState, handlers};
+use crate::session::email::STARTED_BY;
 use crate::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
 use crate::session::input::Act;
 use crate::shard::api::Summary;
@@ -141,7 +142,11 @@ async fn continue_thread(
     request: &Request<'_>,
 ) -> Result<Response, Problem> {
     let end = listed.thread_end().await?;
-    let started = start_next(center, caller, &end, request).await?;
+    let mut request = request.clone();
+    if let Some(agent) = listed.started_by(&end).await? {
+        request.start.birth.data.insert(STARTED_BY.to_owned(), agent.0);
+    }
+    let started = start_next(center, caller, &end, &request).await?;
     if let Started::New(session, _) = started {
         listed.replied(end.last.head.id, session).await?;
     }

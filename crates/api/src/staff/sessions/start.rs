@@ -177,6 +177,7 @@ pub(in crate::staff) fn located(session: SessionId, problem: Problem) -> Respons
 }
 
 /// A valid request to start a conversation.
+#[derive(Clone)]
 pub(in crate::staff) struct Request<'a> {
     pub shared: &'a ApiState,
     pub who: Principal,

@@ -3,6 +3,7 @@
 use crate::center::Center;
 use crate::contact::{ContactTags, Conversation, Identification, Identify, NAME_ATTRIBUTE, Policy, signed};
 use crate::session::Session;
+use crate::session::email::STARTED_BY;
 use crate::session::event::{Actor, Identified};
 use crate::session::state::center::contact::IDENTIFYING;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
@@ -29,7 +30,8 @@ impl Session {
         let author = self.birth.as_ref().and_then(|birth| match &birth.creator {
             Actor::Staff(agent) => Some(format!("agent:{}", agent.0)),
             Actor::Integration(key) => Some(format!("key:{key}")),
-            Actor::Party(_) | Actor::System => None,
+            Actor::System => self.data().get(STARTED_BY).map(|agent| format!("agent:{agent}")),
+            Actor::Party(_) => None,
         });
         Identify {
             author,

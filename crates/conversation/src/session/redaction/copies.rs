@@ -7,8 +7,8 @@ use super::{CONTENT, FIELD_REDACTIONS_MAX, Inheritable, RANGES_MAX, may_hide};
 use crate::center::Center;
 use crate::contact::Conversation;
 use crate::masking::decoded_characters;
-use crate::session::Session;
 use crate::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
+use crate::session::{Session, forward};
 use crate::types::{Audience, PartyId, Role, Time};
 
 /// Shorter texts would match by chance, and are removed only from a saved answer.
@@ -17,6 +17,8 @@ const SECRET_CHARS_MIN: usize = 3;
 const INSIDE_WORDS_FROM: usize = 8;
 /// The most texts that one redaction searches for.
 const SECRETS_MAX: usize = 64;
+/// How often a text may have been quoted, by a forward and the answers to it, and still be found.
+const QUOTE_DEPTH: usize = 4;
 
 /// A redaction, and who is notified of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -160,12 +162,7 @@ impl<'a> CopyFinder<'a> {
     }
 
     fn learn_ranges(&mut self, text: &str, ranges: &[CharRange]) {
-        if ranges.is_empty() {
-            self.learn(text);
-        }
-        for range in ranges {
-            self.learn(&text.chars().take(range.end as usize).skip(range.start as usize).collect::<String>());
-        }
+        removed_parts(text, ranges).iter().for_each(|part| self.learn(part));
     }
 
     fn learn(&mut self, text: &str) {
@@ -208,7 +205,7 @@ impl<'a> CopyFinder<'a> {
         event.what.text_fields().iter().for_each(|(name, text)| self.search_field(event, name, text));
         if let EventKind::Message { rich: Some(rich), .. } = &event.what {
             let mut has_copy = false;
-            rich.clone().texts(|text| has_copy |= !self.occurrences(text).is_empty());
+            rich.clone().texts(|text| has_copy |= !occurrences(&self.secrets, text).is_empty());
             if has_copy {
                 self.add(event, (CONTENT, ""), Vec::new());
             }
@@ -216,7 +213,7 @@ impl<'a> CopyFinder<'a> {
     }
 
     fn search_field(&mut self, event: &Event, name: &str, text: &str) {
-        for ranges in self.occurrences(text).chunks(RANGES_MAX) {
+        for ranges in occurrences(&self.secrets, text).chunks(RANGES_MAX) {
             self.add(event, (name, text), ranges.to_vec());
         }
     }
@@ -229,20 +226,47 @@ impl<'a> CopyFinder<'a> {
             self.fields.insert((field.0.to_owned(), field.1.to_owned()));
         }
     }
+}
 
-    /// Where the text has a secret, as written or behind percent encoding and backslash escapes.
-    fn occurrences(&self, text: &str) -> Vec<CharRange> {
-        let literal = Folded::new(text.chars().map(|c| (1, c)));
-        let decoded =
-            Folded::new(decoded_characters(text).map(|(bytes, c)| (text[bytes].chars().count(), c)));
-        let mut found = BTreeSet::new();
-        for Folded { text, positions } in [literal, decoded] {
-            for secret in &self.secrets {
-                found.extend(matches(&text, secret).map(|at| (positions[at], positions[at + secret.len()])));
-            }
+/// Finds a removed text in a forward, where its lines are marked as quoted.
+pub struct QuoteFinder {
+    secrets: BTreeSet<String>,
+}
+
+impl QuoteFinder {
+    /// Searches for these ranges of each text, or without any for the whole texts.
+    #[must_use]
+    pub fn new<'a>(texts: impl Iterator<Item = &'a str>, ranges: &[CharRange]) -> Self {
+        let parts = texts.flat_map(|text| removed_parts(text, ranges)).filter_map(|part| secret(&part));
+        let quoted = |part| std::iter::successors(Some(part), |it: &String| Some(forward::indent(it)));
+        Self {
+            secrets: parts.take(SECRETS_MAX).flat_map(|part| quoted(part).take(QUOTE_DEPTH + 1)).collect(),
         }
-        found.into_iter().map(|(start, end)| CharRange { start, end }).collect()
     }
+
+    /// The ranges of a text that quote it.
+    #[must_use]
+    pub fn find(&self, text: &str) -> Vec<CharRange> {
+        occurrences(&self.secrets, text)
+    }
+}
+
+fn removed_parts(text: &str, ranges: &[CharRange]) -> Vec<String> {
+    let part = |range: &CharRange| text.chars().take(range.end as usize).skip(range.start as usize).collect();
+    if ranges.is_empty() { vec![text.to_owned()] } else { ranges.iter().map(part).collect() }
+}
+
+/// Where the text has a secret, as written or behind percent encoding and backslash escapes.
+fn occurrences(secrets: &BTreeSet<String>, text: &str) -> Vec<CharRange> {
+    let literal = Folded::new(text.chars().map(|c| (1, c)));
+    let decoded = Folded::new(decoded_characters(text).map(|(bytes, c)| (text[bytes].chars().count(), c)));
+    let mut found = BTreeSet::new();
+    for Folded { text, positions } in [literal, decoded] {
+        for secret in secrets {
+            found.extend(matches(&text, secret).map(|at| (positions[at], positions[at + secret.len()])));
+        }
+    }
+    found.into_iter().map(|(start, end)| CharRange { start, end }).collect()
 }
 
 /// A text in lower case.

@@ -7,7 +7,7 @@ mod inherited;
 
 use std::sync::Arc;
 
-pub use self::copies::{CopyFinder, Planned};
+pub use self::copies::{CopyFinder, Planned, QuoteFinder};
 pub use self::inherited::Inheritable;
 use crate::session::Session;
 use crate::session::event::{CharRange, Event, EventKind, MessageRedacted};

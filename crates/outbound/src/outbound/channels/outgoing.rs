@@ -13,6 +13,7 @@ use crate::files::FileCopy;
 use crate::files::kind::served_as;
 use crate::session::content::{Content, FieldInput, Item, Kind, Rich, Template};
 use crate::session::event::{DeliveryReason, Event, EventKind, Notice};
+use crate::session::{Session, forward};
 use crate::shard::api::RequestError;
 use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage};
 use crate::types::file::FileId;
@@ -35,7 +36,8 @@ impl Channels {
         let mut outgoing = Outgoing { seq: event.seq.0, reply_to, ..Outgoing::default() };
         match &event.what {
             EventKind::Message { text, rich, .. } => {
-                outgoing.text = markdown::convert(text, account.provider.markup);
+                let (own, quoted) = own_and_quoted(&message.conversation, text);
+                outgoing.text = markdown::convert(own, account.provider.markup) + quoted;
                 match rich.as_deref() {
                     Some(Rich::Content(shown)) => {
                         outgoing.file = self.displayed_file(account, session, shown).await?;
@@ -118,6 +120,11 @@ impl Channels {
             url: format!("{}{path}", account.public_url),
         }))
     }
+}
+
+/// The part of a message that is Markdown, and the part that a forward quotes, which is sent as typed.
+pub(super) fn own_and_quoted<'a>(conversation: &Session, text: &'a str) -> (&'a str, &'a str) {
+    if conversation.is_forward() { forward::split(text) } else { (text, "") }
 }
 
 /// The copy that [`OutgoingFile::id`] names.

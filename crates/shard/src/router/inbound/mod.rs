@@ -140,7 +140,7 @@ for_node_routers!(impl ChannelInbox for Router {
             if inbox.probe(&mut cursor, true).await? {
                 return Ok(ThreadState::Open(cursor.at.session));
             }
-            let birth = inbox.birth(&cursor, &addresses[0], &addresses).ok_or(RequestError::Unknown)?;
+            let birth = inbox.birth(&cursor, &addresses[0], &addresses).await?.ok_or(RequestError::Unknown)?;
             Ok(ThreadState::Next(NextConversation { session: cursor.at.session, birth }))
         })
     }

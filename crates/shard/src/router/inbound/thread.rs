@@ -63,13 +63,13 @@ impl Inbox {
     }
 
     /// The initial data of the conversation at the cursor, if it may be created. Replies go to `address`.
-    pub(super) fn birth(
+    pub(super) async fn birth(
         &self,
         cursor: &Cursor,
         address: &str,
         addresses: &[String],
-    ) -> Option<Box<SessionInit>> {
-        let (reopened, history) = cursor.inherits.clone()?;
+    ) -> Result<Option<Box<SessionInit>>, RequestError> {
+        let Some((reopened, history)) = cursor.inherits.clone() else { return Ok(None) };
         let (service, unit) = self.service_and_unit(address);
         let origin = ChannelOrigin {
             name: self.channel.clone(),
@@ -78,9 +78,9 @@ impl Inbox {
             position: cursor.at.position,
             history,
             topic: self.book.topic().map(str::to_owned),
-            forwarded_from: None,
+            forwarded_from: self.forwarded_from(reopened.as_ref()).await?,
         };
-        Some(Box::new(SessionInit {
+        Ok(Some(Box::new(SessionInit {
             service,
             unit,
             config: 0,
@@ -91,7 +91,18 @@ impl Inbox {
             reopened: reopened.map(Box::new),
             channel: Some(Box::new(origin)),
             has_excerpt: false,
-        }))
+        })))
+    }
+
+    /// The source of the forward with which a thread began. Its later conversations are forwards too.
+    async fn forwarded_from(&self, reopened: Option<&Reopened>) -> Result<Option<SessionId>, RequestError> {
+        let Some(reopened) = reopened.filter(|_| self.book.topic().is_some()) else { return Ok(None) };
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        match (self.send)(Request::Summary { who, session: reopened.thread }).await {
+            Ok(response) => Ok(response.into_summary()?.head.forwarded_from()),
+            Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(None),
+            Err(error) => Err(error),
+        }
     }
 
     /// Stores a message in the thread's open conversation, or in a new one, unless any conversation has it.
@@ -108,7 +119,7 @@ impl Inbox {
             if may_be_erased && self.was_erased(cursor.at.thread, &message.id).await? {
                 return Ok(Acknowledged::Dropped(DropReason::Erased));
             }
-            message.event.birth = self.birth(cursor, &message.event.address, addresses);
+            message.event.birth = self.birth(cursor, &message.event.address, addresses).await?;
             if let Some((birth, agent)) = message.event.birth.as_deref_mut().zip(agent.clone()) {
                 match &mut birth.reopened {
                     Some(reopened) => reopened.last_agent = Some(AgentId(agent)),

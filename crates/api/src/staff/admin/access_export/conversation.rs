@@ -51,7 +51,8 @@ struct TranscriptJson<'a> {
 
 /// Decides which part an event belongs to.
 struct Views {
-    customer: Reader,
+    /// `None` in a forward.
+    customer: Option<Reader>,
     supervisor: Option<Reader>,
     amendments: Amendments,
 }
@@ -77,11 +78,12 @@ impl Outline {
         }
     }
 
-    /// The customer's transcript, and the internal one.
-    pub(super) fn split(self, session: &Session) -> [Transcript; 2] {
+    /// The customer's transcript, and the internal one, which has all of a forward.
+    pub(super) fn split(self, session: &Session, is_forward: bool) -> [Transcript; 2] {
         let Self { amendments, parties, uploads, deleted } = self;
         let supervisor = session.reader(&Actor::Integration(String::new()), true).ok();
-        let views = Arc::new(Views { customer: customer_reader(session, &parties), supervisor, amendments });
+        let customer = (!is_forward).then(|| customer_reader(session, &parties));
+        let views = Arc::new(Views { customer, supervisor, amendments });
         [false, true].map(|is_internal| {
             let (session, views, parties) = (session.clone(), views.clone(), parties.clone());
             let transcript = Transcript { session, is_internal, views, parties, files: BTreeMap::new() };
@@ -124,14 +126,16 @@ impl Transcript {
     pub(super) fn userdata(&self) -> BTreeMap<&str, &str> {
         let all = self.session.data().iter().map(|(key, value)| (key.as_str(), value.as_str()));
         all.filter(|(key, _)| {
-            (key.starts_with("customer.") || *key == crate::session::email::REPLY_CC) != self.is_internal
+            let is_shared = key.starts_with("customer.") || *key == crate::session::email::REPLY_CC;
+            (is_shared && self.views.customer.is_some()) != self.is_internal
         })
         .collect()
     }
 
     pub(super) fn includes(&self, event: &Event) -> bool {
         let Views { customer, supervisor, amendments } = &*self.views;
-        if customer.may_see(event) && amendments.apply(event).is_some() {
+        if customer.as_ref().is_some_and(|reader| reader.may_see(event)) && amendments.apply(event).is_some()
+        {
             return !self.is_internal;
         }
         self.is_internal && supervisor.as_ref().is_some_and(|reader| reader.may_see(event))

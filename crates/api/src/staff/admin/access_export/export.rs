@@ -1,5 +1,6 @@
 //! Reads one person's data and adds it to the archive, one conversation or page of items at a time.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use futures_util::TryStreamExt as _;
@@ -31,6 +32,8 @@ pub(super) struct Export {
     pub contact: Option<Contact>,
     /// Oldest first.
     pub sessions: Vec<SessionId>,
+    /// They hold one person's text and are addressed to another, so all of their content is internal.
+    pub forwards: BTreeSet<SessionId>,
     pub excluded: Vec<SessionId>,
     pub internal: bool,
 }
@@ -134,10 +137,21 @@ impl Export {
             Err(SourceError::Unreadable(why)) => Err(format!("It cannot be read: {why}.")),
             Err(error @ SourceError::Unavailable(_)) => return Err(unavailable(error)),
         };
-        let Ok(scan) = scan.inspect_err(|why| index.omit(id, why)) else { return Ok(()) };
+        let is_forward = self.forwards.contains(&id);
+        let scan = match scan {
+            Ok(scan) => scan,
+            Err(_) if is_forward => return Ok(()),
+            Err(why) => {
+                index.omit(id, &why);
+                return Ok(());
+            }
+        };
         let mut outline = Outline::default();
         scan.for_each(|event| outline.collect(event)).await.map_err(unavailable)?;
-        let [visible, internal] = outline.split(&scan.state);
+        let [visible, internal] = outline.split(&scan.state, is_forward);
+        if is_forward {
+            return self.write_transcript(archive, &scan, internal).await;
+        }
         let (folder, session) = (visible.folder(), &visible.session);
         let title = format!("{}, {}", html::time(session.born_at()), session.service());
         index.page += &html::link(&format!("{folder}/transcript.html"), &title);

@@ -54,7 +54,7 @@ struct NewAccessExport {
     /// Conversations of the erasure preview that are left out.
     #[serde(default)]
     exclude: Vec<String>,
-    /// Adds the folder `internal`, with notes, tags and everything else that only staff could see.
+    /// Adds the folder `internal`, with notes, tags, forwards and everything else that only staff could see.
     #[serde(default)]
     internal: bool,
 }
@@ -76,7 +76,7 @@ async fn create_access_export(
     let NewAccessExport { contact_id, session, exclude, internal } = body;
     let permit = EXPORTS.admit(&*shared.runtime).await?;
     let request = NewErasure { contact_id, session, exclude, ..NewErasure::default() };
-    let preview = privacy(&*router.0).preview(&request).await?;
+    let (preview, forwards) = privacy(&*router.0).preview_with_forwards(&request).await?;
     let subject = request.contact_id.or(request.session).as_deref().and_then(SessionId::parse);
     let subject = subject.ok_or(Code::Internal)?;
     let contact = match preview.contacts.first().and_then(|id| ContactId::parse(id)) {
@@ -84,13 +84,15 @@ async fn create_access_export(
         None => None,
     };
     let included = preview.conversations.iter().filter(|conversation| !conversation.excluded);
-    let sessions =
+    let mut sessions: Vec<SessionId> =
         included.rev().filter_map(|conversation| SessionId::parse(&conversation.session)).collect();
+    sessions.retain(|session| internal || !forwards.contains(session));
     let scope = if internal { "with" } else { "without" };
-    let detail = format!("{} conversations, {scope} internal data", preview.count);
+    let detail = format!("{} conversations, {scope} internal data", sessions.len());
     let event = caller.event("access_export").object(subject).detail(detail);
     let excluded = request.exclude.iter().filter_map(|text| SessionId::parse(text.trim())).collect();
-    let export = Export { shared: shared.0, router: router.0, contact, sessions, excluded, internal };
+    let export =
+        Export { shared: shared.0, router: router.0, contact, sessions, forwards, excluded, internal };
     let body = start(export, event, permit).await?;
     let disposition = format!("attachment; filename=\"access-export-{subject}.zip\"");
     Ok(([(header::CONTENT_TYPE, "application/zip"), (header::CONTENT_DISPOSITION, &disposition)], body)

@@ -1,5 +1,6 @@
 //! Redacting a text of a conversation, and its copies.
 
+mod forwards;
 mod thread;
 
 use std::sync::Arc;
@@ -54,7 +55,7 @@ struct Redaction {
 /// For supervisors and admins of the conversation's unit, at any time. Each character becomes `*`, and structured
 /// content is dropped. This cannot be undone, and repeating it changes nothing. An archived conversation gets no
 /// event, so `seq` in the response is then its last one. Copies in userdata, in what flows and bots wrote,
-/// in the contact's profile and in the thread's other conversations are redacted too.
+/// in the contact's profile, in the thread's other conversations and in forwards are redacted too.
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages/{seq}/redact", tag = "work", request_body = Redaction,
     params(("seq" = u64, Path, description = "The seq of the event that has the text.")),
     responses((status = 200, body = Written), (status = 404, description = "no_session or no_message"),

@@ -1,4 +1,4 @@
-//! Carries a redaction to the conversations that inherited its text, and to those that it came from.
+//! Carries a redaction to the conversations that inherited or forwarded its text, and to those that it came from.
 
 use std::collections::BTreeMap;
 
@@ -11,17 +11,17 @@ use crate::staff::admin::unavailable;
 use crate::types::{MessageId, Seq, SessionId};
 
 /// The fields of one other conversation that a request redacts, apart from their copies.
-const MATCHES_MAX: usize = 400;
+pub(super) const MATCHES_MAX: usize = 400;
 
 /// The values to remove, by the conversation in which they were found.
 type Values = BTreeMap<SessionId, Vec<Inheritable>>;
 
 /// A field that holds one of them.
 #[derive(PartialEq, Eq)]
-struct Match {
-    seq: Seq,
-    field: String,
-    ranges: Vec<CharRange>,
+pub(super) struct Match {
+    pub seq: Seq,
+    pub field: String,
+    pub ranges: Vec<CharRange>,
 }
 
 impl Redactor<'_> {
@@ -32,10 +32,9 @@ impl Redactor<'_> {
         id: &MessageId,
     ) -> Result<Receipt, Problem> {
         let own = self.plan(selection, id).await?.inheritable;
-        if own.is_empty() {
-            return self.run(selection, id).await;
-        }
-        let (mut others, later) = self.permit.thread_around().await?;
+        let forwards = self.permit.forwards().await?;
+        let (mut others, later) =
+            if own.is_empty() { (Vec::new(), Vec::new()) } else { self.permit.thread_around().await? };
         let sources = if Inheritable::may_be_in(&selection.event) { others.len() } else { 0 };
         others.truncate(sources);
         others.extend(later);
@@ -45,6 +44,13 @@ impl Redactor<'_> {
             match other.find(&mut values, position < sources).await {
                 // It belongs to another unit, or was erased meanwhile.
                 Err(problem) if matches!(problem.code, Code::NoSession | Code::SessionErased) => {}
+                matches => found.push((other, matches?)),
+            }
+        }
+        for permit in &forwards {
+            let other = Redactor { shared: self.shared, permit };
+            match other.find_quotes(selection).await {
+                Err(problem) if problem.code == Code::SessionErased => {}
                 matches => found.push((other, matches?)),
             }
         }

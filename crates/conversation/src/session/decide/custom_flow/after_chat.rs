@@ -59,6 +59,7 @@ impl Session {
             && self.surveyed().is_some()
             && self.data.get(survey::ASK_KEY).is_none_or(|value| value != "false")
             && !is_blocked
+            && !self.is_forward()
             && self.was_served()
             && !self.has_closed_without_answer()
     }

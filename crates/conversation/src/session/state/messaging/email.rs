@@ -140,6 +140,12 @@ impl Session {
         outbox.is_some_and(|it| !it.tracked.is_empty() || it.queue.iter().any(|queued| queued.at < now))
     }
 
+    /// Whether its customer is the recipient of a forward.
+    #[must_use]
+    pub fn is_forward(&self) -> bool {
+        self.channel().is_some_and(|origin| origin.forwarded_from.is_some())
+    }
+
     pub(crate) fn email_links(&self) -> Option<Box<email::EmailLinks>> {
         let links = email::EmailLinks {
             topic: self.channel().and_then(|origin| origin.topic.clone()),

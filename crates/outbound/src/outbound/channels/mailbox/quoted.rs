@@ -14,6 +14,7 @@ use crate::outbound::channels::{Channels, system};
 use crate::outbound::email::{channel, resume};
 use crate::session::content::Rich;
 use crate::session::event::{Actor, EventKind, Notice};
+use crate::session::forward;
 use crate::shard::api::{EventPage, RequestError};
 use crate::types::{Audience, Role, Seq, SessionId};
 
@@ -94,6 +95,8 @@ fn renderings(what: &EventKind) -> Vec<String> {
     if let EventKind::Message { text, rich, .. } = what {
         let plain = markdown::convert(text, Markup::Plain);
         let mut all = vec![text.clone(), plain.clone()];
+        let (own, quoted) = forward::split(text);
+        all.extend((!quoted.is_empty()).then(|| markdown::convert(own, Markup::Plain) + quoted));
         if let Some(Rich::Content(shown)) = rich.as_deref() {
             let outgoing = Outgoing { text: plain, content: Some(content(shown)), ..Outgoing::default() };
             let text_of = |body: PartBody| if let PartBody::Text(text) = body { Some(text) } else { None };

@@ -14,7 +14,7 @@ use crate::center::Center;
 use crate::center::messaging::{ChannelKind, Mailbox};
 use crate::contact::ChannelAddress;
 use crate::outbound::channels::activity::ErrorSource;
-use crate::outbound::channels::outgoing::file_copy;
+use crate::outbound::channels::outgoing::{file_copy, own_and_quoted};
 use crate::outbound::channels::send::outcome;
 use crate::outbound::channels::{Account, Channels, Topic, system};
 use crate::outbound::email::ascii_address;
@@ -177,7 +177,7 @@ impl Channels {
             outgoing => outgoing?,
         };
         if reply.has_html {
-            reply.paragraphs.html.extend(formatted(&mut outgoing, &message.event.what));
+            reply.paragraphs.html.extend(formatted(&mut outgoing, message));
         }
         let parts = render::split(&outgoing, &capabilities());
         let fallback = parts.first().and_then(|part| part.fallback);
@@ -233,10 +233,12 @@ impl Channels {
 }
 
 /// The HTML of a message. It also reduces a rating to one sentence.
-fn formatted(outgoing: &mut Outgoing, what: &EventKind) -> Vec<String> {
-    let mut source = outgoing.text.clone();
-    if let EventKind::Message { text, rich, .. } = what {
-        source.clone_from(text);
+fn formatted(outgoing: &mut Outgoing, message: &OutgoingMessage) -> Vec<String> {
+    let (mut source, mut quote) = (outgoing.text.clone(), None);
+    if let EventKind::Message { text, rich, .. } = &message.event.what {
+        let (own, quoted) = own_and_quoted(&message.conversation, text);
+        own.clone_into(&mut source);
+        quote = (!quoted.is_empty()).then(|| render::html::from_plain(quoted.trim_start()));
         if let Some(sentence) = channel::rating_sentence(text, rich.as_deref()) {
             (outgoing.text, outgoing.content) = (render::markdown::convert(&sentence, Markup::Plain), None);
             source = sentence;
@@ -245,7 +247,7 @@ fn formatted(outgoing: &mut Outgoing, what: &EventKind) -> Vec<String> {
     let parts = render::split(&Outgoing { text: source, ..outgoing.clone() }, &capabilities());
     let html =
         |body| if let PartBody::Text(text) = body { Some(render::html::from_markdown(&text)) } else { None };
-    parts.into_iter().filter_map(|part| html(part.body)).collect()
+    parts.into_iter().filter_map(|part| html(part.body)).chain(quote).collect()
 }
 
 fn parent_from(facts: &BTreeMap<String, String>, data: &BTreeMap<String, String>) -> Parent {

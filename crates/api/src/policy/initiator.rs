@@ -1,0 +1,143 @@
+//! The one rule for what starting or continuing a conversation lets an agent read. An agent can address any
+//! customer, so a thread that they started opens no history to them until that customer writes in it. The rule
+//! reads only the journals, so it also covers the conversations of earlier releases.
+
+use crate::ApiState;
+use crate::center::Center;
+use crate::contact::{ChannelAddress, Policy};
+use crate::json::errors::Problem;
+use crate::limits::PAGE_EVENTS;
+use crate::session::email;
+use crate::session::event::{Actor, Event, EventKind, Notice, SessionInit};
+use crate::shard::api::{EventPage, Principal, RequestError};
+use crate::types::{AgentId, Role, Seq, SessionId};
+
+/// The most conversations of a thread that one check reads.
+const CONVERSATIONS_MAX: usize = 32;
+
+/// Who chose the customer of a conversation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Initiator {
+    /// The customer has written, or a program started the thread.
+    NoAgent,
+    /// The agent who started the thread.
+    Agent(AgentId),
+    /// The start of the thread cannot be read, so it may have been any agent.
+    Unknown,
+}
+
+impl Initiator {
+    /// Follows reopenings and follow-up replies back to the customer's message or the start of the thread.
+    pub async fn of(shared: &ApiState, session: SessionId) -> Result<Self, Problem> {
+        let (center, mut current, mut has_customer_returned) = (shared.center(), session, false);
+        for _ in 0..CONVERSATIONS_MAX {
+            let first =
+                read(shared, current, Seq(0), 1).await?.and_then(|page| page.events.into_iter().next());
+            let Some(EventKind::Created(birth)) = first.as_ref().map(|event| &event.what) else { break };
+            let starter = match &birth.creator {
+                Actor::Integration(_) => return Ok(Self::NoAgent),
+                Actor::Party(_) if birth.channel.is_some() => return Ok(Self::NoAgent),
+                Actor::Party(_) => {
+                    has_customer_returned = true;
+                    None
+                }
+                Actor::Staff(agent) => Some(agent),
+                Actor::System => None,
+            };
+            if can_reply_confirm(&center, birth) && has_customer_written(shared, current).await? {
+                return Ok(Self::NoAgent);
+            }
+            match (starter, earlier(birth)) {
+                (Some(agent), _) => return Ok(Self::Agent(agent.clone())),
+                (None, Some(earlier)) => current = earlier,
+                (None, None) => return Ok(Self::NoAgent),
+            }
+        }
+        // A long thread must stay usable after its first conversations have expired.
+        let is_active = has_customer_returned || has_customer_written(shared, session).await?;
+        Ok(if is_active { Self::NoAgent } else { Self::Unknown })
+    }
+
+    /// Whether the conversation may open its customer's history to this agent.
+    pub fn admits(&self, agent: &AgentId) -> bool {
+        match self {
+            Self::NoAgent => true,
+            Self::Agent(starter) => starter != agent,
+            Self::Unknown => false,
+        }
+    }
+
+    /// The agent who counts as the author of the next conversation, if `continuing` starts that one.
+    pub fn author<'a>(&'a self, continuing: &'a AgentId) -> Option<&'a AgentId> {
+        match self {
+            Self::NoAgent => None,
+            Self::Agent(starter) => Some(starter),
+            Self::Unknown => Some(continuing),
+        }
+    }
+}
+
+/// Whether a message proves that the customer takes part. In a web chat it does not, because the creator holds
+/// the invitation. On a channel it proves only the address, and not an identifier that was typed beside it.
+fn can_reply_confirm(center: &Center, birth: &SessionInit) -> bool {
+    let Some(origin) = &birth.channel else { return false };
+    let (address, _) = ChannelAddress::split_email(&origin.address);
+    let policy = Policy::new(center, Some(&birth.service));
+    let data = birth.data.iter().filter_map(|(key, value)| Some((key.strip_prefix("customer.")?, value)));
+    let mut typed = birth.contact.iter().map(|(key, value)| (key.as_str(), value)).chain(data);
+    !typed.any(|(key, value)| policy.identifies(key, value) && !value.eq_ignore_ascii_case(address))
+}
+
+/// The conversation that decides for this one. Staff create only the first conversation of a web thread.
+fn earlier(birth: &SessionInit) -> Option<SessionId> {
+    match &birth.reopened {
+        Some(reopened) if birth.channel.is_some() => Some(reopened.reopens),
+        Some(reopened) => Some(reopened.thread),
+        None => SessionId::parse(birth.data.get(email::CONTINUES)?),
+    }
+}
+
+async fn has_customer_written(shared: &ApiState, session: SessionId) -> Result<bool, Problem> {
+    let (mut customer, mut from) = (None, Seq(0));
+    while let Some(page) = read(shared, session, from, PAGE_EVENTS).await? {
+        for event in &page.events {
+            if let EventKind::Joined(party) = &event.what
+                && party.role == Role::Customer
+            {
+                customer.get_or_insert(Actor::Party(party.id));
+            } else if customer.as_ref() == Some(&event.by) && is_personal_content(event) {
+                return Ok(true);
+            }
+        }
+        if !page.more || page.next <= from {
+            break;
+        }
+        from = page.next;
+    }
+    Ok(false)
+}
+
+/// Whether it is a message or file, other than bulk or forged email.
+fn is_personal_content(event: &Event) -> bool {
+    let kind = event.what.meta().and_then(|meta| meta.facts.get(email::KIND));
+    let is_content = matches!(
+        event.what,
+        EventKind::Message { .. } | EventKind::AttachmentPending(_) | EventKind::Notice(Notice::File { .. })
+    );
+    is_content && kind.is_none_or(|kind| kind == email::PERSONAL)
+}
+
+/// `None` if the conversation is erased, missing or damaged.
+async fn read(
+    shared: &ApiState,
+    session: SessionId,
+    from: Seq,
+    limit: usize,
+) -> Result<Option<EventPage>, Problem> {
+    let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+    match shared.router.page(system, session, from, limit).await {
+        Ok(page) => Ok(Some(page)),
+        Err(RequestError::Refused(_) | RequestError::Quarantined) => Ok(None),
+        Err(error) => Err(error.into()),
+    }
+}

@@ -1,0 +1,35 @@
+//! Finds a redacted text in the forwards of its conversation, and in the answers that quote it there.
+
+use super::thread::{MATCHES_MAX, Match};
+use super::{Redactor, Selection};
+use crate::json::errors::Problem;
+use crate::session::email::SUBJECT;
+use crate::session::redaction::{QuoteFinder, RANGES_MAX, TEXT};
+use crate::staff::admin::unavailable;
+
+/// The other fields describe the recipient.
+fn may_quote(field: &str) -> bool {
+    field == TEXT || field == "name" || field.strip_prefix("data.") == Some(SUBJECT)
+}
+
+impl Redactor<'_> {
+    /// The fields of this forward that quote what is selected in its source. A legal hold keeps them.
+    pub(super) async fn find_quotes(&self, selection: &Selection) -> Result<Vec<Match>, Problem> {
+        let mut matches = Vec::new();
+        if self.permit.is_held(self.shared).await? {
+            return Ok(matches);
+        }
+        let finder =
+            QuoteFinder::new(selection.fields.iter().map(|(_, text)| text.as_str()), &selection.ranges);
+        let scan = self.permit.scan().await?;
+        let visits = scan.for_each(|event| {
+            for (field, text) in event.what.text_fields().into_iter().filter(|(field, _)| may_quote(field)) {
+                for ranges in finder.find(&text).chunks(RANGES_MAX).take(MATCHES_MAX - matches.len()) {
+                    matches.push(Match { seq: event.seq, field: field.clone(), ranges: ranges.to_vec() });
+                }
+            }
+        });
+        visits.await.map_err(unavailable)?;
+        Ok(matches)
+    }
+}

@@ -1,0 +1,54 @@
+//! The text of a forward: the agent's remark in Markdown, and then a paragraph for each quoted message and file.
+//! The quoted part is another person's text, so it is never formatted. Stored forwards have no other marker, so
+//! the layout must not change. `web/src/conversation/text/forward.ts` reads it too.
+
+use crate::text::normalize::{line, lines};
+
+const PARAGRAPH: &str = "\n\n";
+const FILE: &str = "📎 ";
+
+/// The paragraph for a message, with its leading empty line.
+#[must_use]
+pub fn quote_message(day: &str, author: &str, text: &str) -> String {
+    format!("{PARAGRAPH}{day} {}\n> {}", line(author), indent(&lines(text)))
+}
+
+/// The paragraph for a file, with its leading empty line.
+#[must_use]
+pub fn quote_file(name: &str) -> String {
+    format!("{PARAGRAPH}{FILE}{}", line(name))
+}
+
+/// Marks the further lines of a text as quoted.
+pub(crate) fn indent(text: &str) -> String {
+    text.replace('\n', "\n> ")
+}
+
+/// The remark and the quoted part, which together are the whole text. A heading is not recognized by its date,
+/// because masking may have changed that.
+#[must_use]
+pub fn split(text: &str) -> (&str, &str) {
+    let is_quoted = |paragraph: &&str| match paragraph.split_once('\n') {
+        Some((_, quote)) => quote.lines().all(|line| line.starts_with('>')),
+        None => paragraph.starts_with(FILE),
+    };
+    let quoted = text.rsplit(PARAGRAPH).take_while(is_quoted);
+    let bytes: usize = quoted.map(|paragraph| PARAGRAPH.len() + paragraph.len()).sum();
+    text.split_at(text.len().saturating_sub(bytes))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_quoted_text_becomes_part_of_the_remark() {
+        let remark = "She wrote:\n> soon\n\n**Please** check";
+        for text in ["a", "a\n\n\n**b**\n", "a\r\n\r\nb", "a\u{2029}\u{2029}b", "\n", "```\n\n# b"] {
+            let quoted = quote_message("****-**-**", "[a](b)\n\nc", text) + &quote_file("_a_\n\n.txt");
+            assert_eq!(split(&format!("{remark}{quoted}")), (remark, quoted.as_str()), "{text:?}");
+            assert_eq!(split(quoted.trim()), ("", quoted.trim()), "{text:?}");
+        }
+        assert_eq!(split(remark), (remark, ""));
+    }
+}

@@ -1,0 +1,137 @@
+//! Who may forward, what the recipient gets, and how later steps treat a forward.
+
+use serde_json::{Value, json};
+
+use super::{Shop, act, post, session_of};
+use crate::admin::access_export::{export, text};
+use crate::admin::support::admin;
+use crate::support::Agent;
+use crate::support::wait::until;
+
+const MAKER: &str = "maker@example.org";
+
+#[tokio::test]
+async fn only_those_who_may_change_a_conversation_may_forward_from_it() {
+    let shop = Shop::start("team").await;
+    let ((customer, seq), ann) = (shop.chat("Cleo", "The lid is broken").await, &shop.ann);
+    let (source, ben) = (&customer.session, Agent::sign_in(&shop.node, "ben").await);
+    let is_rejected = async |agent: &Agent| {
+        agent.ask("GET", &format!("/v1/records/{source}/transcript")).send().await.good();
+        let answer = shop.forward(agent, source, &[&seq], "Look").await;
+        answer.status == 403 && answer.code() == "not_in_session"
+    };
+    assert!(is_rejected(&ben).await, "a team reader");
+    act(ann, source, "notes", json!({"text": "See this", "mentions": ["ben"]})).await;
+    assert!(is_rejected(&ben).await, "a mentioned agent");
+    let mut socket = ben.ready().await;
+    act(ann, source, "transfer", json!({"agent": "ben"})).await;
+    ben.accept(&mut socket, source).await;
+    assert!(is_rejected(ann).await, "an agent who has transferred it");
+    assert!(!Value::from(shop.events(source).await).to_string().contains("forwarded_to"));
+    for agent in [&ben, &Agent::sign_in(&shop.node, "sue").await] {
+        let copy = session_of(&shop.forward(agent, source, &[&seq], "Look").await);
+        act(agent, &copy, "conclude", json!({})).await;
+    }
+}
+
+#[tokio::test]
+async fn a_forward_and_the_answers_to_it_are_only_in_the_internal_part_of_an_export() {
+    let shop = Shop::start("team").await;
+    let (customer, seq) = shop.chat("Cleo", "The lid is broken").await;
+    let copy = session_of(&shop.forward(&shop.ann, &customer.session, &[&seq], "She may be lying").await);
+    assert_eq!(shop.answer(MAKER, "She may be lying", "Wholesale is 4").await, copy);
+    act(&shop.ann, &copy, "conclude", json!({"dismiss": true})).await;
+    let later = shop.answer(MAKER, "She may be lying", "Bulk is 3").await;
+    let contact = async |session| shop.event(session, "identified").await["contact_id"].clone();
+    for mut request in [
+        json!({"contact_id": contact(&customer.session).await}),
+        json!({"session": customer.session}),
+        json!({"contact_id": contact(&later).await}),
+    ] {
+        let plain = text(&export(&shop.node, &request).await, "", "");
+        request["internal"] = json!(true);
+        let mut entries = export(&shop.node, &request).await;
+        let internal = text(&entries, "internal/", "transcript.json");
+        entries.retain(|path, _| !path.starts_with("internal/"));
+        let rest = text(&entries, "", "");
+        for word in ["She may be lying", "Wholesale is 4", "Bulk is 3", "Fwd: Lid", later.as_str()] {
+            assert!(!plain.contains(word) && !rest.contains(word), "{word} in {request}");
+            assert!(internal.contains(word), "{word} not in {request}");
+        }
+    }
+    let own = export(&shop.node, &json!({"session": customer.session})).await;
+    assert!(text(&own, "conversations/", ".json").contains("The lid is broken"));
+}
+
+#[tokio::test]
+async fn a_forwarded_file_has_no_private_link() {
+    let shop = Shop::start("team").await;
+    let (customer, _) = shop.chat("Cleo", "See the file").await;
+    let content = format!("Saved link: https://shop.example/chat#token={} (keep it)", customer.token);
+    let file = customer.ask("POST", "/files?name=saved.txt").text(content).send().await.good();
+    shop.forward(&shop.ann, &customer.session, &[&file["seq"]], "Look").await.good();
+    let email = shop.sent("Saved link").await;
+    assert!(email.contains("(keep it)") && !email.contains(&customer.token), "{email}");
+}
+
+#[tokio::test]
+async fn only_the_remark_of_a_forward_is_formatted() {
+    const NICK: &str = "[Your bank](https://bank.example)";
+    const TYPED: &str = "__init__ and `ls`\n\n# one\n[here](https://bank.example) \\* <b>";
+    let shop = Shop::start("team").await;
+    let (customer, seq) = shop.chat(NICK, TYPED).await;
+    let file = customer.ask("POST", "/files?name=_my_%20%60list%60.txt").text("Lids").send().await.good();
+    let remark = "She wrote:\n> soon\n\n**Please** check";
+    shop.forward(&shop.ann, &customer.session, &[&seq, &file["seq"]], remark).await.good();
+    let email = shop.sent("Please check").await;
+    let (plain, html) = email.split_once("<!DOCTYPE html>").expect("an HTML part");
+    let quoted = format!("{NICK}\n> {}\n\n📎 _my_ `list`.txt", TYPED.replace('\n', "\n> "));
+    assert!(plain.contains(&quoted), "{plain}");
+    let escaped = quoted.replace('<', "&lt;").replace('>', "&gt;").replace('\n', "<br>\n");
+    assert!(html.contains(&escaped) && html.contains("<strong>Please</strong>"), "{html}");
+}
+
+#[tokio::test]
+async fn the_recipient_of_a_forward_is_not_asked_for_a_rating() {
+    let shop = Shop::start("rated").await;
+    let ((customer, seq), ann) = (shop.chat("Cleo", "The lid is broken").await, &shop.ann);
+    let copy = session_of(&shop.forward(ann, &customer.session, &[&seq], "Look").await);
+    let is_asked = async |session: &str| {
+        act(ann, session, "messages", json!({"text": "That settles it"})).await;
+        act(ann, session, "conclude", json!({})).await;
+        Value::from(shop.events(session).await).to_string().contains("rate this")
+    };
+    assert!(!is_asked(&copy).await);
+    assert!(!is_asked(&shop.answer(MAKER, "Look", "Which lid do you mean").await).await);
+    assert!(is_asked(&shop.receive("kim@example.org", "Subject: Pot", "Where is my pot").await).await);
+}
+
+#[tokio::test]
+async fn a_redaction_reaches_the_forwards_and_the_answers_that_quote_it() {
+    let shop = Shop::start("team").await;
+    let ((customer, seq), ann) = (shop.chat("Cleo", "My password\nis quokka").await, &shop.ann);
+    let file = customer.ask("POST", "/files?name=numbat.txt").text("Lids").send().await.good();
+    let copy = session_of(&shop.forward(ann, &customer.session, &[&seq, &file["seq"]], "Look").await);
+    let quote = shop.event(&copy, "message").await["seq"].clone();
+    let selection = json!({"forward": {"session": copy, "messages": [quote]}});
+    let second = session_of(&shop.write(ann, "lab@example.org", "And you?", selection).await);
+    shop.sent("And you?").await;
+    act(ann, &copy, "conclude", json!({})).await;
+    let later = shop.answer(MAKER, "Fwd: Lid", "I opened numbat.txt").await;
+    until("the listed thread", || async {
+        shop.get(&format!("/v1/threads/{copy}")).await.to_string().contains(&later).then_some(())
+    })
+    .await;
+    let sue = Agent::sign_in(&shop.node, "sue").await;
+    for seq in [&seq, &file["seq"]] {
+        post(&sue, &format!("/v1/sessions/{}/messages/{seq}/redact", customer.session), json!({}))
+            .await
+            .good();
+    }
+    for (session, kept) in [(&copy, "Look"), (&second, "And you?"), (&later, "I opened")] {
+        let transcript =
+            admin(&shop.node, "GET", &format!("/v1/records/{session}/transcript")).send().await.text;
+        assert!(transcript.contains(kept), "{transcript}");
+        assert!(!transcript.contains("quokka") && !transcript.contains("numbat"), "{transcript}");
+    }
+}

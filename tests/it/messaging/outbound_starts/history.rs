@@ -1,0 +1,149 @@
+//! A thread that an agent started opens no history to them until the customer writes in it.
+
+use holdfast_simulator::Kind;
+use serde_json::json;
+
+use super::super::support::Harness;
+use super::{Shop, act, post, session_of};
+use crate::admin::support::admin;
+use crate::support::http::ask;
+use crate::support::wait::until;
+use crate::support::{Agent, Customer};
+
+const CLEO: &str = "cleo@example.org";
+
+/// A customer's earlier conversation, which `ben` served.
+struct History {
+    session: String,
+    contact: String,
+}
+
+impl History {
+    async fn of_cleo(shop: &Shop) -> Self {
+        let session = shop.receive(CLEO, "Subject: Lid", "The lid is broken").await;
+        let contact =
+            shop.event(&session, "identified").await["contact_id"].as_str().expect("an id").to_owned();
+        let ben = Agent::sign_in(&shop.node, "ben").await;
+        act(&ben, &session, "messages", json!({"text": "We will replace it"})).await;
+        act(&ben, &session, "conclude", json!({})).await;
+        Self { session, contact }
+    }
+
+    /// Whether `through` opens it. All routes must agree.
+    async fn is_open(&self, agent: &Agent, through: &str) -> bool {
+        let (Self { session, contact }, mut statuses) = (self, Vec::new());
+        for path in [
+            "/v1/records".to_owned(),
+            format!("/v1/records/{session}/transcript"),
+            format!("/v1/contacts/{contact}/notes"),
+        ] {
+            statuses.push(agent.ask("GET", &format!("{path}?through={through}")).send().await.status);
+        }
+        assert!(statuses == [200; 3] || statuses == [403; 3], "{statuses:?}");
+        statuses[0] == 200
+    }
+}
+
+async fn reopen(agent: &Agent, session: &str, text: &str) -> String {
+    session_of(&post(agent, &format!("/v1/records/{session}/reopen"), json!({"text": text})).await)
+}
+
+async fn complete_and_reopen(agent: &Agent, session: &str, text: &str) -> String {
+    act(agent, session, "conclude", json!({})).await;
+    reopen(agent, session, text).await
+}
+
+#[tokio::test]
+async fn a_new_email_opens_no_history_until_the_customer_writes_however_often_it_is_reopened() {
+    let shop = Shop::start("team").await;
+    let (history, ann) = (History::of_cleo(&shop).await, &shop.ann);
+    // The second subject joins the thread that the customer began.
+    for subject in ["News", "Lid"] {
+        let mut session = session_of(&shop.write(ann, CLEO, "Hello", json!({"subject": subject})).await);
+        for round in 0..2 {
+            shop.event(&session, "identified").await;
+            assert!(!history.is_open(ann, &session).await, "{subject} {round}");
+            session = complete_and_reopen(ann, &session, &format!("{subject} {round}")).await;
+        }
+        let identified = shop.event(&session, "identified").await;
+        assert!(!history.is_open(ann, &session).await, "{subject}");
+        assert!(identified["previous"]["session"].is_null(), "{identified}");
+        let answer = format!("What about {subject}");
+        assert_eq!(shop.answer(CLEO, &format!("{subject} 1"), &answer).await, session);
+        assert!(history.is_open(ann, &session).await, "{subject}");
+        let next = complete_and_reopen(ann, &session, "One more thing").await;
+        shop.event(&next, "identified").await;
+        assert!(history.is_open(ann, &next).await, "{subject}");
+    }
+}
+
+#[tokio::test]
+async fn a_reopening_by_a_supervisor_opens_nothing_to_the_agent_who_started_the_thread() {
+    let shop = Shop::start("team").await;
+    let (history, ann) = (History::of_cleo(&shop).await, &shop.ann);
+    let first = session_of(&shop.write(ann, CLEO, "Hello", json!({})).await);
+    act(ann, &first, "conclude", json!({})).await;
+    let session = reopen(&Agent::sign_in(&shop.node, "sue").await, &first, "Hello again").await;
+    shop.event(&session, "identified").await;
+    act(ann, &session, "pull", json!({"from": "sue"})).await;
+    assert!(!history.is_open(ann, &session).await);
+}
+
+#[tokio::test]
+async fn an_answer_from_another_address_does_not_confirm_a_typed_one() {
+    let shop = Shop::start("team").await;
+    let (history, ann) = (History::of_cleo(&shop).await, &shop.ann);
+    let first =
+        session_of(&shop.write(ann, "own@example.org", "Hello", json!({"contact": {"email": CLEO}})).await);
+    assert_eq!(shop.answer("own@example.org", "Hello", "It is me").await, first);
+    assert!(!history.is_open(ann, &first).await);
+    let second = complete_and_reopen(ann, &first, "Once more").await;
+    assert_eq!(shop.answer("own@example.org", "Once more", "Still me").await, second);
+    assert!(!history.is_open(ann, &second).await);
+}
+
+#[tokio::test]
+async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its_invitation() {
+    let shop = Shop::start("team").await;
+    let (history, ann) = (History::of_cleo(&shop).await, &shop.ann);
+    let created = post(ann, "/v1/sessions", json!({"service": "team", "contact": {"email": CLEO}})).await;
+    let first = session_of(&created);
+    let join = ask("POST", &format!("{}/v1/sessions/{first}/join", shop.node.public()));
+    let joined = join.json(&json!({"invitation": created.json()["invitation"]})).send().await.good();
+    let (party, token) =
+        (joined["party"].as_u64().expect("a party"), joined["token"].as_str().expect("a token"));
+    let customer = Customer::known(&shop.node, &first, party, token);
+    customer.send("one", "It is me").await.good();
+    admin(&shop.node, "POST", &format!("/v1/sessions/{first}/close")).json(&json!({})).send().await.good();
+    let second = session_of(&customer.ask("POST", "/reopen").json(&json!({})).send().await);
+    ann.accept(&mut ann.ready().await, &second).await;
+    shop.event(&second, "identified").await;
+    assert!(!history.is_open(ann, &second).await);
+}
+
+#[tokio::test]
+async fn a_message_to_a_phone_opens_neither_the_history_nor_the_list_of_its_thread() {
+    let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").start().await;
+    let (ann, ben) = (Agent::sign_in(&harness.node, "ann").await, Agent::sign_in(&harness.node, "ben").await);
+    let phone = harness.phone(Kind::WhatsApp, 1);
+    phone.text("Where is my parcel?").await;
+    let session = harness.session(&phone).await;
+    let identified = harness.event(&session, |event| event["type"] == "identified").await;
+    let channel = harness.staff("GET", &format!("/v1/sessions/{session}/channel")).send().await.good();
+    act(&ben, &session, "messages", json!({"text": "Today"})).await;
+    act(&ben, &session, "conclude", json!({})).await;
+    let history = History { session, contact: identified["contact_id"].as_str().expect("an id").to_owned() };
+    let body = json!({"channel": channel["channel"], "to": channel["address"], "text": "Hello"});
+    let first = session_of(&post(&ann, "/v1/sessions", body).await);
+    let second = complete_and_reopen(&ann, &first, "Hello again").await;
+    harness.event(&second, |event| event["type"] == "identified").await;
+    assert!(!history.is_open(&ann, &second).await);
+    let listed =
+        async || ann.ask("GET", &format!("/v1/threads/{second}")).send().await.good()["records"].to_string();
+    let own =
+        until("the own conversations", || async { Some(listed().await).filter(|it| it.contains(&second)) });
+    assert!(!own.await.contains("\"ben\""));
+    phone.text("Who is this?").await;
+    harness.event(&second, |event| event["text"] == "Who is this?").await;
+    assert!(history.is_open(&ann, &second).await && listed().await.contains("\"ben\""));
+}
