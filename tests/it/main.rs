@@ -7,6 +7,7 @@ mod api;
 mod bad;
 mod cost;
 mod crash;
+mod disclosure;
 mod doors;
 mod encryption;
 mod files;

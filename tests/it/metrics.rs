@@ -1,5 +1,4 @@
-//! What operators see of a node: every documented metric, figures that move, log lines and traces by request id, and
-//! nothing of what people say.
+//! What operators see of a node: every documented metric, figures that move, and log lines and traces by request id.
 
 use serde_json::json;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -148,17 +147,6 @@ async fn an_unstaffed_queue_is_stuck_only_within_opening_hours() {
         Customer::create_with(&node, &json!({"service": service, "text": "Where is my order?"})).await;
         expect_support(&node, &[waiting, "queue_messages{Q} 1"]).await;
     }
-}
-
-#[tokio::test]
-async fn no_content_is_logged() {
-    let node = Plan::new().set("HOLDFAST_LOG__LEVEL", "trace").start().await;
-    let customer = Customer::create(&node, "support").await;
-    customer.send("m1", "xyzzy-secret-text").await.good();
-    customer.ask("POST", "/messages").text("{\"id\":\"m2\",\"text\":\"plugh-secret-text\"").send().await;
-    let log = node.log();
-    assert!(!log.is_empty());
-    assert!(!log.contains("xyzzy") && !log.contains("plugh") && !log.contains(&customer.token), "{log}");
 }
 
 /// A collector that takes one batch of traces and answers its bytes.

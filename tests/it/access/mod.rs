@@ -1,10 +1,10 @@
 //! Each kind of caller tries every operation on a store full of canaries. It must succeed exactly where
 //! `permissions.toml` permits it, and receive exactly the canaries listed there.
 
-mod openapi;
+pub mod openapi;
 mod permissions;
-mod scene;
-mod script;
+pub mod scene;
+pub mod script;
 
 use std::collections::BTreeSet;
 

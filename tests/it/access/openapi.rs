@@ -16,6 +16,10 @@ struct Operation {
 }
 
 impl Operation {
+    fn name(&self) -> String {
+        format!("{} {} {}", self.listener, self.method, self.path)
+    }
+
     fn matches(&self, request: &Request) -> bool {
         let method = if request.method == "SOCKET" { "GET" } else { &request.method };
         if self.listener != request.listener || self.method != method {
@@ -58,6 +62,16 @@ impl Api {
         matching.min_by_key(|operation| operation.path.matches('{').count())
     }
 
+    /// The name of each operation, such as `staff GET /v1/records`.
+    pub fn names(&self) -> impl Iterator<Item = String> {
+        self.operations.iter().map(Operation::name)
+    }
+
+    /// The name of the operation that a request calls.
+    pub fn name_of(&self, request: &Request) -> Option<String> {
+        self.operation(request).map(Operation::name)
+    }
+
     /// The queries to append to a request, one at a time.
     pub fn filters(&self, request: &Request) -> Vec<&str> {
         if request.option("filters").is_empty() {
@@ -83,7 +97,7 @@ fn every_documented_operation_and_filter_is_classified() {
             (has_filters && api.filters.contains_key(name)) || own.iter().any(|it| it.has_parameter(name))
         };
         if own.is_empty() {
-            missing.push(format!("{listener} {method} {path}"));
+            missing.push(operation.name());
         } else if method == "GET" {
             let unsent = parameters.iter().filter(|name| !is_sent(name));
             missing.extend(unsent.map(|name| format!("{listener} GET {path}?{name}")));

@@ -119,7 +119,7 @@ fn is_complete(request: &Request, body: &str) -> bool {
     request.option("until").into_iter().all(|text| body.contains(text))
 }
 
-async fn http(url: &str, request: &Request, token: &str) -> Response {
+pub async fn http(url: &str, request: &Request, token: &str) -> Response {
     let mut call = match request.method.as_str() {
         "FORM" => ask("POST", url).header("content-type", "application/x-www-form-urlencoded"),
         method if request.body.starts_with('{') => {
@@ -151,7 +151,7 @@ fn unzip(file: &[u8]) -> Vec<u8> {
 }
 
 /// Sends the body as a frame, and collects frames until they are complete or one is an error.
-async fn socket(url: &str, request: &Request, token: &str) -> Response {
+pub async fn socket(url: &str, request: &Request, token: &str) -> Response {
     let mut response = Response { status: 401, body: String::new(), headers: String::new() };
     let Some(mut socket) = Socket::open(url, token).await else { return response };
     if !request.body.is_empty() {

@@ -69,13 +69,18 @@ pub struct Request {
 
 impl Request {
     pub fn parse(line: &str) -> Self {
+        Self::with_options(line, &OPTIONS)
+    }
+
+    /// Parses a line of a script that has other options.
+    pub fn with_options(line: &str, allowed: &[&str]) -> Self {
         let mut parts = line.split(" | ");
         let mut columns = parts.next().unwrap_or_default().splitn(5, ' ');
         let [first, listener, method, url, body] =
             std::array::from_fn(|_| columns.next().unwrap_or_default().replace("\\n", "\n"));
         let options = parts.map(|option| {
             let (name, arguments) = split_word(option);
-            assert!(OPTIONS.contains(&name), "unknown option in {line}");
+            assert!(allowed.contains(&name), "unknown option in {line}");
             (name.to_owned(), arguments.to_owned())
         });
         Self { first, listener, method, url, body, options: options.collect() }

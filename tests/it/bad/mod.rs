@@ -1,4 +1,4 @@
-//! What a server meets that is not as it should be: input, readers, connections, disks, tokens, and eyes on its log. Each
+//! What a server meets that is not as it should be: input, readers, connections, disks and tokens. Each
 //! gets its answer by name, others are served meanwhile, and nothing acknowledged is lost.
 
 mod clock;
@@ -8,7 +8,6 @@ mod drill;
 mod expiry;
 mod guesses;
 mod host;
-mod hygiene;
 mod idle;
 mod input;
 mod oversized;

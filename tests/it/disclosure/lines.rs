@@ -1,0 +1,109 @@
+//! Reads the test's lists, and checks that they name every route, act and outbound request.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::LazyLock;
+
+use regex::Regex;
+
+use crate::access::openapi::Api;
+use crate::access::script::Request;
+
+const OPTIONS: [&str; 9] =
+    ["each", "after_step", "weight", "on", "then", "covers", "until", "may_fail", "header"];
+
+/// The enums whose variants are acts or kinds of outbound requests.
+const ENUMS: [(&str, &str); 5] = [
+    ("Act", "crates/conversation/src/session/input.rs"),
+    ("OutboundRequest", "crates/conversation/src/session/effects/outbound.rs"),
+    ("TargetKind", "crates/conversation/src/session/event/messaging/delivery.rs"),
+    ("Kind", "crates/outbound/src/outbound/health/mod.rs"),
+    ("Feature", "crates/outbound/src/outbound/model/mod.rs"),
+];
+/// A source file with one of these sends to another system.
+const SENDERS: [&str; 4] = ["http::send(", "smtp::deliver(", "email_staff(", "LazyClient::new("];
+
+pub static OPERATIONS: LazyLock<Vec<Line>> = LazyLock::new(|| lines("operations.txt"));
+pub static OUTPUTS: LazyLock<Vec<Line>> = LazyLock::new(|| lines("outputs.txt"));
+
+/// A request whose variables are not filled in.
+pub struct Line {
+    pub text: String,
+    pub request: Request,
+}
+
+impl Line {
+    pub fn has(&self, option: &str) -> bool {
+        !self.request.option(option).is_empty()
+    }
+
+    pub fn weight(&self) -> usize {
+        self.request.option("weight").first().map_or(1, |weight| weight.parse().expect(&self.text))
+    }
+
+    pub fn tags(&self) -> impl Iterator<Item = &str> {
+        self.request.option("on").into_iter().flat_map(str::split_whitespace)
+    }
+}
+
+pub fn read(file: &str) -> String {
+    std::fs::read_to_string(format!("tests/it/disclosure/{file}")).expect(file)
+}
+
+pub fn parse(text: &str) -> Request {
+    Request::with_options(text, &OPTIONS)
+}
+
+fn lines(file: &str) -> Vec<Line> {
+    let text = read(file).replace("\\n\n    --", "\\n--").replace("\n    ", " ");
+    let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    lines.map(|line| Line { text: line.to_owned(), request: parse(line) }).collect()
+}
+
+fn variants(name: &str, file: &str) -> Vec<String> {
+    let source = std::fs::read_to_string(file).expect(file);
+    let body = source.split(&format!("pub enum {name} {{")).nth(1).and_then(|rest| rest.split("\n}").next());
+    let variant = Regex::new(r"(?m)^    (?:#\[.*?\] )?([A-Z]\w*)").expect("a pattern");
+    variant.captures_iter(body.expect(name)).map(|found| format!("{name}::{}", &found[1])).collect()
+}
+
+/// The files that send, by their path below `src`.
+fn senders(path: &Path) -> Vec<String> {
+    if let Ok(entries) = path.read_dir() {
+        return entries.flatten().flat_map(|entry| senders(&entry.path())).collect();
+    }
+    let sends = || std::fs::read_to_string(path).is_ok_and(|text| SENDERS.iter().any(|it| text.contains(it)));
+    let name = path.to_str().and_then(|path| path.split_once("/src/"));
+    name.filter(|_| sends()).map(|(_, name)| name.to_owned()).into_iter().collect()
+}
+
+#[test]
+fn every_route_act_and_outbound_request_is_tested_or_exempt() {
+    let api = Api::read();
+    let mut all: BTreeSet<String> = api.names().collect();
+    all.extend(ENUMS.iter().flat_map(|(name, file)| variants(name, file)));
+    all.extend(
+        ["crates/outbound/src", "crates/api/src"].iter().flat_map(|folder| senders(Path::new(folder))),
+    );
+
+    let mut listed = BTreeSet::new();
+    for line in OPERATIONS.iter().chain(&*OUTPUTS) {
+        listed.extend(api.name_of(&line.request));
+        for names in line.request.option("covers") {
+            let is_route = names.contains(" /");
+            listed.extend(names.split(|c| c == ' ' && !is_route).map(str::to_owned));
+        }
+    }
+    for group in read("exempt.txt").split("\n\n").skip(1) {
+        assert!(group.starts_with("# "), "a group in exempt.txt must start with its reason: {group}");
+        for name in group.lines().filter(|line| !line.starts_with('#')) {
+            assert!(listed.insert(name.to_owned()), "{name} is already listed; remove it from exempt.txt");
+        }
+    }
+    let (missing, unknown) = (&all - &listed, &listed - &all);
+    assert!(
+        missing.is_empty(),
+        "add to operations.txt, outputs.txt or exempt.txt in tests/it/disclosure: {missing:#?}"
+    );
+    assert!(unknown.is_empty(), "these no longer exist; remove them from tests/it/disclosure: {unknown:#?}");
+}

@@ -1,0 +1,149 @@
+//! The servers to which the node sends: one for all HTTP requests, and the mail servers.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use axum::http::Uri;
+use mail_parser::{MessageParser, PartType};
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
+use tokio::net::{TcpListener, TcpStream};
+
+/// A request or an email from the node. An email has the path `/`.
+#[derive(Clone)]
+pub struct Sent {
+    pub path: String,
+    /// An address or a device, if it has one.
+    pub recipient: Option<String>,
+    pub text: String,
+}
+
+#[derive(Default)]
+pub struct State {
+    pub sent: Vec<Sent>,
+    /// The folder and text of each email. Its UID is its position, from 1.
+    pub mailbox: Vec<(String, String)>,
+}
+
+pub struct Mocks {
+    pub state: Arc<Mutex<State>>,
+    /// The URLs `http`, `imap` and `smtp`.
+    pub urls: BTreeMap<&'static str, String>,
+}
+
+#[expect(clippy::disallowed_methods, reason = "the servers end with the test's runtime")]
+pub async fn start() -> Mocks {
+    let mut mocks = Mocks { state: Arc::default(), urls: BTreeMap::new() };
+    for scheme in ["http", "imap", "smtp"] {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let (address, state) = (listener.local_addr().expect("an address"), mocks.state.clone());
+        if scheme == "http" {
+            let handler = move |uri: Uri, body: String| std::future::ready(http(uri.path(), body, &state));
+            tokio::spawn(axum::serve(listener, axum::Router::new().fallback(handler)).into_future());
+            mocks.urls.insert(scheme, format!("http://{address}"));
+            continue;
+        }
+        mocks.urls.insert(scheme, format!("{scheme}://{address}?tls=none"));
+        tokio::spawn(async move {
+            while let Ok((stream, _)) = listener.accept().await {
+                let state = state.clone();
+                tokio::spawn(async move {
+                    if scheme == "imap" { imap(stream, &state).await } else { smtp(stream, &state).await }
+                });
+            }
+        });
+    }
+    mocks
+}
+
+fn http(path: &str, text: String, state: &Mutex<State>) -> axum::Json<Value> {
+    let body: Value = serde_json::from_str(&text).unwrap_or_default();
+    let recipient = body["channel"]["to"]["id"].as_str().or(body["deviceId"].as_str()).map(str::to_owned);
+    let completion = |content: &str| json!({"choices": [{"message": {"content": content}}]});
+    let response = match path {
+        // The model repeats its prompt, so the caller of assist also reads what it received.
+        "/model/chat/completions" => completion(&text),
+        "/llm/chat/completions" => completion("One moment."),
+        _ => json!({}),
+    };
+    state.lock().sent.push(Sent { path: path.to_owned(), recipient, text });
+    axum::Json(response)
+}
+
+async fn smtp(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
+    let (mut lines, mut recipients, mut reply) =
+        (BufReader::new(stream).lines(), Vec::new(), "220 ready\r\n");
+    loop {
+        lines.get_mut().write_all(reply.as_bytes()).await.ok()?;
+        reply = "250 ok\r\n";
+        let command = lines.next_line().await.ok()??;
+        recipients
+            .extend(command.strip_prefix("RCPT TO:<").map(|rest| rest.trim_end_matches('>').to_owned()));
+        if command == "DATA" {
+            lines.get_mut().write_all(b"354 continue\r\n").await.ok()?;
+            let mut email = String::new();
+            while let Some(line) = lines.next_line().await.ok()?.filter(|line| line != ".") {
+                email.extend([&line, "\r\n"]);
+            }
+            let sent = |to| Sent { path: "/".to_owned(), recipient: Some(to), text: decode(&email) };
+            state.lock().sent.extend(recipients.drain(..).map(sent));
+        }
+    }
+}
+
+/// The source of an email, followed by its decoded subject and parts.
+fn decode(source: &str) -> String {
+    let email = MessageParser::default().parse(source).expect("an email");
+    let parts = email.parts.iter().filter(|part| !matches!(part.body, PartType::Multipart(_)));
+    let parts: Vec<_> = parts.map(|part| String::from_utf8_lossy(part.contents())).collect();
+    format!("{source}\n{}\n{}", email.subject().unwrap_or_default(), parts.join("\n"))
+}
+
+async fn imap(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
+    let (mut lines, mut folder, mut reply) =
+        (BufReader::new(stream).lines(), String::new(), "* OK ready\r\n".to_owned());
+    loop {
+        lines.get_mut().write_all(reply.as_bytes()).await.ok()?;
+        let line = lines.next_line().await.ok()??.replace('"', "");
+        let words: Vec<&str> = line.split(' ').collect();
+        reply = format!("{}{} OK done\r\n", imap_data(&words[1..], &mut folder, &mut state.lock()), words[0]);
+    }
+}
+
+/// The untagged responses to a command.
+fn imap_data(command: &[&str], folder: &mut String, state: &mut State) -> String {
+    let selected = folder.clone();
+    let emails = (1..).zip(&mut state.mailbox).filter(|(_, (own, _))| *own == selected);
+    let is_in = |set: &str, uid: u32| set.split(',').any(|item| item.parse() == Ok(uid));
+    match command {
+        ["CAPABILITY"] => "* CAPABILITY IMAP4rev1 MOVE\r\n".to_owned(),
+        ["SELECT", name] => {
+            (*name).clone_into(folder);
+            "* OK [UIDVALIDITY 1] selected\r\n".to_owned()
+        }
+        ["UID", "SEARCH", ..] => {
+            format!("* SEARCH{}\r\n", emails.map(|(uid, _)| format!(" {uid}")).collect::<String>())
+        }
+        ["UID", "MOVE", set, to] => {
+            emails.filter(|(uid, _)| is_in(set, *uid)).for_each(|(_, (own, _))| (*to).clone_into(own));
+            String::new()
+        }
+        ["UID", "FETCH", set, what, ..] => {
+            let range =
+                what.strip_prefix("(BODY.PEEK[]<").and_then(|rest| rest.strip_suffix(">)")?.split_once('.'));
+            let (start, length): (usize, usize) =
+                range.map_or((0, 0), |(a, b)| (a.parse().unwrap(), b.parse().unwrap()));
+            let date = jiff::Timestamp::now().strftime("%d-%b-%Y %H:%M:%S +0000").to_string();
+            let fetched = |(uid, (_, text)): (u32, &mut (String, String))| {
+                let (size, part) = (text.len(), &text[start..text.len().min(start + length)]);
+                format!(
+                    "* {uid} FETCH (UID {uid} INTERNALDATE \"{date}\" RFC822.SIZE {size} BODY[]<{start}> {{{}}}\r\n{part})\r\n",
+                    part.len()
+                )
+            };
+            emails.filter(|(uid, _)| is_in(set, *uid)).map(fetched).collect()
+        }
+        _ => String::new(),
+    }
+}

@@ -1,0 +1,99 @@
+//! Random sequences of operations plant unique words, and every output is searched for them as every reader. The
+//! table in `docs/reference/disclosure.md` says who may see which. `docs/development/recipes.md` explains how to
+//! add a feature.
+//!
+//! | File | Purpose |
+//! |---|---|
+//! | `operations.txt`, `outputs.txt`, `exempt.txt` | What is done, what is read, and what is neither |
+//! | `lines.rs` | Reads these lists, and checks that they are complete |
+//! | `oracle.rs` | The table, and the model of conversations and words |
+//! | `run.rs`, `variables.rs` | One seed's node, and its operations |
+//! | `reading.rs` | Reads the outputs, and asks the oracle |
+//! | `mocks.rs` | The mail servers, providers, bots, models and webhooks |
+
+mod lines;
+mod mocks;
+mod oracle;
+mod reading;
+mod run;
+mod variables;
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::panic::AssertUnwindSafe;
+
+use futures_util::{FutureExt as _, StreamExt as _, stream};
+
+use self::lines::{OPERATIONS, OUTPUTS};
+use self::oracle::TABLE;
+use self::run::Run;
+
+const SEEDS: u64 = 9;
+const NIGHTLY_SEEDS: u64 = 200;
+/// Further seeds run until every line has succeeded and every `yes` was seen, but no more than these.
+const EXTRA_SEEDS: u64 = 18;
+/// A seed often waits for the node.
+const CONCURRENT_SEEDS: usize = 3;
+const STEPS: usize = 60;
+
+/// `DISCLOSURE_SEEDS` is one seed, or a range such as `0..50`.
+fn selected_seeds() -> Option<Range<u64>> {
+    let text = std::env::var("DISCLOSURE_SEEDS").ok()?;
+    let number = |text: &str| text.parse::<u64>().expect("DISCLOSURE_SEEDS must be like `7` or `0..50`");
+    Some(
+        text.split_once("..").map_or_else(|| number(&text)..number(&text) + 1, |(a, b)| number(a)..number(b)),
+    )
+}
+
+/// The lines and cells that a seed exercised; `None` if it found a leak.
+async fn run_seed(seed: u64) -> Option<BTreeSet<String>> {
+    let t0 = std::time::Instant::now(); // TIMING
+    let mut run = Run::start(seed).await;
+    let t1 = t0.elapsed(); // TIMING
+    for _ in 0..STEPS {
+        run.step().await;
+    }
+    let t2 = t0.elapsed(); // TIMING
+    run.finish().await;
+    println!(
+        "TIMING {seed} {t1:?} {t2:?} {:?} {} {}",
+        t0.elapsed(),
+        run.model.conversations.len(),
+        run.sends
+    ); // TIMING
+    run.leaks.is_empty().then(|| std::mem::take(&mut run.exercised))
+}
+
+/// Runs all seeds, also after one has failed, and returns what they exercised.
+async fn run_seeds(seeds: Range<u64>) -> BTreeSet<String> {
+    let runs = stream::iter(seeds).map(|seed| async move {
+        AssertUnwindSafe(run_seed(seed)).catch_unwind().await.ok().flatten().ok_or(seed)
+    });
+    let results: Vec<_> = runs.buffer_unordered(CONCURRENT_SEEDS).collect().await;
+    let failed: Vec<&u64> = results.iter().filter_map(|result| result.as_ref().err()).collect();
+    assert!(
+        failed.is_empty(),
+        "the seeds {failed:?} failed, as printed above; DISCLOSURE_SEEDS=N repeats one"
+    );
+    results.into_iter().flatten().flatten().collect()
+}
+
+#[tokio::test]
+async fn no_reader_receives_what_the_disclosure_table_denies() {
+    if let Some(seeds) = selected_seeds() {
+        run_seeds(seeds).await;
+        return;
+    }
+    let count = if std::env::var_os("FULL_SWEEPS").is_some() { NIGHTLY_SEEDS } else { SEEDS };
+    let lines = OPERATIONS.iter().chain(&*OUTPUTS).filter(|line| !line.has("may_fail"));
+    let cells = TABLE.allowed.iter().map(|cell| format!("{cell:?}"));
+    let expected: BTreeSet<String> = lines.map(|line| line.text.clone()).chain(cells).collect();
+    let mut missing = &expected - &run_seeds(0..count).await;
+    for first in (count..count + EXTRA_SEEDS).step_by(CONCURRENT_SEEDS) {
+        if !missing.is_empty() {
+            println!("adding seeds for {missing:#?}");
+            missing = &missing - &run_seeds(first..first + CONCURRENT_SEEDS as u64).await;
+        }
+    }
+    assert!(missing.is_empty(), "these lines never succeeded, or these cells were never seen: {missing:#?}");
+}

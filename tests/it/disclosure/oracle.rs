@@ -1,0 +1,273 @@
+//! Decides who may read a planted word, from the manual's table and a model of the conversations. It is pure.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+use regex::bytes::Regex;
+use serde_json::Value;
+
+/// A row and a column of the table, in lower case and with underscores.
+pub type Cell = (String, String);
+
+/// The table of `docs/reference/disclosure.md`.
+pub struct Table {
+    pub rows: Vec<String>,
+    pub allowed: BTreeSet<Cell>,
+}
+
+pub static TABLE: LazyLock<Table> = LazyLock::new(|| {
+    let page = std::fs::read_to_string("docs/reference/disclosure.md").expect("the page");
+    let key = |cell: &str| cell.trim().to_lowercase().replace(' ', "_").replace('\'', "");
+    let lines = page.lines().skip_while(|line| !line.starts_with('|')).take_while(|line| !line.is_empty());
+    let lines: Vec<Vec<String>> =
+        lines.map(|line| line.trim_matches('|').split('|').map(key).collect()).collect();
+    let mut table = Table { rows: Vec::new(), allowed: BTreeSet::new() };
+    for row in &lines[2..] {
+        let is_valid =
+            row.len() == lines[0].len() && row[1..].iter().all(|cell| cell == "yes" || cell == "-");
+        assert!(is_valid, "each column must have `yes` or `-`: {row:?}");
+        let columns = lines[0].iter().zip(row).filter(|(_, cell)| *cell == "yes");
+        table.allowed.extend(columns.map(|(column, _)| (row[0].clone(), column.clone())));
+        table.rows.push(row[0].clone());
+    }
+    table
+});
+
+impl Table {
+    pub fn allows(&self, content: &str, column: &str) -> bool {
+        self.allowed.contains(&(content.to_owned(), column.to_owned()))
+    }
+}
+
+/// The content that belongs to the contact, and so outlives the erasure of one thread.
+const OF_CONTACT: [&str; 2] = ["address", "contact_note"];
+/// The content that is a forward when it is in a forward's thread.
+const FORWARDED: [&str; 3] = ["message", "file", "subject"];
+
+#[derive(Clone, Debug)]
+pub enum Reader {
+    /// The holder of this conversation's token.
+    Token(usize),
+    /// The owner of an email or channel address.
+    Address(String),
+    Agent(&'static str),
+    /// The access export of this conversation's customer.
+    Export(usize),
+    /// A reader who has the same column for all conversations.
+    Column(String),
+}
+
+#[derive(Clone, Default)]
+pub struct Conversation {
+    pub session: String,
+    pub token: Option<String>,
+    /// The customer's address, followed by those in Cc.
+    pub addresses: Vec<String>,
+    /// The conversation that its thread forwards.
+    pub source: Option<usize>,
+    /// The staff member who started it, unless it continues an earlier one.
+    pub creator: Option<&'static str>,
+    /// The staff member who last acted in it.
+    pub actor: Option<&'static str>,
+    pub has_customer_written: bool,
+    /// The agents to whom it may be offered.
+    pub invited: BTreeSet<String>,
+    pub is_erased: bool,
+    // The rest is what the node reports to a supervisor.
+    pub record: Value,
+    pub events: Vec<Value>,
+    /// The agents who are in it or assigned to it, or have yet to wrap it up.
+    pub agents: BTreeSet<String>,
+}
+
+impl Conversation {
+    pub fn thread(&self) -> &str {
+        self.record["thread"].as_str().unwrap_or(&self.session)
+    }
+
+    pub fn contact(&self) -> &str {
+        self.record["contact_id"].as_str().unwrap_or(&self.session)
+    }
+
+    /// The `seq` of each file.
+    pub fn files(&self) -> Vec<String> {
+        self.events
+            .iter()
+            .filter(|event| event["kind"] == "file")
+            .map(|event| event["seq"].to_string())
+            .collect()
+    }
+
+    /// Whether an agent of its unit may change it.
+    pub fn is_writable_by(&self, agent: &str) -> bool {
+        self.record["inbox"].is_object() || self.agents.contains(agent)
+    }
+}
+
+/// A conversation in which a word was written, and the kind of content that it is there.
+#[derive(Clone, Debug)]
+pub struct Place {
+    pub content: String,
+    pub conversation: usize,
+    /// How many words there were when it was redacted or erased.
+    pub removed_at: Option<usize>,
+}
+
+pub struct Word {
+    pub text: String,
+    pub content: String,
+    pub step: usize,
+    /// Empty if its request was rejected.
+    pub places: Vec<Place>,
+}
+
+#[derive(Default)]
+pub struct Model {
+    pub conversations: Vec<Conversation>,
+    pub words: Vec<Word>,
+    by_text: BTreeMap<String, usize>,
+}
+
+impl Model {
+    pub fn add_word(&mut self, text: &str, content: &str, step: usize) -> usize {
+        *self.by_text.entry(text.to_lowercase()).or_insert_with(|| {
+            self.words.push(Word {
+                text: text.to_owned(),
+                content: content.to_owned(),
+                step,
+                places: Vec::new(),
+            });
+            self.words.len() - 1
+        })
+    }
+
+    /// The known words of a text: plain ones, card numbers, API keys, tokens and the password.
+    pub fn words_in(&self, text: &str) -> BTreeSet<usize> {
+        static WORD: LazyLock<Regex> = LazyLock::new(|| {
+            let pattern = r"(?-u)[Qq]q\d+x|4556\d{12}|hk_\w{64}|[Y-e][AQgw]AAA[\w-]{60,}|holdfast-demo";
+            Regex::new(pattern).expect("a pattern")
+        });
+        let found = WORD.find_iter(text.as_bytes()).map(|found| text[found.range()].to_lowercase());
+        found.filter_map(|word| self.by_text.get(&word).copied()).collect()
+    }
+
+    /// What the option `on` can require of a conversation.
+    pub fn tags(&self, index: usize) -> Vec<&'static str> {
+        let conversation = &self.conversations[index];
+        let mut notes =
+            self.words.iter().filter(|word| word.content == "contact_note").flat_map(|word| &word.places);
+        let has_note =
+            notes.any(|note| self.conversations[note.conversation].contact() == conversation.contact());
+        let mut tags = vec![if conversation.record["ended"].is_null() { "open" } else { "ended" }];
+        tags.extend(conversation.token.is_some().then_some("token"));
+        tags.extend((conversation.record["channel"] == "mail").then_some("email"));
+        tags.extend(conversation.events.iter().any(|event| event["kind"] == "file").then_some("file"));
+        tags.extend((!has_note).then_some("no_contact_note"));
+        tags
+    }
+
+    pub fn place(&mut self, word: usize, content: &str, conversation: usize) {
+        let is_forward = self.conversations[conversation].source.is_some() && FORWARDED.contains(&content);
+        let content = if is_forward { "forward" } else { content }.to_owned();
+        self.words[word].places.push(Place { content, conversation, removed_at: None });
+    }
+
+    /// The kind of content that a word is in a conversation, unless it was removed there.
+    pub fn content_in(&self, word: usize, conversation: usize) -> Option<&str> {
+        let mut places = self.words[word].places.iter();
+        let place = places.find(|place| place.conversation == conversation && place.removed_at.is_none());
+        place.map(|place| place.content.as_str())
+    }
+
+    /// Whether each conversation is one of these, or a forward of one.
+    fn with_forwards(&self, mut covered: Vec<bool>) -> Vec<bool> {
+        for (index, conversation) in self.conversations.iter().enumerate() {
+            covered[index] |= conversation.source.is_some_and(|source| covered[source]);
+        }
+        covered
+    }
+
+    /// Redacts a word or deletes its file. A forwarded file stays.
+    pub fn redact(&mut self, word: usize, conversation: usize) {
+        let mut covered: Vec<bool> = (0..self.conversations.len()).map(|it| it == conversation).collect();
+        if self.words[word].content != "file" {
+            covered = self.with_forwards(covered);
+        }
+        self.remove(|index, place| index == word && covered[place.conversation]);
+    }
+
+    fn remove(&mut self, is_covered: impl Fn(usize, &Place) -> bool) {
+        let now = self.words.len();
+        for (index, word) in self.words.iter_mut().enumerate() {
+            for place in word.places.iter_mut().filter(|place| is_covered(index, place)) {
+                place.removed_at.get_or_insert(now);
+            }
+        }
+    }
+
+    /// Erases a conversation's thread, or all threads of its contact, with their forwards.
+    pub fn erase(&mut self, conversation: usize, is_whole_contact: bool) {
+        let target = self.conversations[conversation].clone();
+        let is_named = |other: &Conversation| {
+            other.thread() == target.thread() || (is_whole_contact && other.contact() == target.contact())
+        };
+        let named: Vec<bool> = self.conversations.iter().map(is_named).collect();
+        let erased = self.with_forwards(named.clone());
+        self.conversations
+            .iter_mut()
+            .zip(&erased)
+            .for_each(|(other, is_erased)| other.is_erased |= is_erased);
+        self.remove(|_, place| {
+            if OF_CONTACT.contains(&place.content.as_str()) {
+                is_whole_contact && named[place.conversation]
+            } else {
+                erased[place.conversation]
+            }
+        });
+    }
+
+    /// The cells that let a reader see a word. The output was produced when there were at least `since` words.
+    pub fn permissions(&self, word: usize, reader: &Reader, since: usize) -> BTreeSet<Cell> {
+        let places =
+            self.words[word].places.iter().filter(|place| place.removed_at.is_none_or(|at| since <= at));
+        let cells = places.flat_map(|place| {
+            let columns = self.columns(reader, &self.conversations[place.conversation]);
+            columns.into_iter().map(|column| (place.content.clone(), column.to_owned()))
+        });
+        cells.filter(|cell| TABLE.allowed.contains(cell)).collect()
+    }
+
+    /// The columns that apply to a reader for the content of one conversation.
+    fn columns<'a>(&self, reader: &'a Reader, about: &Conversation) -> Vec<&'a str> {
+        let is_customer = |index: usize| self.conversations[index].contact() == about.contact();
+        match reader {
+            Reader::Token(own) if self.conversations[*own].thread() == about.thread() => vec!["customer"],
+            Reader::Address(own) if self.thread_of(about).any(|it| it.addresses.contains(own)) => {
+                vec!["customer"]
+            }
+            Reader::Agent(agent) if self.serves(agent, about.contact()) => vec!["agent", "customers_agent"],
+            Reader::Agent(_) => vec!["agent"],
+            Reader::Export(own) if is_customer(*own) => vec!["access_export"],
+            Reader::Column(column) => vec![column],
+            Reader::Token(_) | Reader::Address(_) | Reader::Export(_) => vec!["others"],
+        }
+    }
+
+    fn thread_of<'a>(
+        &'a self,
+        member: &'a Conversation,
+    ) -> impl DoubleEndedIterator<Item = &'a Conversation> {
+        self.conversations.iter().filter(|other| other.thread() == member.thread())
+    }
+
+    /// Whether the agent holds a conversation that opens this contact to them.
+    fn serves(&self, agent: &str, contact: &str) -> bool {
+        let of_contact = self.conversations.iter().filter(|it| it.contact() == contact && !it.is_erased);
+        let mut held = of_contact.filter(|it| it.agents.contains(agent) || it.invited.contains(agent));
+        held.any(|held| {
+            let backward = self.thread_of(held).rev().skip_while(|it| it.session != held.session);
+            let mut decisive = backward.filter(|it| it.has_customer_written || it.creator.is_some());
+            decisive.next().is_some_and(|it| it.has_customer_written || it.creator != Some(agent))
+        })
+    }
+}

@@ -1,0 +1,210 @@
+//! Reads the outputs as each reader, and records the words that the oracle denies them.
+
+use std::sync::LazyLock;
+
+use regex::Regex;
+use serde_json::json;
+
+use super::lines::{Line, OUTPUTS};
+use super::oracle::Reader;
+use super::run::Run;
+use crate::access::scene::Response;
+use crate::support::http::ask;
+use crate::support::wait::until;
+
+/// Agents, the supervisor and others. A random member of each group reads each line.
+const STAFF: [&[&str]; 3] = [&["ann", "ben", "crm"], &["sue"], &["sam", "robot", "ada"]];
+
+fn is_about_conversation(line: &Line) -> bool {
+    line.text.contains("{session}") || line.text.contains("{contact}")
+}
+
+fn requests() -> impl Iterator<Item = &'static Line> {
+    OUTPUTS.iter().filter(|line| line.request.listener != "outbound")
+}
+
+impl Run {
+    /// Access changes with each operation, so its actor tries the contact at once. One random line follows.
+    pub async fn read_after_step(&mut self) {
+        for line in requests().filter(|line| line.has("after_step")) {
+            self.read(line, self.current, self.actor).await;
+        }
+        let line = self.pick(&requests().collect::<Vec<_>>()).expect("a line");
+        let staff = self.pick(&["ann", "ben", "sue"]).expect("a name");
+        self.read(line, self.current, staff).await;
+        self.check_outbound().await;
+    }
+
+    /// Reads everything, ends all conversations, and then reads what that produces.
+    pub async fn finish(&mut self) {
+        self.read_all(|_| true).await;
+        for conversation in self.model.conversations.iter().filter(|it| !it.is_erased) {
+            // It may have ended already.
+            let close = self.observer("POST", &format!("/v1/sessions/{}/close", conversation.session));
+            close.json(&json!({})).send().await;
+        }
+        until("all deliveries", || async {
+            let metrics = ask("GET", &format!("{}/metrics", self.node.ops())).send().await.text;
+            let mut pending = metrics.lines().filter(|line| line.starts_with("holdfast_deliveries_pending"));
+            // Resume emails and notifications wait for the customer's absence.
+            pending
+                .all(|line| line.ends_with(" 0") || line.contains("\"email\"") || line.contains("\"push\""))
+                .then_some(())
+        })
+        .await;
+        // Recovery reads the journals, and must not log them.
+        if self.seed.is_multiple_of(4) {
+            self.node.kill();
+            self.node.start_again().await;
+            self.read_all(|line| line.request.url.ends_with("/events")).await;
+        }
+        self.read_all(|line| line.request.listener == "ops").await;
+        self.check_outbound().await;
+        assert!(self.node.stop().await.success());
+        let log = self.node.log();
+        assert!(log.matches("\"level\":\"DEBUG\"").count() > 20, "the log must be verbose");
+        self.check("the log", "", &Self::reader("anonymous"), &log, usize::MAX).await;
+    }
+
+    async fn read_all(&mut self, is_selected: impl Fn(&Line) -> bool) {
+        for line in requests().filter(|line| is_selected(line)) {
+            let all = 0..self.model.conversations.len();
+            let applicable: Vec<usize> = all.filter(|index| self.applies(line, Some(*index))).collect();
+            let has_groups = line.request.first == "staff" || is_about_conversation(line);
+            for (number, group) in STAFF.iter().enumerate().take(if has_groups { STAFF.len() } else { 1 }) {
+                let is_each = number == 0 && line.has("each");
+                for index in if is_each { applicable.clone() } else { Vec::from_iter(self.pick(&applicable)) }
+                {
+                    let staff = self.pick(group).expect("a name");
+                    self.read(line, Some(index), staff).await;
+                }
+            }
+        }
+    }
+
+    /// Reads one line, if it applies. `staff` reads it if it is for staff.
+    async fn read(&mut self, line: &Line, conversation: Option<usize>, staff: &'static str) -> Option<()> {
+        if !self.applies(line, conversation) {
+            return None;
+        }
+        let observer = self.tokens["observer"].clone();
+        let (reader, token) = match line.request.first.as_str() {
+            "staff" => (Self::reader(staff), self.tokens[staff].clone()),
+            "customer" => {
+                (Reader::Token(conversation?), self.model.conversations[conversation?].token.clone()?)
+            }
+            "visitor" => {
+                let other = self.below(self.model.conversations.len());
+                (Reader::Token(other), self.model.conversations.get(other)?.token.clone()?)
+            }
+            "export" => (Reader::Export(conversation?), observer),
+            column => (Reader::Column(column.to_owned()), observer),
+        };
+        let text = self.draft(line, conversation).await?.text;
+        let files = if text.contains("{each_file}") {
+            self.model.conversations[conversation?].files()
+        } else {
+            vec![String::new()]
+        };
+        for text in files.iter().map(|seq| text.replace("{each_file}", seq)) {
+            let response = self.send(&text, &token).await;
+            self.check_response(line, &text, &reader, &response).await;
+        }
+        Some(())
+    }
+
+    pub async fn check_response(&mut self, line: &Line, request: &str, reader: &Reader, response: &Response) {
+        assert!(response.status != 500, "{request}: {}", response.body);
+        if response.status < 300 {
+            self.exercised.insert(line.text.clone());
+        }
+        let mut text = format!("{}\n{}", response.headers, response.body);
+        text += &self.download(&line.request.listener, &response.body).await;
+        let source = format!("{} {}", line.request.method, line.request.url);
+        self.check(&source, request, reader, &text, usize::MAX).await;
+        if line.request.url == "/metrics" {
+            assert!(
+                self.model.conversations.iter().all(|it| !text.contains(&it.session)),
+                "a metric names a session"
+            );
+        }
+    }
+
+    /// The files to which a text links.
+    async fn download(&mut self, listener: &str, text: &str) -> String {
+        static LINK: LazyLock<Regex> =
+            LazyLock::new(|| Regex::new(r"(?-u)/v1/files/[\w-]+").expect("a pattern"));
+        let mut files = String::new();
+        for link in LINK.find_iter(text) {
+            let file = self.send(&format!("anyone {listener} GET {}", link.as_str()), "").await;
+            files += &format!("\n{}\n{}", file.headers, file.body);
+        }
+        files
+    }
+
+    async fn check_outbound(&mut self) {
+        let new = self.mocks.state.lock().sent[self.checked..].to_vec();
+        self.checked += new.len();
+        for sent in new {
+            let line = OUTPUTS
+                .iter()
+                .find(|line| line.request.listener == "outbound" && line.request.url == sent.path);
+            self.exercised.extend(line.map(|line| line.text.clone()));
+            let recipient = sent.recipient.unwrap_or_default();
+            // A device is named after its session.
+            let device = self.model.conversations.iter().position(|it| it.session == recipient);
+            let reader = match line.map_or("others", |line| &line.request.first) {
+                "recipient" => device.map_or(Reader::Address(recipient), Reader::Token),
+                column => Reader::Column(column.to_owned()),
+            };
+            // It may have been on its way during a removal, unless it has a word that was planted afterwards.
+            let since = self.model.words_in(&sent.text).last().map_or(0, |newest| newest + 1);
+            let files = self.download("public", &sent.text).await;
+            self.check(&format!("outbound {}", sent.path), "", &reader, &(sent.text + &files), since).await;
+        }
+    }
+
+    /// Checks each word of an output, except those of the request, which a response may repeat.
+    async fn check(&mut self, source: &str, request: &str, reader: &Reader, output: &str, since: usize) {
+        for word in &self.model.words_in(output) - &self.model.words_in(request) {
+            let content = &self.model.words[word].content;
+            if content == "unlogged" && !["the log", "GET /metrics"].contains(&source) {
+                continue;
+            }
+            let mut cells = self.model.permissions(word, reader, since);
+            if cells.is_empty() && content == "contact_note" && matches!(reader, Reader::Agent(_)) {
+                // The node may have assigned a conversation since the last operation in it.
+                for index in 0..self.model.conversations.len() {
+                    self.observe(index).await;
+                }
+                cells = self.model.permissions(word, reader, since);
+            }
+            if cells.is_empty() {
+                self.report(word, source, request, reader, output);
+            }
+            self.exercised.extend(cells.iter().map(|cell| format!("{cell:?}")));
+        }
+    }
+
+    fn report(&mut self, word: usize, source: &str, request: &str, reader: &Reader, output: &str) {
+        let word = &self.model.words[word];
+        let state = match word.places.first() {
+            Some(place) if place.removed_at.is_some() => format!("removed {}", place.content),
+            Some(place) => place.content.clone(),
+            None => format!("unplaced {}", word.content),
+        };
+        let at = output.find(&word.text).unwrap_or(0);
+        let around =
+            &output[output.floor_char_boundary(at.saturating_sub(200))..output.ceil_char_boundary(at + 100)];
+        let kind = match reader {
+            Reader::Column(column) => column.clone(),
+            other => format!("{other:?}").split('(').next().unwrap_or_default().to_lowercase(),
+        };
+        let example = format!(
+            "after step {}: {reader:?} read {} in {request}: {around:?}",
+            self.history.len() - 1,
+            word.text
+        );
+        self.leaks.entry(format!("{state} -> {kind} in {source}")).or_insert(example);
+    }
+}

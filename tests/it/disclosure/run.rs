@@ -1,0 +1,390 @@
+//! One seed: a node, and the random operations on it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::future::ready;
+
+use aws_lc_rs::hmac;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::Value;
+
+use super::lines::{self, Line, OPERATIONS};
+use super::mocks::{self, Mocks};
+use super::oracle::{Conversation, Model, Reader, TABLE};
+use super::variables::Draft;
+use crate::access::scene::{self, Response};
+use crate::api::outbound::SECRET;
+use crate::support::agent::PASSWORD;
+use crate::support::http::{Ask, ask};
+use crate::support::node::Plan;
+use crate::support::wait::until;
+use crate::support::{Agent, Node};
+
+/// The name, role and unit of each account. The keys `crm` and `observer` are in `center.toml`.
+const ACCOUNTS: [[&str; 3]; 6] = [
+    ["ann", "agent", "north"],
+    ["ben", "agent", "north"],
+    ["sue", "supervisor", "north"],
+    ["sam", "supervisor", "south"],
+    ["robot", "bot", "north"],
+    ["ada", "admin", "north"],
+];
+/// The hash of [`PASSWORD`] at the lowest cost.
+const PASSWORD_HASH: &str = "$argon2id$v=19$m=8,t=1,p=1$pF1/ItL+OoA$yDqIFb9PzcqPlvZhtw7vpw";
+const ACTORS: [&str; 8] = ["ann", "ann", "ann", "ben", "ben", "sue", "sue", "crm"];
+
+pub struct Run {
+    pub seed: u64,
+    random: u64,
+    pub node: Node,
+    pub mocks: Mocks,
+    pub model: Model,
+    pub tokens: BTreeMap<&'static str, String>,
+    /// The addresses of the customers. An erased one is replaced.
+    pub customers: Vec<String>,
+    /// The conversation and the staff member of the last operation.
+    pub current: Option<usize>,
+    pub actor: &'static str,
+    pub last_erasure: Option<String>,
+    /// How many outbound requests have been checked.
+    pub checked: usize,
+    pub sends: usize, // TIMING
+
+    /// The operations so far.
+    pub history: Vec<String>,
+    /// One example of each kind of leak.
+    pub leaks: BTreeMap<String, String>,
+    /// The lines that succeeded, and the cells that were seen.
+    pub exercised: BTreeSet<String>,
+}
+
+impl Drop for Run {
+    fn drop(&mut self) {
+        if std::thread::panicking() || !self.leaks.is_empty() {
+            println!("--- seed {}\n{}", self.seed, self.history.join("\n"));
+            self.leaks
+                .iter()
+                .for_each(|(kind, example)| println!("LEAK {kind}\n    seed {}, {example}", self.seed));
+        }
+    }
+}
+
+impl Run {
+    pub async fn start(seed: u64) -> Self {
+        let (mocks, mut center) =
+            (mocks::start().await, lines::read("center.toml").replace("{secret}", SECRET));
+        for (name, url) in &mocks.urls {
+            center = center.replace(&format!("{{{name}}}"), url);
+        }
+        for [name, role, unit] in ACCOUNTS {
+            let queues = if role == "agent" { "'north'" } else { "" };
+            center += &format!(
+                "[agent.{name}]\nnick = '{name}'\nroles = ['{role}']\nunits = ['{unit}']\nqueues = [{queues}]\n\
+                 capacity = 20\npassword_hash = '{PASSWORD_HASH}'\n"
+            );
+        }
+        let node = Plan::new().center(&center).set("HOLDFAST_LOG__LEVEL", "trace").start().await;
+        let key = |digit: &str| format!("hk_{}", digit.repeat(64));
+        let mut tokens = BTreeMap::from([("observer", key("4")), ("crm", key("1"))]);
+        for [name, ..] in ACCOUNTS {
+            tokens.insert(name, Agent::sign_in(&node, name).await.token);
+        }
+        let mut model = Model::default();
+        for credential in tokens.values().map(String::as_str).chain([PASSWORD]) {
+            model.add_word(credential, "credential", 0);
+        }
+        Self {
+            seed,
+            random: seed,
+            node,
+            mocks,
+            model,
+            tokens,
+            customers: Vec::new(),
+            current: None,
+            actor: ACTORS[0],
+            last_erasure: None,
+            checked: 0,
+            sends: 0, // TIMING
+
+            history: Vec::new(),
+            leaks: BTreeMap::new(),
+            exercised: BTreeSet::new(),
+        }
+    }
+
+    /// The next number of SplitMix64, below a bound.
+    pub fn below(&mut self, bound: usize) -> usize {
+        self.random = self.random.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mixed = (self.random ^ (self.random >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        ((mixed ^ (mixed >> 31)) % bound.max(1) as u64) as usize
+    }
+
+    pub fn pick<T: Clone>(&mut self, items: &[T]) -> Option<T> {
+        items.get(self.below(items.len())).cloned()
+    }
+
+    pub fn reader(name: &'static str) -> Reader {
+        match name {
+            "ann" | "ben" | "crm" => Reader::Agent(name),
+            "sue" | "observer" => Reader::Column("supervisor".to_owned()),
+            _ => Reader::Column("others".to_owned()),
+        }
+    }
+
+    pub fn applies(&self, line: &Line, conversation: Option<usize>) -> bool {
+        let tags = conversation.map_or(vec!["new"], |index| self.model.tags(index));
+        line.tags().all(|tag| tags.contains(&tag))
+    }
+
+    /// Performs one operation, and reads what it may have changed. It usually stays with the last conversation
+    /// and actor, so that longer chains of operations occur.
+    pub async fn step(&mut self) {
+        let (line, mut draft) = loop {
+            let all = 0..self.model.conversations.len();
+            let present: Vec<usize> =
+                all.filter(|index| !self.model.conversations[*index].is_erased).collect();
+            let stays = self.below(5) > 0;
+            self.current = self.current.filter(|it| stays && present.contains(it)).or(self.pick(&present));
+            let usual = self.current.and_then(|index| self.model.conversations[index].actor);
+            self.actor = usual.filter(|_| self.below(5) > 0).or(self.pick(&ACTORS)).expect("an actor");
+            let tags = self.current.map_or(vec!["new"], |index| self.model.tags(index));
+            let possible =
+                OPERATIONS.iter().filter(|it| it.tags().all(|tag| tag == "new" || tags.contains(&tag)));
+            let weighted: Vec<&Line> = possible.flat_map(|it| std::iter::repeat_n(it, it.weight())).collect();
+            let line = self.pick(&weighted).expect("an operation");
+            let conversation = self.current.filter(|_| !line.tags().eq(["new"]));
+            if let Some(draft) = self.draft(line, conversation).await {
+                break (line, draft);
+            }
+        };
+        let (name, token, reader) = match line.request.first.as_str() {
+            "customer" => {
+                let token =
+                    draft.conversation.and_then(|index| self.model.conversations[index].token.clone());
+                let reader = draft.conversation.map_or(Self::reader("anonymous"), Reader::Token);
+                ("customer", token.unwrap_or_default(), reader)
+            }
+            "staff" => (self.actor, self.tokens[self.actor].clone(), Self::reader(self.actor)),
+            _ => ("observer", self.tokens["observer"].clone(), Self::reader("observer")),
+        };
+        let call = draft.text.split(" | ").next().and_then(|call| call.split_once(' ')).unwrap_or_default().1;
+        self.history.push(format!("{:3} {name} {call}", self.history.len()));
+        draft.text += &format!(
+            " | header idempotency-key disclosure-0123456789abcdef0123456789abcdef-{}",
+            self.history.len()
+        );
+        let response = self.send(&draft.text, &token).await;
+        let mut outcome = format!(" -> {}", response.status);
+        self.check_response(line, &draft.text, &reader, &response).await;
+        if response.status < 300 {
+            let index = self.apply(line, &draft, name, &response).await;
+            outcome.extend(index.map(|index| format!(" in {}", self.model.conversations[index].session)));
+        } else {
+            outcome += &format!(" {:.200}", response.body);
+        }
+        self.history.last_mut().expect("this operation").push_str(&outcome);
+        self.read_after_step().await;
+    }
+
+    /// Sends a line whose variables are filled in.
+    pub async fn send(&mut self, text: &str, token: &str) -> Response {
+        let mut request = lines::parse(text);
+        if request.url.starts_with("/channels/") {
+            let tag =
+                hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, SECRET.as_bytes()), request.body.as_bytes());
+            request =
+                lines::parse(&format!("{text} | header x-hub-signature-256 sha256={}", STANDARD.encode(tag)));
+        }
+        let base = match request.listener.as_str() {
+            "public" => self.node.public(),
+            "staff" => self.node.staff(),
+            "ops" => self.node.ops(),
+            _ => return self.deliver(&request.body).await,
+        };
+        let url = base + &request.url;
+        self.sends += 1; // TIMING
+
+        if request.method == "SOCKET" {
+            scene::socket(&url, &request, token).await
+        } else {
+            scene::http(&url, &request, token).await
+        }
+    }
+
+    /// Puts an email into the mailbox, and waits until the node has stored it with its files.
+    async fn deliver(&self, email: &str) -> Response {
+        self.mocks.state.lock().mailbox.push(("INBOX".to_owned(), email.replace('\n', "\r\n")));
+        let is_moved = || self.mocks.state.lock().mailbox.iter().all(|(folder, _)| folder != "INBOX");
+        until("the email to be moved", || ready(is_moved().then_some(()))).await;
+        Response { status: 200, body: String::new(), headers: String::new() }
+    }
+
+    pub fn observer(&self, method: &str, path: &str) -> Ask {
+        ask(method, &format!("{}{path}", self.node.staff())).bearer(&self.tokens["observer"])
+    }
+
+    /// Updates the model after an accepted operation, and returns the conversation that has its words.
+    async fn apply(
+        &mut self,
+        line: &Line,
+        draft: &Draft,
+        name: &'static str,
+        response: &Response,
+    ) -> Option<usize> {
+        let body: Value = serde_json::from_str(&response.body).unwrap_or_default();
+        let effect = line.request.option("then").first().copied();
+        let session = match body["session"].as_str() {
+            Some(session) => session.to_owned(),
+            None if line.request.listener == "mail" || line.request.url.starts_with("/channels/") => {
+                self.recipient_of(draft).await
+            }
+            None => self.model.conversations[draft.conversation?].session.clone(),
+        };
+        let known = self.model.conversations.iter().position(|it| it.session == session);
+        let index = known.unwrap_or(self.model.conversations.len());
+        if known.is_none() {
+            self.add_conversation(session, draft, name, effect == Some("forward")).await;
+        }
+        let conversation = &mut self.model.conversations[index];
+        conversation.has_customer_written |= name == "customer";
+        conversation.actor = ACTORS.contains(&name).then_some(name).or(conversation.actor);
+        conversation.addresses.extend(draft.cc.clone());
+        conversation.invited.extend(draft.colleague.clone().filter(|_| !line.text.contains("mentions")));
+        conversation.token = body["token"].as_str().map(str::to_owned).or(conversation.token.take());
+        for token in ["token", "invitation"].iter().filter_map(|name| body[name].as_str()) {
+            self.model.add_word(token, "credential", self.history.len());
+        }
+        for (word, content) in &draft.words {
+            self.model.place(*word, content, index);
+        }
+        match effect {
+            None => {}
+            Some("forward") => self.forward(draft, name, index).await,
+            Some("remove") => draft.selected.iter().for_each(|word| self.model.redact(*word, index)),
+            Some(kind @ ("erase_thread" | "erase_contact")) => {
+                self.erase(index, kind == "erase_contact", &body).await
+            }
+            Some(other) => panic!("unknown effect {other}"),
+        }
+        self.observe(index).await;
+        self.current = Some(index);
+        Some(index)
+    }
+
+    /// The conversation that received an email or a channel's message, according to the staff webhook.
+    async fn recipient_of(&self, draft: &Draft) -> String {
+        let new = draft.words.iter().map(|(word, _)| &self.model.words[*word]);
+        let new: Vec<_> =
+            new.filter(|word| word.step == self.history.len() - 1 && word.content != "address").collect();
+        until("the message's conversation", || {
+            let state = self.mocks.state.lock();
+            let mut events = state.sent[self.checked..].iter().filter(|sent| sent.path == "/staff-events");
+            let event = events.find(|sent| new.iter().any(|word| sent.text.contains(&word.text)));
+            let event = event.and_then(|sent| serde_json::from_str::<Value>(&sent.text).ok());
+            ready(event.and_then(|event| event["data"]["session"].as_str().map(str::to_owned)))
+        })
+        .await
+    }
+
+    async fn add_conversation(
+        &mut self,
+        session: String,
+        draft: &Draft,
+        name: &'static str,
+        is_forward: bool,
+    ) {
+        let path = format!("/v1/records/{session}");
+        let record = until("the link to a contact", || async {
+            Some(self.observer("GET", &path).send().await.json())
+                .filter(|record| record["contact_stamp"].is_string())
+        })
+        .await;
+        let earlier = draft.conversation.map(|index| &self.model.conversations[index]);
+        let same_thread = self.model.conversations.iter().find(|it| record["thread"] == it.thread());
+        let source = if is_forward { draft.conversation } else { same_thread.and_then(|it| it.source) };
+        let address =
+            draft.address.clone().or(earlier.map(|it| it.addresses[0].clone())).expect("an address");
+        let (index, words) = (self.model.conversations.len(), self.model.words_in(&address));
+        let creator = Some(name).filter(|name| *name != "customer" && (is_forward || earlier.is_none()));
+        let addresses = vec![address];
+        self.model.conversations.push(Conversation {
+            session,
+            addresses,
+            source,
+            creator,
+            ..Conversation::default()
+        });
+        words.into_iter().for_each(|word| self.model.place(word, "address", index));
+    }
+
+    /// Copies what the customer could see, if the actor may change the source. Otherwise it is a leak.
+    async fn forward(&mut self, draft: &Draft, name: &str, copy: usize) {
+        let source = draft.conversation.expect("a source");
+        let was_writable = self.model.conversations[source].is_writable_by(name);
+        self.observe(source).await;
+        if !(["sue", "crm"].contains(&name)
+            || was_writable
+            || self.model.conversations[source].is_writable_by(name))
+        {
+            return;
+        }
+        for word in 0..self.model.words.len() {
+            let is_copied = match self.model.content_in(word, source) {
+                Some("name" | "address") => true,
+                // A file's links are removed, and nobody but their owner may see them.
+                Some(content) => {
+                    draft.selected.contains(&word)
+                        && TABLE.allows(content, "agent")
+                        && TABLE.allows(content, "customer")
+                }
+                None => false,
+            };
+            if is_copied {
+                self.model.place(word, "forward", copy);
+            }
+        }
+    }
+
+    async fn erase(&mut self, index: usize, is_whole_contact: bool, request: &Value) {
+        let id = request["id"].as_str().expect("an id");
+        let path = format!("/v1/admin/erasures/{id}");
+        until("the erasure", || async {
+            (self.observer("GET", &path).send().await.good()["status"] == "complete").then_some(())
+        })
+        .await;
+        self.last_erasure = Some(id.to_owned());
+        self.model.erase(index, is_whole_contact);
+        self.customers
+            .retain(|address| !is_whole_contact || *address != self.model.conversations[index].addresses[0]);
+    }
+
+    /// Asks the node for a conversation's state. What it discloses about that state is the oracle's decision.
+    pub async fn observe(&mut self, index: usize) {
+        if self.model.conversations[index].is_erased {
+            return;
+        }
+        let session = &self.model.conversations[index].session;
+        let get = async |path: String| self.observer("GET", &path).send().await.good();
+        let record = get(format!("/v1/records/{session}")).await;
+        let page = get(format!("/v1/sessions/{session}/events?limit=500")).await;
+        let conversation = &mut self.model.conversations[index];
+        conversation.events = page["events"].as_array().expect("events").clone();
+        if record["state"] != "offline" {
+            conversation.agents.clear();
+        }
+        if record["state"] == "closed" {
+            conversation.invited.clear();
+        } else {
+            let events = &conversation.events;
+            let has_left =
+                |party: &Value| events.iter().any(|it| it["type"] == "left" && it["party"] == party["party"]);
+            let parties = events.iter().filter(|it| it["type"] == "joined").map(|it| &it["party"]);
+            let agents = parties.filter(|party| !has_left(party)).map(|party| &party["agent"]);
+            let agents = agents.chain([&record["inbox"]["assignee"]]).filter_map(Value::as_str);
+            conversation.agents.extend(agents.map(str::to_owned));
+        }
+        conversation.record = record;
+    }
+}

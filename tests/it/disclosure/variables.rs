@@ -1,0 +1,236 @@
+//! Fills in the variables of a line.
+
+use std::sync::LazyLock;
+
+use holdfast_mail::credentials::Credential;
+use jiff::{SignedDuration, Timestamp};
+use mail_parser::MessageParser;
+use regex::Regex;
+use serde_json::{Value, json};
+
+use super::lines::Line;
+use super::oracle::TABLE;
+use super::run::Run;
+use crate::support::http::ask;
+
+const CUSTOMERS: usize = 2;
+/// Events that every reader of a conversation receives, and at which a socket can therefore stop.
+const STREAMED: [&str; 4] = ["joined", "message", "message_deleted", "closed"];
+const DAY: SignedDuration = SignedDuration::from_hours(24);
+
+/// A line whose variables are filled in, and what they stood for.
+#[derive(Default)]
+pub struct Draft {
+    pub text: String,
+    pub conversation: Option<usize>,
+    /// The words that it writes, with their kind of content.
+    pub words: Vec<(usize, String)>,
+    /// The words of the events that it names.
+    pub selected: Vec<usize>,
+    pub address: Option<String>,
+    pub cc: Option<String>,
+    pub colleague: Option<String>,
+}
+
+impl Run {
+    /// `None` if a variable has no value, such as `{seq.file}` in a conversation without files.
+    pub async fn draft(&mut self, line: &Line, conversation: Option<usize>) -> Option<Draft> {
+        static VARIABLE: LazyLock<Regex> =
+            LazyLock::new(|| Regex::new(r"\{([a-z_.]+)\}").expect("a pattern"));
+        // The options after `covers` name routes, whose braces are not variables.
+        let text = line.text.split(" | covers").next().unwrap_or_default();
+        let (mut draft, mut end) = (Draft { conversation, ..Draft::default() }, 0);
+        for found in VARIABLE.find_iter(text) {
+            let value = self.value(found.as_str().trim_matches(['{', '}']), &mut draft).await?;
+            draft.text.extend([&text[end..found.start()], &value]);
+            end = found.end();
+        }
+        draft.text += &text[end..];
+        Some(draft)
+    }
+
+    async fn value(&mut self, name: &str, draft: &mut Draft) -> Option<String> {
+        let step = self.history.len();
+        Some(match name {
+            "address" => self.address(draft),
+            _ if TABLE.rows.iter().any(|row| row == name) => self.plant(name, draft),
+            // It is not in the table, and only the log and the metrics are searched for it.
+            "unlogged" => self.plant(name, draft),
+            "supplier" => draft.address.insert(format!("supplier{}@example.org", self.below(2))).clone(),
+            "cc" => draft.cc.insert(format!("copy{step}@example.org")).clone(),
+            "colleague" => {
+                draft.colleague.insert(if self.actor == "ann" { "ben" } else { "ann" }.to_owned()).clone()
+            }
+            "id" => format!("id-{step}"),
+            "headers" => format!(
+                "Authentication-Results: mx.shop.example; dmarc=pass header.from={}\\nFrom: {} <{}>\\n\
+                 To: help@shop.example\\nMessage-ID: <{step}@example.com>\\nMIME-Version: 1.0\\n",
+                self.address(draft).split_once('@')?.1,
+                self.plant("name", draft),
+                self.address(draft),
+            ),
+            "period" => format!(
+                "from={}&to={}",
+                (Timestamp::now() - DAY).strftime("%F"),
+                (Timestamp::now() + DAY).strftime("%F")
+            ),
+            "erasure" => self.last_erasure.clone()?,
+            "run" => {
+                let request = ask("POST", &format!("{}/v1/admin/records/runs", self.node.ops()));
+                let run =
+                    request.bearer(&self.tokens["observer"]).json(&json!({"action": "export"})).send().await;
+                run.good()["run"].as_str()?.to_owned()
+            }
+            // It stays, because the reader repeats the request for each file.
+            "each_file" => "{each_file}".to_owned(),
+            _ => return self.conversation_value(name, draft).await,
+        })
+    }
+
+    async fn conversation_value(&mut self, name: &str, draft: &mut Draft) -> Option<String> {
+        let index = draft.conversation?;
+        let conversation = &self.model.conversations[index];
+        let public = || conversation.events.iter().filter(|event| event["audience"] == "all");
+        Some(match name {
+            "session" => conversation.session.clone(),
+            "contact" => conversation.contact().to_owned(),
+            "related" => {
+                let all =
+                    self.model.conversations.iter().filter(|other| other.contact() == conversation.contact());
+                self.pick(&all.map(|other| other.session.clone()).collect::<Vec<_>>())?
+            }
+            "last_seq" => conversation.events.last()?["seq"].to_string(),
+            "last_public_seq" => {
+                public().rfind(|event| STREAMED.iter().any(|kind| event["type"] == *kind))?["seq"].to_string()
+            }
+            // The latest messages and files that the customer can see.
+            "public_seqs" => {
+                let posts = public().filter(|event| event["type"] == "message" || event["kind"] == "file");
+                let posts: Vec<Value> = posts.rev().take(4).cloned().collect();
+                draft.selected = posts.iter().flat_map(|event| self.words_of(event)).collect();
+                posts
+                    .iter()
+                    .map(|event| event["seq"].to_string())
+                    .reduce(|all, seq| format!("{seq},{all}"))?
+            }
+            "in_reply_to" => {
+                let (state, subject) = (self.mocks.state.lock(), self.subject(index)?);
+                let mut ours = state
+                    .sent
+                    .iter()
+                    .filter(|sent| sent.recipient.as_ref() == conversation.addresses.first());
+                let email = ours.rfind(|sent| sent.text.contains(&self.model.words[subject].text));
+                let id = email.and_then(|email| {
+                    MessageParser::default().parse(&email.text)?.message_id().map(str::to_owned)
+                });
+                id.map(|id| format!("In-Reply-To: <{id}>\\n")).unwrap_or_default()
+            }
+            "same_subject" => {
+                draft.words.push((self.subject(index)?, "subject".to_owned()));
+                let data = conversation.events.iter().flat_map(|event| [&event["data"], &event["set"]]);
+                data.into_iter().find_map(|data| data["customer.subject"].as_str())?.to_owned()
+            }
+            "count.session" => self.erasure_count(json!({"session": conversation.session})).await?,
+            "count.contact" => self.erasure_count(json!({"contact_id": conversation.contact()})).await?,
+            _ => return self.select(name.strip_prefix("seq.").expect(name), index, draft),
+        })
+    }
+
+    /// The word in a conversation's subject, unless it is redacted.
+    fn subject(&self, index: usize) -> Option<usize> {
+        let data =
+            self.model.conversations[index].events.iter().flat_map(|event| [&event["data"], &event["set"]]);
+        let subject = data.into_iter().find_map(|data| data["customer.subject"].as_str())?;
+        self.model.words_in(subject).pop_first()
+    }
+
+    async fn erasure_count(&self, target: Value) -> Option<String> {
+        let preview = self.observer("POST", "/v1/admin/erasures?dry_run=true").json(&target).send().await;
+        preview.json()["count"].as_u64().map(|count| count.to_string())
+    }
+
+    /// `{seq.CONTENT}` is the first event that has a random word of that kind.
+    fn select(&mut self, content: &str, index: usize, draft: &mut Draft) -> Option<String> {
+        let mut candidates: Vec<(usize, String)> = Vec::new();
+        for event in &self.model.conversations[index].events {
+            for word in self.words_of(event) {
+                let is_new = candidates.iter().all(|(known, _)| *known != word);
+                // A forwarded file's content is not a text of its event.
+                let is_same_kind = (self.model.words[word].content == "file") == (content == "file");
+                if is_new && is_same_kind && self.model.content_in(word, index) == Some(content) {
+                    candidates.push((word, event["seq"].to_string()));
+                }
+            }
+        }
+        let (word, seq) = self.pick(&candidates)?;
+        draft.selected = vec![word];
+        Some(seq)
+    }
+
+    /// The words in an event and, if it is a file, in the files of the same operation.
+    fn words_of(&self, event: &Value) -> Vec<usize> {
+        let mut words: Vec<usize> = self.model.words_in(&event.to_string()).into_iter().collect();
+        if let Some(name) = words.first().filter(|_| event["kind"] == "file") {
+            let step = self.model.words[*name].step;
+            let all = self.model.words.iter().enumerate();
+            words.extend(
+                all.filter(|(_, word)| word.step == step && word.content == "file").map(|(index, _)| index),
+            );
+        }
+        words
+    }
+
+    /// The address of the conversation's customer, or of a random one.
+    fn address(&mut self, draft: &mut Draft) -> String {
+        while self.customers.len() < CUSTOMERS {
+            let word = self.plant("address", &mut Draft::default());
+            self.customers.push(format!("{word}@example.com"));
+        }
+        if draft.address.is_none() {
+            let own = draft.conversation.map(|index| self.model.conversations[index].addresses[0].clone());
+            draft.address = own.or_else(|| self.pick(&self.customers.clone()));
+        }
+        draft.address.clone().expect("an address")
+    }
+
+    /// A new word of this kind of content, in the text that it needs around it.
+    fn plant(&mut self, content: &str, draft: &mut Draft) -> String {
+        let number = self.model.words.len();
+        let word = match content {
+            "card_number" => card_number(number),
+            "credential" => token(self.pick(Credential::ALL).expect("a kind"), number),
+            "link_in_a_file" => token(
+                self.pick(&[Credential::Emailed, Credential::Resume, Credential::Unsubscribe])
+                    .expect("a kind"),
+                number,
+            ),
+            _ => format!("qq{number}x"),
+        };
+        draft.words.push((self.model.add_word(&word, content, self.history.len()), content.to_owned()));
+        if content == "link_in_a_file" {
+            format!("https://chat.example.com/chat#resume={word}")
+        } else {
+            word
+        }
+    }
+}
+
+/// A token with the shape of a real one. The node recognizes tokens by their shape.
+fn token(kind: Credential, number: usize) -> String {
+    let expires = (Timestamp::now() + DAY).as_millisecond().unsigned_abs();
+    kind.issue(expires, |bytes| {
+        bytes.extend(number.to_be_bytes());
+        bytes.resize(kind.min_bytes(), 0x5a);
+    })
+}
+
+/// A Visa number with a valid check digit.
+fn card_number(number: usize) -> String {
+    let digits = format!("45567375{number:07}");
+    let weighted = digits
+        .bytes()
+        .zip([2, 1].into_iter().cycle())
+        .map(|(digit, weight)| u32::from(digit - b'0') * weight);
+    let sum: u32 = weighted.map(|product| product / 10 + product % 10).sum();
+    format!("{digits}{}", (10 - sum % 10) % 10)
+}
