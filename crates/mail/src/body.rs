@@ -184,7 +184,7 @@ impl Collector {
         let is = |name, value| part.head.parameter(name).is_some_and(|it| it.eq_ignore_ascii_case(value));
         let source = part.text(length)?;
         if is_html {
-            html::to_text(&source)
+            html::to_text(&source).map(|plain| plain.text).map_err(|_| Unreadable::TooComplex)
         } else if is("format", "flowed") {
             Ok(unflow(&source, is("delsp", "yes")))
         } else {

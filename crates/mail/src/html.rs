@@ -1,9 +1,9 @@
 //! Converts HTML to plain text with link targets and `>` before quotes. It is not Markdown, whose escapes and
 //! emphasis marks would hide values from masking.
 
+pub use holdfast_knowledge::html::HtmlError;
 use htmd::node::Node;
 
-use crate::Unreadable;
 use crate::body::TEXT_BYTES;
 
 const HIDDEN: [&str; 8] = ["head", "noscript", "script", "style", "title", "template", "svg", "iframe"];
@@ -47,8 +47,16 @@ struct Writer {
     cells: Option<Vec<usize>>,
 }
 
-pub(crate) fn to_text(html: &str) -> Result<String, Unreadable> {
-    let tree = holdfast_knowledge::html::parse(html).map_err(|_| Unreadable::TooComplex)?;
+/// The text of an HTML document.
+pub struct PlainText {
+    pub text: String,
+    /// Whether it reached 256 KiB, after which the rest is omitted.
+    pub is_cut: bool,
+}
+
+/// Converts a document or a fragment.
+pub fn to_text(html: &str) -> Result<PlainText, HtmlError> {
+    let tree = holdfast_knowledge::html::parse(html)?;
     let (mut writer, mut stack) = (Writer::default(), vec![Visit::Enter(tree.root())]);
     while let Some(visit) = stack.pop().filter(|_| writer.text.len() < TEXT_BYTES) {
         match visit {
@@ -64,7 +72,7 @@ pub(crate) fn to_text(html: &str) -> Result<String, Unreadable> {
             }
         }
     }
-    Ok(writer.text)
+    Ok(PlainText { is_cut: writer.text.len() >= TEXT_BYTES, text: writer.text })
 }
 
 impl Writer {

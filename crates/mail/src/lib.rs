@@ -30,7 +30,7 @@ mod charset;
 mod classify;
 pub mod credentials;
 mod headers;
-mod html;
+pub mod html;
 mod mime;
 mod quotes;
 mod relay;

@@ -72,11 +72,12 @@ impl Conversation {
         })
     }
 
-    /// The entry of a conversation from another system.
-    pub(crate) fn to_entry(&self) -> Result<Entry, Invalid> {
+    /// The entry of a conversation from another system. The archive holds the bytes of `files`.
+    pub(crate) fn to_entry(&self, files: Vec<String>) -> Result<Entry, Invalid> {
         self.replay()?;
         let events = self.events.iter().map(encode).collect::<Result<_, _>>()?;
-        let body = JournalBody { identify: true, ..JournalBody::new(JournalId::Session(self.id), events) };
+        let body =
+            JournalBody { identify: true, files, ..JournalBody::new(JournalId::Session(self.id), events) };
         let entry = Entry::new(Kind::Conversation, self.id, &body);
         if entry.data.len() > ENTRY_BYTES { Err(Invalid::Large) } else { Ok(entry) }
     }

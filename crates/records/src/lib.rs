@@ -1,13 +1,15 @@
-//! Holdfast's archive format for records, and the converter of Genesys transcripts.
+//! Holdfast's archive format for records, and the converters of other systems' history.
 //!
-//! Of this workspace, it imports `audit`, `privacy`, `spreadsheet`, `statistics` and the layers up to
+//! Of this workspace, it imports `audit`, `mail`, `privacy`, `spreadsheet`, `statistics` and the layers up to
 //! `shard-api`. Start at `archive/`.
 
 pub mod api;
 pub mod archive;
 mod body;
+pub mod chats;
 pub mod client;
 mod conversation;
+mod convert;
 pub mod entry;
 pub mod server;
 pub mod ucs;

@@ -79,7 +79,12 @@ pub fn keys() -> anyhow::Result<Exit> {
 
 /// Prints the JSON Schema of the contact center configuration.
 pub fn schema() -> anyhow::Result<Exit> {
-    match writeln!(std::io::stdout(), "{:#}", center_schema()) {
+    print_schema(&center_schema())
+}
+
+/// Prints a JSON Schema. The reader may stop early.
+pub(super) fn print_schema(schema: &serde_json::Value) -> anyhow::Result<Exit> {
+    match writeln!(std::io::stdout(), "{schema:#}") {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),
         _ => Ok(Exit::Stopped),
     }

@@ -12,7 +12,7 @@ use holdfast::store::rows::{Rows as _, Slice, Table};
 use holdfast::types::{PartyId, SessionId, Time};
 
 /// Signs as the node does, with the secret of its store. The node must be down.
-async fn signer(node: &Node) -> Signer {
+pub async fn signer(node: &Node) -> Signer {
     let store = embedded::open(Options::new(node.data())).expect("the store opens");
     let slice = Slice {
         table: Table::Cluster,

@@ -5,7 +5,7 @@ mod clock;
 mod creations;
 mod disk;
 mod drill;
-mod expiry;
+pub mod expiry;
 mod guesses;
 mod host;
 mod hygiene;

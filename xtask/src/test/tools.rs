@@ -75,7 +75,7 @@ pub fn has_python() -> bool {
 
 /// The end-to-end tests that will skip themselves on this machine. The runners show those as passed.
 pub fn skipped_end_to_end() -> Vec<String> {
-    let programs = ["curl", "jq", "openssl", "python3", "nginx", "systemd-analyze"].into_iter();
+    let programs = ["curl", "jq", "openssl", "python3", "nginx", "psql", "systemd-analyze"].into_iter();
     let missing =
         programs.filter(|name| !step::installed(name) && !Path::new("/usr/sbin").join(name).is_file());
     let missing = missing.chain((!holdfast_testkit::cassandra::is_root()).then_some("root"));

@@ -1,6 +1,7 @@
 //! What public and staff routes do with files in the same way, given who asks; and other interfaces, too. Who may send one is asked before the
 //! first byte, and again of the session's owner when all are here; who may have one is whoever may see the event that shared it.
 
+pub(crate) mod converted;
 pub mod import;
 pub mod relay;
 mod serve;

@@ -15,6 +15,7 @@ use std::path::{Path, PathBuf};
 pub use manifest::{FileName, Filter, Listed, Manifest, Origin};
 pub use readable::Render;
 pub use reader::{Archive, Damage, Entries, Located, read_conversations};
+pub(crate) use reader::{read_line, trim_line};
 pub use writer::ArchiveWriter;
 
 use crate::conversation::Invalid;

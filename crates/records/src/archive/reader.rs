@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 use std::fs::File;
-use std::io::{self, BufRead as _, BufReader};
+use std::io::{self, BufRead, BufReader};
 use std::path::{Path, PathBuf};
 
 use sha2::{Digest as _, Sha256};
@@ -117,7 +117,7 @@ impl Iterator for Entries {
 
     fn next(&mut self) -> Option<Self::Item> {
         while self.ready.is_empty() {
-            match read_line(self.input.as_mut()?) {
+            match read_line(self.input.as_mut()?, LINE_BYTES) {
                 Ok(Some(line)) => self.accept(&line),
                 Ok(None) => self.end(),
                 Err(error) => {
@@ -136,8 +136,7 @@ impl Entries {
         if line.len() > LINE_BYTES {
             return self.skip(format!("the line is longer than {} MiB", LINE_BYTES >> 20));
         }
-        let line = line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line);
-        let line = line.strip_suffix(END_OF_FILE).unwrap_or(line).trim_ascii();
+        let line = trim_line(line);
         if line.is_empty() {
             return;
         }
@@ -206,9 +205,15 @@ impl Entries {
     }
 }
 
+/// A line without the spaces and marks that editors add.
+pub(crate) fn trim_line(line: &[u8]) -> &[u8] {
+    let line = line.strip_prefix(BYTE_ORDER_MARK).unwrap_or(line);
+    line.strip_suffix(END_OF_FILE).unwrap_or(line).trim_ascii()
+}
+
 /// The next line without its ending, which is LF, CRLF or CR. Of an overlong line it keeps only enough to show
 /// that.
-fn read_line(input: &mut BufReader<File>) -> io::Result<Option<Vec<u8>>> {
+pub(crate) fn read_line(input: &mut impl BufRead, max_bytes: usize) -> io::Result<Option<Vec<u8>>> {
     let mut line = Vec::new();
     loop {
         let buffered = input.fill_buf()?;
@@ -217,7 +222,7 @@ fn read_line(input: &mut BufReader<File>) -> io::Result<Option<Vec<u8>>> {
         }
         let end = buffered.iter().position(|byte| matches!(byte, b'\n' | b'\r'));
         let (length, ending) = (end.unwrap_or(buffered.len()), end.map(|end| buffered[end]));
-        line.extend_from_slice(&buffered[..length.min(LINE_BYTES + 1 - line.len())]);
+        line.extend_from_slice(&buffered[..length.min(max_bytes + 1 - line.len())]);
         input.consume(length + usize::from(end.is_some()));
         if ending == Some(b'\r') && input.fill_buf()?.first() == Some(&b'\n') {
             input.consume(1);

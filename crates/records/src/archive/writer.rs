@@ -82,7 +82,7 @@ impl ArchiveWriter {
 
     /// Adds a conversation from another system. The import identifies its contact by its attributes.
     pub fn add(&mut self, conversation: &Conversation) -> Result<(), ArchiveError> {
-        let entry = conversation.to_entry()?;
+        let entry = conversation.to_entry(Vec::new())?;
         let started = conversation.events.first().map_or(Time(0), |created| created.at);
         self.append(FileName::of(Section::Conversations, started), &entry)
     }

@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_conversation::session::event::EventKind;
+use holdfast_conversation::session::event::{EventKind, Notice};
 use holdfast_privacy::{Privacy, PrivacyError};
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
 use holdfast_shard_api::api::{RequestError, StaffRouter, Wait};
@@ -80,10 +80,23 @@ impl Records {
 
     /// The file, if this conversation's record names it.
     pub async fn file(&self, session: SessionId, id: FileId) -> Result<Option<NamedFile>, RecordsError> {
+        Ok(self.outline(session).await?.and_then(|outline| self.named_file(&outline, id)))
+    }
+
+    /// The name under which this conversation's record shares the file.
+    pub async fn file_name(&self, session: SessionId, id: FileId) -> Result<Option<String>, RecordsError> {
+        let Some(outline) = self.outline(session).await? else { return Ok(None) };
+        let shared = outline.files().find(|(_, named, _)| *named == id);
+        Ok(shared.and_then(|(event, ..)| match &event.what {
+            EventKind::Notice(Notice::File { name, .. }) => Some(name.clone()),
+            _ => None,
+        }))
+    }
+
+    async fn outline(&self, session: SessionId) -> Result<Option<Conversation>, RecordsError> {
         let journal = JournalId::Session(session);
         let Some(Proof::Record(head)) = proof(&*self.rows, &journal).await? else { return Ok(None) };
-        let outline = stored::outline(&*self.rows, session, head.parts).await?;
-        Ok(outline.and_then(|outline| self.named_file(&outline, id)))
+        Ok(stored::outline(&*self.rows, session, head.parts).await?)
     }
 
     fn named_file(&self, conversation: &Conversation, id: FileId) -> Option<NamedFile> {

@@ -4,32 +4,27 @@
 //! |---|---|
 //! | `source` | Streams transcripts from a folder or a CSV export; reads the list of agents |
 //! | `xml` | Decodes and parses one transcript |
-//! | `userdata` | Contact attributes and userdata, within a conversation's limits |
+//! | `contact` | The userdata keys that describe the customer |
 //! | `events` | Turns a transcript into events |
 
+mod contact;
 mod events;
 mod source;
-mod userdata;
 mod xml;
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
-use std::fmt;
-use std::path::{Path, PathBuf};
+use std::collections::{BTreeMap, HashSet};
+use std::path::Path;
 
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::{AgentId, SessionId};
-use holdfast_conversation::contact::{Doubt, IdentifierKind, SharedNumbers};
-use holdfast_conversation::session::event::EventKind;
+use holdfast_conversation::contact::SharedNumbers;
 use holdfast_spreadsheet::{Encoding, SheetError};
-use sha2::{Digest as _, Sha256};
 
 pub use self::source::read_agents;
 use self::source::{Found, Source};
 use crate::archive::{ArchiveError, ArchiveWriter, Origin, Render};
+use crate::convert::hashed_id;
+pub use crate::convert::{ConvertError, Dropped, Summary};
 use crate::{Conversation, Invalid};
-
-/// The most unmapped agents, and shared customer numbers, that a summary names.
-const UNMAPPED_MAX: usize = 100;
 
 /// How transcripts are converted.
 #[derive(Clone, Debug, Default)]
@@ -44,87 +39,6 @@ pub struct Settings {
     pub encoding: Option<Encoding>,
     /// Adds a readable copy of the events to the archive.
     pub render: Option<Render>,
-}
-
-/// Something that a transcript has and its conversation lacks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Dropped {
-    Typing,
-    EmptyMessage,
-    FileContent,
-    SecretData,
-    HiddenData,
-    ExcessData,
-    EventAttributes,
-    DamagedIdentifier,
-    ExcessText,
-    Characters,
-    Sender,
-    UnknownElement,
-    OtherFile,
-    Placeholder,
-}
-
-impl fmt::Display for Dropped {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Typing => "typing notices",
-            Self::EmptyMessage => "empty messages",
-            Self::FileContent => "contents of shared files (the names are kept)",
-            Self::SecretData => "userdata keys that contain `token` or a --drop-data text",
-            Self::HiddenData => "userdata keys of direct or supervisor-only events",
-            Self::ExcessData => "userdata keys beyond the limits of a conversation",
-            Self::EventAttributes => "event attributes",
-            Self::DamagedIdentifier => "identifiers in scientific notation",
-            Self::Placeholder => "identifiers that are placeholders, such as n/a or 0",
-            Self::ExcessText => "ends of oversized names and notices",
-            Self::Characters => {
-                "characters that are invalid in the source (they appear as U+FFFD; see --encoding)"
-            }
-            Self::Sender => "senders who never joined (their events are the system's)",
-            Self::UnknownElement => "unknown elements, and repeated joins and leaves",
-            Self::OtherFile => "files whose names do not end in .xml",
-        })
-    }
-}
-
-/// What a conversion did.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Summary {
-    pub converted: u64,
-    pub failed: u64,
-    pub dropped: BTreeMap<Dropped, u64>,
-    /// The first of the `personId` values that have no sign-in name.
-    pub unmapped_agents: BTreeSet<String>,
-    /// Identifiers that a spreadsheet seems to have changed.
-    pub doubts: BTreeMap<(IdentifierKind, Doubt), u64>,
-    /// The first of the customer numbers that occur with many email addresses.
-    pub shared_numbers: BTreeSet<String>,
-}
-
-impl Summary {
-    fn count(&mut self, what: Dropped) {
-        *self.dropped.entry(what).or_default() += 1;
-    }
-
-    fn check_number(&mut self, conversation: &Conversation, shared: &mut SharedNumbers) {
-        if let Some(EventKind::Created(init)) = conversation.events.first().map(|event| &event.what)
-            && let Some((number, email)) = init.contact.get("customer").zip(init.contact.get("email"))
-            && shared.add(&fold(number), &fold(email))
-            && self.shared_numbers.len() < UNMAPPED_MAX
-        {
-            self.shared_numbers.insert(holdfast_spreadsheet::shorten(number));
-        }
-    }
-
-    fn add(&mut self, other: Self) {
-        other.dropped.into_iter().for_each(|(what, count)| *self.dropped.entry(what).or_default() += count);
-        other.doubts.into_iter().for_each(|(what, count)| *self.doubts.entry(what).or_default() += count);
-        let room = UNMAPPED_MAX.saturating_sub(self.unmapped_agents.len());
-        let new: Vec<String> =
-            other.unmapped_agents.difference(&self.unmapped_agents).take(room).cloned().collect();
-        self.unmapped_agents.extend(new);
-    }
 }
 
 /// Why one transcript was not converted.
@@ -162,24 +76,11 @@ pub enum TranscriptError {
     Invalid(#[from] Invalid),
 }
 
-/// Why a conversion cannot start or continue.
-#[derive(Debug, thiserror::Error)]
-pub enum ConvertError {
-    #[error("{}: {problem}", path.display())]
-    Input { path: PathBuf, problem: String },
-    #[error(transparent)]
-    Archive(#[from] ArchiveError),
-}
-
 /// The id of the conversation with this Genesys `sessionId`. It never changes, so that a rerun adds only new
 /// chats and respects erasures.
 #[must_use]
 pub fn session_id(genesys: &str) -> SessionId {
-    let digest = Sha256::new().chain_update(b"ucs\0").chain_update(genesys).finalize();
-    let mut id: [u8; 16] = std::array::from_fn(|index| digest[index]);
-    // A UUID of version 8.
-    (id[6], id[8]) = (id[6] & 0x0f | 0x80, id[8] & 0x3f | 0x80);
-    SessionId(id)
+    SessionId(hashed_id(&[b"ucs", genesys.as_bytes()]))
 }
 
 /// Converts one XML file. The summary lists what was dropped.

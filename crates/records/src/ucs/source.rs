@@ -2,24 +2,20 @@
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
-use std::io::{self, Read, Seek as _};
+use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 
-use holdfast_base::text::normalize::fold;
 use holdfast_base::types::AgentId;
-use holdfast_config::center::AGENT_NAME;
-use holdfast_spreadsheet::{
-    BYTES_MAX, Encoding, ROWS_MAX, Reader, Record, SheetError, Worksheet, clean, header_key, is_workbook,
-    shorten,
-};
+use holdfast_spreadsheet::{Encoding, Record, clean};
 
-use super::userdata::{CUSTOMER_NUMBER, EMAIL, FIRST_NAME, LAST_NAME, PHONE};
+use super::contact::{CUSTOMER_NUMBER, EMAIL, FIRST_NAME, LAST_NAME, PHONE};
 use super::{ConvertError, TranscriptError, xml};
+use crate::convert::input_error;
+use crate::convert::tables::{self, Rows, column, open_table};
 
 /// Headers, as `header_key` writes them.
 const TRANSCRIPT_HEADERS: &[&str] = &["structuredtext"];
 const PERSON_HEADERS: &[&str] = &["personid", "employeeid"];
-const NAME_HEADERS: &[&str] = &["name", "username", "signinname", "agent", "benutzername"];
 /// The optional contact columns, and the userdata keys that they replace.
 const CONTACT_HEADERS: [(&[&str], &str); 5] = [
     (&["emailaddress", "email"], EMAIL),
@@ -28,8 +24,6 @@ const CONTACT_HEADERS: [(&[&str], &str); 5] = [
     (&["lastname"], LAST_NAME),
     (&["customernumber"], CUSTOMER_NUMBER),
 ];
-
-type Rows = Reader<Box<dyn Read>>;
 
 /// A transcript, and the contact columns of its row.
 pub(super) struct Found {
@@ -53,81 +47,13 @@ pub(super) struct Table {
     transcript: usize,
 }
 
-fn input_error(path: &Path, problem: impl ToString) -> ConvertError {
-    ConvertError::Input { path: path.to_owned(), problem: problem.to_string() }
-}
-
 fn is_xml(path: &Path) -> bool {
     path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("xml"))
 }
 
-fn column(titles: &[String], headers: &[&str]) -> Option<usize> {
-    headers.iter().find_map(|header| titles.iter().position(|title| header_key(title) == *header))
-}
-
-/// Opens a CSV file or a workbook, and finds the columns that it must have, each given as headers and a name.
-fn open_table<const N: usize>(
-    path: &Path,
-    chosen: Option<Encoding>,
-    required: [(&[&str], &str); N],
-) -> Result<(Rows, [usize; N]), ConvertError> {
-    let score =
-        |titles: &[String]| required.iter().filter_map(|(headers, _)| column(titles, headers)).count();
-    let rows = open_rows(path, chosen, score).map_err(|error| input_error(path, error))?;
-    let mut columns = [0; N];
-    for (index, (headers, name)) in columns.iter_mut().zip(required) {
-        let missing = || input_error(path, format!("the file needs a header row with a column `{name}`"));
-        *index = column(&rows.header().cells, headers).ok_or_else(missing)?;
-    }
-    Ok((rows, columns))
-}
-
-fn open_rows(
-    path: &Path,
-    chosen: Option<Encoding>,
-    score: impl Fn(&[String]) -> usize,
-) -> Result<Rows, SheetError> {
-    let (mut file, mut start) = (File::open(path)?, Vec::new());
-    (&file).take(BYTES_MAX as u64 + 1).read_to_end(&mut start)?;
-    if !is_workbook(&start) {
-        let encoding = Encoding::detect(start.as_slice().chain(&file), chosen)?;
-        file.rewind()?;
-        return Rows::new(Box::new(file), encoding, score);
-    }
-    if start.len() > BYTES_MAX {
-        return Err(SheetError::TooLarge(BYTES_MAX));
-    }
-    let csv = Worksheet::read(&start, None, &score)?.into_complete_csv()?;
-    Rows::new(Box::new(io::Cursor::new(csv)), Encoding::UTF_8, score)
-}
-
 /// Reads a table with the columns `personId` and `name`. A row without a name maps nothing.
 pub fn read_agents(path: &Path) -> Result<BTreeMap<String, AgentId>, ConvertError> {
-    let (rows, columns) = open_table(path, None, [(PERSON_HEADERS, "personId"), (NAME_HEADERS, "name")])?;
-    let mut agents = BTreeMap::new();
-    for record in rows {
-        let record = record.map_err(|error| input_error(path, error))?;
-        let invalid = |problem: String| input_error(path, format!("row {}: {problem}", record.row));
-        let [person, name] =
-            columns.map(|index| record.cells.get(index).map(|cell| clean(cell)).unwrap_or_default());
-        let name = AgentId(fold(&name));
-        if name.0.is_empty() {
-            continue;
-        }
-        if !AGENT_NAME.allows(&name.0) {
-            return Err(invalid(format!("`name` {}", AGENT_NAME.explain(&shorten(&name.0)))));
-        }
-        if person.is_empty() || holdfast_spreadsheet::is_scientific(&person) {
-            return Err(invalid("`personId` must not be empty or in scientific notation".to_owned()));
-        }
-        if agents.insert(person.clone(), name.clone()).is_some_and(|earlier| earlier != name) {
-            return Err(invalid(format!("an earlier row gives `{}` another name", shorten(&person))));
-        }
-        if agents.len() > ROWS_MAX {
-            return Err(input_error(path, SheetError::TooManyRows(ROWS_MAX)));
-        }
-    }
-    Ok(agents)
+    tables::read_agents(path, PERSON_HEADERS, "personId")
 }
 
 impl Source {

@@ -1,6 +1,5 @@
 //! Decodes and parses one `chatTranscript`. Unknown attributes are ignored.
 
-use std::collections::BTreeMap;
 use std::io::Read as _;
 
 use holdfast_base::types::Time;
@@ -8,6 +7,7 @@ use holdfast_spreadsheet::{Encoding, shorten};
 use roxmltree::{Document, Node};
 
 use super::{Dropped, Summary, TranscriptError};
+use crate::convert::userdata::Items;
 
 /// The largest transcript.
 pub(super) const BYTES_MAX: usize = 16 << 20;
@@ -19,9 +19,6 @@ const NODES_MAX: u32 = 500_000;
 const KEY_CHARS: usize = 256;
 /// The characters that a spreadsheet keeps of a cell.
 const CELL_CHARS: std::ops::RangeInclusive<usize> = 32_700..=32_767;
-
-/// Items by their keys, which are joined by dots where lists are nested.
-pub(super) type Items = BTreeMap<String, String>;
 
 pub(super) struct Transcript {
     pub session: String,

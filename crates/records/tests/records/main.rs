@@ -3,6 +3,8 @@
 #[cfg(test)]
 mod archive;
 #[cfg(test)]
+mod chats;
+#[cfg(test)]
 mod resume;
 #[cfg(test)]
 mod ucs;

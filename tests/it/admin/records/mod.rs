@@ -1,10 +1,12 @@
 //! `holdfast records export`, `import` and `compare`, between embedded stores. `cargo xtask drill move` moves to
 //! Cassandra.
 
+mod chats;
 mod foreign;
 mod history;
 mod large;
 mod moving;
+mod recipes;
 
 use std::path::Path;
 

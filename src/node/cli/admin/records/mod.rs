@@ -2,20 +2,20 @@
 
 mod convert;
 mod node;
+mod terminal;
 
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
 use holdfast_records::api::Action;
 use holdfast_records::archive::{Archive, ArchiveWriter, Filter, Origin};
-use holdfast_records::client::{self, Observer, Purpose};
-use indicatif::ProgressBar;
+use holdfast_records::client::{self, Purpose};
 
 use self::node::Run;
+use self::terminal::Terminal;
 use crate::json::event::EventJson;
 use crate::json::time;
 use crate::node::cli::remote::block_on;
-use crate::node::cli::routing::progress;
 use crate::node::cli::{Remote, Wrong};
 use crate::node::exit::Exit;
 use crate::session::event::Event;
@@ -56,7 +56,7 @@ pub enum Records {
     /// Check that a node has everything in an archive. Exits with 1 if there are differences.
     #[command(after_help = COMPARE_HELP)]
     Compare(Source),
-    /// Convert the transcripts of another system into an archive.
+    /// Convert the history of another system into an archive.
     #[command(subcommand)]
     Convert(convert::Convert),
 }
@@ -127,19 +127,6 @@ fn render(event: &Event) -> serde_json::Result<String> {
     serde_json::to_string(&EventJson::new(event, true))
 }
 
-struct Terminal(ProgressBar);
-
-impl Observer for Terminal {
-    fn advance(&self, file: &str, entries: u64) {
-        self.0.set_message(format!("entries; {file}"));
-        self.0.inc(entries);
-    }
-
-    fn problem(&self, line: &str) {
-        self.0.suspend(|| eprintln!("{line}"));
-    }
-}
-
 impl Export {
     fn filter(&self) -> Result<Filter, Wrong> {
         let parse = |name: &str, text: &Option<String>, parse: fn(&str) -> Option<Time>| {
@@ -160,8 +147,7 @@ async fn export(options: &Export) -> anyhow::Result<Exit> {
     let origin = Origin::Exported { store: run.store().to_owned(), filter: filter.clone() };
     let open = if options.resume { ArchiveWriter::resume } else { ArchiveWriter::create };
     let writer = open(directory, origin)?.rendering(render);
-    let report =
-        client::export(&run, (writer, directory), &filter, &Terminal(progress(None, "entries"))).await;
+    let report = client::export(&run, (writer, directory), &filter, &Terminal::new(None, "entries")).await;
     let report = report.map_err(|error| anyhow::anyhow!("{error}; continue with --resume"))?;
     print!("{report}");
     if let Some(service) = options.service.as_ref().filter(|_| report.entries.is_empty() && !options.resume) {
@@ -173,10 +159,11 @@ async fn export(options: &Export) -> anyhow::Result<Exit> {
 async fn import(source: &Source, purpose: Purpose, mask: Option<bool>) -> anyhow::Result<Exit> {
     let archive = Archive::open(&source.directory)?;
     let action = if purpose == Purpose::Import { Action::Import } else { Action::Compare };
-    let mask = mask.unwrap_or(archive.manifest.origin == Origin::Converted);
-    let run = Run::start(&source.node, action, mask).await?;
+    let is_converted = archive.manifest.origin == Origin::Converted;
+    let mut run = Run::start(&source.node, action, mask.unwrap_or(is_converted)).await?;
+    run.checks_files = is_converted;
     let total = usize::try_from(archive.manifest.entries()).ok();
-    let report = client::import(&run, &archive, purpose, &Terminal(progress(total, "entries"))).await;
+    let report = client::import(&run, &archive, purpose, &Terminal::new(total, "entries")).await;
     let report = report.map_err(|error| anyhow::anyhow!("{error}; it is safe to repeat the command"))?;
     print!("{report}");
     match (purpose, report.problems) {

@@ -34,6 +34,8 @@ pub(super) struct Run {
     node: Node,
     started: RecordsRun,
     mask: bool,
+    /// Whether uploads are subject to the file rules and the virus scanner.
+    pub checks_files: bool,
 }
 
 impl Run {
@@ -43,7 +45,7 @@ impl Run {
         let (path, request) = (format!("{RECORDS}/runs"), NewRecordsRun { action });
         let is_waiting = |error: &anyhow::Error| error.is::<ErrorResponse>() && is_temporary(error);
         let started = with_retries(is_waiting, || node.post(&path, &request)).await?;
-        Ok(Self { node, started, mask })
+        Ok(Self { node, started, mask, checks_files: false })
     }
 
     /// Identifies the store of the node.
@@ -131,9 +133,10 @@ impl client::Node for Run {
         (session, file): (SessionId, FileId),
         from: &Path,
     ) -> Result<Option<String>, TransferError> {
+        let check = self.checks_files.then_some(("check", "true"));
         let put = || async {
             let body = reqwest::Body::wrap(FileBody(File::open(from).context("cannot read the file")?));
-            let request = self.request(Method::PUT, &format!("files/{session}/{file}"), &[]);
+            let request = self.request(Method::PUT, &format!("files/{session}/{file}"), check.as_slice());
             self.node.send(request.header(header::CONTENT_TYPE, "application/octet-stream").body(body)).await
         };
         match with_retries(is_temporary, put).await {

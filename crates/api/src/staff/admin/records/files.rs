@@ -3,7 +3,7 @@
 use aws_lc_rs::digest;
 use axum::body::Body;
 use axum::extract::Path;
-use axum::http::{StatusCode, header};
+use axum::http::{StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt as _;
 use holdfast_records::api::Action;
@@ -11,7 +11,9 @@ use holdfast_records::server::{NamedFile, Records};
 
 use super::{records, run_action};
 use crate::auth::Staff;
+use crate::files::converted;
 use crate::http::Params;
+use crate::http::params::FLAG;
 use crate::json::errors::{Code, Problem};
 use crate::policy::AdminAccess;
 use crate::resource::{Binary, Routes, SharedState, handlers};
@@ -57,9 +59,11 @@ async fn export_record_file(
 
 /// Import a file that a record names
 ///
-/// The bytes must have the size and the SHA-256 that the record states. They are not scanned again.
+/// The bytes must have the size and the SHA-256 that the record states. With `check=true`, for a file from
+/// another system, the file rules of the conversation's service and the virus scanner apply too.
 #[utoipa::path(put, path = "/v1/admin/records/files/{session}/{file}", tag = "admin",
-    params(("session" = String, Path), ("file" = String, Path), ("run" = String, Query)),
+    params(("session" = String, Path), ("file" = String, Path), ("run" = String, Query),
+        ("check" = Option<bool>, Query)),
     request_body(content = Binary, content_type = "application/octet-stream"),
     responses((status = 204), (status = 404, description = "no_file"), (status = 409, description = "level_too_low")))]
 async fn import_record_file(
@@ -67,9 +71,11 @@ async fn import_record_file(
     router: AdminAccess,
     caller: Staff,
     Path(path): Path<(String, String)>,
-    params: Params,
+    uri: Uri,
     body: Body,
 ) -> Result<StatusCode, Problem> {
+    // The extractor would know only the parameters of this path's GET.
+    let params = Params::read(uri.query().unwrap_or_default(), &["run", "check"].map(String::from))?;
     let records = records(&shared, &router)?;
     run_action(&records, &caller, &params, &[Action::Import])?;
     let (copy, id, file) = named(&records, &path).await?;
@@ -81,9 +87,17 @@ async fn import_record_file(
     if files.has(copy).await? {
         return Ok(StatusCode::NO_CONTENT);
     }
+    let is_checked = params.choice("check", &FLAG)? == Some(true);
     let mut upload = files.begin_copy(copy).await?;
     let stored = async {
-        receive(&mut upload, body, id, file.bytes).await?;
+        if is_checked {
+            let name = records.file_name(copy.session, id).await?.ok_or(Code::NoFile)?;
+            if converted::receive(&shared, &mut upload, name, file.bytes, body).await? != id.sha256 {
+                return Err(damaged());
+            }
+        } else {
+            receive(&mut upload, body, id, file.bytes).await?;
+        }
         // An erasure during the upload has not found the file.
         named(&records, &path).await
     };
@@ -95,9 +109,11 @@ async fn import_record_file(
     Ok(StatusCode::NO_CONTENT)
 }
 
+fn damaged() -> Problem {
+    Problem::malformed("file", "The file differs from the size or the checksum in its record")
+}
+
 async fn receive(upload: &mut Upload, body: Body, id: FileId, size: u64) -> Result<(), Problem> {
-    let damaged =
-        || Problem::malformed("file", "The file differs from the size or the checksum in its record");
     let (mut chunks, mut hash, mut left) =
         (body.into_data_stream(), digest::Context::new(&digest::SHA256), size);
     while let Some(chunk) = chunks.next().await {

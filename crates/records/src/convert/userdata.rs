@@ -1,27 +1,25 @@
 //! Contact attributes and userdata, within the limits of a conversation.
 
+use std::collections::BTreeMap;
+
 use holdfast_base::limits;
 use holdfast_base::text::normalize::{line, lines};
-use holdfast_conversation::contact::{IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading};
+use holdfast_conversation::contact::{IdentifierKind, InvalidIdentifier, Reading};
 
-use super::xml::Items;
-use super::{Dropped, Settings, Summary};
+use super::{Dropped, Summary};
 
-pub(super) const EMAIL: &str = "EmailAddress";
-pub(super) const PHONE: &str = "PhoneNumber";
-pub(super) const FIRST_NAME: &str = "FirstName";
-pub(super) const LAST_NAME: &str = "LastName";
-pub(super) const CUSTOMER_NUMBER: &str = "CustomerNumber";
+/// Values by their keys, which are joined by dots where the source nests them.
+pub(crate) type Items = BTreeMap<String, String>;
 
 /// Bytes of one contact attribute, so that all of them fit.
 const ATTRIBUTE_BYTES: usize = limits::CONTACT_BYTES / 8;
 
 /// Removes the items that may be credentials, and those that the operator named.
-pub(super) fn drop_secrets(items: &mut Items, settings: &Settings, summary: &mut Summary) {
+pub(crate) fn drop_secrets(items: &mut Items, drop_data: &[String], summary: &mut Summary) {
     items.retain(|key, _| {
         let key = key.to_lowercase();
         let is_secret =
-            key.contains("token") || settings.drop_data.iter().any(|text| key.contains(&text.to_lowercase()));
+            key.contains("token") || drop_data.iter().any(|text| key.contains(&text.to_lowercase()));
         if is_secret {
             summary.count(Dropped::SecretData);
         }
@@ -29,37 +27,16 @@ pub(super) fn drop_secrets(items: &mut Items, settings: &Settings, summary: &mut
     });
 }
 
-/// Takes the contact attributes out of a customer's items.
-pub(super) fn take_contact(items: &mut Items, summary: &mut Summary) -> Items {
-    let mut take = |key: &str| {
-        let value = line(&items.remove(key)?).into_owned();
-        if value.len() > ATTRIBUTE_BYTES {
-            summary.count(Dropped::ExcessData);
-            return None;
-        }
-        match identifier_kind(key).filter(|_| !value.is_empty()) {
-            Some(kind) => identifier(kind, value, summary),
-            None => Some(value),
-        }
-    };
-    let name = [take(FIRST_NAME), take(LAST_NAME)].into_iter().flatten().collect::<Vec<_>>().join(" ");
-    let attributes = [
-        ("customer", take(CUSTOMER_NUMBER)),
-        ("email", take(EMAIL)),
-        ("phone", take(PHONE)),
-        (NAME_ATTRIBUTE, Some(name)),
-    ];
-    let present = attributes.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?)));
-    present.filter(|(_, value)| !value.is_empty()).collect()
-}
-
-/// The kind of identifier that a userdata key holds.
-pub(super) fn identifier_kind(key: &str) -> Option<IdentifierKind> {
-    match key {
-        CUSTOMER_NUMBER => Some(IdentifierKind::Customer),
-        EMAIL => Some(IdentifierKind::Email),
-        PHONE => Some(IdentifierKind::Phone),
-        _ => None,
+/// A contact attribute, unless it is too long, or an identifier that identifies nobody.
+pub(crate) fn attribute(kind: Option<IdentifierKind>, value: &str, summary: &mut Summary) -> Option<String> {
+    let value = line(value).into_owned();
+    if value.len() > ATTRIBUTE_BYTES {
+        summary.count(Dropped::ExcessData);
+        return None;
+    }
+    match kind.filter(|_| !value.is_empty()) {
+        Some(kind) => identifier(kind, value, summary),
+        None => Some(value),
     }
 }
 
@@ -80,14 +57,14 @@ fn identifier(kind: IdentifierKind, value: String, summary: &mut Summary) -> Opt
 
 /// The userdata of a conversation so far.
 #[derive(Default)]
-pub(super) struct Userdata {
+pub(crate) struct Userdata {
     values: Items,
     bytes: usize,
 }
 
 impl Userdata {
     /// Adds the items that fit, and returns those that changed something.
-    pub(super) fn set(&mut self, items: Items, summary: &mut Summary) -> Items {
+    pub(crate) fn set(&mut self, items: Items, summary: &mut Summary) -> Items {
         let mut changed = Items::new();
         for (key, value) in items {
             let (key, value) = (line(&key), lines(&value).into_owned());

@@ -1,0 +1,36 @@
+//! Receives a file from another system's history, under the same rules and scanner as an upload.
+
+use std::sync::Arc;
+
+use axum::body::Body;
+
+use super::upload::{self, NewFile};
+use super::{Ground, store};
+use crate::ApiState;
+use crate::json::errors::Problem;
+use crate::session::event::Actor;
+use crate::shard::api::Principal;
+use crate::types::{Audience, MessageId};
+use holdfast_outbound::files::Upload;
+
+/// Returns the SHA-256 of the bytes. After an error, the caller discards the copy.
+pub(crate) async fn receive(
+    shared: &Arc<ApiState>,
+    copy: &mut Upload,
+    name: String,
+    bytes: u64,
+    body: Body,
+) -> Result<[u8; 32], Problem> {
+    let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+    let session = copy.copy.session;
+    let ground = Ground::new(shared, &shared.sessions().summary(who.clone(), session).await?);
+    let id = MessageId(String::new());
+    let file = NewFile { who, session, id, after: None, name, audience: Audience::All, length: Some(bytes) };
+    let mut body = body.into_data_stream();
+    let received = upload::receive(shared, (store(shared)?, copy), (&file, &ground), &mut body).await;
+    if received.is_err() {
+        // A client that is still sending would see a broken connection instead of the reason.
+        shared.runtime.spawn(Box::pin(upload::listen_on(shared.clone(), body)));
+    }
+    Ok(received?.sha256)
+}

@@ -1,0 +1,243 @@
+//! Splits a thread into parts, and turns each into the events of a conversation.
+//!
+//! A part depends on no later message, so it stays the same when its ticket is reopened and converted again.
+
+use std::path::PathBuf;
+
+use holdfast_base::limits;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, PartyId, Role, SessionId, Time};
+use holdfast_conversation::contact::{IdentifierKind, NAME_ATTRIBUTE};
+use holdfast_conversation::session::event::{
+    Actor, AfterLeave, CloseWhy, EventKind, LeaveReason, Notice, Party, Reopened,
+};
+use holdfast_spreadsheet::shorten;
+use serde_json::Value;
+
+use super::format::{Chat, Sender};
+use super::messages::{File, Message};
+use super::{Settings, Summary, session_id};
+use crate::convert::hashed_id;
+use crate::convert::journal::{Journal, split_text};
+use crate::convert::userdata::{Items, attribute, drop_secrets};
+use crate::entry::Entry;
+use crate::{Conversation, Invalid};
+
+/// Milliseconds without a message after which agents have left, and a customer who has a reply starts a new part.
+const SILENCE: u64 = 86_400_000;
+/// A longer gap always starts a new part.
+const GAP_MAX: u64 = 30 * SILENCE;
+const CUSTOMER: PartyId = PartyId(1);
+
+/// A conversation that is ready for the archive.
+pub(super) struct Part {
+    pub conversation: Conversation,
+    pub entry: Entry,
+    pub started: Time,
+    /// The files to copy.
+    pub files: Vec<(FileId, PathBuf)>,
+}
+
+struct Builder<'a> {
+    settings: &'a Settings,
+    journal: Journal<'a>,
+    id: SessionId,
+    /// The customer's nickname.
+    nick: &'a str,
+    /// The visible parties other than the customer, with their authors' ids or names; at most one of each role.
+    others: Vec<(Party, String)>,
+    files: Vec<(FileId, PathBuf)>,
+}
+
+pub(super) fn parts(
+    chat: &Chat,
+    messages: &[Message<'_>],
+    settings: &Settings,
+    summary: &mut Summary,
+) -> Result<Vec<Part>, Invalid> {
+    let (contact, data) = (contact(chat, settings, summary), userdata(chat, settings, summary));
+    let service = chat.service.as_deref().map(fold).filter(|service| !service.is_empty());
+    let service = service.as_ref().unwrap_or(&settings.service);
+    let id_of = |part| session_id(&settings.source, &chat.id.to_string(), part);
+    let mut parts = Vec::new();
+    for (messages, number) in split(messages).zip(1..) {
+        let (id, first) = (id_of(number), &messages[0]);
+        let mut journal = Journal::new(id, first.at, summary);
+        let creator = if first.from == Sender::Customer { Actor::Party(CUSTOMER) } else { Actor::System };
+        let data = data.iter().flat_map(|items| journal.set_data(items.clone())).collect();
+        let reopened =
+            (number > 1).then(|| Reopened { thread: id_of(1), reopens: id_of(number - 1), last_agent: None });
+        journal.create(service, creator, contact.clone(), data, reopened);
+        let named = messages.iter().filter(|message| message.from == Sender::Customer).find_map(author_name);
+        let nick = contact.get(NAME_ATTRIBUTE).map(String::as_str).or(named).unwrap_or("Customer");
+        journal.join(Role::Customer, Audience::All, nick, None);
+        let mut builder = Builder { settings, journal, id, nick, others: Vec::new(), files: Vec::new() };
+        for burst in messages.chunk_by(|earlier, later| later.at.since(earlier.at) < SILENCE) {
+            // Waiting for days is not handle time.
+            builder.dismiss(|_| true);
+            burst.iter().for_each(|message| builder.add(message));
+        }
+        // It must count once, and not move to another part later.
+        builder.add_outcome(chat.rating.filter(|_| number == 1), chat.disposition.as_deref());
+        let conversation = builder.journal.finish(CloseWhy::Asked);
+        let entry = conversation.to_entry(builder.files.iter().map(|(id, _)| id.to_string()).collect())?;
+        parts.push(Part { conversation, entry, started: first.at, files: builder.files });
+    }
+    Ok(parts)
+}
+
+fn split<'a, 'b>(messages: &'a [Message<'b>]) -> impl Iterator<Item = &'a [Message<'b>]> {
+    let mut has_reply = false;
+    messages.chunk_by(move |earlier, later| {
+        has_reply |= matches!(earlier.from, Sender::Agent | Sender::Bot) && !earlier.is_internal;
+        let gap = later.at.since(earlier.at);
+        let continues = gap <= GAP_MAX && !(later.from == Sender::Customer && has_reply && gap >= SILENCE);
+        has_reply &= continues;
+        continues
+    })
+}
+
+fn contact(chat: &Chat, settings: &Settings, summary: &mut Summary) -> Items {
+    let Some(customer) = &chat.customer else { return Items::new() };
+    let given = [
+        (NAME_ATTRIBUTE, None, customer.name.clone()),
+        ("email", Some(IdentifierKind::Email), customer.email.clone()),
+        ("phone", Some(IdentifierKind::Phone), customer.phone.clone()),
+        ("customer", Some(IdentifierKind::Customer), customer.customer.as_ref().map(ToString::to_string)),
+    ];
+    let usable = given.into_iter().filter_map(|(key, kind, value)| {
+        Some((key.to_owned(), attribute(kind, value?.trim(), summary).filter(|value| !value.is_empty())?))
+    });
+    let mut contact = usable.collect();
+    drop_secrets(&mut contact, &settings.drop_data, summary);
+    contact
+}
+
+/// Groups of userdata. If a conversation's limits are reached, the earlier ones are kept.
+fn userdata(chat: &Chat, settings: &Settings, summary: &mut Summary) -> [Items; 3] {
+    let origin = [("source".to_owned(), settings.source.clone()), ("id".to_owned(), chat.id.to_string())];
+    let given = [("subject", chat.subject.clone()), ("tags", chat.tags.as_ref().map(|tags| tags.join(", ")))];
+    let given = given.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?)));
+    let (mut labels, mut data) = (given.collect(), Items::new());
+    chat.data.iter().flatten().for_each(|(key, value)| flatten(key.clone(), value, &mut data));
+    drop_secrets(&mut labels, &settings.drop_data, summary);
+    drop_secrets(&mut data, &settings.drop_data, summary);
+    let below = |prefix: &str, items: Items| -> Items {
+        let present = items.into_iter().filter(|(_, value)| !value.is_empty());
+        present.map(|(key, value)| (format!("{prefix}{key}"), value)).collect()
+    };
+    [below("import.", origin.into()), below("import.", labels), below("import.data.", data)]
+}
+
+fn flatten(key: String, value: &Value, items: &mut Items) {
+    // An overlong key is dropped later, and must not be copied for each value below it.
+    let fits = key.len() <= limits::DATA_KEY_BYTES;
+    match value {
+        Value::Object(fields) if fits => {
+            fields.iter().for_each(|(name, value)| flatten(format!("{key}.{name}"), value, items));
+        }
+        Value::Array(values) if fits => {
+            values.iter().enumerate().for_each(|(at, value)| flatten(format!("{key}.{at}"), value, items));
+        }
+        _ => drop(items.insert(key, value.as_str().map_or_else(|| value.to_string(), str::to_owned))),
+    }
+}
+
+fn author_name<'a>(message: &Message<'a>) -> Option<&'a str> {
+    message.author?.name.as_deref().map(str::trim).filter(|name| !name.is_empty())
+}
+
+/// Masking reads each piece of a long text by itself, so a piece must not end within a card or account number.
+fn before_number(text: &str) -> usize {
+    match text.trim_end_matches(|c: char| !c.is_alphabetic() || c.is_uppercase()) {
+        "" => text.len(),
+        kept => kept.len(),
+    }
+}
+
+impl Builder<'_> {
+    fn add(&mut self, message: &Message<'_>) {
+        self.journal.advance(message.at);
+        let audience = if message.is_internal { Audience::Staff } else { Audience::All };
+        let by = self.sender(message, audience);
+        for text in split_text(&message.text, before_number) {
+            let what = if message.is_internal { EventKind::note(text) } else { EventKind::message(text) };
+            self.journal.push(by.clone(), audience, what);
+        }
+        message.files.iter().for_each(|file| self.add_file(file, by.clone(), audience));
+        self.dismiss(|party| party.audience != Audience::All);
+    }
+
+    /// An author who is not present joins: invisibly for a note, or else in place of the party with their role.
+    fn sender(&mut self, message: &Message<'_>, audience: Audience) -> Actor {
+        let name = author_name(message);
+        let (role, unnamed) = match message.from {
+            Sender::System => return Actor::System,
+            Sender::Customer if name.is_none_or(|name| name == self.nick) => return Actor::Party(CUSTOMER),
+            Sender::Customer => (Role::Customer, "Customer"),
+            Sender::Agent => (Role::Agent, "Agent"),
+            Sender::Bot => (Role::Bot, "Bot"),
+        };
+        let id = message.author.and_then(|author| author.id.as_ref()).map(ToString::to_string);
+        let key = id.as_deref().or(name).unwrap_or_default();
+        if let Some((party, _)) = self.others.iter().find(|(party, known)| party.role == role && known == key)
+        {
+            return Actor::Party(party.id);
+        }
+        let agent = self.settings.agents.get(key).filter(|_| role == Role::Agent && id.is_some());
+        if role == Role::Agent && agent.is_none() && id.is_some() {
+            let name = name.map(|name| format!(" ({})", shorten(name))).unwrap_or_default();
+            self.journal.summary.unmapped_agents.insert(shorten(key) + &name);
+        }
+        self.dismiss(|party| party.role == role && audience == Audience::All);
+        let nick = name.or(agent.map(|agent| agent.0.as_str())).unwrap_or(unnamed);
+        let party = self.journal.join(role, audience, nick, agent.cloned());
+        self.others.push((party.clone(), key.to_owned()));
+        Actor::Party(party.id)
+    }
+
+    fn dismiss(&mut self, leaves: impl Fn(&Party) -> bool) {
+        for (party, _) in self.others.extract_if(.., |(party, _)| leaves(party)) {
+            self.journal.leave(party.id, Actor::Party(party.id), LeaveReason::Own, AfterLeave::Keep);
+        }
+    }
+
+    fn add_file(&mut self, file: &File<'_>, by: Actor, audience: Audience) {
+        let copy = file.content.as_ref().map(|content| {
+            let key = hashed_id(&[b"file", &self.id.0, self.files.len().to_string().as_bytes()]);
+            (
+                FileId { key: u128::from_be_bytes(key), sha256: content.sha256, scanned: false },
+                content.path.clone(),
+            )
+        });
+        let notice = Notice::File {
+            file: copy.as_ref().map_or_else(|| "import".to_owned(), |(id, _)| id.to_string()),
+            name: self.journal.name(file.name, limits::NAME_CHARS),
+            bytes: file.bytes,
+            mime: self.journal.name(file.mime, limits::NAME_CHARS),
+            meta: None,
+        };
+        let shared = self.journal.push(by, audience, EventKind::Notice(notice));
+        match copy {
+            Some(copy) => self.files.push(copy),
+            None => self.journal.omit_content(shared, audience),
+        }
+    }
+
+    fn add_outcome(&mut self, rating: Option<i64>, disposition: Option<&str>) {
+        if let Some(rating) = rating {
+            // Reports count only a rating that the customer set after the start.
+            let set = [("customer.stars".to_owned(), rating.to_string())].into();
+            self.journal.push(
+                Actor::Party(CUSTOMER),
+                Audience::All,
+                EventKind::Data { set, removed: Vec::new() },
+            );
+        }
+        let code = self.journal.name(disposition.unwrap_or_default(), limits::NAME_CHARS);
+        if !code.is_empty() {
+            self.journal.push(Actor::System, Audience::Staff, EventKind::Disposition { code });
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! Builds the events of a finished conversation.
+//!
+//! Other systems' history has no routing, so no event names a queue. An agent with a sign-in name is assigned as
+//! if they had pulled the conversation, which lists it under their name without counting an offer or a wait.
+
+use std::collections::BTreeMap;
+
+use holdfast_base::limits;
+use holdfast_base::text::normalize::line;
+use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time, Via};
+use holdfast_conversation::session::event::{
+    Actor, AfterLeave, CloseWhy, ConcludeWhy, Event, EventKind, GoneWhy, LeaveReason, Party, Reopened,
+    ReservationCommand, SessionInit, StopWhy,
+};
+
+use super::userdata::{Items, Userdata};
+use super::{Dropped, Summary};
+use crate::Conversation;
+
+pub(crate) struct Journal<'a> {
+    pub summary: &'a mut Summary,
+    id: SessionId,
+    events: Vec<Event>,
+    now: Time,
+    present: BTreeMap<PartyId, Audience>,
+    joined: u32,
+    assigned: Option<(PartyId, AgentId, ReservationId)>,
+    data: Userdata,
+}
+
+/// Splits a text into pieces that fit an event. `keep` gets as much of an overlong text as fits, and returns how
+/// many of these bytes to use.
+pub(crate) fn split_text(mut rest: &str, keep: fn(&str) -> usize) -> impl Iterator<Item = &str> {
+    std::iter::from_fn(move || {
+        let fits = &rest[..rest.floor_char_boundary(limits::TEXT_BYTES)];
+        let piece;
+        (piece, rest) = rest.split_at(if fits.len() < rest.len() { keep(fits) } else { fits.len() });
+        (!piece.is_empty()).then_some(piece)
+    })
+}
+
+impl<'a> Journal<'a> {
+    pub fn new(id: SessionId, now: Time, summary: &'a mut Summary) -> Self {
+        let (events, present, data) = (Vec::new(), BTreeMap::new(), Userdata::default());
+        Self { summary, id, events, now, present, joined: 0, assigned: None, data }
+    }
+
+    /// Sets the time of the next events. It never goes back.
+    pub fn advance(&mut self, to: Time) {
+        self.now = self.now.max(to);
+    }
+
+    pub fn push(&mut self, by: Actor, audience: Audience, what: EventKind) -> Seq {
+        let seq = Seq(self.events.len() as u64 + 1);
+        self.events.push(Event { seq, at: self.now, by, audience, id: None, masked: 0, what });
+        seq
+    }
+
+    /// Returns the items that fit and change something, for the caller to put into an event.
+    pub fn set_data(&mut self, items: Items) -> Items {
+        self.data.set(items, self.summary)
+    }
+
+    pub fn create(
+        &mut self,
+        service: &str,
+        creator: Actor,
+        contact: Items,
+        data: Items,
+        reopened: Option<Reopened>,
+    ) {
+        let init = SessionInit {
+            service: service.to_owned(),
+            unit: String::new(),
+            config: 0,
+            contact,
+            identity: None,
+            creator: creator.clone(),
+            data,
+            reopened: reopened.map(Box::new),
+            channel: None,
+            has_excerpt: false,
+        };
+        self.push(creator, Audience::All, EventKind::Created(init));
+    }
+
+    /// One line of at most `chars` characters.
+    pub fn name(&mut self, text: &str, chars: usize) -> String {
+        let text = line(text.trim());
+        if text.chars().count() > chars {
+            self.summary.count(Dropped::ExcessText);
+        }
+        text.chars().take(chars).collect()
+    }
+
+    pub fn is_present(&self, party: &Party) -> bool {
+        self.present.contains_key(&party.id)
+    }
+
+    pub fn join(&mut self, role: Role, audience: Audience, nick: &str, agent: Option<AgentId>) -> Party {
+        self.joined += 1;
+        let nick = self.name(nick, limits::NICK_CHARS);
+        let party = Party { id: PartyId(self.joined), role, nick, agent, audience, holder: None };
+        self.assign(&party);
+        self.push(Actor::Party(party.id), audience, EventKind::Joined(party.clone()));
+        self.present.insert(party.id, audience);
+        party
+    }
+
+    /// Assigns the conversation to a visible agent, if nobody has it.
+    pub fn assign(&mut self, party: &Party) {
+        let serves = party.role == Role::Agent && party.audience == Audience::All && self.assigned.is_none();
+        let Some(agent) = party.agent.clone().filter(|_| serves) else { return };
+        let reservation = ReservationId(u128::from_be_bytes(self.id.0) ^ u128::from(party.id.0));
+        let via = if self.is_present(party) { Via::Promoted } else { Via::Pull };
+        self.assigned = Some((party.id, agent.clone(), reservation));
+        self.push(
+            Actor::Staff(agent.clone()),
+            Audience::Staff,
+            EventKind::Assigned { reservation, agent, via },
+        );
+    }
+
+    /// Shows the file that an event shares as deleted.
+    pub fn omit_content(&mut self, file: Seq, audience: Audience) {
+        self.summary.count(Dropped::FileContent);
+        self.push(Actor::System, audience, EventKind::FileGone { file, why: GoneWhy::Rule });
+    }
+
+    /// Removes a party, and ends its assignment.
+    pub fn leave(&mut self, party: PartyId, by: Actor, reason: LeaveReason, then: AfterLeave) {
+        let Some(audience) = self.present.remove(&party) else { return };
+        self.push(by, audience, EventKind::Left { party, reason, then });
+        let Some((_, agent, reservation)) = self.assigned.take_if(|(holder, ..)| *holder == party) else {
+            return;
+        };
+        let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::Done };
+        self.push(Actor::Staff(agent), Audience::Staff, concluded);
+        let settled = EventKind::Settled { reservation, errand: ReservationCommand::Release };
+        self.push(Actor::System, Audience::Nobody, settled);
+    }
+
+    /// Without a verdict, the conversation is never listed as needing a follow-up.
+    pub fn finish(mut self, why: CloseWhy) -> Conversation {
+        self.push(Actor::System, Audience::All, EventKind::Closed { why, verdict: None });
+        while let Some(party) = self.present.keys().next().copied() {
+            self.leave(party, Actor::System, LeaveReason::Closed, AfterLeave::Keep);
+        }
+        self.push(Actor::System, Audience::Staff, EventKind::Stopped { why: StopWhy::Done });
+        Conversation { id: self.id, events: self.events }
+    }
+}

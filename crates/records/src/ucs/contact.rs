@@ -1,0 +1,36 @@
+//! The userdata keys that describe the customer.
+
+use holdfast_conversation::contact::{IdentifierKind, NAME_ATTRIBUTE};
+
+use super::Summary;
+use crate::convert::userdata::{Items, attribute};
+
+pub(super) const EMAIL: &str = "EmailAddress";
+pub(super) const PHONE: &str = "PhoneNumber";
+pub(super) const FIRST_NAME: &str = "FirstName";
+pub(super) const LAST_NAME: &str = "LastName";
+pub(super) const CUSTOMER_NUMBER: &str = "CustomerNumber";
+
+/// Takes the contact attributes out of a customer's items.
+pub(super) fn take_contact(items: &mut Items, summary: &mut Summary) -> Items {
+    let mut take = |key: &str| attribute(identifier_kind(key), &items.remove(key)?, summary);
+    let name = [take(FIRST_NAME), take(LAST_NAME)].into_iter().flatten().collect::<Vec<_>>().join(" ");
+    let attributes = [
+        ("customer", take(CUSTOMER_NUMBER)),
+        ("email", take(EMAIL)),
+        ("phone", take(PHONE)),
+        (NAME_ATTRIBUTE, Some(name)),
+    ];
+    let present = attributes.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?)));
+    present.filter(|(_, value)| !value.is_empty()).collect()
+}
+
+/// The kind of identifier that a userdata key holds.
+pub(super) fn identifier_kind(key: &str) -> Option<IdentifierKind> {
+    match key {
+        CUSTOMER_NUMBER => Some(IdentifierKind::Customer),
+        EMAIL => Some(IdentifierKind::Email),
+        PHONE => Some(IdentifierKind::Phone),
+        _ => None,
+    }
+}

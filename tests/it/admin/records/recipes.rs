@@ -1,0 +1,242 @@
+//! The commands and recipes of the guides to moving in, run as the manual prints them.
+
+use std::fs;
+use std::os::unix::process::CommandExt as _;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use holdfast_testkit::programs;
+use serde_json::{Value, json};
+
+use crate::admin::support::{admin, start};
+use crate::support::node::KEY;
+use crate::support::{Desk, Node};
+
+const GUIDE: &str = include_str!("../../../../docs/getting-started/moving-in.md");
+const PAGE: &str = include_str!("../../../../docs/administration/history-import.md");
+/// The user id of `nobody`. PostgreSQL does not run as root.
+const NOBODY: u32 = 65_534;
+
+fn desk(node: &Node) -> Desk {
+    Desk::new().set("HOLDFAST_OPS_URL", &node.ops()).set("HOLDFAST_KEY", KEY)
+}
+
+fn write(desk: &Desk, name: &str, text: &str) {
+    fs::write(desk.folder().join(name), text).expect("written");
+}
+
+/// The page's block of commands that has this text.
+fn commands(text: &str) -> &'static str {
+    let mut blocks = PAGE.split("\n```sh\n").skip(1).filter_map(|block| block.split("```").next());
+    blocks.find(|block| block.contains(text)).expect("a block")
+}
+
+/// Runs a recipe, and imports its complete conversations. Returns all of its lines.
+async fn follow(desk: &Desk, recipe: &str) -> Vec<Value> {
+    let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/recipes").join(recipe));
+    let text = text.expect("the recipe");
+    assert!(text.lines().count() <= 80 && PAGE.contains(&format!("{{{{#include ../recipes/{recipe}}}}}")));
+    write(desk, recipe, &text);
+    write(desk, "agents.csv", "id,name\n1,ann\n");
+    desk.runs(commands(recipe)).await;
+    let output = fs::read_to_string(desk.folder().join("chats.jsonl")).expect("the output");
+    let complete: Vec<_> = output.lines().filter(|line| !line.contains(r#""error":"#)).collect();
+    write(desk, "chats.jsonl", &complete.join("\n"));
+    desk.runs(commands("records import")).await;
+    output.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
+}
+
+/// Each message's sender, visibility and text.
+fn messages(chat: &Value) -> Vec<String> {
+    let describe = |message: &Value| {
+        let text = message["text"].as_str().or(message["html"].as_str()).unwrap_or_default();
+        let internal = if message["internal"] == true { " internal" } else { "" };
+        format!("{}{internal}: {text}", message["from"].as_str().expect("a sender"))
+    };
+    chat["messages"].as_array().expect("messages").iter().map(describe).collect()
+}
+
+/// A private server that listens only on a socket in its directory.
+struct Postgres {
+    programs: PathBuf,
+    directory: tempfile::TempDir,
+}
+
+impl Postgres {
+    fn start() -> Option<Self> {
+        // Debian keeps the server's programs off the PATH.
+        let versions = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten();
+        let debian =
+            versions.map(|version| version.path().join("bin")).find(|bin| bin.join("initdb").exists());
+        if !programs::available("psql") || (debian.is_none() && !programs::available("initdb")) {
+            return None;
+        }
+        // TMPDIR may be closed to `nobody`, or too long for a socket's path.
+        let server =
+            Self { programs: debian.unwrap_or_default(), directory: tempfile::tempdir_in("/tmp").ok()? };
+        if holdfast_testkit::cassandra::is_root() {
+            std::os::unix::fs::chown(server.directory.path(), Some(NOBODY), Some(NOBODY)).expect("changed");
+        }
+        let options =
+            format!("-k {} -c listen_addresses= -c timezone=Asia/Tokyo", server.directory.path().display());
+        for (program, arguments) in [
+            ("initdb", &["--no-sync", "--no-locale", "-E", "UTF8", "-U", "postgres"][..]),
+            ("pg_ctl", &["start", "-l", "log", "-o", &options]),
+        ] {
+            let output = server.command(program).args(arguments).output().expect("it runs");
+            assert!(output.status.success(), "{program}: {}", String::from_utf8_lossy(&output.stderr));
+        }
+        Some(server)
+    }
+
+    fn command(&self, program: &str) -> Command {
+        let mut command = Command::new(self.programs.join(program));
+        command.current_dir(self.directory.path()).env("PGDATA", "data");
+        if holdfast_testkit::cassandra::is_root() {
+            command.uid(NOBODY).gid(NOBODY);
+        }
+        command
+    }
+}
+
+impl Drop for Postgres {
+    fn drop(&mut self) {
+        let _ = self.command("pg_ctl").args(["stop", "-m", "immediate"]).output();
+    }
+}
+
+#[tokio::test]
+async fn the_chatwoot_recipe_runs_on_postgresql() {
+    let Some(server) = Postgres::start() else { return };
+    let node = start("").await;
+    let url = format!("postgresql:///postgres?user=postgres&host={}", server.directory.path().display());
+    let desk = desk(&node).set("CHATWOOT_DATABASE_URL", &url);
+    write(&desk, "tables.sql", include_str!("chatwoot.sql"));
+    desk.runs("psql -X -v ON_ERROR_STOP=1 -f tables.sql \"$CHATWOOT_DATABASE_URL\"").await;
+    let [chat, anonymous] = follow(&desk, "chatwoot.sql").await.try_into().unwrap();
+    let expected = [
+        "customer: Grüße,\n\"a\\b\"",
+        "system: Welcome",
+        "bot: Rule",
+        "bot: Robot",
+        "agent internal: Note",
+        "agent: Reply",
+    ];
+    assert_eq!(messages(&chat), expected);
+    let reply = &chat["messages"][5];
+    assert_eq!(
+        json!([chat["id"], chat["customer"]["email"], chat["tags"], chat["data"], chat["rating"]]),
+        json!([41, "kim@example.com", ["vip", "late"], {"inbox": "Web", "plan": "gold"}, 4])
+    );
+    assert_eq!(
+        json!([reply["at"], reply["author"], reply["files"][0]["path"], reply["files"][1]["path"]]),
+        json!(["2024-05-01T09:00:08.000Z", {"id": 1, "name": "Ann"}, "ab/cd/abcdef", null])
+    );
+    assert_eq!(messages(&anonymous), ["agent: Former agent"]);
+}
+
+#[tokio::test]
+async fn the_intercom_recipe_reads_every_part_with_a_body() {
+    if !programs::available("jq") {
+        return;
+    }
+    let part = |kind: &str, author: &str, body: Option<&str>| {
+        let author =
+            json!({"type": author, "id": "1", "name": "Kim", "email": format!("{author}@example.com")});
+        json!({"part_type": kind, "author": author, "body": body, "created_at": 1_700_000_100})
+    };
+    let conversation = |id: &str, state: &str, parts: Vec<Value>| {
+        let source =
+            json!({"subject": "<p>Late</p>", "body": "Start", "author": {"type": "admin", "id": "1"}});
+        json!({"id": id, "state": state, "created_at": 1_700_000_000, "source": source,
+            "contacts": {"contacts": [{"id": "2", "external_id": "other"}, {"id": "1", "external_id": "K-1"}]},
+            "conversation_parts": {"total_count": parts.len(), "conversation_parts": parts}})
+    };
+    let parts = vec![
+        part("open", "lead", Some("Hi")),
+        part("assignment", "admin", None),
+        part("note", "admin", Some("Note")),
+        part("note_and_reopen", "bot", Some("Summary")),
+        part("comment", "new_kind", Some("Unknown")),
+        part("close", "admin", Some("Bye")),
+    ];
+    let long = conversation("3", "closed", vec![parts[0].clone(); 500]);
+    let all = [conversation("1", "closed", parts.clone()), conversation("2", "snoozed", parts), long];
+    let node = start("").await;
+    let desk = desk(&node);
+    write(&desk, "conversations.json", &all.map(|it| format!("{it:#}")).concat());
+    let [chat, long] = follow(&desk, "intercom.jq").await.try_into().unwrap();
+    let expected = [
+        "agent: Start",
+        "customer: Hi",
+        "agent internal: Note",
+        "bot internal: Summary",
+        "system internal: Unknown",
+        "agent: Bye",
+    ];
+    assert_eq!(messages(&chat), expected);
+    assert_eq!(chat["customer"], json!({"name": "Kim", "email": "lead@example.com", "customer": "K-1"}));
+    assert!(chat["subject"] == "Late" && long["error"].to_string().contains("500 parts"), "{chat} {long}");
+}
+
+#[tokio::test]
+async fn the_zendesk_recipe_keeps_private_comments_internal() {
+    if !programs::available("jq") {
+        return;
+    }
+    let comment = |author: i64, public: Option<bool>, html: &str| json!({"author_id": author, "public": public, "html_body": html, "created_at": "2024-05-01T09:00:00.000Z"});
+    let ticket = |id: u32, status: &str, comments: Value| {
+        json!({"id": id, "status": status, "comments": comments, "satisfaction_rating": {"score": "bad"},
+            "requester": {"id": 36_000_000_000_005_u64, "name": "Kim", "email": "kim@example.com"},
+            "collaborator": [{"id": 6, "name": "Lee", "role": "end-user"}], "custom_fields": [{"id": 9, "value": "x"}]})
+    };
+    let comments = json!([
+        comment(36_000_000_000_005, Some(true), "Hi"),
+        comment(6, Some(true), "Me too"),
+        comment(1, Some(false), "Note"),
+        comment(1, None, "Unmarked"),
+        comment(-1, Some(true), "Merged"),
+        comment(1, Some(true), "Reply"),
+    ]);
+    let too_large = json!([{"error": "MaximumCommentsSizeExceeded"}]);
+    let all =
+        [ticket(1, "solved", comments.clone()), ticket(2, "open", comments), ticket(3, "closed", too_large)];
+    let node = start("").await;
+    let desk = desk(&node);
+    write(&desk, "tickets.json", &all.map(|it| it.to_string()).join("\n"));
+    let [chat, large] = follow(&desk, "zendesk.jq").await.try_into().unwrap();
+    let expected = [
+        "customer: Hi",
+        "customer: Me too",
+        "agent internal: Note",
+        "agent internal: Unmarked",
+        "system: Merged",
+        "agent: Reply",
+    ];
+    assert_eq!(messages(&chat), expected);
+    assert_eq!(json!([chat["rating"], chat["data"]]), json!([1, {"field_9": "x"}]));
+    assert_eq!(large, json!({"id": 3, "error": "MaximumCommentsSizeExceeded"}));
+}
+
+#[tokio::test]
+async fn the_guide_to_moving_in_can_be_followed_and_undone() {
+    let node = start("").await;
+    let desk = desk(&node);
+    write(&desk, "team.csv", "name,nick,queues\nmoved,Moved,support\n");
+    write(&desk, "responses.csv", "name,text\nmoved,Hello\n");
+    write(&desk, "contacts.csv", "name,email\nKim,kim@example.com\n");
+    fs::create_dir(desk.folder().join("help")).unwrap();
+    write(&desk, "help/moved.md", "# Returns\n\nSend it back.\n");
+    write(&desk, "first.md", "# Hours\n\nWe open at nine.\n");
+    desk.runs("holdfast knowledge import first.md").await;
+    desk.follows(GUIDE, &[]).await;
+    let ways_back = GUIDE.lines().filter_map(|line| line.strip_prefix("**Way back:** `")?.split('`').next());
+    let lists = ["holdfast export", "holdfast responses show"];
+    let ways_back: Vec<_> = ways_back.collect();
+    assert_eq!(ways_back.len(), lists.len());
+    for (undo, list) in ways_back.into_iter().zip(lists) {
+        desk.runs(&format!("[[ $({list}) == *moved* ]]; {undo}; {list} > now; ! grep moved now")).await;
+    }
+    let restore = admin(&node, "POST", "/v1/knowledge/restore").header("If-Match", "*");
+    assert_eq!(restore.json(&json!({"version": 1})).send().await.good()["changes"][0]["change"], "removed");
+}
