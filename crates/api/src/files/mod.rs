@@ -2,6 +2,7 @@
 //! first byte, and again of the session's owner when all are here; who may have one is whoever may see the event that shared it.
 
 mod contents;
+pub(crate) mod converted;
 pub mod import;
 pub mod relay;
 mod serve;
