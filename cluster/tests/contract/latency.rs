@@ -132,6 +132,25 @@ async fn a_failover_needs_no_new_connection_even_after_a_reset() {
     members.end().await;
 }
 
+/// Within a term, openraft prefers the higher member id, so that member could displace its successor.
+#[tokio::test]
+async fn a_restarted_leader_follows_its_successor() {
+    let members = three_voters(&Network::default(), without_spontaneous_elections).await;
+    let former = (0..3).max_by_key(|index| members.cluster(*index).status().member).unwrap();
+    let successor = (former + 1) % 3;
+    members.cluster(0).transfer_leader(&name_of(former), WAIT).await.unwrap();
+    members.until("the leader has changed", || members.cluster(former).status().leads).await;
+    assert_eq!(idle_leader(&members).await, former);
+    members.close(former).await;
+    members.cluster(successor).hurry_election().await;
+    insist(&members, successor, &join_of(successor, 1)).await;
+    let term = members.cluster(successor).status().term;
+    members.open(former).await;
+    assert_eq!(idle_leader(&members).await, successor);
+    assert_eq!(members.cluster(successor).status().term, term);
+    members.end().await;
+}
+
 #[tokio::test]
 async fn leadership_is_not_handed_to_a_dead_voter_that_is_not_evicted_yet() {
     let members = three_voters(&Network::default(), without_spontaneous_elections).await;
