@@ -76,7 +76,9 @@ fn config(timing: &Timing) -> Result<Arc<Config>, OpenError> {
         election_timeout_min: millis(timing.election_min),
         election_timeout_max: millis(timing.election_max),
         enable_pre_vote: Some(true),
-        backoff: limits::RECONNECT.to_owned(),
+        // A restarted leader would start an election without a pre-vote, and could displace its successor.
+        enable_leader_restore: Some(false),
+        backoff: Some(limits::RECONNECT.to_owned()),
         install_snapshot_timeout: millis(limits::SNAPSHOT_WAIT),
         max_payload_entries: limits::ENTRIES_PER_APPEND,
         snapshot_policy: SnapshotPolicy::LogsSinceLast(timing.snapshot_every),

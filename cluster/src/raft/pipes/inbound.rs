@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 
 use futures_util::{StreamExt, stream};
+use openraft::raft::StreamAppendError;
 use tokio::sync::mpsc;
 
 use super::wire::{SnapshotHead, decode, encode};
@@ -27,7 +28,7 @@ pub async fn appends(raft: &Raft, pipe: &mut dyn Pipe) -> Result<(), Broken> {
                 waiting += 1;
             }
             reply = replies.next(), if waiting > 0 => {
-                let reply = reply.and_then(Result::ok).ok_or_else(stopped)?;
+                let reply = reply.and_then(Result::ok).ok_or_else(stopped)?.map_err(StreamAppendError::from);
                 pipe.send(encode(&reply)?).await?;
                 waiting -= 1;
                 if reply.is_err() {

@@ -12,8 +12,8 @@ use openraft::base::{BoxFuture, BoxStream};
 use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::{RPCOption, RaftNetworkFactory, RaftNetworkV2};
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, StreamAppendResult, TransferLeaderRequest,
-    TransferLeaderResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendResult, SnapshotResponse, TransferLeaderRequest, TransferLeaderResponse,
+    VoteRequest, VoteResponse,
 };
 use parking_lot::{Mutex, RwLock};
 use tokio::runtime::Handle;
@@ -193,30 +193,24 @@ impl RaftNetworkV2<Types> for Client {
         &mut self,
         rpc: AppendEntriesRequest<Types>,
         option: RPCOption,
-    ) -> Result<AppendEntriesResponse<Types>, RPCError<Types>> {
+    ) -> Result<AppendResult<Types>, RPCError<Types>> {
         let input = stream::iter([rpc]);
         let mut replies = RaftNetworkV2::stream_append(self, input, option).await?;
-        match replies.next().await {
-            Some(reply) => reply.map(AppendEntriesResponse::from),
-            None => Err(lost("no reply")),
-        }
+        replies.next().await.unwrap_or_else(|| Err(lost("no reply")))
     }
 
     fn stream_append<'s, S>(
         &'s mut self,
         input: S,
         option: RPCOption,
-    ) -> BoxFuture<
-        's,
-        Result<BoxStream<'s, Result<StreamAppendResult<Types>, RPCError<Types>>>, RPCError<Types>>,
-    >
+    ) -> BoxFuture<'s, Result<BoxStream<'s, Result<AppendResult<Types>, RPCError<Types>>>, RPCError<Types>>>
     where
         S: Stream<Item = AppendEntriesRequest<Types>> + OptionalSend + Unpin + 'static,
     {
         Box::pin(async move {
             self.ensure_pipe().await?;
             let appending = if self.lane == Lane::Heartbeat {
-                Appending::heartbeat(self, input, option.soft_ttl())
+                Appending::heartbeat(self, input, &option)
             } else {
                 Appending::new(self, input)
             };
@@ -230,7 +224,7 @@ impl RaftNetworkV2<Types> for Client {
         rpc: VoteRequest<Types>,
         _option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        self.request_vote(Request::Vote(rpc)).await
+        self.request_vote(Request::Vote(rpc.into())).await
     }
 
     async fn pre_vote(
@@ -238,7 +232,7 @@ impl RaftNetworkV2<Types> for Client {
         rpc: VoteRequest<Types>,
         _option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        self.request_vote(Request::PreVote(rpc)).await
+        self.request_vote(Request::PreVote(rpc.into())).await
     }
 
     async fn full_snapshot(

@@ -4,13 +4,18 @@ use std::sync::Arc;
 
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
+use openraft::errors::RaftError;
+use openraft::raft::{VoteRequest, VoteResponse};
 use tokio::time::timeout;
 
 use super::inbound;
-use super::wire::{Greeting, LeaderReply, LeaderRequest, Purpose, Request, Response, decode, encode};
+use super::wire::{
+    Candidacy, Greeting, LeaderReply, LeaderRequest, Purpose, Request, Response, decode, encode,
+};
 use crate::limits;
 use crate::ownership::{Command, Incarnation, NodeName};
 use crate::raft::core::Core;
+use crate::raft::types::{Raft, Types};
 use crate::transport::{Broken, Pipe};
 
 /// Serves a pipe until it breaks, or the member stops.
@@ -67,8 +72,10 @@ async fn calls(
 async fn respond((core, from): (&Core, Option<&NodeName>), request: Request) -> Response {
     let voted = |voted: Result<_, _>| voted.map_or(Response::Stopped, Response::Vote);
     match request {
-        Request::Vote(request) => voted(core.raft().vote(request).await.map_err(drop)),
-        Request::PreVote(request) => voted(core.raft().pre_vote(request).await.map_err(drop)),
+        Request::Vote(candidacy) => voted(vote_on(core.raft(), candidacy).await),
+        Request::PreVote(Candidacy { vote, last_log_id, .. }) => {
+            voted(core.raft().pre_vote(VoteRequest::new(vote, last_log_id)).await)
+        }
         Request::Transfer(request) => {
             let taken = core.raft().handle_transfer_leader(request).await;
             taken.map_or(Response::Stopped, |_| Response::Transfer)
@@ -80,6 +87,16 @@ async fn respond((core, from): (&Core, Option<&NodeName>), request: Request) -> 
         }
         Request::Ask(ask) => Response::Told(core.handle_locally(ask).await),
     }
+}
+
+/// A transfer counts as coming from the leader that this member follows, so it always overrides the lease. That
+/// is safe because no read relies on the lease.
+async fn vote_on(raft: &Raft, candidacy: Candidacy) -> Result<VoteResponse<Types>, RaftError<Types>> {
+    let mut request = VoteRequest::new(candidacy.vote, candidacy.last_log_id);
+    if candidacy.is_transfer {
+        request.leadership_transfer_from = Some(raft.with_raft_state(|state| *state.vote_ref()).await?);
+    }
+    raft.vote(request).await
 }
 
 /// Whether an evicted node is trying to evict another node. A node is always allowed to evict itself, because

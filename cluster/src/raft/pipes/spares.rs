@@ -1,7 +1,6 @@
 //! Opens connections in background tasks, and holds each one until it is needed.
 //!
-//! A handshake takes at least three round trips, and openraft cancels a heartbeat when the next one is due.
-//! If canceling the heartbeat also canceled its handshake, no connection could be opened on a slow link.
+//! A handshake takes at least three round trips, which a change of leader should not have to wait for.
 //!
 //! A connection that is open but not yet used is a *spare*. Only the greeting has been sent on it. A used
 //! connection never becomes a spare again, so one client cannot receive another client's replies.

@@ -1,11 +1,10 @@
 //! Pipelines entries and heartbeats to one member. A stream ends as soon as its input has ended and all
 //! replies have arrived: openraft drains every stream, so one that stayed open would stall replication.
 
-use std::time::Duration;
-
 use futures_util::{Stream, StreamExt};
 use openraft::errors::RPCError;
-use openraft::raft::{AppendEntriesRequest, StreamAppendResult};
+use openraft::network::RPCOption;
+use openraft::raft::{AppendEntriesRequest, AppendError, AppendResult, StreamAppendResult};
 use tokio::time::{Instant, sleep_until, timeout};
 
 use super::network::{Client, lost};
@@ -14,7 +13,7 @@ use crate::limits;
 use crate::raft::types::Types;
 use crate::transport::Broken;
 
-type Reply = Result<StreamAppendResult<Types>, RPCError<Types>>;
+type Reply = Result<AppendResult<Types>, RPCError<Types>>;
 
 /// An openraft `AppendEntries` stream that uses the client's connection.
 pub struct Appending<'c, S> {
@@ -24,11 +23,17 @@ pub struct Appending<'c, S> {
     ended: bool,
     /// Replies that are still to come.
     waiting: usize,
-    /// The time at which a heartbeat stops waiting for its own reply. It applies only if `has_late_reply` is
-    /// set.
-    deadline: Option<Instant>,
+    /// Set if this is a heartbeat.
+    deadlines: Option<Deadlines>,
     /// Whether a successful reply to an earlier stream's request has arrived during this stream.
     has_late_reply: bool,
+}
+
+/// When a heartbeat stops waiting for its own reply.
+#[derive(Clone, Copy)]
+struct Deadlines {
+    with_late_reply: Instant,
+    without_reply: Instant,
 }
 
 /// The next input to a stream.
@@ -39,27 +44,30 @@ enum Event {
     Stale {
         is_accepted: bool,
     },
-    /// The reply to this heartbeat is overdue, but the reply to an earlier heartbeat has arrived.
+    /// The reply to this heartbeat is overdue.
     Overdue,
 }
 
 impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending<'c, S> {
     /// Creates a stream over the client's current connection.
     pub fn new(client: &'c mut Client, input: S) -> Self {
-        Self { client, input, ended: false, waiting: 0, deadline: None, has_late_reply: false }
+        Self { client, input, ended: false, waiting: 0, deadlines: None, has_late_reply: false }
     }
 
-    /// Creates a stream for one heartbeat. If its reply has not arrived after `patience`, a late reply to an
-    /// earlier heartbeat is accepted instead.
+    /// Creates a stream for one heartbeat. It ends when the next one is due, and accepts a late reply to an
+    /// earlier heartbeat in place of its own.
     ///
-    /// openraft cancels a heartbeat when the next one is due. If every reply took longer than the heartbeat
-    /// interval, the leader would lose its lease and reject every write. The followers would still receive
-    /// its heartbeats, so they would not elect a new leader. Accepting late replies makes the lease last
-    /// longer than it should. That is safe because heartbeats commit nothing, provided that no read relies on
-    /// the lease.
-    pub fn heartbeat(client: &'c mut Client, input: S, patience: Duration) -> Self {
-        let mut stream = Self::new(client, input);
-        stream.deadline = Some(Instant::now() + patience);
+    /// openraft sends a heartbeat only after the previous one has ended, and counts the lease from the time of
+    /// sending. If a heartbeat waited for its own reply on a slow link, the leader would lose its lease and
+    /// reject writes, while its followers would still receive enough heartbeats not to elect another.
+    /// Accepting late replies makes the lease last longer than it should. That is safe because heartbeats
+    /// commit nothing, provided that no read relies on the lease.
+    pub fn heartbeat(client: &'c mut Client, input: S, option: &RPCOption) -> Self {
+        let (mut stream, now) = (Self::new(client, input), Instant::now());
+        stream.deadlines = Some(Deadlines {
+            with_late_reply: now + option.soft_ttl(),
+            without_reply: now + option.hard_ttl(),
+        });
         stream
     }
 
@@ -76,7 +84,7 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
                         // The receiver closes the connection after it reports a conflict or a higher vote.
                         self.abandon();
                     }
-                    return Some((Ok(reply), self));
+                    return Some((Ok(reply.map_err(AppendError::from)), self));
                 }
                 Err(broken) => {
                     self.abandon();
@@ -98,7 +106,7 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
             }
             Event::Overdue => {
                 self.client.owed += std::mem::take(&mut self.waiting);
-                return Ok(Some(Ok(None)));
+                return Ok(self.has_late_reply.then_some(Ok(None)));
             }
             Event::Request(None) => self.ended = true,
             Event::Request(Some(request)) => self.send(&request).await?,
@@ -118,7 +126,9 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
     #[expect(clippy::disallowed_methods, reason = "Raft uses tokio's clock")]
     async fn first(&mut self) -> Result<Event, Broken> {
         let (owed, waiting, ended) = (self.client.owed, self.waiting, self.ended);
-        let overdue = self.deadline.filter(|_| ended && self.has_late_reply);
+        let applicable =
+            |at: Deadlines| if self.has_late_reply { at.with_late_reply } else { at.without_reply };
+        let overdue = self.deadlines.filter(|_| ended).map(applicable);
         let pipe = self.client.pipe().as_mut().ok_or_else(|| Broken("closed".to_owned()))?;
         tokio::select! {
             biased;

@@ -9,7 +9,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::{StreamExt, stream};
 use openraft::network::{RPCOption, RaftNetworkFactory, RaftNetworkV2};
-use openraft::raft::{AppendEntriesRequest, StreamAppendError, StreamAppendResult};
+use openraft::raft::{AppendEntriesRequest, AppendError, StreamAppendError, StreamAppendResult};
 use openraft::vote::RaftLeaderId;
 use parking_lot::Mutex;
 use tokio::time::{sleep, timeout};
@@ -164,7 +164,7 @@ async fn a_conflict_ends_the_stream_and_its_pipe() {
     let input = stream::iter([request(1)]).chain(stream::pending());
     let replies = RaftNetworkV2::stream_append(&mut client, Box::pin(input), option()).await.unwrap();
     let replies: Vec<_> = replies.map(Result::unwrap).collect().await;
-    assert_eq!(replies, [Err(StreamAppendError::Conflict(id(7)))]);
+    assert_eq!(replies, [Err(AppendError::Conflict { log_id: id(7), hint: None })]);
     drop(RaftNetworkV2::stream_append(&mut client, stream::iter([request(2)]), option()).await.unwrap());
     assert_eq!(script.0.lock().connected, 2);
 }
@@ -179,6 +179,21 @@ async fn a_handshake_outlives_canceled_heartbeats() {
         assert_eq!(timeout(Duration::from_millis(50), heartbeat).await.is_ok(), index == 3);
     }
     assert_eq!(script.0.lock().connected, 1);
+}
+
+/// openraft sends no heartbeat while the previous one is waiting.
+#[tokio::test(start_paused = true)]
+async fn an_unanswered_heartbeat_ends_when_the_next_is_due() {
+    let script = Script::default();
+    let mut client = client(&script).await;
+    for index in 1..=3 {
+        let option = RPCOption::new(Duration::from_millis(50));
+        let heartbeat = RaftNetworkV2::append_entries(&mut client, request(index), option);
+        assert!(timeout(Duration::from_millis(55), heartbeat).await.unwrap().is_err());
+    }
+    let state = script.0.lock();
+    assert_eq!(state.arrived, [1, 2, 3]);
+    assert_eq!(state.connected, 1);
 }
 
 #[tokio::test(start_paused = true)]

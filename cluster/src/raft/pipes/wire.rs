@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::limits;
 use crate::ownership::{Answer, Command, NodeName, Refusal};
-use crate::raft::types::{SnapshotMeta, Types, Vote};
+use crate::raft::types::{LogId, SnapshotMeta, Types, Vote};
 use crate::transport::{Broken, Peer};
 
 /// The wire format version. A frame with any other version closes the pipe.
@@ -46,11 +46,27 @@ pub struct SnapshotHead {
     pub bytes: u64,
 }
 
+/// A request for a vote. openraft's own type names the leader that transfers its leadership, which releases up
+/// to 0.5.0 can neither send nor decode.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Candidacy {
+    pub vote: Vote,
+    pub last_log_id: Option<LogId>,
+    /// Whether the voter should ignore the lease of its leader.
+    pub is_transfer: bool,
+}
+
+impl From<VoteRequest<Types>> for Candidacy {
+    fn from(VoteRequest { vote, last_log_id, leadership_transfer_from }: VoteRequest<Types>) -> Self {
+        Self { vote, last_log_id, is_transfer: leadership_transfer_from.is_some() }
+    }
+}
+
 /// A call.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Request {
-    Vote(VoteRequest<Types>),
-    PreVote(VoteRequest<Types>),
+    Vote(Candidacy),
+    PreVote(Candidacy),
     /// A leadership transfer.
     Transfer(TransferLeaderRequest<Types>),
     Ask(LeaderRequest),

@@ -32,7 +32,7 @@ fn membership() -> Membership<u64, Peer> {
     Membership::new(vec![BTreeSet::from([1, 300])], nodes).unwrap()
 }
 
-fn entry(payload: EntryPayload<Command, u64, Peer>) -> Entry {
+fn entry(payload: EntryPayload<Command, Membership<u64, Peer>>) -> Entry {
     Entry { log_id: id(12), payload }
 }
 
@@ -97,10 +97,10 @@ fn replication_keeps_its_wire_format() {
 fn elections_keep_their_wire_format() {
     let (call, leader, candidate) = (9_u64, Vote::new_committed(5, 300), Vote::new(6, 1));
     let ordinary = VoteRequest::<Types>::new(candidate, Some(id(12)));
-    let of_transfer = VoteRequest { leadership_transfer: true, ..ordinary.clone() };
-    check_frame("vote request", &(call, Request::Vote(ordinary.clone())));
-    check_frame("vote request of a transfer", &(call, Request::Vote(of_transfer)));
-    check_frame("pre-vote request", &(call, Request::PreVote(ordinary)));
+    let of_transfer = VoteRequest { leadership_transfer_from: Some(leader), ..ordinary.clone() };
+    check_frame("vote request", &(call, Request::Vote(ordinary.clone().into())));
+    check_frame("vote request of a transfer", &(call, Request::Vote(of_transfer.into())));
+    check_frame("pre-vote request", &(call, Request::PreVote(ordinary.into())));
     check_frame("vote response", &(call, Response::Vote(VoteResponse::new(candidate, Some(id(12)), true))));
     check_frame("transfer", &(call, Request::Transfer(TransferLeaderRequest::new(leader, 1, Some(id(12))))));
 }
