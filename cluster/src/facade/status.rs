@@ -21,8 +21,8 @@ pub struct Status {
     /// Whether this member votes.
     pub votes: bool,
     pub voters: Vec<NodeName>,
-    /// Whether a change of voters is in progress. Until it ends, commits also need a majority of the old
-    /// voters.
+    /// Whether a change of voters is in progress. Until it ends, commits may also need a majority of the
+    /// old voters.
     pub changing: bool,
     /// The nodes that receive the log without voting.
     pub learners: Vec<NodeName>,

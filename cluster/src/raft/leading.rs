@@ -96,8 +96,14 @@ impl Core {
                     .map_or_else(error_reply, |_| LeaderReply::Done)
             }
             None if named.is_empty() => LeaderReply::Impossible(format!("{name} is not a member")),
-            None => LeaderReply::Done,
+            None => self.confirm().await,
         }
+    }
+
+    /// Waits until the membership that this member sees is committed. A retried change is already in effect
+    /// while its first attempt still waits for a quorum.
+    async fn confirm(&self) -> LeaderReply {
+        self.raft().write_blank().await.map_or_else(error_reply, |_| LeaderReply::Done)
     }
 
     async fn remove(&self, name: &NodeName) -> LeaderReply {
@@ -108,6 +114,9 @@ impl Core {
             members.iter().filter(of).map(|at| at.id).collect()
         };
         let (voters, learners) = (named(true), named(false));
+        if voters.is_empty() && learners.is_empty() {
+            return self.confirm().await;
+        }
         let mut done = LeaderReply::Done;
         if !voters.is_empty() {
             let changed = self.raft().change_membership(ChangeMembers::RemoveVoters(voters), false).await;
@@ -141,8 +150,8 @@ impl Core {
     /// Completes an interrupted change of the voters. Returns the new voters and the result, or `None` if no
     /// change was pending.
     ///
-    /// A change takes two entries. If the leader or its lease is lost between them, openraft stays in the joint
-    /// configuration, which also needs a quorum of the old voters.
+    /// A change of several voters takes two entries. If the leader or its lease is lost between them, openraft
+    /// stays in the joint configuration, which also needs a quorum of the old voters.
     pub async fn finish_voter_change(&self) -> Option<(BTreeSet<u64>, LeaderReply)> {
         let _guard = self.changing().await;
         let stored = self.raft().metrics().borrow_watched().membership_config.clone();

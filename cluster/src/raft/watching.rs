@@ -70,10 +70,13 @@ impl Core {
     pub fn status(&self) -> Status {
         let metrics = self.raft().metrics().borrow_watched().clone();
         let silent = metrics.last_quorum_acked.as_ref().map(|at| at.elapsed().as_millis());
+        let voters = metrics.membership_config.get_joint_config();
+        // A change of one voter skips the joint configuration.
+        let changing = voters.len() > 1 || voters != metrics.committed_membership_config.get_joint_config();
         Status {
             member: self.me(),
             term: metrics.current_term,
-            changing: metrics.membership_config.membership().get_joint_config().len() > 1,
+            changing,
             last_log: metrics.last_log_index.unwrap_or(0),
             committed: metrics.local_committed.map_or(0, |at| at.index),
             snapshot: metrics.snapshot.map_or(0, |at| at.index),

@@ -178,11 +178,12 @@ async fn an_interrupted_change_of_voters_is_completed() {
     let members = members.configured(without_spontaneous_elections).founded(16).await;
     let (leader, learner) = (members.cluster(0), name_of(1));
     members.close(1).await;
-    // Dropping the request abandons the change after its first entry.
     tokio::select! {
         result = leader.promote(&learner, WAIT) => panic!("completed without a quorum: {result:?}"),
         () = members.until("the change has begun", || leader.status().changing) => {}
     }
+    let retried = leader.promote(&learner, Duration::from_millis(100)).await;
+    assert!(retried.is_err(), "a retry completed without a quorum");
     members.open(1).await;
     members.until("the change is complete", || !leader.status().changing).await;
     assert_eq!(leader.status().voters.len(), 2);

@@ -7,6 +7,8 @@ mod policy;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::FutureExt as _;
+
 use super::{Cluster, Config};
 use crate::ownership::{Addresses, Answer, Command, Incarnation, Join, NodeName, Nonce, Reason, State};
 use crate::transport::Peer;
@@ -68,6 +70,26 @@ async fn an_evicted_node_cannot_evict_others_until_it_rejoins() {
     b.cluster.propose(depose(second), WAIT).await.unwrap();
     begin(&b, 3).await;
     b.cluster.propose(depose(first), WAIT).await.unwrap();
+}
+
+#[tokio::test]
+async fn the_leader_leaves_an_abandoned_joint_configuration() {
+    let network = Network::default();
+    let [a, b, c] = [start(&network, "a").await, start(&network, "b").await, start(&network, "c").await];
+    a.cluster.bootstrap(7, 8, WAIT).await.unwrap();
+    for learner in [&b, &c] {
+        learner.cluster.join(&[at("a")], WAIT).await.unwrap();
+    }
+    let all = [&a, &b, &c].map(|node| node.cluster.status().member);
+    // Dropping the request abandons the change after its first entry.
+    assert_eq!(a.cluster.core.set_voters(all.into(), false).now_or_never(), None);
+    let completed = async {
+        let mut ticks = tokio::time::interval(Duration::from_millis(10));
+        while a.cluster.status().voters.len() < 3 || a.cluster.status().changing {
+            ticks.tick().await;
+        }
+    };
+    tokio::time::timeout(WAIT, completed).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
