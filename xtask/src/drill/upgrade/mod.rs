@@ -1,6 +1,6 @@
 //! `cargo xtask drill upgrade`: follows `docs/runbook/upgrade.md` on a cluster that the previous release has
 //! created and filled. Under load it upgrades, rolls back, upgrades again, raises the storage level and
-//! switches the team inbox on.
+//! switches the team inbox on. While the releases are mixed, it kills a leader of each.
 
 mod backlog;
 mod operator;
@@ -25,7 +25,7 @@ use super::play::{People, Play};
 use super::reports::figures::Figures;
 use super::reports::traffic::{self, Record, Tally, Traffic};
 use super::reports::{expect_none, search};
-use super::scene::clock::unix;
+use super::scene::clock::{micros, unix};
 use super::scene::{looks, phases};
 use super::{folder, stage};
 use crate::cluster::Program;
@@ -46,11 +46,12 @@ const CALM: Duration = Duration::from_secs(4);
 /// A cluster of the previous release is upgraded while people chat.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "The node logs are in target/drill/upgrade. To use an existing Cassandra, set
-HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a request fails, a node is evicted or logs an error, or a
-conversation is missing from the inbox, record lists, contacts, reports or search.
+HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a request fails, a running node is evicted, a node logs an
+error, or a conversation is missing from the inbox, record lists, contacts, reports or search.
 
 Examples:
   cargo xtask drill upgrade --from ../previous/target/release/holdfast
+  cargo xtask drill upgrade --from ../previous/target/debug/holdfast --debug --short --sessions 6 --rate 3
   cargo xtask drill upgrade --from holdfast-0.4.0 --binary holdfast-0.5.0 --sessions 200 --rate 100")]
 pub struct Args {
     /// The binary of the previous release; a debug build may be too slow for the default load
@@ -65,6 +66,9 @@ pub struct Args {
     /// Total sends per second of `holdfast load`
     #[arg(long, default_value_t = 30.0, value_name = "N")]
     rate: f64,
+    /// Only upgrade once and kill the leaders; do not roll back or raise the level
+    #[arg(long)]
+    short: bool,
     #[command(flatten)]
     program: Program,
 }
@@ -102,14 +106,16 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         report: Report::new("upgrade"),
         history: history.ended(),
         restarts: Vec::new(),
+        kills: Vec::new(),
+        is_short: args.short,
     };
     let sampler = Sampler::start();
     drill.play.acknowledges(cluster, f64::from(args.sessions))?;
     let traffic = Traffic::continuous(&cluster.plan, args.conversations, SPACING);
     tally.add(traffic.run_during(|| drill.follow_runbook(&traffic))?);
 
-    let Drill { mut operator, play, mut records, mut report, history: old, restarts, .. } = drill;
-    let (pressure, load) = (sampler.stop(), judge_load(play, &load_history, &mut report)?);
+    let Drill { mut operator, play, mut records, mut report, history: old, restarts, kills, .. } = drill;
+    let (pressure, load) = (sampler.stop(), judge_load(play, &load_history, &kills, &mut report)?);
     let timeline = Timeline::read(operator.cluster(), cassandra.as_deref())?;
     for (name, span, new_terms) in &restarts {
         if let Some(text) = timeline.explain((name, *span, *new_terms), &load, &pressure) {
@@ -125,8 +131,10 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     records.check_agents(&all, &tally, &mut report)?;
     expect_none(&mut report, "failed reads", &records.errors());
     search::expect_complete(operator.cluster(), &key, u32::try_from(all.len())?, &mut report);
-    judge_nodes(&operator, &mut report)?;
-    expect_none(&mut report, "previous release at level 5", operator.try_late_rollback()?.as_slice());
+    judge_nodes(&operator, &kills, &mut report)?;
+    if !args.short {
+        expect_none(&mut report, "previous release at level 5", operator.try_late_rollback()?.as_slice());
+    }
     report.headline("duration", began.elapsed().as_secs_f64(), "s");
     report.finish(&folder(), false)?;
     Ok(report)
@@ -159,6 +167,14 @@ struct Drill {
     history: Vec<Record>,
     /// The name, time span and new Raft terms of each node's replacement.
     restarts: Vec<(String, Span, usize)>,
+    kills: Vec<Kill>,
+    is_short: bool,
+}
+
+/// A node that the others were right to evict during `span`.
+struct Kill {
+    node: String,
+    span: Span,
 }
 
 impl Drill {
@@ -166,13 +182,21 @@ impl Drill {
         self.check("before the upgrade", Release::Previous, traffic)?;
         self.operator.prepare()?;
         self.replace(1, Release::Current)?;
-        expect_none(
-            &mut self.report,
-            "level 5 beside old nodes",
-            self.operator.try_early_raise()?.as_slice(),
-        );
-        (2..=NODES).try_for_each(|number| self.replace(number, Release::Current))?;
+        self.kill_leader(Release::Previous)?;
+        if !self.is_short {
+            expect_none(
+                &mut self.report,
+                "level 5 beside old nodes",
+                self.operator.try_early_raise()?.as_slice(),
+            );
+        }
+        self.replace(2, Release::Current)?;
+        self.kill_leader(Release::Current)?;
+        self.replace(NODES, Release::Current)?;
         self.check("after the upgrade", Release::Current, traffic)?;
+        if self.is_short {
+            return Ok(());
+        }
 
         (1..=NODES).rev().try_for_each(|number| self.replace(number, Release::Previous))?;
         // A rollback of the chart runs the schema job of the previous release.
@@ -201,6 +225,28 @@ impl Drill {
         self.play.call_home()
     }
 
+    /// Two nodes must run `release`. The survivors then differ, and need each other's vote.
+    fn kill_leader(&mut self, release: Release) -> anyhow::Result<()> {
+        let (first, its_release) = self.operator.leader()?;
+        if its_release != release {
+            // A node that stops hands over its leadership.
+            self.replace(first, its_release)?;
+        }
+        let (number, its_release) = self.operator.leader()?;
+        ensure!(its_release == release, "node {number} leads, but does not run the {release:?} release");
+        eprintln!("--- node {number}: kill the leader, which runs the {release:?} release");
+        let term = |operator: &Operator| phases::term(&looks(operator.cluster()));
+        let (before, from) = (term(&self.operator), unix());
+        self.operator.kill(number)?;
+        let (node, span) = (format!("n{number}"), Span { from, to: unix() });
+        let new_terms = term(&self.operator).saturating_sub(before);
+        self.report
+            .note(format!("killed the leader {node} of the {release:?} release: {new_terms} new Raft terms"));
+        self.restarts.push((format!("kill ({node})"), span, new_terms));
+        self.kills.push(Kill { node, span });
+        self.play.call_home()
+    }
+
     /// Adds to the backlog, and checks all conversations that have ended, while all nodes run `release`.
     fn check(&mut self, phase: &str, release: Release, traffic: &Traffic) -> anyhow::Result<()> {
         self.play.wait(CALM)?;
@@ -211,13 +257,23 @@ impl Drill {
     }
 }
 
-fn judge_load(play: Play, history: &Path, report: &mut Report) -> anyhow::Result<History> {
+fn judge_load(play: Play, history: &Path, kills: &[Kill], report: &mut Report) -> anyhow::Result<History> {
     let (is_ok, verdict) = play.end()?;
     report.note(verdict);
     report.bounded("load verdict is ok", f64::from(u8::from(is_ok)), ("", Bound::Least(1.0)));
     let history = History::read(history)?;
     report.headline("messages of the load", history.messages.len() as f64, "messages");
-    let failed: Vec<_> = history.failures.iter().map(|failure| format!("{failure:?}")).collect();
+    // A killed node cannot answer the requests that it has just received. Clients retry them.
+    let near_kills: Vec<Span> =
+        kills.iter().map(|kill| Span { from: kill.span.from - micros(CALM), to: kill.span.to }).collect();
+    let failed: Vec<_> = history
+        .failures
+        .iter()
+        .filter(|failure| {
+            failure.reason != "no answer" || !near_kills.iter().any(|span| span.contains(failure.at))
+        })
+        .map(|failure| format!("{failure:?}"))
+        .collect();
     expect_none(report, "failed requests of the load", &failed);
     Ok(history)
 }
@@ -228,11 +284,12 @@ fn judge_reports(cluster: &Cluster, (key, tally): (&str, &Tally), report: &mut R
     Figures { plan, staff: &staff, key, tally }.judge(report)
 }
 
-fn judge_nodes(operator: &Operator, report: &mut Report) -> anyhow::Result<()> {
+fn judge_nodes(operator: &Operator, kills: &[Kill], report: &mut Report) -> anyhow::Result<()> {
     expect_none(report, "quarantined journals", &operator.quarantined()?);
     let evictions: Vec<_> = logs::read(operator.cluster())?
         .into_iter()
         .filter(|entry| entry.message == logs::EVICTION_PROPOSED)
+        .filter(|entry| !kills.iter().any(|kill| kill.node == entry.peer && kill.span.contains(entry.at)))
         .map(|entry| format!("n{} proposed to evict {}: {}", entry.node, entry.peer, entry.reason))
         .collect();
     expect_none(report, "evictions", &evictions);

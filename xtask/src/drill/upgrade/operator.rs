@@ -9,9 +9,10 @@ use holdfast_testkit::cluster::node::Node;
 use holdfast_testkit::cluster::ready;
 use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::process::State;
-use holdfast_testkit::wait::{now, pause};
+use holdfast_testkit::wait::{Wait, now, pause};
 
 use super::NODES;
+use crate::drill::scene::looks;
 
 /// The sections that raise the level.
 const RAISE_LEVEL: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage]\nlevel = 5\n";
@@ -19,6 +20,8 @@ const RAISE_LEVEL: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage
 const TOO_OLD: &str = "needs-a-later-release-of-holdfast";
 /// The longest wait for such a release to exit.
 const EXIT_WITHIN: Duration = Duration::from_secs(60);
+
+const FAILOVER: Wait = Wait::within(Duration::from_secs(60));
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Release {
@@ -31,13 +34,16 @@ pub struct Operator {
     cluster: Cluster,
     previous: PathBuf,
     current: PathBuf,
+    /// What each node runs, in the order of their numbers.
+    releases: [Release; NODES as usize],
     /// What nodes reported before they were stopped.
     quarantined: Vec<String>,
 }
 
 impl Operator {
     pub fn new(cluster: &Cluster, [previous, current]: [PathBuf; 2]) -> Self {
-        Self { cluster: cluster.clone(), previous, current, quarantined: Vec::new() }
+        let releases = [Release::Previous; NODES as usize];
+        Self { cluster: cluster.clone(), previous, current, releases, quarantined: Vec::new() }
     }
 
     pub fn cluster(&self) -> &Cluster {
@@ -87,6 +93,31 @@ impl Operator {
         let node = self.cluster.node(number)?;
         self.quarantined.extend(quarantined(node)?);
         node.end()?;
+        self.start(number, release)
+    }
+
+    /// The Raft leader's number and release.
+    pub fn leader(&self) -> anyhow::Result<(u8, Release)> {
+        let leader = looks(&self.cluster).into_iter().find(|(_, look)| look.leads());
+        let (number, _) = leader.context("the cluster has no leader")?;
+        Ok((number, self.releases[usize::from(number - 1)]))
+    }
+
+    /// Kills a node, waits until the others have a leader and all shards, and starts the node again.
+    pub fn kill(&mut self, number: u8) -> anyhow::Result<()> {
+        let (node, release) = (self.cluster.node(number)?, self.releases[usize::from(number - 1)]);
+        self.quarantined.extend(quarantined(node)?);
+        node.kill()?;
+        FAILOVER.until(&format!("the other nodes to take over from node {number}"), || {
+            let others = looks(&self.cluster);
+            let owned: usize = others.iter().map(|(_, look)| look.owned()).sum();
+            Ok((owned == ready::SHARDS && others.iter().any(|(_, look)| look.leads())).then_some(()))
+        })?;
+        self.start(number, release)
+    }
+
+    fn start(&mut self, number: u8, release: Release) -> anyhow::Result<()> {
+        self.releases[usize::from(number - 1)] = release;
         self.cluster.plan.binary = self.binary(release).clone();
         self.cluster.start(number)?;
         ready::wait(&self.cluster)?;
