@@ -135,7 +135,7 @@ impl Snapshot {
             self.required.as_ref().filter(|required| required.level > current)?;
         Some(Finding::new(format!(
             "{cause} raises the storage level from {current} to {level}; earlier releases of Holdfast can then no \
-             longer open the store"
+             longer open the store, which ends rollbacks to them"
         )))
     }
 

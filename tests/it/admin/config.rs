@@ -318,6 +318,27 @@ async fn the_mode_limits_the_console_but_not_apply() {
 }
 
 #[tokio::test]
+async fn the_command_line_shows_the_level_and_warns_of_a_raise() {
+    const WARNING: &str = "raises the storage level from 3 to 4; earlier releases of Holdfast can then no longer \
+                           open the store, which ends rollbacks";
+    let node = Plan::new().at_level_3().start().await;
+    std::fs::write(node.scratch().join("raised.toml"), center() + "\n[storage]\nlevel = 4\n").unwrap();
+    for (line, expected, warns) in [
+        (["store", "status"], "Storage level:            3", false),
+        (["diff", "center.toml"], "no differences", false),
+        (["diff", "raised.toml"], "storage", true),
+        (["apply", "raised.toml"], "is active", true),
+        (["store", "status"], "Storage level:            4", false),
+        (["apply", "raised.toml"], "is active", false),
+    ] {
+        let output = node.command_line(&line).await;
+        let (stdout, stderr) =
+            (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+        assert!(stdout.contains(expected) && stderr.contains(WARNING) == warns, "{line:?}: {stdout}{stderr}");
+    }
+}
+
+#[tokio::test]
 async fn editing_works_below_level_3_and_can_raise_it() {
     let node = Plan::new().at_level_2().start().await;
     let before = get(&node, "").await;

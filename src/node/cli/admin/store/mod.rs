@@ -47,7 +47,7 @@ pub enum Command {
     },
     /// Resume deliveries and retention after a restore.
     Release(Remote),
-    /// Show the state of restores, backups and signing keys.
+    /// Show the storage level, and the state of restores, backups and signing keys.
     Status(Remote),
     /// Replace the keys that sign tokens and links.
     RotateKeys {
@@ -157,6 +157,11 @@ fn change(node: &Remote, action: &str, body: &Value) -> anyhow::Result<Exit> {
 fn print_status(status: &Value) -> Exit {
     let time = |field: &str| status[field].as_str().unwrap_or("none").to_owned();
     let held = "held until `holdfast store release`";
+    let level = status["level"].as_u64().map(|level| level.to_string());
+    println!(
+        "Storage level:            {}",
+        level.as_deref().unwrap_or("not reported by the node's release")
+    );
     println!("Deliveries and retention: {}", if status["held"] == true { held } else { "running" });
     println!("Decision log:             {}", if status["decision_log"] == true { "on" } else { "off" });
     println!("Last restore:             {}", time("restored_at"));

@@ -258,7 +258,8 @@ async fn generate_key(shared: SharedState) -> Json<GeneratedKey> {
 pub struct RetentionEstimates {
     /// One for each new or shorter period.
     pub retention: Vec<RetentionEstimate>,
-    /// Warnings of a shorter `privacy.retention_delay`, and of follow-ups that lose their service or channel.
+    /// Warnings of a higher storage level, of a shorter `privacy.retention_delay`, and of follow-ups that lose
+    /// their service or channel.
     pub warnings: Vec<String>,
 }
 
@@ -282,7 +283,10 @@ async fn estimate_retention(
     let retention = versions.estimate_retention(new.center()).await?;
     let warning = holdfast_editor::retention_delay_warning(&router.center(), new.center());
     let listed = follow_ups::config_warnings(versions.router, new.center()).await;
-    let warnings =
+    let mut warnings: Vec<String> =
         warning.iter().chain(&listed).map(|found| format!("{}: {}", found.path, found.message)).collect();
+    // A store without a configuration has nothing to roll back to.
+    let active = Some(router.center()).filter(|center| center.version > 0);
+    warnings.extend(active.and_then(|center| new.level_warning(center.level)).map(|found| found.message));
     Ok(Json(RetentionEstimates { retention, warnings }))
 }

@@ -42,6 +42,8 @@ struct StoreReport {
     decision_log: bool,
     /// Whether the store is encrypted at rest.
     encrypted: bool,
+    /// The storage level. A release that does not support it cannot open the store.
+    level: u32,
     #[schema(required)]
     restored_at: Option<Moment>,
     /// When the keys from before the last rotation stop being accepted.
@@ -93,6 +95,7 @@ fn report(shared: &ApiState, router: &AdminAccess) -> Json<StoreReport> {
         held: status.is_held(),
         decision_log: shared.decisions.get().is_some_and(|log| log.is_active()),
         encrypted: router.journals().rows().is_encrypted(),
+        level: shared.center().level.max(1),
         restored_at: status.restored_at.map(Moment),
         overlap_ends_at: status.customer_keys.overlap_ends().map(Moment),
         backed_up_at: status.backed_up_at.map(Moment),
