@@ -135,9 +135,13 @@ encryption:
     # NAME or MOUNT/NAME.
     key: ""
     namespace: ""
-    # A Secret whose entry `token` has the token.
+    # The role of Vault's Kubernetes auth method: NAME or MOUNT/NAME. See the chart's README.
+    role: ""
+    # The audience that the role requires. Default: vault.
+    audience: ""
+    # Instead of a role: a Secret whose entry `token` has a token, which you must replace before it expires.
     secretName: ""
-    # Instead of that Secret: the file to which an injected Vault agent writes the token.
+    # Instead of a role: a file to which something else, such as a CSI driver, writes a token.
     tokenFile: ""
 
 # A CronJob that makes a Medusa backup consistent. See the chart's README.

@@ -106,8 +106,9 @@ fn only_nodes_of_a_cluster_speak_to_kubernetes_and_only_of_readiness() {
         for pod in objects.pods().iter().filter(|pod| pod.is_ours()) {
             let env = list(&pod.container()["env"]);
             let tells = env.iter().any(|set| set["name"] == "HOLDFAST_CLUSTER__PODS");
+            let signs_in = env.iter().any(|set| set["name"] == "HOLDFAST_ENCRYPTION__VAULT__ROLE");
             let account = pod.spec["serviceAccountName"].as_str();
-            assert_eq!(account.is_some(), tells, "{shape:?} {}", pod.of);
+            assert_eq!(account.is_some(), tells || signs_in, "{shape:?} {}", pod.of);
             assert!(account.is_none_or(|name| objects.one("ServiceAccount", name).is_object()), "{}", pod.of);
         }
     });

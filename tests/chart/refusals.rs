@@ -6,9 +6,13 @@ const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 /// Values on top of a cluster's, and what the refusal says.
-const OF_A_CLUSTER: [(&str, &str); 39] = [
+const OF_A_CLUSTER: [(&str, &str); 40] = [
     ("encryption.secretname=key", "secretname"),
     ("encryption.vault.key=chat", "encryption.vault needs url"),
+    (
+        "encryption.vault.url=https://vault,encryption.vault.key=a,encryption.vault.role=a,encryption.vault.secretName=a",
+        "role needs no token",
+    ),
     ("encryption.secretName=key,encryption.vault.key=chat", "set either encryption.secretName"),
     ("cassandra.contactPoints=null", "cassandra.contactPoints is missing"),
     ("cassandra.datacenter=", "nodetool status"),

@@ -108,6 +108,36 @@ fn the_encryption_key_reaches_every_pod_with_a_store_and_no_edge() {
 }
 
 #[test]
+fn every_pod_with_a_store_has_an_account_and_a_token_for_vault() {
+    let Some(tools) = tools() else { return };
+    let vault = "encryption.vault.url=https://vault,encryption.vault.key=chat,encryption.vault.role=chat";
+    let embedded = "store=embedded,center.secretName=center";
+    for (store, more, expected) in [
+        (CLUSTER, "nodes.dropDeposed=false", 3),
+        (CLUSTER, "restore.enabled=true,schema.hook=false", 2),
+        (embedded, "restore.enabled=false", 1),
+        (embedded, "restore.enabled=true,restore.withoutLog=true", 1),
+    ] {
+        let objects = tools.render(&["--set", store, "--set", vault, "--set", more]);
+        let mut pods = objects.pods();
+        pods.retain(|pod| {
+            each(&pod.container()["env"], "name").contains(&"HOLDFAST_ENCRYPTION__VAULT__ROLE")
+        });
+        assert_eq!(pods.len(), expected, "{more}");
+        for pod in pods {
+            let volume = list(&pod.spec["volumes"]).iter().find(|volume| volume["name"] == "encryption");
+            let token = &volume.expect("a volume")["projected"]["sources"][0]["serviceAccountToken"];
+            assert_eq!([&token["path"], &token["audience"]], ["token", "vault"], "{}", pod.of);
+            let account =
+                objects.one("ServiceAccount", pod.spec["serviceAccountName"].as_str().expect("a name"));
+            // Helm creates a hook before the release's other objects.
+            let is_early = account["metadata"]["annotations"]["helm.sh/hook-weight"] == "-1";
+            assert_eq!(is_early, pod.of == "Job/chat-holdfast-schema", "{}", pod.of);
+        }
+    }
+}
+
+#[test]
 fn the_index_is_not_on_the_volume_of_an_encrypted_embedded_store() {
     let Some(tools) = tools() else { return };
     let objects =

@@ -439,6 +439,14 @@ groups:
           summary: Encrypted data was altered or damaged.
           description: '{{ $labels.instance }} read a row or a file that failed authentication.'
           runbook_url: docs/runbook/alerts.md#holdfastdecryptionfailed
+      - alert: HoldfastEncryptionKeyFailing
+        expr: holdfast_encryption_key_failing > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: A node could not restart, because its encryption key is unusable.
+          description: '{{ $labels.instance }} still serves, but cannot open the store again. Do not restart it.'
+          runbook_url: docs/runbook/alerts.md#holdfastencryptionkeyfailing
       - alert: HoldfastRestoreHeld
         expr: max by (namespace, job) (holdfast_restore_held) > 0
         for: 15m

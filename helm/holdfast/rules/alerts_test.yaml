@@ -533,6 +533,17 @@ tests:
           - {labels: '{alertname="HoldfastDecryptionFailed", namespace="a", job="bad"}', value: 1}
           - {labels: '{alertname="HoldfastRestoreHeld", namespace="a", job="bad"}', value: 1}
           - {labels: '{alertname="HoldfastReadsRejected", namespace="a", job="bad"}', value: 1}
+  - name: a key stays unusable, or Vault is down briefly
+    interval: 1m
+    input_series:
+      - {series: 'holdfast_encryption_key_failing{namespace="a",job="bad"}', values: 0 1+0x9}
+      - {series: 'holdfast_encryption_key_failing{namespace="a",job="brief"}', values: 0 1 1 1 0 1 1 1 0 0}
+      - {series: 'holdfast_encryption_key_failing{namespace="a",job="good"}', values: 0+0x10}
+    promql_expr_test:
+      - expr: count by (alertname, severity, job) (ALERTS{alertstate="firing", namespace="a"})
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="HoldfastEncryptionKeyFailing", severity="critical", job="bad"}', value: 1}
   - name: the last backup and repair are old, recent or never recorded
     interval: 1m
     input_series:

@@ -94,7 +94,7 @@ pub(super) async fn start(
     // The first round of checks runs before any write. The checks of an encrypted cluster row need the key,
     // so they run later.
     let mut facts = starting.wait_until_checked(&refusal, life, None).await?;
-    let OpenStore { rows: direct, keys } = open_for_node(settings, store.clone(), &**runtime, life).await?;
+    let OpenStore { rows: direct, keys } = open_for_node(settings, store.clone(), runtime, life).await?;
     let cipher = keys.as_ref().map(Keys::cipher);
     if cipher.is_some() {
         facts = starting.wait_until_checked(&refusal, life, cipher.as_ref()).await?;

@@ -9,7 +9,7 @@ use super::super::ops::drill::store::FaultyStore;
 use super::{Running, figures, restore};
 use crate::limits;
 use crate::metrics;
-use crate::node::encryption::{OpenStore, open_for_node};
+use crate::node::encryption::{OpenStore, key_row_file, open_for_node};
 use crate::node::lifecycle::Lifecycle;
 use crate::outbound::Outbound;
 use crate::runtime::Runtime;
@@ -28,7 +28,11 @@ pub(super) async fn start(
     options.cache_bytes = usize::try_from(settings.store.cache.0)?;
     options.reserve_bytes = settings.store.reserve.0;
     let store = open(runtime, options).await?;
-    let OpenStore { rows, keys } = open_for_node(settings, store.clone(), &**runtime, life).await?;
+    let OpenStore { rows, keys } = open_for_node(settings, store.clone(), runtime, life).await?;
+    let directory = settings.store.directory.clone();
+    if let Err(error) = key_row_file::write(&directory, keys.as_ref().map(|keys| &keys.stored)) {
+        tracing::warn!(%error, "cannot copy the key row, so `holdfast doctor` cannot compare a key with it");
+    }
     let rows = FaultyStore::around(rows, runtime.clone(), settings.node.drills);
     let (rows, decisions) = restore::logged(settings, runtime, rows, life).await?;
     let outside = Arc::new(Outbound::new(runtime.clone(), crate::edge::auth::links::seal));
@@ -48,7 +52,10 @@ pub(super) async fn start(
         isolated: None,
         relay: None,
         stop,
-        close: Box::new(move || close(runtime, store)),
+        close: Box::new(move || {
+            key_row_file::remove(&directory);
+            close(runtime, store)
+        }),
     })
 }
 

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use reqwest::Url;
 use serde::{Deserialize, Serialize};
@@ -10,9 +12,15 @@ use serde::{Deserialize, Serialize};
 use super::environment::unknown_variables;
 use super::finding::{Finding, Origin};
 use super::keys::{KEYS, Key};
+use super::units::Millis;
 use super::validate::Problem;
 use crate::node::encryption::read_key_file;
 use crate::text::normalize::distance;
+
+pub(super) const ROLE: &str = "encryption.vault.role";
+const SERVICE_ACCOUNT_TOKEN: &str = "/var/run/secrets/kubernetes.io/serviceaccount/token";
+const CHECK_INTERVAL: Duration = Duration::from_secs(60);
+const CHECK_INTERVALS: RangeInclusive<Duration> = Duration::from_secs(1)..=Duration::from_secs(86_400);
 
 /// The key that wraps the store's data key. Without one, the store is not encrypted.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -23,6 +31,11 @@ pub struct Encryption {
     /// A key in Vault or OpenBao.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub vault: Option<Vault>,
+    /// `encryption.vault.role`. It is not a field of [`Vault`], which programs build by literal.
+    #[serde(skip)]
+    pub(in crate::node) vault_role: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    check_interval: Option<Millis>,
     /// An unknown variable that may be meant to turn encryption on. It may also be the operator's own, so it
     /// only prevents the creation of an unencrypted store.
     #[serde(skip)]
@@ -47,10 +60,40 @@ impl Encryption {
         self.key_file.is_some() || self.vault.is_some()
     }
 
+    /// The settings of a key alone.
+    pub(in crate::node) fn of_key(key_file: Option<PathBuf>, vault: Option<Vault>) -> Self {
+        Self { key_file, vault, ..Self::default() }
+    }
+
+    /// With a role, the token file defaults to the one that Kubernetes mounts.
+    pub(in crate::node) fn set_vault_role(&mut self, role: Option<String>) {
+        let Some(vault) = &mut self.vault else { return };
+        if role.is_some() && vault.token_file.as_os_str().is_empty() {
+            vault.token_file = SERVICE_ACCOUNT_TOKEN.into();
+        }
+        self.vault_role = role;
+    }
+
+    /// How often a running node tests its key.
+    pub(in crate::node) fn check_interval(&self) -> Duration {
+        self.check_interval.map_or(CHECK_INTERVAL, Millis::duration)
+    }
+
     pub(in crate::node) fn problems(&self) -> Vec<Problem> {
+        let mut problems = self.key_problems();
+        if self.check_interval.is_some() && !self.is_on() {
+            let problem = "is set without a key; set encryption.key_file or encryption.vault";
+            problems.push(("encryption.check_interval", problem.to_owned()));
+        } else if !CHECK_INTERVALS.contains(&self.check_interval()) {
+            problems.push(("encryption.check_interval", "is out of range".to_owned()));
+        }
+        problems
+    }
+
+    fn key_problems(&self) -> Vec<Problem> {
         let problem = match (&self.key_file, &self.vault) {
             (None, None) => None,
-            (None, Some(vault)) => return vault.problems(),
+            (None, Some(vault)) => return vault.problems(self.vault_role.as_deref()),
             (Some(file), None) => read_key_file(file).err(),
             (Some(_), Some(_)) => Some("is set together with encryption.vault; set only one".to_owned()),
         };
@@ -59,7 +102,7 @@ impl Encryption {
 }
 
 impl Vault {
-    fn problems(&self) -> Vec<Problem> {
+    fn problems(&self, role: Option<&str>) -> Vec<Problem> {
         let is_name = |name: &str| {
             name.starts_with(|c: char| c != '.')
                 && name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
@@ -71,6 +114,7 @@ impl Vault {
             ("encryption.vault.url", is_url),
             ("encryption.vault.key", self.key.split('/').all(is_name)),
             ("encryption.vault.token_file", !self.token_file.as_os_str().is_empty()),
+            (ROLE, role.is_none_or(|role| role.split('/').all(is_name))),
             ("encryption.vault.namespace", self.namespace.chars().all(|c| c.is_ascii_graphic())),
         ];
         let failed = checks.into_iter().filter(|(_, is_valid)| !is_valid);

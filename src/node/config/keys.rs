@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// Every key.
-pub const KEYS: [Key; 91] = [
+pub const KEYS: [Key; 93] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -350,18 +350,25 @@ pub const KEYS: [Key; 91] = [
         "path of a key file",
         "32 random bytes in Base64 that encrypt a new store. See docs/runbook/encryption.md.",
     ),
+    key("encryption.check_interval", "", "1s to 1d", "How often a node tests its key. Default: 1m."),
     key(
         "encryption.vault.url",
         "",
         "an https:// URL without credentials; http:// only on loopback",
-        "Vault or OpenBao server that holds the key, instead of a file. Needed only at startup.",
+        "Vault or OpenBao server that holds the key, instead of a file. An outage only prevents starts.",
     ),
     key("encryption.vault.key", "", "NAME or MOUNT/NAME", "Its Transit key. The default mount is `transit`."),
     key(
         "encryption.vault.token_file",
         "",
         "path of a file",
-        "A token that may encrypt and decrypt with that key.",
+        "A token that may encrypt and decrypt with that key. With a role: the service account's token.",
+    ),
+    key(
+        "encryption.vault.role",
+        "",
+        "NAME or MOUNT/NAME",
+        "Signs in with this role of Vault's Kubernetes auth method. The default mount is `kubernetes`.",
     ),
     key("encryption.vault.namespace", "", "name of a namespace", "The key's namespace, if it has one."),
     key(

@@ -134,6 +134,9 @@ pub fn load(sources: &Sources) -> Result<Settings, Findings> {
     if settings.node.role == Role::Edge {
         reading.forbidden(&sources.environment);
     }
+    if reading.figment.contains(encryption::ROLE) {
+        settings.encryption.set_vault_role(reading.section(encryption::ROLE));
+    }
     reading.findings.extend(encryption::misspelled_variables(&sources.environment));
     settings.encryption.suspect_variable = encryption::suspect_variable(&sources.environment);
     let problems = validate::check(&settings);

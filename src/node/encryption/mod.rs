@@ -1,5 +1,7 @@
 //! Decides whether a store is encrypted, and unwraps its data key. Nodes and commands open every store here.
 
+pub(super) mod key_row_file;
+mod monitor;
 mod source;
 mod vault;
 
@@ -61,11 +63,12 @@ pub(super) struct OpenStore {
     pub keys: Option<Keys>,
 }
 
-/// Opens a store for a node: creates the data key of an empty store, and waits for Vault and Cassandra.
+/// Opens a store for a node: creates the data key of an empty store, waits for Vault and Cassandra, and
+/// keeps testing the key.
 pub(super) async fn open_for_node(
     settings: &Settings,
     store: Arc<dyn Rows>,
-    runtime: &dyn Runtime,
+    runtime: &Arc<dyn Runtime>,
     life: &Lifecycle,
 ) -> Result<OpenStore, KeyError> {
     let (mut pause, longest) = limits::START_AGAIN_MS;
@@ -74,6 +77,15 @@ pub(super) async fn open_for_node(
             Ok(opened) => {
                 let copies = opened.keys.as_ref().map_or(0, |keys| keys.row.copies.len());
                 metrics::restore().encryption_keys.set(i64::try_from(copies).unwrap_or(i64::MAX));
+                if let Some(keys) = &opened.keys {
+                    let (settings, store) = (settings.encryption.clone(), Arc::downgrade(&store));
+                    runtime.spawn(Box::pin(monitor::run(
+                        settings,
+                        store,
+                        keys.stored.clone(),
+                        runtime.clone(),
+                    )));
+                }
                 life.wait_for(None);
                 return Ok(opened);
             }

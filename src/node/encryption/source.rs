@@ -25,7 +25,10 @@ impl KeySource {
     pub fn of(settings: &Encryption) -> Result<Option<Self>, KeyError> {
         match &settings.key_file {
             Some(file) => read_key_file(file).map(|key| Some(Self::File(key))).map_err(KeyError::Settings),
-            None => Ok(settings.vault.clone().map(|vault| Self::Vault(Transit(vault)))),
+            None => {
+                let role = settings.vault_role.clone();
+                Ok(settings.vault.clone().map(|vault| Self::Vault(Transit { vault, role })))
+            }
         }
     }
 

@@ -1,9 +1,9 @@
-//! A client of the Transit secrets engine of Vault and OpenBao.
+//! A client of the Transit secrets engine of Vault and OpenBao, and of their Kubernetes auth method.
 
 use std::time::Duration;
 
 use holdfast_encryption::keys::{Key, WrappedKey};
-use reqwest::{ClientBuilder, StatusCode, redirect};
+use reqwest::{Client, ClientBuilder, StatusCode, redirect};
 use secrecy::zeroize::Zeroizing;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::Deserialize;
@@ -19,13 +19,23 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 const RESPONSE_BYTES: usize = 16 * 1024;
 
 /// One key of the engine.
-pub(in crate::node) struct Transit(pub Vault);
+pub(in crate::node) struct Transit {
+    pub vault: Vault,
+    /// The role to sign in with. Without one, the token file holds a Vault token.
+    pub role: Option<String>,
+}
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Response {
     data: Option<Data>,
+    auth: Option<Auth>,
     errors: Vec<String>,
+}
+
+#[derive(Deserialize)]
+struct Auth {
+    client_token: SecretString,
 }
 
 #[derive(Deserialize)]
@@ -36,7 +46,7 @@ struct Data {
 
 impl Transit {
     fn mount_and_key(&self) -> (&str, &str) {
-        self.0.key.rsplit_once('/').unwrap_or(("transit", self.0.key.as_str()))
+        self.vault.key.rsplit_once('/').unwrap_or(("transit", self.vault.key.as_str()))
     }
 
     pub(super) fn name(&self) -> String {
@@ -65,30 +75,60 @@ impl Transit {
 
     /// Status 400 means that the key does not exist or does not fit. Every other failure may be temporary.
     async fn call(&self, operation: &str, body: Value) -> Result<SecretString, KeyError> {
-        let (status, Response { data, errors }) =
-            self.post(operation, body).await.map_err(KeyError::Vault)?;
-        let errors: Vec<&str> = errors.iter().flat_map(|error| error.split_whitespace()).collect();
-        let reason = if errors.is_empty() { "no result".to_owned() } else { errors.join(" ") };
-        let problem = format!("{} responded with {status}: {reason}", self.0.url);
+        let client = http_client::build(|builder: ClientBuilder| {
+            let builder = builder.timeout(TIMEOUT).redirect(redirect::Policy::none());
+            if self.vault.is_loopback() { builder.no_proxy() } else { builder }
+        });
+        let client = client.map_err(|error| KeyError::Vault(error.to_string()))?;
+        let token = self.token(&client).await.map_err(KeyError::Vault)?;
+        let (mount, key) = self.mount_and_key();
+        let result = self.post(&client, &format!("{mount}/{operation}/{key}"), Some(&token), body).await;
+        if self.role.is_some() {
+            // Otherwise every check would leave a lease in Vault. If this fails, the token expires by itself.
+            let _ = self.post(&client, "auth/token/revoke-self", Some(&token), json!({})).await;
+        }
+        let (status, Response { data, errors, .. }) = result.map_err(KeyError::Vault)?;
         match data {
             Some(data) if status.is_success() => Ok(data.text),
-            _ if status == StatusCode::BAD_REQUEST => Err(KeyError::Settings(problem)),
-            _ => Err(KeyError::Vault(problem)),
+            _ if status == StatusCode::BAD_REQUEST => Err(KeyError::Settings(self.describe(status, &errors))),
+            _ => Err(KeyError::Vault(self.describe(status, &errors))),
         }
     }
 
-    async fn post(&self, operation: &str, body: Value) -> Result<(StatusCode, Response), String> {
-        let Vault { url, token_file, namespace, .. } = &self.0;
-        // An agent may write or replace the token while a node waits.
-        let token = read_secret(token_file)?;
-        let client = http_client::build(|builder: ClientBuilder| {
-            let builder = builder.timeout(TIMEOUT).redirect(redirect::Policy::none());
-            if self.0.is_loopback() { builder.no_proxy() } else { builder }
-        });
-        let (mount, key) = self.mount_and_key();
-        let path = format!("{}/v1/{mount}/{operation}/{key}", url.trim_end_matches('/'));
-        let mut request = client.map_err(|error| error.to_string())?.post(path).json(&body);
-        request = request.header("x-vault-token", token.trim()).header("x-vault-request", "true");
+    /// Nothing is cached: an agent or Kubernetes may replace the file, and a check must do what a start does.
+    async fn token(&self, client: &Client) -> Result<SecretString, String> {
+        let file = read_secret(&self.vault.token_file)?;
+        let Some(role) = &self.role else { return Ok(file.trim().into()) };
+        let (mount, name) = role.rsplit_once('/').unwrap_or(("kubernetes", role.as_str()));
+        let body = json!({"role": name, "jwt": file.trim()});
+        match self.post(client, &format!("auth/{mount}/login"), None, body).await? {
+            (status, Response { auth: Some(auth), .. }) if status.is_success() => Ok(auth.client_token),
+            (status, Response { errors, .. }) => Err(format!(
+                "cannot sign in with the role {mount}/{name}: {}",
+                self.describe(status, &errors)
+            )),
+        }
+    }
+
+    fn describe(&self, status: StatusCode, errors: &[String]) -> String {
+        let words: Vec<&str> = errors.iter().flat_map(|error| error.split_whitespace()).collect();
+        let reason = if words.is_empty() { "no result".to_owned() } else { words.join(" ") };
+        format!("{} responded with {status}: {reason}", self.vault.url)
+    }
+
+    async fn post(
+        &self,
+        client: &Client,
+        path: &str,
+        token: Option<&SecretString>,
+        body: Value,
+    ) -> Result<(StatusCode, Response), String> {
+        let Vault { url, namespace, .. } = &self.vault;
+        let mut request = client.post(format!("{}/v1/{path}", url.trim_end_matches('/'))).json(&body);
+        request = request.header("x-vault-request", "true");
+        if let Some(token) = token {
+            request = request.header("x-vault-token", token.expose_secret());
+        }
         if !namespace.is_empty() {
             request = request.header("x-vault-namespace", namespace);
         }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Tests encryption at rest with real servers. Not part of CI. It needs `vault` and `minio` on the PATH
-# (conda-forge: vault, minio-server), and installs Python packages into target/interop.
+# Tests encryption at rest with real servers. Not part of CI. It needs `vault`, `minio` and `prometheus` on the
+# PATH (conda-forge: vault, minio-server, prometheus), and installs Python packages into target/interop.
 #
 #   tests/interop/encryption/run.sh [-k NAME]                 the tests
 #   tests/interop/encryption/run.sh cost [SECONDS [ROUNDS]]   sends per second and bytes, with and without

@@ -114,7 +114,10 @@ async fn a_mistake_in_the_settings_creates_no_plain_store() {
         "encrytion.key_file = '1.key'",
         "encryption.keyfile = '1.key'",
         "encryption.key_file = ''",
+        "encryption.check_interval = '1m'",
+        "encryption = {key_file = '1.key', check_interval = '0s'}",
         "encryption.vault.key = 'chat'",
+        "encryption.vault.role = 'chat'",
         "encryption.vault = {url = 'http://vault.invalid', key = 'chat', token_file = 'absent'}",
     ];
     let variables = [

@@ -4,6 +4,7 @@
 mod damage;
 mod formats;
 mod keys;
+mod restartable;
 
 use std::fs;
 use std::path::Path;

@@ -13,6 +13,7 @@ pub struct Restore {
     pub restore_held: IntGauge,
     pub maintained_at: IntGaugeVec,
     pub encryption_keys: IntGauge,
+    pub encryption_key_failing: IntGauge,
     pub decryption_failures: IntCounter,
 }
 
@@ -24,6 +25,7 @@ impl Restore {
             restore_held: gauge(registry, table::RESTORE_HELD),
             maintained_at: gauges(registry, table::STORE_MAINTAINED),
             encryption_keys: gauge(registry, table::ENCRYPTION_KEYS),
+            encryption_key_failing: gauge(registry, table::ENCRYPTION_KEY_FAILING),
             decryption_failures: counter(registry, table::DECRYPTION_FAILURES),
         }
     }

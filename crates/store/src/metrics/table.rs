@@ -254,6 +254,8 @@ metrics! {
         "1 while deliveries and retention wait for their release after a restore.";
     ENCRYPTION_KEYS = Gauge "holdfast_encryption_keys" [] "keys"
         "Keys that could open the store when this node started; 0 if the store is not encrypted.";
+    ENCRYPTION_KEY_FAILING = Gauge "holdfast_encryption_key_failing" [] "0 or 1"
+        "1 while this node's key file or Vault key does not open the store, so that it could not restart.";
     DECRYPTION_FAILURES = Counter "holdfast_decryption_failures_total" [] "reads"
         "Reads of an encrypted row or file that failed authentication.";
     STORE_MAINTAINED = Gauge "holdfast_store_maintenance_timestamp_seconds" ["task"] "seconds"

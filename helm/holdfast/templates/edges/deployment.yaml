@@ -34,7 +34,7 @@ spec:
           {{- include "holdfast.container" . | nindent 10 }}
           args: [serve, --role=edge]
           env:
-            {{- include "holdfast.env.common" (dict "root" . "doors" $doors "without" "^(store|listen.staff|search|export|decision_log|files)[.]") | trim | nindent 12 }}
+            {{- include "holdfast.env.common" (dict "root" . "doors" $doors "without" "^(store|listen.staff|search|export|decision_log|encryption|files)[.]") | trim | nindent 12 }}
             {{- include "holdfast.env" (list "cluster.join" (printf "%s:7083" (include "holdfast.peers" .))) | trim | nindent 12 }}
             {{- with include "holdfast.outbound.env" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
           {{- with $edges.extraEnvFrom }}

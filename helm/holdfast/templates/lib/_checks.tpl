@@ -132,8 +132,10 @@
 {{- if compact (values $vault) -}}
 {{- if .Values.encryption.secretName -}}
 {{- $found = append $found "encryption: set either encryption.secretName or encryption.vault." -}}
-{{- else if not (and $vault.url $vault.key (or $vault.secretName $vault.tokenFile)) -}}
-{{- $found = append $found "encryption.vault needs url, key, and either secretName or tokenFile." -}}
+{{- else if not (and $vault.url $vault.key (or $vault.role $vault.secretName $vault.tokenFile)) -}}
+{{- $found = append $found "encryption.vault needs url, key, and one of role, secretName and tokenFile." -}}
+{{- else if and $vault.role (or $vault.secretName $vault.tokenFile) -}}
+{{- $found = append $found "encryption.vault.role needs no token: remove secretName and tokenFile." -}}
 {{- end -}}
 {{- end -}}
 {{- if contains "@" ((.Values.proxy).url | default "") -}}

@@ -114,11 +114,17 @@ them founds the cluster, once. */}}
 {{- include "holdfast.env" (list "encryption.vault.url" $vault.url) -}}
 {{- include "holdfast.env" (list "encryption.vault.key" $vault.key) -}}
 {{- include "holdfast.env" (list "encryption.vault.token_file" ($vault.tokenFile | default "/etc/holdfast/encryption/token")) -}}
+{{- with $vault.role }}{{ include "holdfast.env" (list "encryption.vault.role" .) }}{{ end -}}
 {{- with $vault.namespace }}{{ include "holdfast.env" (list "encryption.vault.namespace" .) }}{{ end -}}
 {{- end -}}
 {{- end }}
 
-{{/* The Secret with that key or with the token for Vault, or nothing. */}}
-{{- define "holdfast.encryptionSecret" -}}
-{{- (.Values.encryption).secretName | default ((.Values.encryption).vault).secretName | default "" -}}
+{{/* The folder with that key, Vault's token or the service account's token, as YAML. */}}
+{{- define "holdfast.folders.encryption" -}}
+{{- $vault := (.Values.encryption).vault | default dict -}}
+{{- if $vault.role -}}
+encryption: {audience: {{ $vault.audience | default "vault" | quote }}}
+{{- else -}}
+{{- with (.Values.encryption).secretName | default $vault.secretName }}encryption: {{ quote . }}{{ end -}}
+{{- end -}}
 {{- end }}

@@ -110,7 +110,7 @@ readinessProbe:
   successThreshold: {{ eq .Values.store "cassandra" | ternary 3 1 }}
 {{- end }}
 
-{{/* Files from Secrets, by the folder under /etc/holdfast that they lie in. `folders` is a map of folder and Secret. */}}
+{{/* The argument maps each folder under /etc/holdfast to a Secret, or to the `audience` of a service account token. */}}
 {{- define "holdfast.mounts" -}}
 {{- range $folder, $secret := . -}}
 - {name: {{ $folder }}, mountPath: /etc/holdfast/{{ $folder }}, readOnly: true}
@@ -120,7 +120,14 @@ readinessProbe:
 {{- define "holdfast.volumes" -}}
 {{- range $folder, $secret := . -}}
 - name: {{ $folder }}
+  {{- if kindIs "map" $secret }}
+  projected:
+    defaultMode: 0440
+    sources:
+      - serviceAccountToken: {path: token, audience: {{ quote $secret.audience }}, expirationSeconds: 3600}
+  {{- else }}
   secret: {secretName: {{ quote $secret }}, defaultMode: 0440}
+  {{- end }}
 {{ end -}}
 {{- end }}
 
@@ -146,7 +153,7 @@ edge: {{ $root.Values.edges.secretName }}
 {{- define "holdfast.account" -}}
 {{- if (.Values.serviceAccount).name -}}
 {{ .Values.serviceAccount.name }}
-{{- else if or (include "holdfast.dropsPods" .) (.Values.serviceAccount).annotations -}}
+{{- else if or (include "holdfast.dropsPods" .) (.Values.serviceAccount).annotations ((.Values.encryption).vault).role -}}
 {{ include "holdfast.name" . }}-node
 {{- end -}}
 {{- end }}

@@ -6,7 +6,7 @@
 {{- $folders := dict }}
 {{- $pod := dict "root" . "pool" "jobs" "component" "restore" }}
 {{- if $isCluster }}{{ $folders = include "holdfast.folders.cassandra" $cassandra | fromYaml }}{{ end }}
-{{- with include "holdfast.encryptionSecret" . }}{{ $_ := set $folders "encryption" . }}{{ end }}
+{{- $folders = merge $folders (include "holdfast.folders.encryption" . | fromYaml) }}
 {{- with (.Values.decisionLog).secretName }}{{ $_ := set $folders "decision-log" . }}{{ end }}
 apiVersion: batch/v1
 kind: Job

@@ -17,7 +17,7 @@
 {{- with .Values.center.secretName }}{{ $_ := set $folders "center" . }}{{ end }}
 {{- with .Values.files.secretName }}{{ $_ := set $folders "files" . }}{{ end }}
 {{- with (.Values.export).secretName }}{{ $_ := set $folders "export" . }}{{ end }}
-{{- with include "holdfast.encryptionSecret" . }}{{ $_ := set $folders "encryption" . }}{{ end }}
+{{- $folders = merge $folders (include "holdfast.folders.encryption" . | fromYaml) }}
 {{- with (.Values.decisionLog).secretName }}{{ $_ := set $folders "decision-log" . }}{{ end }}
 {{- with (.Values.secrets).secretName }}{{ $_ := set $folders "secrets" . }}{{ end }}
 {{- $indexes := and (eq $pool "nodes") (ne (toString (.Values.search).enabled) "false") }}

@@ -2,17 +2,32 @@
 {{- if and (eq .Values.store "cassandra") .Values.schema.enabled }}
 {{- $secret := .Values.schema.secretName | default .Values.cassandra.secretName }}
 {{- $folders := include "holdfast.folders.cassandra" (dict "root" . "secretName" $secret) | fromYaml }}
-{{- with include "holdfast.encryptionSecret" . }}{{ $_ := set $folders "encryption" . }}{{ end }}
+{{- $folders = merge $folders (include "holdfast.folders.encryption" . | fromYaml) }}
 {{- $pod := dict "root" . "pool" "jobs" "component" "schema" }}
 {{- $env := include "holdfast.env.cassandra" (dict "root" . "secretName" $secret) | trim }}
 {{- $env = print $env "\n" (include "holdfast.env.encryption" .) | trim }}
+{{- $hasRole := ((.Values.encryption).vault).role }}
+{{- $account := (.Values.serviceAccount).name | default (printf "%s-schema" (include "holdfast.name" .)) }}
 {{- $does := printf "%s %s %s" (include "holdfast.image" .) .Values.cassandra.replication $env }}
 {{- /* Default pod settings add nothing to the name, so that it is the same as in earlier releases. */}}
 {{- $security := include "holdfast.podSecurity" . | fromYaml }}
 {{- if deepEqual $security (include "holdfast.podSecurity.default" . | fromYaml) }}{{ $security = dict }}{{ end }}
 {{- with .Values }}
-{{- $custom := list $security (include "holdfast.place" $pod) .containerSecurityContext (.global).imagePullSecrets .commonLabels .podLabels .podAnnotations (.jobs).podLabels (.jobs).podAnnotations $folders.encryption }}
+{{- $custom := list $security (include "holdfast.place" $pod) .containerSecurityContext (.global).imagePullSecrets .commonLabels .podLabels .podAnnotations (.jobs).podLabels (.jobs).podAnnotations $folders.encryption (and $hasRole $account) }}
 {{- range $index, $value := $custom }}{{ with $value }}{{ $does = print $does $index (toJson .) }}{{ end }}{{ end }}
+{{- end }}
+{{- $hook := dict "helm.sh/hook" "pre-install,pre-upgrade" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
+{{- if and $hasRole (not (.Values.serviceAccount).name) }}
+# The nodes' ServiceAccount does not exist yet when a hook runs.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ $account }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "holdfast.labels" . | nindent 4 }}
+  {{- include "holdfast.annotations" (list $ (and .Values.schema.hook (merge (dict "helm.sh/hook-weight" "-1") $hook))) }}
+automountServiceAccountToken: false
+---
 {{- end }}
 apiVersion: batch/v1
 kind: Job
@@ -21,7 +36,6 @@ metadata:
   name: {{ include "holdfast.name" . }}-schema{{ if not .Values.schema.hook }}-{{ $does | sha256sum | trunc 8 }}{{ end }}
   namespace: {{ .Release.Namespace }}
   labels: {{- include "holdfast.labels" . | nindent 4 }}
-  {{- $hook := dict "helm.sh/hook" "pre-install,pre-upgrade" "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" }}
   {{- include "holdfast.annotations" (list $ (and .Values.schema.hook $hook)) }}
 spec:
   backoffLimit: 20
@@ -31,6 +45,9 @@ spec:
     spec:
       {{- include "holdfast.pod" . | nindent 6 }}
       {{- with include "holdfast.place" $pod }}{{ . | nindent 6 }}{{ end }}
+      {{- if $hasRole }}
+      serviceAccountName: {{ $account }}
+      {{- end }}
       restartPolicy: OnFailure
       containers:
         - name: schema

@@ -1,14 +1,15 @@
 //! Whether the configured key opens the store, whether it has a spare, and what stays unencrypted.
 
-use holdfast_encryption::keys::ROW_KEY;
+use holdfast_encryption::keys::{Key, ROW_KEY};
 use holdfast_encryption::rows::RowCipher;
 use scylla::statement::Consistency;
 
+use super::machine;
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::preflight::gather::RowReader;
 use crate::metrics::table::ENCRYPTION_KEYS;
 use crate::node::config::Settings;
-use crate::node::encryption::{KeyError, Keys, open, unlock};
+use crate::node::encryption::{KeyError, KeySource, Keys, key_row_file, open, unlock};
 use crate::store::codec::cluster;
 use crate::store::rows::Table;
 use crate::store::rows::embedded::{self, Options};
@@ -29,30 +30,53 @@ pub(super) async fn of_cassandra(
     (findings(settings, keys.map(copies)), cipher)
 }
 
-/// A running node has locked the embedded store, so its metrics are used instead.
+/// `metrics` are those of the running node, if there is one.
 pub(super) async fn of_embedded(settings: &Settings, metrics: &str) -> Vec<Finding> {
     let directory = &settings.store.directory;
-    let reported: Option<usize> =
-        metrics.lines().find_map(|line| line.strip_prefix(ENCRYPTION_KEYS.name)?.trim().parse().ok());
-    let found = match reported {
-        Some(0) if settings.encryption.is_on() => {
-            Err(KeyError::Settings("a key is set, but the running node's store is not encrypted".into()))
-        }
-        Some(count) => Ok(count),
-        None if !directory.join("store.redb").exists() => {
-            unlock(&settings.encryption, None, None).await.map(copies)
-        }
-        None if !settings.encryption.is_on() => Ok(0),
-        None => match embedded::open(Options::new(directory)) {
+    let found = if machine::running(directory).is_some() {
+        beside_node(settings, metrics).await
+    } else if !directory.join("store.redb").exists() {
+        unlock(&settings.encryption, None, None).await.map(copies)
+    } else if !settings.encryption.is_on() {
+        Ok(0)
+    } else {
+        match embedded::open(Options::new(directory)) {
             Ok(store) => {
                 let opened = open(&settings.encryption, store.clone()).await;
                 store.close();
                 opened.map(|opened| copies(opened.keys))
             }
             Err(error) => Err(KeyError::Store(error.to_string())),
-        },
+        }
     };
     findings(settings, found)
+}
+
+/// The node has locked the store, so the key is tested against the node's copy of the key row.
+async fn beside_node(settings: &Settings, metrics: &str) -> Result<usize, KeyError> {
+    let missing = match key_row_file::read(&settings.store.directory) {
+        Ok(row) => return unlock(&settings.encryption, None, Some(row)).await.map(copies),
+        Err(error) => error,
+    };
+    let reported: Option<usize> =
+        metrics.lines().find_map(|line| line.strip_prefix(ENCRYPTION_KEYS.name)?.trim().parse().ok());
+    match (KeySource::of(&settings.encryption)?, reported) {
+        (None, None | Some(0)) => Ok(0),
+        (None, Some(_)) => {
+            Err(KeyError::Settings("the running node's store is encrypted, but no key is set".into()))
+        }
+        (Some(_), Some(0)) => {
+            Err(KeyError::Settings("a key is set, but the running node's store is not encrypted".into()))
+        }
+        // Release 0.5.0 makes no copy.
+        (Some(source), _) => {
+            source.wrap(&Key::generate()).await?;
+            Err(KeyError::Store(format!(
+                "the running node has no readable copy of them ({missing}); the key is usable, but may not be \
+                 one of them"
+            )))
+        }
+    }
 }
 
 fn copies(keys: Option<Keys>) -> usize {

@@ -146,6 +146,11 @@ pub const BOARD: Board = Board {
                         ("sum(increase(holdfast_decryption_failures_total[1h]))", "failures in an hour"),
                     ],
                 ),
+                lines(
+                    ("Unusable encryption key", "none"),
+                    "1 while a node's key file or Vault key does not open the store. Do not restart that node.",
+                    &[("holdfast_encryption_key_failing", "{{instance}}")],
+                ),
             ],
         },
     ],

@@ -12,7 +12,7 @@ use crate::node::cli::Wrong;
 use crate::node::cli::admin::retry::with_retries;
 use crate::node::cli::schema::owner;
 use crate::node::config::{self, Settings, Vault};
-use crate::node::encryption::{KeySource, Keys, OpenStore, replace_key_row};
+use crate::node::encryption::{KeySource, Keys, OpenStore, key_row_file, replace_key_row};
 use crate::node::exit::Exit;
 use crate::runtime::Real;
 use crate::store::rows::Swap;
@@ -56,6 +56,9 @@ struct NewKey {
     /// File with a token for it [default: encryption.vault.token_file]
     #[arg(long, value_name = "FILE", conflicts_with = "key_file")]
     vault_token_file: Option<PathBuf>,
+    /// Role of its Kubernetes auth method [default: encryption.vault.role, unless --vault-token-file is given]
+    #[arg(long, value_name = "NAME", conflicts_with = "key_file")]
+    vault_role: Option<String>,
     /// Its namespace [default: encryption.vault.namespace]
     #[arg(long, value_name = "NAME", conflicts_with = "key_file")]
     vault_namespace: Option<String>,
@@ -63,14 +66,21 @@ struct NewKey {
 
 impl NewKey {
     fn source(self, settings: &Settings) -> anyhow::Result<KeySource> {
-        let current = settings.encryption.vault.clone().unwrap_or_default();
+        let mut current = settings.encryption.vault.clone().unwrap_or_default();
+        let current_role = settings.encryption.vault_role.clone();
+        if self.vault_role.is_some() && current_role.is_none() {
+            // That file holds a Vault token, not a service account's.
+            current.token_file = PathBuf::new();
+        }
+        let role = self.vault_role.or(current_role.filter(|_| self.vault_token_file.is_none()));
         let vault = self.vault_key.map(|key| Vault {
             key,
             url: self.vault_url.unwrap_or(current.url),
             token_file: self.vault_token_file.unwrap_or(current.token_file),
             namespace: self.vault_namespace.unwrap_or(current.namespace),
         });
-        let new = config::Encryption { key_file: self.key_file, vault, suspect_variable: None };
+        let mut new = config::Encryption::of_key(self.key_file, vault);
+        new.set_vault_role(role);
         if let Some((key, problem)) = new.problems().first() {
             let flag = key.trim_start_matches("encryption.").replace(['.', '_'], "-");
             let allowed = config::Key::find(key).map_or("", |key| key.allowed);
@@ -83,7 +93,12 @@ impl NewKey {
 impl Encryption {
     pub(super) async fn run(self) -> anyhow::Result<Exit> {
         let settings = self.local.settings()?;
-        with_store(&settings, async |store| self.action.run(&settings, store).await).await?;
+        let work = async |store| {
+            // A killed node leaves its copy behind, which must not outlive a removed key.
+            key_row_file::remove(&settings.store.directory);
+            self.action.run(&settings, store).await
+        };
+        with_store(&settings, work).await?;
         Ok(Exit::Stopped)
     }
 }
