@@ -114,7 +114,7 @@ readinessProbe:
   successThreshold: {{ eq .Values.store "cassandra" | ternary 3 1 }}
 {{- end }}
 
-{{/* Mounts Secrets in folders under /etc/holdfast. `folders` maps each folder to its Secret. */}}
+{{/* The argument maps each folder under /etc/holdfast to a Secret, or to the `audience` of a service account token. */}}
 {{- define "holdfast.mounts" -}}
 {{- range $folder, $secret := . -}}
 - {name: {{ $folder }}, mountPath: /etc/holdfast/{{ $folder }}, readOnly: true}
@@ -124,7 +124,14 @@ readinessProbe:
 {{- define "holdfast.volumes" -}}
 {{- range $folder, $secret := . -}}
 - name: {{ $folder }}
+  {{- if kindIs "map" $secret }}
+  projected:
+    defaultMode: 0440
+    sources:
+      - serviceAccountToken: {path: token, audience: {{ quote $secret.audience }}, expirationSeconds: 3600}
+  {{- else }}
   secret: {secretName: {{ quote $secret }}, defaultMode: 0440}
+  {{- end }}
 {{ end -}}
 {{- end }}
 
@@ -150,7 +157,7 @@ edge: {{ $root.Values.edges.secretName }}
 {{- define "holdfast.account" -}}
 {{- if (.Values.serviceAccount).name -}}
 {{ .Values.serviceAccount.name }}
-{{- else if or (include "holdfast.dropsPods" .) (.Values.serviceAccount).annotations -}}
+{{- else if or (include "holdfast.dropsPods" .) (.Values.serviceAccount).annotations ((.Values.encryption).vault).role -}}
 {{ include "holdfast.name" . }}-node
 {{- end -}}
 {{- end }}
