@@ -51,7 +51,10 @@ async fn the_printed_commands_start_a_center_that_the_console_can_complete() {
     let staff = |method, path: &str| {
         ask(method, &format!("{}{path}", node.staff)).bearer(signed_in["token"].as_str().expect("a token"))
     };
-    assert_eq!(staff("GET", "/v1/admin/config").send().await.good()["level"], 5);
+    assert_eq!(
+        staff("GET", "/v1/admin/config").send().await.good()["level"],
+        holdfast::center::level::NEWEST
+    );
     let edits = json!({ "edits": [
         { "section": "queue", "name": "help", "create": true, "set": { "unit": "main" } },
         { "section": "service", "name": "help", "create": true, "set": { "unit": "main", "queue": "help" } },

@@ -126,7 +126,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     expect_none(&mut report, "failed reads", &records.errors());
     search::expect_complete(operator.cluster(), &key, u32::try_from(all.len())?, &mut report);
     judge_nodes(&operator, &mut report)?;
-    expect_none(&mut report, "previous release at level 5", operator.try_late_rollback()?.as_slice());
+    expect_none(&mut report, "previous release at the new level", operator.try_late_rollback()?.as_slice());
     report.headline("duration", began.elapsed().as_secs_f64(), "s");
     report.finish(&folder(), false)?;
     Ok(report)
@@ -168,7 +168,7 @@ impl Drill {
         self.replace(1, Release::Current)?;
         expect_none(
             &mut self.report,
-            "level 5 beside old nodes",
+            "the new level beside old nodes",
             self.operator.try_early_raise()?.as_slice(),
         );
         (2..=NODES).try_for_each(|number| self.replace(number, Release::Current))?;
@@ -184,7 +184,7 @@ impl Drill {
         self.check("after the second upgrade", Release::Current, traffic)?;
 
         self.operator.raise_level()?;
-        self.check("at level 5", Release::Current, traffic)?;
+        self.check("at the new level", Release::Current, traffic)?;
 
         self.operator.enable_inbox()?;
         self.play.wait(CALM)?;

@@ -13,8 +13,8 @@ use holdfast_testkit::wait::{now, pause};
 
 use super::NODES;
 
-/// The sections that raise the level.
-const RAISE_LEVEL: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage]\nlevel = 5\n";
+/// The sections that raise the storage level to the newest one, which the previous release does not support.
+const RAISE_LEVEL: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage]\nlevel = 6\n";
 /// What a release reports when the level is too high for it.
 const TOO_OLD: &str = "needs-a-later-release-of-holdfast";
 /// The longest wait for such a release to exit.
@@ -104,16 +104,17 @@ impl Operator {
         Ok(found)
     }
 
-    /// Applies a configuration that needs level 5, with further tables, through one node.
+    /// Applies a configuration that needs the new level, with further tables, through one node.
     fn apply_new_level(&self, number: u8, tables: &str) -> anyhow::Result<(bool, String)> {
         let plan = &self.cluster.plan;
-        let file = plan.center.with_file_name("center-5.toml");
+        let file = plan.center.with_file_name("center-raised.toml");
         std::fs::write(&file, std::fs::read_to_string(&plan.center)? + RAISE_LEVEL + tables)?;
         let url = format!("http://{}", plan.slot(number)?.ops());
         self.try_run(Release::Current, &["apply", &file.to_string_lossy(), "--ops", &url])
     }
 
-    /// While only node 1 is upgraded, it must reject level 5 and name the others. Returns what went wrong.
+    /// While only node 1 is upgraded, it must reject the new level and name the others. Returns what went
+    /// wrong.
     pub fn try_early_raise(&self) -> anyhow::Result<Option<String>> {
         let (is_applied, output) = self.apply_new_level(1, "")?;
         let names_old_nodes = (2..=NODES).all(|number| output.contains(&format!("n{number}")));
@@ -121,7 +122,7 @@ impl Operator {
     }
 
     pub fn raise_level(&self) -> anyhow::Result<()> {
-        eprintln!("--- raise the level to 5");
+        eprintln!("--- raise the level");
         let (is_applied, output) = self.apply_new_level(1, "")?;
         ensure!(is_applied, "cannot raise the level: {output}");
         Ok(())
@@ -134,10 +135,10 @@ impl Operator {
         Ok(())
     }
 
-    /// At level 5 the previous release must exit with the documented error, and the node must then return with
-    /// the current one. Returns what went wrong.
+    /// At the new level the previous release must exit with the documented error, and the node must then return
+    /// with the current one. Returns what went wrong.
     pub fn try_late_rollback(&mut self) -> anyhow::Result<Option<String>> {
-        eprintln!("--- node {NODES}: the previous release must not start at level 5");
+        eprintln!("--- node {NODES}: the previous release must not start at the new level");
         self.cluster.node(NODES)?.end()?;
         self.cluster.plan.binary = self.previous.clone();
         self.cluster.start(NODES)?;

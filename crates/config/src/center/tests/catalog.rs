@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::super::level::NEWEST;
 use super::super::reader::formats::{Duration, Integer, List, Reference, SECOND, named, nested, secret};
 use super::super::reader::{File, Findings, Input, SecretVisitor, Section, Table, Written};
 use super::super::{KeyInfo, Origin, Secret, Shape, Source, keys, read};
@@ -102,11 +103,11 @@ fn read_extended(keys: &str) -> (Root, Findings) {
 }
 
 #[test]
-fn a_new_key_requires_level_5_and_is_exported_only_when_set() {
+fn a_new_key_requires_the_newest_level_and_is_exported_only_when_set() {
     for (keys, new_key, exported) in [
         ("", None, "{  }"),
         ("keep = '7 sec'", Some((3, "service.s.keep")), "{ keep = \"7s\" }"),
-        ("survey = { stars = 5 }", Some((5, "service.s.survey.stars")), "{ survey = {  } }"),
+        ("survey = { stars = 5 }", Some((NEWEST, "service.s.survey.stars")), "{ survey = {  } }"),
     ] {
         let (root, findings) = read_extended(keys);
         assert_eq!(findings.newest_key, new_key.map(|(level, key)| (level, key.to_owned())));
