@@ -133,7 +133,11 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     search::expect_complete(operator.cluster(), &key, u32::try_from(all.len())?, &mut report);
     judge_nodes(&operator, &kills, &mut report)?;
     if !args.short {
-        expect_none(&mut report, "previous release at level 5", operator.try_late_rollback()?.as_slice());
+        expect_none(
+            &mut report,
+            "previous release at the new level",
+            operator.try_late_rollback()?.as_slice(),
+        );
     }
     report.headline("duration", began.elapsed().as_secs_f64(), "s");
     report.finish(&folder(), false)?;
@@ -186,7 +190,7 @@ impl Drill {
         if !self.is_short {
             expect_none(
                 &mut self.report,
-                "level 5 beside old nodes",
+                "the new level beside old nodes",
                 self.operator.try_early_raise()?.as_slice(),
             );
         }
@@ -208,7 +212,7 @@ impl Drill {
         self.check("after the second upgrade", Release::Current, traffic)?;
 
         self.operator.raise_level()?;
-        self.check("at level 5", Release::Current, traffic)?;
+        self.check("at the new level", Release::Current, traffic)?;
 
         self.operator.enable_inbox()?;
         self.play.wait(CALM)?;
