@@ -13,5 +13,3 @@
 
 pub mod center;
 pub mod flow;
-
-use holdfast_base::{codec, limits, masking, text, types};

@@ -1,11 +1,12 @@
 //! Rules that span several tables, checked after the last file is read.
 
+use holdfast_base::text::normalize::hint;
+
 use super::reader::{Findings, Problem, SourceLocation};
 use super::sections::Center;
 use super::sections::crm_link::LINKS_PER_UNIT_MAX;
 use super::sections::service::Service;
 use super::sections::tag::TAGS_MAX;
-use crate::text::normalize::hint;
 
 /// Event webhooks that one conversation may have.
 const WEBHOOKS_PER_SERVICE_MAX: usize = 4;

@@ -1,15 +1,16 @@
 //! The peer encodings of configuration types. They are written by hand, so that the sections carry no field
 //! numbers. An unknown role is an error: a default could grant more rights than the sender had.
 
+use holdfast_base::codec::{DecodeError, Decoded, Keys, Peer, Row, nested};
+
 use super::messaging::PublicPush;
 use super::{
     Appearance, FIELD_KINDS, FieldKind, FileRefusal, FormField, Gms, Hours, Label, Repeats, Side, StaffRole,
     Upstream,
 };
-use crate::codec::{DecodeError, Decoded, Keys, Peer, Row, nested};
 
-type Fields<'b> = crate::codec::Fields<'b, Peer>;
-type Writer<'a> = crate::codec::Writer<'a, Peer>;
+type Fields<'b> = holdfast_base::codec::Fields<'b, Peer>;
+type Writer<'a> = holdfast_base::codec::Writer<'a, Peer>;
 
 nested!(Peer: Appearance, Gms, Hours, PublicPush, Upstream);
 

@@ -3,6 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
+use holdfast_base::masking::{self, Masks};
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::AgentId;
+
 use super::sections::Center;
 use super::sections::contacts::Contacts;
 use super::sections::flow::steps::{Flow, StepAction};
@@ -18,9 +22,6 @@ use super::sections::service::features::{FeatureKeys, Features};
 use super::sections::staff::agent::Agent;
 use super::sections::staff::roles::StaffRole;
 use super::sections::staff::sign_in::{Passwords, Person};
-use crate::masking::{self, Masks};
-use crate::text::normalize::fold;
-use crate::types::AgentId;
 
 /// The default of a service's `bot_masks`.
 const BOT_MASKS: [&str; 2] = ["email", "phone"];

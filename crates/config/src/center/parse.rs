@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use holdfast_base::limits;
 use toml::de::{DeTable, DeValue};
 
 use super::consistency;
 use super::reader::{File, Findings, Input, Origin, Problem, Section as _, Table};
 use super::sections::{Center, flow};
 use super::values::{check_nesting, explain};
-use crate::limits;
 
 /// One file.
 #[derive(Clone, Copy)]

@@ -5,11 +5,11 @@
 use std::fmt::Write as _;
 use std::sync::Arc;
 
+use holdfast_base::types::Time;
 use sha2::{Digest as _, Sha256};
 
 use super::level;
 use super::reader::string;
-use crate::types::Time;
 
 /// The first key after the level line. No configuration can start with it.
 const TEXT_KEY: &str = "text-sha256";

@@ -6,11 +6,11 @@
 
 use std::fmt::Write as _;
 
+use holdfast_base::limits;
 use xxhash_rust::xxh3::xxh3_64;
 
 use crate::center::export::entries;
 use crate::center::sections::Center;
-use crate::limits;
 
 /// Starts the original text, and is followed by the digest of everything above.
 const MARK: &str = "# As applied, for releases that know all of it: ";

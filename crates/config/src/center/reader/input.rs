@@ -5,14 +5,14 @@ use std::borrow::Cow;
 use std::fmt::Display;
 use std::ops::Range;
 
+use holdfast_base::limits;
+use holdfast_base::text::normalize::line;
 use toml::de::DeValue;
 
 use super::findings::Findings;
 use super::problem::{Origin, SourceLocation};
 use super::references::Requirement;
 use super::written::string;
-use crate::limits;
-use crate::text::normalize::line;
 
 /// A text with an index of its lines, so that locating a value does not scan it.
 pub struct File<'a> {

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::masking;
+use holdfast_base::text::normalize::hint;
+
 use super::problem::{Problem, SourceLocation};
-use crate::limits;
-use crate::masking;
-use crate::text::normalize::hint;
 
 /// What a key needs from another section.
 pub enum Requirement {

@@ -2,12 +2,12 @@
 
 use std::fmt::Display;
 
+use holdfast_base::text::lookalike::Lookalike;
+use holdfast_base::text::normalize::hint;
 use toml::de::DeTable;
 
 use super::input::{Input, Position, join};
 use super::released::key_level;
-use crate::text::lookalike::Lookalike;
-use crate::text::normalize::hint;
 
 /// A table that is being read.
 pub struct Table<'a> {

@@ -1,8 +1,9 @@
 //! `[contacts]`: how returning customers are recognized.
 
+use holdfast_base::text::phone;
+
 use crate::center::reader::formats::{Choice, List, TITLE};
 use crate::center::reader::{Format, Input, Section, Table};
-use crate::text::phone;
 
 const IGNORED_MAX: usize = 1_000;
 

@@ -1,9 +1,10 @@
 //! `[mask.NAME]`: a custom masking rule, or options for a built-in one.
 
+use holdfast_base::limits;
+use holdfast_base::masking::{self, Pattern};
+
 use crate::center::reader::formats::{Choice, Flag, TITLE, Text};
 use crate::center::reader::{Keys, SecretVisitor, Section, Table, TableInfo};
-use crate::limits;
-use crate::masking::{self, Pattern};
 
 /// The keys of a [`Pattern`], which cannot derive them: `masking` does not depend on this module.
 #[derive(Section)]

@@ -16,13 +16,14 @@ pub mod tag;
 
 use std::collections::BTreeMap;
 
+use holdfast_base::masking::Pattern;
+use holdfast_base::types::AgentId;
+
 use self::flow::Flows;
 use self::flow::steps::Flow;
 use super::reader::Section;
 use super::reader::formats::{named, nested};
 use super::values::AGENT_NAME;
-use crate::masking::Pattern;
-use crate::types::AgentId;
 
 /// One version of the configuration. An interaction remembers the version that it began with.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_base::text::normalize::hint;
 use minijinja::machinery::Instruction;
 use minijinja::tests::{is_filter, is_test};
 
 use super::program::{Environments, Program};
 use super::{Budget, Context, FUEL_MAX, TemplateError, is_template};
-use crate::text::normalize::hint;
 
 /// Names that the template language defines.
 const BUILT_IN: [&str; 4] = ["range", "dict", "namespace", "loop"];

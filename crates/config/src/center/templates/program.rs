@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
+use holdfast_base::text::lookalike::Lookalike;
 use minijinja::machinery::{self, CodeGenerator, Instruction, Instructions};
 use minijinja::syntax::SyntaxConfig;
 use minijinja::value::{Rest, ValueOrKwargs};
 use minijinja::{AutoEscape, Environment, Error, ErrorKind, State, UndefinedBehavior, Value};
 
 use super::{Budget, Context, OUTPUT_BYTES_MAX, TemplateError, guards, syntax, url, values};
-use crate::text::lookalike::Lookalike;
 
 /// Names of the checking filters. A template cannot spell them.
 const BOUNDED: &str = "<bounded>";

@@ -1,7 +1,8 @@
 //! Every error states file, line, key and what is expected.
 
+use holdfast_base::limits;
+
 use super::*;
-use crate::limits;
 
 #[test]
 fn a_file_that_is_not_toml() {

@@ -1,8 +1,9 @@
 //! Opening hours: weekdays, holidays, overnight ranges and daylight saving time.
 
+use holdfast_base::types::Time;
+
 use super::super::Hours;
 use super::good;
-use crate::types::Time;
 
 fn hours(open: &str, closed: &str) -> Hours {
     let text = format!("[hours.h]\nzone = \"Europe/Berlin\"\nopen = [{open}]\nclosed = [{closed}]\n");

@@ -2,13 +2,13 @@
 
 #![expect(clippy::needless_update, reason = "a new key must not break this test")]
 
+use holdfast_base::masking::Pattern;
+use holdfast_base::text::normalize::lines;
+use holdfast_base::types::AgentId;
 use proptest::prelude::*;
 
 use super::super::*;
 use super::good;
-use crate::masking::Pattern;
-use crate::text::normalize::lines;
-use crate::types::AgentId;
 
 fn name() -> impl Strategy<Value = String> {
     "[a-z0-9-]{1,8}"

@@ -1,9 +1,10 @@
 //! Secrets: references, warnings, and that no diff, error or `Debug` output shows one.
 
+use holdfast_base::limits;
+
 use super::super::level::required;
 use super::super::{Origin, Parsed, SecretFiles, Source, diff, export, read, with_current_header};
 use super::{good, mistakes};
-use crate::limits;
 
 /// Every key that takes a reference. `<NAME>` stands for a value.
 const TEMPLATE: &str = r#"

@@ -1,7 +1,7 @@
 //! The rules for the names of tables.
 
-use crate::text::lookalike::Lookalike;
-use crate::text::normalize::fold;
+use holdfast_base::text::lookalike::Lookalike;
+use holdfast_base::text::normalize::fold;
 
 /// Names of 1 to 64 characters: `a-z`, `0-9` and these, with `-` last.
 #[derive(Clone, Copy)]

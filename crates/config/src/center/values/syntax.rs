@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_base::limits;
+use holdfast_base::text::lookalike::Lookalike;
 use toml::de::Error;
 
 use super::date::read_date;
-use crate::limits;
-use crate::text::lookalike::Lookalike;
 
 /// The first [`limits::PROBLEMS_MAX`] errors with their lines, at most one for each line.
 #[must_use]

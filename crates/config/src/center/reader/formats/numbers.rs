@@ -2,6 +2,7 @@
 
 use std::ops::RangeInclusive;
 
+use holdfast_base::text::normalize::fold;
 use toml::de::DeValue;
 
 use crate::center::reader::format::Format;
@@ -9,7 +10,6 @@ use crate::center::reader::input::Input;
 use crate::center::reader::shape::Shape;
 use crate::center::reader::written::{Written, string};
 use crate::center::values::{is_canonical_duration, read_duration, read_size, write_duration, write_size};
-use crate::text::normalize::fold;
 
 /// In milliseconds.
 pub const SECOND: u64 = 1_000;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::marker::PhantomData;
 
+use holdfast_base::types::AgentId;
 use toml::de::DeValue;
 
 use crate::center::reader::format::{Format, SecretVisitor};
@@ -12,7 +13,6 @@ use crate::center::reader::shape::Shape;
 use crate::center::reader::table::Table;
 use crate::center::reader::written::Written;
 use crate::center::values::{NAME, NameRule};
-use crate::types::AgentId;
 
 /// One table, such as `[gms]` or `[service.NAME.timers]`.
 pub const fn nested<T>() -> Nested<T> {

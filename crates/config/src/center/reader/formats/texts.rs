@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::text::normalize::{fold, hint, lines};
 use toml::de::DeValue;
 
 use crate::center::reader::format::Format;
@@ -10,8 +12,6 @@ use crate::center::reader::references::Requirement;
 use crate::center::reader::shape::Shape;
 use crate::center::reader::written::{Written, string};
 use crate::center::values::Label;
-use crate::limits;
-use crate::text::normalize::{fold, hint, lines};
 
 /// A title, a name or another short text.
 pub const TITLE: Text = Text(limits::TITLE_MAX);

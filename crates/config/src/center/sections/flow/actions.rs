@@ -2,6 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_base::limits;
+use holdfast_base::text::normalize::fold;
+
 use super::formats::{check_template, email_text, is_userdata_key, message, template};
 use crate::center::reader::formats::{
     Choice, Duration, List, MINUTE, Map, Reference, SECOND, Scalar, TITLE, Text, Verbatim,
@@ -12,8 +15,6 @@ use crate::center::sections::routing::skill::{SKILL_LEVEL_MAX, required_skills};
 use crate::center::sections::service::timers::Timers;
 use crate::center::templates::is_template;
 use crate::center::values::{Label, read_duration, write_duration};
-use crate::limits;
-use crate::text::normalize::fold;
 
 /// The key that selects each action, which is also the name of its variant.
 pub(super) const ACTIONS: [&str; 9] = ["say", "set", "ask", "queue", "bot", "call", "mail", "wait", "close"];

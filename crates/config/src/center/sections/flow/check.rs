@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_base::text::normalize::hint;
+
 use super::steps::{ANSWERED, CLOSED, Flow, OTHER, Pause, Step, StepAction};
 use crate::center::reader::{Findings, Problem, SourceLocation};
 use crate::center::templates::{arguments_of, is_template};
-use crate::text::normalize::hint;
 
 /// The template functions that take the name of a table, with its section.
 const LOOKUPS: [(&str, &str); 2] = [("open", "hours"), ("queue", "queue")];

@@ -1,10 +1,11 @@
 //! Formats that several actions use: templates and userdata keys.
 
+use holdfast_base::limits;
+
 use crate::center::reader::formats::{Localized, Scalar, Translatable};
 use crate::center::reader::{Format, Input};
 use crate::center::templates::{Variables, check_text};
 use crate::center::values::Label;
-use crate::limits;
 
 /// A stored flow with an invalid template still loads. The template then fails safely when it runs.
 pub(super) fn check_template(text: &str, input: &mut Input<'_>) {

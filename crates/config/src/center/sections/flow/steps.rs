@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 
 use super::actions::ACTIONS;
 pub use super::actions::{Ask, Call, Expect, Mail, Pause, QueueStep, Say, Set, SetValues, StepAction};
+use holdfast_base::limits;
+
 use crate::center::reader::formats::{Duration, Map, SECOND, Scalar, TITLE, Text};
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::templates::{arguments_of, check_condition};
 use crate::center::values::NAME;
-use crate::limits;
 
 /// The step at which a flow continues after the chat.
 pub const CLOSED: &str = "closed";

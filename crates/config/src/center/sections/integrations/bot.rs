@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::text::normalize::fold;
+
 use super::credentials::{KEY_BYTES, check_line, check_private_key, endpoint, key_id, secret_token, token};
 use super::knowledge::KnowledgeBot;
 use super::request_fields::RequestField;
@@ -11,8 +14,6 @@ use crate::center::reader::formats::{
 };
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::values::Secret;
-use crate::limits;
-use crate::text::normalize::fold;
 
 /// A `knowledge` bot finds its own last question in the transcript.
 const KNOWLEDGE_CONTEXT_MIN: u32 = 4;

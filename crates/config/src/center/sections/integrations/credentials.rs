@@ -1,10 +1,11 @@
 //! The formats of credentials and URLs of external systems. The same checks apply to literal values and to
 //! the content of secret files, and no error contains the value.
 
+use holdfast_base::limits;
+
 use crate::center::reader::Format;
 use crate::center::reader::formats::{Text, secret, trimmed};
 use crate::center::values::Secret;
-use crate::limits;
 
 /// Maximum size of a key, token or password, in bytes.
 pub(in crate::center) const KEY_BYTES: usize = 8 * 1024;

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+
 use crate::center::reader::formats::{Choice, Integer, Map, Reference, Text};
 use crate::center::reader::{Format as _, Input, Section};
-use crate::limits;
 
 /// The chat API of Genesys Mobile Services.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

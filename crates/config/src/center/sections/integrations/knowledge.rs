@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+
 use super::bot::check_header;
 use super::credentials::{KEY_BYTES, check_line, endpoint};
 use super::request_fields::RequestField;
@@ -11,7 +13,6 @@ use crate::center::reader::formats::{
 };
 use crate::center::reader::{Format, Section};
 use crate::center::values::{Label, Secret};
-use crate::limits;
 
 /// A chat or embedding model behind an OpenAI-compatible API.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

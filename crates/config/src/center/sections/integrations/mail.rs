@@ -1,10 +1,11 @@
 //! `[mail]`: the SMTP server.
 
+use holdfast_base::limits;
+
 use super::credentials::{KEY_BYTES, check_line, check_smtp_url, check_url, secret_token, smtp_tls, token};
 use crate::center::reader::formats::{Integer, TITLE, Text, secret};
 use crate::center::reader::{Format, Section, Table};
 use crate::center::values::Secret;
-use crate::limits;
 
 /// How email is sent.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

@@ -1,5 +1,8 @@
 //! `[webhook.NAME]`: an endpoint that flows call, or that receives the events of conversations.
 
+use holdfast_base::limits;
+use holdfast_base::text::normalize::hint;
+
 use super::credentials::{check_signing_secret, endpoint};
 use super::event_types::{CUSTOMER_EVENT_TYPES, STAFF_EVENT_TYPES};
 use crate::center::reader::formats::{
@@ -7,8 +10,6 @@ use crate::center::reader::formats::{
 };
 use crate::center::reader::{Section, Table};
 use crate::center::values::Secret;
-use crate::limits;
-use crate::text::normalize::hint;
 
 /// How long a delivery may be retried.
 pub(in crate::center) const RETRY_FOR: Duration = Duration(SECOND..=7 * 24 * HOUR);

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::types::Time;
+
 use super::formats::{base_url, hosts};
 use super::mailbox::Mailbox;
 use super::providers::{Apple, Instagram, Messenger, Open, Smpp, Telegram, Twilio, Wechat, Whatsapp, X};
@@ -12,8 +15,6 @@ use crate::center::sections::integrations::credentials::{check_url, endpoint, to
 use crate::center::sections::integrations::{RETRY_FOR, RETRY_FOR_DEFAULT};
 use crate::center::sections::routing::deadlines::DEADLINE;
 use crate::center::values::Secret;
-use crate::limits;
-use crate::types::Time;
 
 const DAY: u64 = 24 * HOUR;
 /// Placeholders that a template may have.

@@ -1,10 +1,11 @@
 //! Formats that several channel and push keys use.
 
+use holdfast_base::limits;
+
 use crate::center::reader::formats::{List, NonEmpty, Scalar, Text};
 use crate::center::reader::{Format, Input};
 use crate::center::sections::integrations::credentials::check_url;
 use crate::center::values::Secret;
-use crate::limits;
 
 /// A URL to which paths are appended. A trailing slash is removed.
 pub(in crate::center::sections) fn base_url() -> impl Format<Value = String> {

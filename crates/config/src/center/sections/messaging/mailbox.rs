@@ -1,14 +1,15 @@
 //! The keys of an email channel.
 
+use holdfast_base::limits;
+use holdfast_base::text::email;
+use holdfast_base::types::Time;
+
 use super::channel::start_of_day;
 use crate::center::integrations::Mail;
 use crate::center::reader::formats::{Duration, Flag, List, MINUTE, SECOND, TITLE, Text, secret};
 use crate::center::reader::{Section, Table};
 use crate::center::sections::integrations::credentials::{KEY_BYTES, check_line, secret_token, token};
 use crate::center::values::Secret;
-use crate::limits;
-use crate::text::email;
-use crate::types::Time;
 
 /// A mailbox that is read over IMAP and answered over SMTP. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

@@ -1,5 +1,7 @@
 //! The keys of each kind of channel.
 
+use holdfast_base::limits;
+
 use super::formats::{provider_id, rotating, sms_sender};
 use crate::center::reader::formats::{
     Choice, Duration, Flag, HOUR, Integer, List, SECOND, Scalar, Text, secret, sorted, trimmed,
@@ -9,7 +11,6 @@ use crate::center::sections::integrations::credentials::{
     KEY_BYTES, check_line, check_signing_secret, endpoint, key_id, secret_token, token,
 };
 use crate::center::values::Secret;
-use crate::limits;
 
 /// A partner system.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

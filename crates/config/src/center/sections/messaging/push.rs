@@ -1,11 +1,12 @@
 //! `[push.*]`: the services that notify web and app customers who are away.
 
+use holdfast_base::limits;
+
 use super::formats::{base_url, hosts, is_local, provider_id};
 use crate::center::reader::formats::{Flag, Localized, Text, nested, secret};
 use crate::center::reader::{Format, Section};
 use crate::center::sections::integrations::credentials::{KEY_BYTES, check_signing_secret, endpoint, token};
 use crate::center::values::{Label, Secret};
-use crate::limits;
 
 /// The push services. A device can register only with one that is configured.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

@@ -1,5 +1,7 @@
 //! `[hours.NAME]`: weekly opening hours. The time zone database is compiled in.
 
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::Time;
 use jiff::civil::{Date, Weekday};
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _, Zoned};
@@ -7,8 +9,6 @@ use jiff::{Timestamp, ToSpan as _, Zoned};
 use crate::center::reader::formats::{List, TITLE, Verbatim, sorted};
 use crate::center::reader::{Format, Input, Section, Shape, Written, string};
 use crate::center::values::{Range, read_date, read_open, write_open};
-use crate::text::normalize::fold;
-use crate::types::Time;
 
 /// How many days ahead the next opening is searched for.
 const SEARCH_DAYS: u32 = 400;
@@ -57,7 +57,7 @@ impl Hours {
     #[must_use]
     pub fn describe_next_open(&self, now: Time, language: &str) -> Option<String> {
         let local = self.local(self.next_open(now).filter(|at| *at > now)?)?;
-        Some(crate::text::date::describe(&local, language))
+        Some(holdfast_base::text::date::describe(&local, language))
     }
 
     /// The moment at which it has been open for `millis` since `from`; `None` if that is over a year later.

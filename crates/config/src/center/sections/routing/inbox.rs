@@ -1,8 +1,9 @@
 //! Who works in a unit's inbox, and how soon they should reply.
 
+use holdfast_base::types::AgentId;
+
 use crate::center::reader::formats::HOUR;
 use crate::center::{Center, Service, StaffRole};
-use crate::types::AgentId;
 
 /// The storage level of the inbox and of mentions.
 pub const INBOX_LEVEL: u32 = 5;

@@ -1,10 +1,11 @@
 //! `[queue.NAME]`: where conversations wait for agents.
 
+use holdfast_base::limits;
+
 use super::deadlines::ReplyDeadlines;
 use super::skill::{SKILL_LEVEL_MAX, SkillLevels, required_skills};
 use crate::center::reader::formats::{Duration, Flag, HOUR, Integer, Items, Reference, SECOND, TITLE};
 use crate::center::reader::{Section, Table};
-use crate::limits;
 
 pub(in crate::center) const RELAX_EVERY: Duration = Duration(SECOND..=24 * HOUR);
 pub(in crate::center) const PREFER_FOR: Duration = Duration(0..=24 * HOUR);

@@ -1,9 +1,10 @@
 //! `[workbin.NAME]`: a shared list of parked conversations.
 
+use holdfast_base::types::WorkbinId;
+
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Reference, TITLE};
 use crate::center::{Center, StaffRole};
-use crate::types::WorkbinId;
 
 /// A group workbin.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]

@@ -1,9 +1,10 @@
 //! `[service.NAME.appearance]`: how the service's widget looks.
 
+use holdfast_base::limits;
+
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Choice, Localized, TITLE, Text};
 use crate::center::values::Label;
-use crate::limits;
 
 /// An embedded logo is part of every version of the configuration, and of every widget's first load.
 const LOGO_BYTES: usize = 16 << 10;

@@ -1,10 +1,11 @@
 //! `[service.NAME.files]`: which files may be sent in a conversation.
 
+use holdfast_base::limits;
+
 use crate::center::reader::formats::{
     Choice, Duration, Flag, HOUR, Integer, List, Size, Verbatim, or_default,
 };
 use crate::center::reader::{Format as _, Input, Section, Table};
-use crate::limits;
 
 /// The default of `together`, unless `largest` is larger.
 const TOGETHER: u64 = 100 << 20;

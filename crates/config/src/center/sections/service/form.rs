@@ -1,9 +1,10 @@
 //! The `fields` of a service: the form that customers fill in before a chat.
 
+use holdfast_base::limits;
+
 use crate::center::reader::formats::{Choice, Flag, Items, List, Localized, Text, Verbatim};
 use crate::center::reader::{Section, Table};
 use crate::center::values::{Label, NAME};
-use crate::limits;
 
 pub(super) const FORM: Items<FormField> = Items { max: 30, check: check_field };
 const CHOICES_MAX: usize = 100;

@@ -8,6 +8,8 @@ pub mod form;
 pub mod texts;
 pub mod timers;
 
+use holdfast_base::limits;
+
 use self::appearance::Appearance;
 use self::asynchronous::Asynchronous;
 use self::features::FeatureKeys;
@@ -25,7 +27,6 @@ use crate::center::reader::formats::{
 use crate::center::reader::{Format, Section, Table};
 use crate::center::templates::{Budget, Context};
 use crate::center::values::{Label, Secret};
-use crate::limits;
 
 /// The most capacity that one conversation may take.
 const WEIGHT_MAX: u32 = 100;

@@ -4,12 +4,13 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
+use holdfast_base::limits;
+
 use super::Service;
 use crate::center::reader::formats::{Text, Translatable};
 use crate::center::reader::{Format, Section};
 use crate::center::templates::{Budget, TemplateError, Variables, check_text, is_template};
 use crate::center::values::Label;
-use crate::limits;
 
 /// The translations of each default text, by its key.
 pub(in crate::center) static TRANSLATIONS: LazyLock<BTreeMap<String, Label>> = LazyLock::new(|| {

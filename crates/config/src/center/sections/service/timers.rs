@@ -1,9 +1,10 @@
 //! `[service.NAME.timers]`. `docs/reference/endings.md` describes what each timer ends.
 
+use holdfast_base::limits;
+
 use super::asynchronous::{IDLE_ALERT_AFTER, IDLE_CLOSE_AFTER};
 use crate::center::reader::formats::{Choice, Duration, HOUR, MINUTE, OrWord, SECOND};
 use crate::center::reader::{Section, Table};
-use crate::limits;
 
 const TIMER: Duration = Duration(SECOND..=limits::CONFIG_DURATION_MAX);
 

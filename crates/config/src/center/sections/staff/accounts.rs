@@ -1,5 +1,9 @@
 //! `[accounts]`: how staff sign in and are notified.
 
+use holdfast_base::limits;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::AgentId;
+
 use super::agent::Agent;
 use super::roles::StaffRole;
 use crate::center::reader::Section;
@@ -8,9 +12,6 @@ use crate::center::sections::Center;
 use crate::center::sections::integrations::credentials::check_url;
 use crate::center::sections::messaging::formats::base_url;
 use crate::center::values::Secret;
-use crate::limits;
-use crate::text::normalize::fold;
-use crate::types::AgentId;
 
 const SECOND_FACTOR: [(&str, SecondFactorRule); 3] = [
     ("optional", SecondFactorRule::Optional),

@@ -1,12 +1,13 @@
 //! `[agent.NAME]`: an agent, supervisor or admin.
 
+use holdfast_base::limits;
+
 use super::accounts::check_email;
 use super::roles::{AgentRoles, StaffRole};
 use crate::center::reader::formats::{Flag, Integer, List, NonEmpty, Reference, TITLE, Text};
 use crate::center::reader::{Requirement, Section, Table};
 use crate::center::sections::routing::skill::{SkillLevels, skill_levels};
 use crate::center::values::LEVEL_2_AGENT_NAME;
-use crate::limits;
 
 pub(super) const UNITS: NonEmpty<Reference> =
     NonEmpty(List(Reference("unit")), "must list at least one unit; the first is the home unit");

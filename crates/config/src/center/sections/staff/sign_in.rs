@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Time};
+
 use super::agent::{Agent, CAPACITY, UNITS};
 use super::roles::{StaffRole, roles};
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Choice, List, Reference, TITLE, Text, named, secret};
 use crate::center::sections::routing::skill::{SkillLevels, skill_levels};
 use crate::center::values::{AGENT_NAME, Secret};
-use crate::limits;
-use crate::types::{AgentId, Time};
 
 /// An OpenID Connect provider.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
