@@ -34,5 +34,5 @@ pub mod samples;
 pub mod session;
 pub mod stored;
 
-use holdfast_base::{codec, limits, masking, text, types};
-use holdfast_config::{center, flow};
+// The derive macros expand to `crate::codec`.
+use holdfast_base::codec;

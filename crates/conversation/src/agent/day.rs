@@ -1,13 +1,14 @@
-//! The state of an agent's working day, and its field numbers in a checkpoint (see [`crate::codec`]). A
+//! The state of an agent's working day, and its field numbers in a checkpoint (see [`holdfast_base::codec`]). A
 //! replay uses only `apply`, which accepts every event.
 
 use std::collections::{BTreeMap, VecDeque};
 
+use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Purpose, ReservationId, Seq, Time};
+
 use super::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseWhy, Stage};
 use super::load::Load;
-use crate::codec::{Decoded, Fields, Row, Store, Writer};
-use crate::limits;
-use crate::types::{AgentId, Purpose, ReservationId, Seq, Time};
 
 /// An agent's working day, derived from events. State that a takeover may lose is in `DevicePresence`.
 #[derive(Clone, Debug, PartialEq, Eq)]

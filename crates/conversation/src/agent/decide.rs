@@ -1,15 +1,16 @@
 //! Decides the events that an input causes in an agent's day. It never changes the state.
 
+use holdfast_base::limits;
+use holdfast_base::types::{Alert, MessageId, ReservationId, Seq, Time};
+use holdfast_config::center::Center;
+
 use super::day::{AgentDay, CarriedOver, Past};
 use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput, Held, ReleaseWhy, Stage};
 use super::presence::DevicePresence;
 use super::refusal::AgentRefusal;
 use super::reserve::Source;
-use crate::center::Center;
-use crate::limits;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
-use crate::types::{Alert, MessageId, ReservationId, Seq, Time};
 
 /// The result of an input.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,13 +1,14 @@
 //! The effects that an agent's day needs, and its next wake-up. Effects are derived from the state: the
 //! worker compares them with what it has done, and resends those without a response.
 
+use holdfast_base::limits;
+use holdfast_base::types::routing::Availability;
+use holdfast_base::types::{Purpose, ReservationId, Seq, SessionId, Time};
+
 use super::day::{AgentDay, Reservation};
 use super::event::Stage;
 use super::presence::DevicePresence;
-use crate::limits;
 use crate::session::input::FromAgent;
-use crate::types::routing::Availability;
-use crate::types::{Purpose, ReservationId, Seq, SessionId, Time};
 
 /// An effect that may be performed once the event behind it is published.
 #[derive(Clone, Debug, PartialEq, Eq)]

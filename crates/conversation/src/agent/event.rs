@@ -1,12 +1,15 @@
-//! The events and inputs of an agent's working day, and their field numbers (see [`crate::codec`]). A stored
+//! The events and inputs of an agent's working day, and their field numbers (see [`holdfast_base::codec`]). A stored
 //! field number has one meaning across all kinds.
 
 use std::collections::BTreeMap;
 
-use crate::codec::{Redacted, Row};
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{
+    AgentId, Alert, Invitation, MessageId, ReservationId, Seq, SessionId, Terms, Time,
+};
+
 use crate::session::event::{ReservationCommand, UnknownEvent};
 use crate::session::input::ReservationReply;
-use crate::types::{AgentId, Alert, Invitation, MessageId, ReservationId, Seq, SessionId, Terms, Time};
 
 /// One entry of an agent's journal, which lasts from the first sign-in to the last sign-out, 24 hours at
 /// most.

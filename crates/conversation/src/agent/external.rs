@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_base::limits;
+use holdfast_base::types::{Purpose, ReservationId, Time};
+
 use super::day::AgentDay;
 use super::decide::check_name;
 use super::event::{AgentEventKind, ExternalWork, Stage};
 use super::load::Load;
 use super::refusal::AgentRefusal;
-use crate::limits;
-use crate::types::{Purpose, ReservationId, Time};
 
 /// The most entries of external work per agent.
 pub const EXTERNAL_WORK_MAX: usize = 16;

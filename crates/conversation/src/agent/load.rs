@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{Purpose, SessionId};
+
 use super::event::{ExternalWork, Held};
 use super::refusal::AgentRefusal;
-use crate::types::{Purpose, SessionId};
 
 /// The most consults of weight 0 that an agent may have at once.
 pub const FREE_CONSULTS_MAX: u32 = 4;

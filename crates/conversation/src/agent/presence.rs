@@ -3,9 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::types::Time;
+
 use super::day::AgentDay;
-use crate::limits;
-use crate::types::Time;
 
 /// The presence of an agent's devices. After a takeover, each gets the full grace period again.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

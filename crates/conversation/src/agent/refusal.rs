@@ -1,8 +1,8 @@
 //! Why an agent's journal rejects an act. `json/errors/problem.rs` maps each reason to an API error; the
 //! matchmaker reads those of `Reserve`.
 
-use crate::codec::Row;
-use crate::codec::interned::get_field_name;
+use holdfast_base::codec::Row;
+use holdfast_base::codec::interned::get_field_name;
 
 /// A rejection. Nothing was stored, and a retry is rejected again unless the state changes.
 #[rustfmt::skip]

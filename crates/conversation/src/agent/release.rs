@@ -1,11 +1,12 @@
 //! What follows when a session releases a reservation: a cooldown after a conversation, or the state
 //! `not_ready` after too many missed offers.
 
+use holdfast_base::types::{Purpose, ReservationId, Time};
+use holdfast_config::center::Center;
+
 use super::day::AgentDay;
 use super::event::{AgentEventKind, Held, ReleaseWhy, Stage};
 use super::reserve::TERMS_LEVEL;
-use crate::center::Center;
-use crate::types::{Purpose, ReservationId, Time};
 
 /// The reason of the state `not_ready` after too many missed offers.
 pub const NO_ANSWER: &str = "no_answer";

@@ -1,14 +1,15 @@
 //! Grants reservations: for the matchmaker's proposals, for invitations to a consult, and for pulls. This is
 //! the only place where capacity is granted (promise P9). A known reservation id gets its original result.
 
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Invitation, Purpose, ReservationId, SessionId, Terms, Time};
+use holdfast_config::center::Center;
+
 use super::day::AgentDay;
 use super::decide::{AgentReceipt, Decided};
 use super::event::{AgentEventKind, Held, Pull, Stage};
 use super::refusal::AgentRefusal;
-use crate::center::Center;
-use crate::limits;
 use crate::session::input::FromAgent;
-use crate::types::{AgentId, Invitation, Purpose, ReservationId, SessionId, Terms, Time};
 
 /// How long a pull's reservation waits for the session to assign the conversation, in milliseconds.
 pub const PULL_TIMEOUT: u64 = 10_000;

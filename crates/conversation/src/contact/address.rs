@@ -1,9 +1,10 @@
 //! A customer's address on a messaging channel, in the form under which it is looked up.
 
+use holdfast_base::codec::Redacted;
+use holdfast_base::text::phone;
+use holdfast_config::center::messaging::ChannelKind;
+
 use super::{Identifier, IdentifierKind, limits};
-use crate::center::messaging::ChannelKind;
-use crate::codec::Redacted;
-use crate::text::phone;
 
 /// Precedes the email address of a sender who is not authenticated, which gives them a separate thread.
 const UNVERIFIED: &str = "unverified:";

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::SessionId;
+
 use super::validate::check_attributes;
 use super::{Contact, Profile, edit};
-use crate::codec::{Redacted, Row};
-use crate::types::SessionId;
 
 /// The conversation through which an attribute was last set.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]

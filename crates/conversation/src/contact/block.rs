@@ -1,8 +1,9 @@
 //! Blocks of web visitors. A block belongs to one unit, and expires without a write.
 
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::Time;
+
 use super::{Contact, Conversation, Identifier, Link, limits};
-use crate::codec::{Redacted, Row};
-use crate::types::Time;
 
 /// Turns away a contact's new web chats in one unit.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]

@@ -3,9 +3,10 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_base::text::phone;
+
 use super::provenance::Supplied;
 use super::{Contact, Identifier, IdentifierKind, is_placeholder, names};
-use crate::text::phone;
 
 /// People type a part of one of these to get past a form.
 const RUNS: [&str; 7] =

@@ -1,11 +1,12 @@
 //! What a customer's flow may learn of a contact. Anyone can join a contact by typing its address, so each
 //! tag records the conversation that it describes.
 
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{ContactId, SessionId};
+
 use super::matching::Match;
 use super::provenance::Visit;
 use super::{Contact, ContactTags, Identifier, IdentifierKind, Profile, limits};
-use crate::codec::{Redacted, Row};
-use crate::types::{ContactId, SessionId};
 
 /// Sources of one tag that have the same readers. With two, the tag survives the departure of one.
 const EQUAL_SOURCES: usize = 2;

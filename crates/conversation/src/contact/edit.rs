@@ -3,6 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::ContactId;
+use holdfast_config::center::Center;
+
 use super::coincidence::{StatedBy, is_stranger};
 use super::provenance::Supplied;
 use super::validate::{check_attributes, check_size, too_large};
@@ -10,9 +14,6 @@ use super::{
     Contact, ContactError, ContactTags, Edit, Identifier, IdentifierKind, NAME_ATTRIBUTE, Profile, limits,
     matching, names, scope,
 };
-use crate::center::Center;
-use crate::codec::{Redacted, Row};
-use crate::types::ContactId;
 
 /// The contact after an edit that was made from `version`.
 pub fn apply(contact: &Contact, version: u64, edit: &Edit) -> Result<Contact, ContactError> {

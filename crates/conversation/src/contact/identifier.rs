@@ -1,10 +1,11 @@
 //! An identifier is a kind and a normalized value by which a customer is recognized.
 
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::text::normalize::fold;
+use holdfast_base::text::{number, phone};
+use holdfast_config::center::IdentifyBy;
+
 use super::limits;
-use crate::center::IdentifyBy;
-use crate::codec::{Redacted, Row};
-use crate::text::normalize::fold;
-use crate::text::{number, phone};
 
 /// The kind of an identifier, in the default order: strongest first.
 #[rustfmt::skip]

@@ -1,10 +1,11 @@
 //! Contacts from another store. They keep their ids. An imported profile or link remembers the stamp that it
 //! had there, so a later import replaces it only with a newer copy, and only if nobody has changed it here.
 
+use holdfast_base::codec::{Decoded, Field, Fields, Peer, Row, Store, Writer};
+use holdfast_base::types::{SessionId, Time};
+
 use super::validate::{check_attributes, check_item, check_size, too_large};
 use super::{Applied, ContactError, EntryId, Item, Link, NewItem, Note, Profile, limits};
-use crate::codec::{Decoded, Field, Fields, Peer, Row, Store, Writer};
-use crate::types::{SessionId, Time};
 
 /// The request id under which a row remembers its stamp in the other store. All other ids are hashes.
 const IMPORT: u128 = 1;

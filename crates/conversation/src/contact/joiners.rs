@@ -1,8 +1,9 @@
 //! Finds the conversations that are in a contact only because its customer mistyped an identifier.
 
+use holdfast_base::types::SessionId;
+
 use super::provenance::{Supplied, Visit};
 use super::{Contact, Identifier, names};
-use crate::types::SessionId;
 
 fn shares(supplied: &Supplied, identifiers: &[Identifier]) -> bool {
     supplied.identifiers.iter().any(|one| identifiers.iter().any(|other| one.finds(other)))

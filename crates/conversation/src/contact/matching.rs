@@ -1,8 +1,9 @@
 //! Selects the contact for a set of identifiers, and adds the new identifiers to it. Contacts never merge
 //! here.
 
+use holdfast_base::types::ContactId;
+
 use super::{Contact, Identifier, IdentifierKind, Profile, limits};
-use crate::types::ContactId;
 
 /// An existing contact that the identifiers select.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

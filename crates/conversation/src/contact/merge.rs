@@ -3,9 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::ContactId;
+
 use super::validate::too_large;
 use super::{Applied, Contact, ContactError, Member, Profile, limits};
-use crate::types::ContactId;
 
 /// The profiles that merge `source` into `survivor`, in the order of writing. The last one completes the
 /// merge, and remembers the request.

@@ -1,7 +1,8 @@
 //! Names never identify a customer. These are their exact words; `search` adds prefixes and ignores accents.
 
+use holdfast_base::text::normalize::{fold, line};
+
 use super::limits;
-use crate::text::normalize::{fold, line};
 
 /// The folded words of a name or a search term.
 #[must_use]

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::text::normalize::fold;
+use holdfast_base::text::phone;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{Identifier, IdentifierKind, limits};
-use crate::text::normalize::fold;
-use crate::text::phone;
 
 /// Compared without case, spaces and punctuation, so `na` stands for `N/A`, `n.a.` and `#N/A`.
 const WORDS: &str = "n na nan nil no none null undefined unknown empty blank missing false tbd tba guest \

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::text::normalize::fold;
+use holdfast_base::text::phone;
+use holdfast_base::types::{SessionId, Time};
+use holdfast_config::center::{Center, Contacts};
+
 use super::coincidence::is_pattern;
 use super::{
     ChannelAddress, Conversation, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading,
     limits,
 };
-use crate::center::{Center, Contacts};
-use crate::text::normalize::fold;
-use crate::text::phone;
-use crate::types::{SessionId, Time};
 
 /// The digits of the shortest phone number without an area code.
 const LOCAL_DIGITS: usize = 6;

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use holdfast_base::codec::{Redacted, Row, newtypes, not_redacted};
+use holdfast_base::types::{ContactId, SessionId, Time};
+
 use super::attribute_sources::AttributeSource;
 use super::disclosure::TagSource;
 use super::provenance::{Source, Supplied, Visit};
 use super::replaced::Replaced;
 use super::{ContactBlock, Conversation, Identifier, limits, names};
-use crate::codec::{Redacted, Row, newtypes, not_redacted};
-use crate::types::{ContactId, SessionId, Time};
 
 /// The id of a note or an item, derived from the request that added it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

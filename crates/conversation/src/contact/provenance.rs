@@ -2,10 +2,11 @@
 //! its source. A value that was stored below [`LEVEL`] has no source; the profile's requests are the only
 //! evidence for it.
 
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::SessionId;
+
 use super::coincidence::{StatedBy, is_stranger};
 use super::{Contact, Conversation, Identifier, NAME_ATTRIBUTE, Profile, limits, names};
-use crate::codec::{Redacted, Row};
-use crate::types::SessionId;
 
 /// The storage level that sources require.
 pub const LEVEL: u32 = 4;

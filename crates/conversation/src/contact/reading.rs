@@ -1,10 +1,11 @@
 //! The one reader of customer numbers, email addresses and phone numbers. It needs no configuration;
 //! [`super::Policy`] adds the rules that do.
 
+use holdfast_base::text::normalize::fold;
+use holdfast_base::text::phone::{self, Guess};
+use holdfast_base::text::{email, number};
+
 use super::{Identifier, IdentifierKind, InvalidIdentifier, is_placeholder, limits};
-use crate::text::normalize::fold;
-use crate::text::phone::{self, Guess};
-use crate::text::{email, number};
 
 /// What a written value identifies.
 #[derive(Clone, Debug, PartialEq, Eq)]

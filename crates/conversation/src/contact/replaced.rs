@@ -1,10 +1,11 @@
 //! Identifiers that a customer typed and then replaced. One may not be theirs, so it never selects the contact
 //! and is not shown as its own. It may also be the customer's, so a privacy request still finds the contact.
 
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::SessionId;
+
 use super::provenance::{Source, Supplied, Value, Visit};
 use super::{Contact, Identifier, Profile, limits};
-use crate::codec::{Redacted, Row};
-use crate::types::SessionId;
 
 /// An identifier that a conversation no longer states.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]

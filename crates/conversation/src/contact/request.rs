@@ -3,11 +3,12 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::interned::get_field_name;
+use holdfast_base::codec::{Redacted, Row, not_redacted};
+use holdfast_base::types::{ContactId, Disclosure, MessageId, Previous, Seq, SessionId, Time};
+
 use super::import::{ContactImport, ContactImported};
 use super::{Contact, ContactRow, EntryId, Identifier};
-use crate::codec::interned::get_field_name;
-use crate::codec::{Redacted, Row, not_redacted};
-use crate::types::{ContactId, Disclosure, MessageId, Previous, Seq, SessionId, Time};
 
 /// What the directory needs to know of a conversation; see [`super::Policy::conversation`].
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]

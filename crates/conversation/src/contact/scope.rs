@@ -1,10 +1,11 @@
 //! Which contacts the identifiers in a request may select. Anyone can type an identifier, so it must not open a
 //! contact of another unit.
 
+use holdfast_base::types::{AgentId, ContactId};
+use holdfast_config::center::{Center, StaffRole};
+
 use super::provenance::Supplied;
 use super::{Contact, IdentifierKind};
-use crate::center::{Center, StaffRole};
-use crate::types::{AgentId, ContactId};
 
 /// These units, and those that they list under `reads`.
 #[must_use]

@@ -1,10 +1,10 @@
 //! Which contacts a search term matches. It folds text with the tokenizer of the full-text index, so contacts
 //! and conversations ignore the same differences.
 
+use holdfast_base::text::phone;
 use holdfast_tokens::{Kind, Tokens, with_digraphs};
 
 use super::{Contact, Identifier, IdentifierKind, Profile, limits};
-use crate::text::phone;
 
 /// Folded forms of address, which a search need not find in the name that follows them.
 const TITLES: &str = "herr herrn frau hr fr familie dr prof professor doktor med dipl ing mag mr mrs ms miss mx \

@@ -3,8 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_config::center::Center;
+
 use super::{Identifier, IdentifierKind, Policy};
-use crate::center::Center;
 
 /// The userdata key of a signed customer number.
 pub const CUSTOMER: &str = "signed.customer";

@@ -1,9 +1,10 @@
 //! Which identifiers a conversation takes along when its contact is erased and the conversation is not.
 
+use holdfast_base::types::SessionId;
+
 use super::provenance::{Supplied, Value};
 use super::withdrawal::Departure;
 use super::{Contact, Identifier, Profile};
-use crate::types::SessionId;
 
 impl Contact {
     /// Records that a conversation which is being erased supplied these identifiers. They may be the erased

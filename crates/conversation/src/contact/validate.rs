@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::Time;
+
 use super::{Change, ContactError, ContactRow, Edit, Identifier, NewItem, limits};
-use crate::types::Time;
 
 /// Milliseconds by which an item's time may be ahead of the directory's clock.
 const ITEM_AHEAD: u64 = 24 * 3_600_000;

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_base::types::ContactId;
+
 use super::{Applied, Identifier, Profile, Year, limits, names};
-use crate::types::ContactId;
 
 /// A surviving profile and its members. Every merge among them is confirmed by both rows.
 #[derive(Clone, Debug, PartialEq, Eq)]

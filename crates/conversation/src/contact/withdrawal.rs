@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{ContactId, SessionId};
+
 use super::disclosure::TagSource;
 use super::provenance::{Supplied, Value, Visit};
 use super::{Contact, ContactBlock, Identifier, Profile, limits};
-use crate::types::{ContactId, SessionId};
 
 /// A conversation that leaves a profile.
 #[derive(Clone, Debug)]

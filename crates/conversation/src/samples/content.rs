@@ -1,7 +1,8 @@
 //! Samples of structured messages.
 
+use holdfast_base::types::{Seq, Time};
+
 use crate::session::content::{Action, Answer, Content, FieldInput, Item, Kind, Rich};
-use crate::types::{Seq, Time};
 
 pub(crate) fn item(id: &str, title: &str) -> Item {
     Item { id: id.into(), title: title.into(), ..Item::default() }

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::*;
+
 use crate::session::content::{Answer, Rich, Template};
 use crate::session::event::*;
 use crate::session::input::Act;
-use crate::types::*;
 
 pub(crate) const ADDRESS: &str = "4915112345678";
 pub(crate) const TARGET: TargetId = TargetId(1);

@@ -5,8 +5,9 @@ pub mod messaging;
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::*;
+
 use crate::session::event::*;
-use crate::types::*;
 
 /// The start of a web chat.
 pub fn birth() -> SessionInit {

@@ -4,8 +4,9 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_base::types::Seq;
+
 use crate::session::event::{Event, EventKind};
-use crate::types::Seq;
 
 /// Edited text that is held for one transcript. Further edits appear only as their own events.
 const TEXT_BYTES: usize = 16 << 20;

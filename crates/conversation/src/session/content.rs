@@ -4,11 +4,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::codec::{Decoded, Field, Fields, Redacted, Row, Writer};
-use crate::limits;
+use holdfast_base::codec::{Decoded, Field, Fields, Redacted, Row, Writer};
+use holdfast_base::limits;
+use holdfast_base::text::matching::{Match, match_choice};
+use holdfast_base::types::{Seq, Time};
+
 use crate::session::Refusal;
-use crate::text::matching::{Match, match_choice};
-use crate::types::{Seq, Time};
 
 /// The storage level that structured messages require. Below it only their text is stored.
 pub const LEVEL: u32 = 2;

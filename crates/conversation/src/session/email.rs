@@ -4,13 +4,14 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use crate::center::Files;
-use crate::codec::{Redacted, Row};
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_config::center::Files;
+
 use crate::session::event::{ChannelEvent, ChannelEventKind, EventKind, MediaRef, MessageMeta};
 #[doc(hidden)]
 pub use crate::session::state::messaging::email::AUTOMATIC_EMAILS;
-use crate::text::salutation;
-use crate::types::SessionId;
+use holdfast_base::text::salutation;
+use holdfast_base::types::SessionId;
 
 /// The fact that every email has: [`PERSONAL`], [`UNATTENDED`] or [`AUTOMATIC_REPLY`].
 pub const KIND: &str = "email.kind";

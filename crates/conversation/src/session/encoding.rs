@@ -1,13 +1,14 @@
 //! Hand-written peer encodings of session types. A missing actor is an error: a default could grant
 //! more rights than the sender had.
 
-use crate::codec::{DecodeError, Decoded, Field, Keys, Peer, Row, nested};
+use holdfast_base::codec::{DecodeError, Decoded, Field, Keys, Peer, Row, nested};
+
 use crate::session::content::Rich;
 use crate::session::event::{Actor, Target};
 use crate::session::input::BotAct;
 
-type Fields<'b> = crate::codec::Fields<'b, Peer>;
-type Writer<'a> = crate::codec::Writer<'a, Peer>;
+type Fields<'b> = holdfast_base::codec::Fields<'b, Peer>;
+type Writer<'a> = holdfast_base::codec::Writer<'a, Peer>;
 
 nested!(Peer: Target);
 

@@ -2,7 +2,7 @@
 //! The quoted part is another person's text, so it is never formatted. Stored forwards have no other marker, so
 //! the layout must not change. `web/src/conversation/text/forward.ts` reads it too.
 
-use crate::text::normalize::{line, lines};
+use holdfast_base::text::normalize::{line, lines};
 
 const PARAGRAPH: &str = "\n\n";
 const FILE: &str = "📎 ";

@@ -5,17 +5,18 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use crate::codec::Row;
-use crate::masking::Masks;
+use holdfast_base::codec::Row;
+use holdfast_base::masking::Masks;
+use holdfast_base::text::normalize::{fold, line, lines};
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Seq, Time, Via};
+
 use crate::session::content::{Rich, Template};
 use crate::session::event::{
     Actor, Consult, Event, EventKind, Notice, OfferEnd, SessionInit, StartOnChannel, TagChange,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
-use crate::text::normalize::{fold, line, lines};
-use crate::types::file::FileId;
-use crate::types::{AgentId, Audience, PartyId, ReservationId, Seq, Time, Via};
 
 /// The result of an act, returned only after it is published (promise P1).
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
@@ -333,9 +334,10 @@ fn same_masked_keys(set: &BTreeMap<String, String>, stored: &BTreeMap<String, St
 
 #[cfg(test)]
 mod tests {
+    use holdfast_base::types::{MessageId, Role};
+
     use super::*;
     use crate::session::event::Party;
-    use crate::types::{MessageId, Role};
 
     fn event(what: EventKind) -> Event {
         let id = Some(MessageId("invited-1".into()));

@@ -1,16 +1,17 @@
-//! The inputs of a session, and their field numbers between nodes (see [`crate::codec`]). A field number has
+//! The inputs of a session, and their field numbers between nodes (see [`holdfast_base::codec`]). A field number has
 //! one meaning across all acts.
 
 use std::collections::BTreeMap;
 
-use crate::codec::{Redacted, Row};
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Terms, Time};
+
 use crate::session::content::Rich;
 use crate::session::event::{
     Actor, AfterLeave, AttachmentFailed, AttachmentStored, ChannelEvent, Consult, DeliveryRecorded,
     DeliveryTarget, Event, FollowUpResolved, Identified, MessageRedacted, Notice, Park, Pull,
     RemoveDeliveryTarget, ReservationCommand, SessionInit, StartOnChannel, TagChange, Target,
 };
-use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Terms, Time};
 
 /// An input of the session's state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,8 +3,9 @@
 
 use std::fmt;
 
+use holdfast_base::types::Seq;
+
 use crate::session::event::{Actor, Event, EventKind};
-use crate::types::Seq;
 
 /// The userdata key.
 pub const KEY: &str = "system.knowledge";

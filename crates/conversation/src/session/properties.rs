@@ -1,7 +1,8 @@
 //! What other modules need to know about each kind of act and event. The matches are exhaustive, so a new
 //! kind does not compile until it has a row here.
 
-use crate::center::flow::steps::OTHER;
+use holdfast_config::center::flow::steps::OTHER;
+
 use crate::session::event::{DeliveryOutcome, EventKind, ReceiptStatus, StepState};
 use crate::session::input::Act;
 use crate::session::sanitize::TextField;

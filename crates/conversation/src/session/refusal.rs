@@ -1,10 +1,11 @@
 //! Why a session rejects an act. `json/errors/problem.rs` maps each reason to an API error.
 
-use crate::center::FileRefusal;
-use crate::codec::Row;
-use crate::codec::interned::get_field_name;
+use holdfast_base::codec::Row;
+use holdfast_base::codec::interned::get_field_name;
+use holdfast_base::types::Seq;
+use holdfast_config::center::FileRefusal;
+
 use crate::session::event::{Demand, Redirect};
-use crate::types::Seq;
 
 /// A rejection. Nothing was stored, and a retry is rejected again unless the state changes.
 #[rustfmt::skip]

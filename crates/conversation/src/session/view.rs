@@ -1,11 +1,12 @@
 //! Decides which events a reader may see (promise P7). A reader is built once from the state. After that,
 //! visibility depends only on an event's metadata, so live delivery, resume, history and export always agree.
 
-use crate::center::Center;
+use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq};
+use holdfast_config::center::Center;
+
 use crate::session::event::{Actor, Event, EventKind, LeaveReason};
 use crate::session::state::messaging::moderation::Retraction;
 use crate::session::{Ephemeral, Phase, Refusal, Session};
-use crate::types::{AgentId, Audience, PartyId, Role, Seq};
 
 /// How much a reader may see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,10 +1,11 @@
 //! The stored form of revocations, identity bindings and single sign-on users.
 
+use holdfast_base::codec::Decoded;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::Person;
+use holdfast_config::center::sign_in::{Binding, Revocation};
+
 use super::{encode, parse};
-use crate::center::Person;
-use crate::center::sign_in::{Binding, Revocation};
-use crate::codec::Decoded;
-use crate::types::AgentId;
 
 /// Encodes a list of revocations.
 #[must_use]

@@ -1,11 +1,12 @@
 //! The stored form of an agent's events and checkpoint.
 
+use holdfast_base::codec::{Decoded, Field, Kinds, Store};
+use holdfast_base::types::Seq;
+
 use super::{Fields, KIND, UNKNOWN, VERSION, Writer, parse};
 use crate::agent::event::{AgentEvent, AgentEventKind};
 use crate::agent::{AgentDay, Past};
-use crate::codec::{Decoded, Field, Kinds, Store};
 use crate::session::event::UnknownEvent;
-use crate::types::Seq;
 
 /// Appends an event to `out`. Its `seq` is stored in the row's key.
 pub fn encode_agent_event(event: &AgentEvent, out: &mut Vec<u8>) {

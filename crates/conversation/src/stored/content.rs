@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::codec::{DecodeError, Decoded, Field, Fields, Writer};
+use holdfast_base::codec::{DecodeError, Decoded, Field, Fields, Writer};
+
 use crate::session::content::{Answer, Content, Kind, Rich, Template};
 
 /// Each variant has its own key: content, answer, attributes and template, in that order.

@@ -1,4 +1,4 @@
-//! Encodes and decodes stored values: a version byte and one row of [`crate::codec`]. The types declare their
+//! Encodes and decodes stored values: a version byte and one row of [`holdfast_base::codec`]. The types declare their
 //! own field numbers; this module has the envelopes and the encodings that cannot be derived.
 
 pub mod access;
@@ -12,10 +12,10 @@ pub use access::{decode_person, encode_person};
 pub use agent::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
 pub use session::{decode_event, decode_head, decode_session, encode_event, encode_head, encode_session};
 
-use crate::codec::{Decoded, Store};
+use holdfast_base::codec::{Decoded, Store};
 
-type Fields<'b> = crate::codec::Fields<'b, Store>;
-type Writer<'a> = crate::codec::Writer<'a, Store>;
+type Fields<'b> = holdfast_base::codec::Fields<'b, Store>;
+type Writer<'a> = holdfast_base::codec::Writer<'a, Store>;
 
 const VERSION: u8 = 1;
 

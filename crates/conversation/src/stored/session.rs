@@ -1,10 +1,11 @@
 //! The stored form of a session's events, checkpoint and record head.
 
+use holdfast_base::codec::{Decoded, Field, Keys, Kinds, Row, Store};
+use holdfast_base::types::{Seq, SessionId};
+
 use super::{Fields, KIND, UNKNOWN, VERSION, Writer, encode, parse};
-use crate::codec::{Decoded, Field, Keys, Kinds, Row, Store};
 use crate::session::event::{Actor, Entered, Event, EventKind, Notice, StepState, Target, UnknownEvent};
 use crate::session::{Head, IdleTimes, Session};
-use crate::types::{Seq, SessionId};
 
 /// The kind number of [`EventKind::Notice`]. The field `NOTICE_KIND` says which type of notice it is.
 const NOTICE: u64 = 7;

@@ -301,7 +301,7 @@ impl<S: Side> World<S> {
 
     fn propose(&mut self, id: u128, session: u8) {
         let weight = if session == 2 { 2 } else { 1 };
-        self.play.propose(id, session, Terms::new(weight, crate::types::Purpose::Offer));
+        self.play.propose(id, session, Terms::new(weight, holdfast_base::types::Purpose::Offer));
     }
 
     fn wait(&mut self, millis: u64) {

@@ -173,11 +173,11 @@ fn an_engaged_reservation_is_freed_when_its_session_is_lost() {
 #[test]
 fn only_the_last_finished_reservations_are_remembered() {
     let mut play = Play::ready(1);
-    let count = u128::try_from(crate::limits::AGENT_PAST_MAX).unwrap() + 1;
+    let count = u128::try_from(holdfast_base::limits::AGENT_PAST_MAX).unwrap() + 1;
     for id in 1..=count {
         play.reserve(id, 1);
         play.errand(id, ReservationCommand::Release);
     }
-    assert_eq!(play.day.save().past.len(), crate::limits::AGENT_PAST_MAX);
+    assert_eq!(play.day.save().past.len(), holdfast_base::limits::AGENT_PAST_MAX);
     assert_eq!(play.reserve(2, 1), "refused: Over");
 }

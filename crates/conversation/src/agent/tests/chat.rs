@@ -1,13 +1,14 @@
 //! A real session for the tests in `agreement`. Its customer waits for an agent, and is transferred back to
 //! the queue.
 
+use holdfast_base::types::{PartyId, Seq};
+use holdfast_config::center::{Agent, Center, Queue, Service, StaffRole, Texts, Timers};
+
 use super::agreement::Side;
 use super::*;
-use crate::center::{Agent, Center, Queue, Service, StaffRole, Texts, Timers};
 use crate::session::event::{Actor, AfterLeave, Event, EventKind, SessionInit, Target};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{DecisionContext, Effect, Presence, Session};
-use crate::types::{PartyId, Seq};
 
 pub(super) struct Chat {
     session: Session,
@@ -29,7 +30,7 @@ impl Chat {
             waiting: 0,
             center: &self.center,
             queues: &(),
-            masks: &crate::masking::Masks::default(),
+            masks: &holdfast_base::masking::Masks::default(),
         };
         let decision = self.session.decide(&mut self.presence, input, &rules, now).ok()?;
         for draft in decision.drafts {
@@ -68,12 +69,12 @@ fn center() -> Center {
         queue: "q".into(),
         greeting: None,
         hours: None,
-        at_closing: crate::center::AtClosing::default(),
+        at_closing: holdfast_config::center::AtClosing::default(),
         dispositions: Vec::new(),
         anonymous: true,
         timers: Timers::default(),
         texts: Texts::default(),
-        rate: crate::center::Rate::default(),
+        rate: holdfast_config::center::Rate::default(),
         identity_key: None,
         ..Service::default()
     };

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_base::types::ConsultMode;
 use proptest::prelude::*;
 
 use super::*;
@@ -11,7 +12,6 @@ use crate::session::event::{self, Consult, ConsultTarget, PullReservation, Targe
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::play::{Play as SessionPlay, Start};
 use crate::session::{Decision, Effect, Refusal};
-use crate::types::ConsultMode;
 
 const AGENTS: [&str; 2] = ["eve", "adam"];
 

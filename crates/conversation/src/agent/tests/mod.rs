@@ -10,12 +10,13 @@ mod weights;
 
 use std::fmt::Write as _;
 
+use holdfast_base::types::{AgentId, MessageId, ReservationId, SessionId, Terms, Time};
+use holdfast_config::center::Center;
+
 use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
 use super::{AgentDay, AgentEffect, AgentReceipt, DevicePresence};
-use crate::center::Center;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
-use crate::types::{AgentId, MessageId, ReservationId, SessionId, Terms, Time};
 
 /// A minimal worker for one agent. It assigns seq and time, publishes immediately and records the events.
 struct Play {
@@ -139,7 +140,11 @@ impl Play {
         let wants = self.day.effects(self.now).into_iter().map(|effect| {
             assert!(effect.after <= self.day.seq(), "an effect waits for an event that does not exist");
             match effect.want {
-                AgentEffect::Announce(crate::types::routing::Availability { free, idle_since, .. }) => {
+                AgentEffect::Announce(holdfast_base::types::routing::Availability {
+                    free,
+                    idle_since,
+                    ..
+                }) => {
                     format!("announce free {free} idle since {}", idle_since.since(Time(1_000_000)) / 1_000)
                 }
                 AgentEffect::Gone => "gone".into(),

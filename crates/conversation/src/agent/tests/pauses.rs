@@ -1,8 +1,9 @@
 //! Missed offers, the cooldown after a conclusion, and states that others set.
 
+use holdfast_base::types::{Purpose, Seq};
+use holdfast_config::center::{Agent, Queue};
+
 use super::*;
-use crate::center::{Agent, Queue};
-use crate::types::{Purpose, Seq};
 
 fn play(missed_max: u32, cooldown: u64) -> Play {
     let mut play = Play::at_level_3(2);

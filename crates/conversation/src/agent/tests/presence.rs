@@ -180,7 +180,7 @@ fn invalid_device_names_and_too_many_devices_are_rejected() {
     for device in ["", "a\nb", &"x".repeat(65)] {
         assert_eq!(play.sign_in(device, 1), refused);
     }
-    for device in 0..crate::limits::AGENT_DEVICES_MAX {
+    for device in 0..holdfast_base::limits::AGENT_DEVICES_MAX {
         play.sign_in(&format!("device {device}"), 1);
     }
     assert_eq!(play.sign_in("one more", 1), "refused: TooManyDevices { limit: 8 }");

@@ -1,11 +1,11 @@
 //! Weights, consults, pulls and external work, as examples and as a property (promise P9).
 
+use holdfast_base::types::routing::Reasons;
+use holdfast_base::types::{Alert, Invitation, Purpose, Seq};
 use proptest::prelude::*;
 
 use super::*;
 use crate::agent::event::{Held, Pull, Stage, WorkbinAlert};
-use crate::types::routing::Reasons;
-use crate::types::{Alert, Invitation, Purpose, Seq};
 
 impl Play {
     fn invite(&mut self, reservation: u128, session: u8, weight: u32) -> String {
@@ -54,7 +54,11 @@ fn below_level_3_reasons_are_dropped_and_other_terms_rejected() {
         errand: ReservationCommand::Release,
         missed: true,
     });
-    assert!(play.events.iter().all(|event| crate::codec::Row::<crate::codec::Store>::level(&event.what) < 3));
+    assert!(
+        play.events
+            .iter()
+            .all(|event| holdfast_base::codec::Row::<holdfast_base::codec::Store>::level(&event.what) < 3)
+    );
 }
 
 #[test]

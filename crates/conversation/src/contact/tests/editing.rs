@@ -1,9 +1,10 @@
 //! Edits, merges and splits.
 
+use holdfast_base::types::{Seq, Time};
+
 use super::{REQUEST, Rows, contact, email, id, map};
 use crate::contact::merge::{merge, split};
 use crate::contact::{Change, Contact, ContactError, ContactTags, Edit, NewItem, edit, limits};
-use crate::types::{Seq, Time};
 
 fn with(number: u8, attributes: &[(&str, &str)]) -> Contact {
     let new = contact(number, &[email(&format!("{number}@example.com"))]);

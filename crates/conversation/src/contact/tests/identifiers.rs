@@ -1,7 +1,8 @@
 //! Which values identify a customer, and in which form.
 
+use holdfast_config::center::{Center, Source, parse};
+
 use super::{email, map, phone};
-use crate::center::{Center, Source, parse};
 use crate::contact::{Identifier, IdentifierKind, InvalidIdentifier, Policy, names, search_identifiers};
 
 fn center(contacts: &str) -> Center {

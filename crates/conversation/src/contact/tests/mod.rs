@@ -4,8 +4,9 @@ mod editing;
 mod identifiers;
 mod selection;
 
+use holdfast_base::types::ContactId;
+
 use super::{Applied, Contact, Identifier, IdentifierKind, Profile};
-use crate::types::ContactId;
 
 const REQUEST: Applied = Applied { id: 1, content: 1, decision: None };
 

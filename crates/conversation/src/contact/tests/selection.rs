@@ -1,9 +1,10 @@
 //! Which contact a set of identifiers selects, and what it adds to that contact.
 
+use holdfast_base::types::ContactId;
+
 use super::{Rows, contact, email, id, phone};
 use crate::contact::matching::{absorb, select};
 use crate::contact::{Contact, Identifier, limits};
-use crate::types::ContactId;
 
 fn selected(identifiers: &[Identifier], candidates: &[Contact]) -> Option<(ContactId, bool)> {
     select(identifiers, candidates).map(|found| (found.profile, found.verified))

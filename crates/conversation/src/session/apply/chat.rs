@@ -1,11 +1,12 @@
 //! Applies the events of the chat: parties, messages and notices.
 
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, PartyId, Role, Seq};
+
 use crate::session::content::Rich;
 use crate::session::event::{Actor, AfterLeave, Event, LeaveReason, Notice, Party};
 use crate::session::{Past, Present, Session, SharedFile, email};
-use crate::types::file::FileId;
-use crate::types::{Audience, PartyId, Role, Seq};
 
 impl Session {
     pub(super) fn apply_joined(&mut self, event: &Event, party: &Party) {

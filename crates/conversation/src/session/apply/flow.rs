@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use holdfast_base::types::{Audience, PartyId, Seq, Time};
+
 use crate::session::event::{Actor, Event, StepState};
 use crate::session::outbound::BOT_TURNS;
 use crate::session::{BotState, CustomStep, FlowState, Phase, Present, Session};
-use crate::types::{Audience, PartyId, Seq, Time};
 
 impl Session {
     pub(super) fn apply_step(&mut self, event: &Event, step: &str, state: &StepState) {

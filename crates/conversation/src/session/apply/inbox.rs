@@ -1,13 +1,14 @@
 //! Applies events to the inbox state. Messages, snoozes and wakes change it at once, and `settle` then reports
 //! the result in an `InboxChanged`, which adds what depends on the configuration.
 
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::AgentId;
+
 use crate::session::event::{
     Actor, Event, EventKind, InboxChanged, InboxWait, InboxWhy, OnDue, Target, UnparkWhy,
 };
 use crate::session::follow_up::turns::Turn;
 use crate::session::{Inbox, Mark, Mentioned, ParkStage, Parking, Phase, Session};
-use crate::types::AgentId;
 
 impl Session {
     /// Runs last. `has_failed` tells whether the event reported an undelivered reply.

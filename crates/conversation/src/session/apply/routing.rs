@@ -1,10 +1,11 @@
 //! Applies the events of routing: queues, offers and assignments, and the outbox for agents' journals.
 
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::routing::Requirements;
+use holdfast_base::types::{AgentId, ReservationId, Time};
+
 use crate::session::event::{Event, OfferEnd, ReservationCommand, Target};
 use crate::session::{Entry, Phase, QueueEntry, Session, Work};
-use crate::types::routing::Requirements;
-use crate::types::{AgentId, ReservationId, Time};
 
 impl Session {
     /// Must precede [`Self::apply_queued`]. Tiers keep their times while the wait continues in the same queue.

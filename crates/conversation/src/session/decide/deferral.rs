@@ -3,15 +3,16 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::text::own_address::{Correction, Mention};
+use holdfast_base::types::{Audience, Role, Seq, Time};
+use holdfast_config::center::flow::steps::{Step, StepAction};
+use holdfast_config::center::{AtClosing, ServiceText};
+use holdfast_config::flow;
+
 use super::DecisionBuilder;
 use super::custom_flow::Move;
-use crate::center::flow::steps::{Step, StepAction};
-use crate::center::{AtClosing, ServiceText};
-use crate::flow;
 use crate::session::event::{Actor, EventKind};
 use crate::session::{DEFERRED, Decision, DecisionContext, Deferral, Draft, Phase, Session};
-use crate::text::own_address::{Correction, Mention};
-use crate::types::{Audience, Role, Seq, Time};
 
 /// Milliseconds by which the longest wait is extended for a customer who was asked for a message.
 const WRITING_TIME: u64 = 5 * 60_000;

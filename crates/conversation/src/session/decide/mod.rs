@@ -17,8 +17,10 @@ mod timers;
 
 use std::borrow::Cow;
 
+use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, Time};
+use holdfast_config::center::StaffRole;
+
 use self::chat::messages;
-use crate::center::StaffRole;
 use crate::contact::signed;
 use crate::session::email;
 use crate::session::event::{Actor, AfterLeave, Event, EventKind, Notice, Target, UnparkWhy};
@@ -29,7 +31,6 @@ use crate::session::{
     Decision, DecisionContext, Draft, Hidden, Phase, Presence, Present, Receipt, Refusal, Session,
     TemplateFailure,
 };
-use crate::types::{AgentId, Audience, PartyId, Role, Seq, Time};
 
 /// A caller's privileges.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

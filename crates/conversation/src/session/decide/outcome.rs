@@ -1,14 +1,15 @@
 //! The context of a decision, and its result.
 
-use crate::center::flow::templates::TemplateError;
-use crate::center::{Center, Features, Queue, Service};
-use crate::codec::Redacted;
-use crate::masking::Masks;
+use holdfast_base::codec::Redacted;
+use holdfast_base::masking::Masks;
+use holdfast_base::types::routing::Estimate;
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
+use holdfast_config::center::flow::templates::TemplateError;
+use holdfast_config::center::{Center, Features, Queue, Service};
+
 use crate::session::Hidden;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::input::ReservationReply;
-use crate::types::routing::Estimate;
-use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 
 /// The configuration and outside facts that a decision depends on. The worker builds it for each decision.
 #[derive(Clone, Copy, Debug)]

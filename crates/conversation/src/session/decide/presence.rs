@@ -3,12 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::center::Rate;
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, PartyId, Seq, Time};
+use holdfast_config::center::Rate;
+
 use crate::session::event::{Actor, EventKind};
 use crate::session::properties::RateBucket;
 use crate::session::{Decision, Refusal, Session};
-use crate::types::{Audience, PartyId, Seq, Time};
 
 /// The soft state of one session.
 #[derive(Clone, Debug, Default)]

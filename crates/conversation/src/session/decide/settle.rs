@@ -4,21 +4,22 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, PartyId, Role, Time};
+use holdfast_config::center::flow::steps::{Step, StepAction};
+use holdfast_config::center::{Monitoring, ServiceText};
+use holdfast_config::flow::{self, Command};
+
 use super::center::consult::ConsultMove;
 use super::center::wake::WakeMove;
 use super::inbox::InboxMove;
 use super::messaging::notify::EmailMove;
 use super::{DecisionBuilder, custom_flow};
-use crate::center::flow::steps::{Step, StepAction};
-use crate::center::{Monitoring, ServiceText};
-use crate::flow::{self, Command};
-use crate::limits;
 use crate::session::event::{
     Actor, AfterLeave, CloseWhy, ConcludeWhy, DeliveryRecorded, EventKind, LeaveReason, OfferEnd, Party,
     StepState, StopWhy,
 };
 use crate::session::{DecisionContext, Deferral, Phase, Present, Session, Work};
-use crate::types::{Audience, PartyId, Role, Time};
 
 /// The userdata key that is set while a supervisor monitors silently.
 const MONITORED: &str = "system.monitored";

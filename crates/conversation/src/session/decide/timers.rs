@@ -1,14 +1,15 @@
 //! A session's deadlines, computed from its state and presence, and what happens at each. One list determines
 //! both when to wake and what to do, so the two cannot disagree. `docs/reference/endings.md` lists them.
 
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
+use holdfast_config::center::{ServiceText, Timers};
+
 use super::DecisionBuilder;
 use super::custom_flow::Move;
 use super::inbox::InboxMove;
-use crate::center::{ServiceText, Timers};
-use crate::limits;
 use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd};
 use crate::session::{Decision, DecisionContext, Phase, Presence, Present, Session};
-use crate::types::{Audience, PartyId, Role, Seq, Time};
 
 /// Typing defers an idle deadline until this long after the last keystroke: `idle_close_after`, within these
 /// bounds in milliseconds.

@@ -1,9 +1,10 @@
 //! The effects of consults that are waiting for an offer.
 
+use holdfast_base::types::Invitation;
+use holdfast_base::types::routing::{Requirements, RoutingRequest};
+
 use crate::session::event::ConsultTarget;
 use crate::session::{Effect, OpenConsult, PendingEffect, Session};
-use crate::types::Invitation;
-use crate::types::routing::{Requirements, RoutingRequest};
 
 impl Session {
     pub(super) fn consult_effects(&self) -> impl Iterator<Item = PendingEffect> {

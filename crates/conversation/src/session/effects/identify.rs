@@ -1,13 +1,14 @@
 //! A session's request to the contact directory, and the result as an event.
 
-use crate::center::Center;
+use holdfast_base::types::Seq;
+use holdfast_config::center::Center;
+
 use crate::contact::{ContactTags, Conversation, Identification, Identify, NAME_ATTRIBUTE, Policy, signed};
 use crate::session::Session;
 use crate::session::email::STARTED_BY;
 use crate::session::event::{Actor, Identified};
 use crate::session::state::center::contact::IDENTIFYING;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
-use crate::types::Seq;
 
 impl Session {
     /// The request that resolves [`Session::pending_identification`]. Normalizing identifiers is slow, so

@@ -5,10 +5,11 @@ mod consults;
 mod identify;
 pub mod outbound;
 
+use holdfast_base::types::routing::RoutingRequest;
+use holdfast_base::types::{AgentId, Alert, Invitation, PartyId, ReservationId, Seq};
+
 use crate::session::Session;
 use crate::session::event::ReservationCommand;
-use crate::types::routing::RoutingRequest;
-use crate::types::{AgentId, Alert, Invitation, PartyId, ReservationId, Seq};
 
 /// An effect, and the event that must be published before it is performed.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,12 +4,13 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::center::flow::steps::{Step, StepAction};
-use crate::center::integrations::{Bot, BotProtocol, Mail, Webhook};
-use crate::masking::Masks;
+use holdfast_base::masking::Masks;
+use holdfast_base::types::{PartyId, Role, Seq, Time};
+use holdfast_config::center::flow::steps::{Step, StepAction};
+use holdfast_config::center::integrations::{Bot, BotProtocol, Mail, Webhook};
+
 use crate::session::content::{Answer, Rich};
 use crate::session::{DecisionContext, OutboundId, Session};
-use crate::types::{PartyId, Role, Seq, Time};
 
 /// Unanswered turns beyond which a bot has failed.
 pub(crate) const BOT_TURNS: usize = 64;

@@ -1,8 +1,9 @@
 //! The events and acts of consults and conferences. The `seq` of its request identifies a consult.
 
-use crate::codec::{Redacted, Row, not_redacted};
+use holdfast_base::codec::{Redacted, Row, not_redacted};
+use holdfast_base::types::{AgentId, ConsultMode, ReservationId, Seq, Time};
+
 use crate::session::event::OfferEnd;
-use crate::types::{AgentId, ConsultMode, ReservationId, Seq, Time};
 
 /// Who is invited to a consult.
 #[rustfmt::skip]

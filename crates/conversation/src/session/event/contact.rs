@@ -1,7 +1,7 @@
 //! The link between a conversation and its contact.
 
-use crate::codec::{Row, not_redacted};
-use crate::types::{ContactId, Disclosure, Previous, Seq, SessionId};
+use holdfast_base::codec::{Row, not_redacted};
+use holdfast_base::types::{ContactId, Disclosure, Previous, Seq, SessionId};
 
 /// The contact directory's result for a conversation. A later one replaces an earlier one.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]

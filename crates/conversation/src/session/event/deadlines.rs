@@ -1,7 +1,7 @@
 //! The event of a missed reply deadline.
 
-use crate::codec::{Row, not_redacted};
-use crate::types::AgentId;
+use holdfast_base::codec::{Row, not_redacted};
+use holdfast_base::types::AgentId;
 
 /// A customer has waited too long for a reply.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]

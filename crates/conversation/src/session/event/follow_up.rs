@@ -1,7 +1,7 @@
 //! The events and the act of the list "Needs follow-up".
 
-use crate::codec::{Row, not_redacted};
-use crate::types::SessionId;
+use holdfast_base::codec::{Row, not_redacted};
+use holdfast_base::types::SessionId;
 
 /// The storage level from which conversations are listed.
 pub const FOLLOW_UP_LEVEL: u32 = 4;

@@ -1,8 +1,8 @@
 //! The events of the team inbox.
 
-pub use crate::center::INBOX_LEVEL;
-use crate::codec::{Row, not_redacted};
-use crate::types::{AgentId, Seq, Time};
+use holdfast_base::codec::{Row, not_redacted};
+use holdfast_base::types::{AgentId, Seq, Time};
+pub use holdfast_config::center::INBOX_LEVEL;
 
 /// The state of an inbox conversation after a change.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]

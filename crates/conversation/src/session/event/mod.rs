@@ -1,4 +1,4 @@
-//! The events of a conversation and their stored field numbers (see [`crate::codec`]).
+//! The events of a conversation and their stored field numbers (see [`holdfast_base::codec`]).
 //!
 //! Every later release reads them, so fields are added but never changed. An older release ignores a kind
 //! that it does not know: a new kind that affects the conversation's behavior needs a `level`. A field number
@@ -16,10 +16,11 @@ mod tags;
 
 use std::collections::BTreeMap;
 
-use crate::codec::{Redacted, Row};
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::routing::{Reasons, Requirements};
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time, Via};
+
 use crate::session::content::Rich;
-use crate::types::routing::{Reasons, Requirements};
-use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time, Via};
 pub use consult::*;
 pub use contact::*;
 pub use deadlines::*;

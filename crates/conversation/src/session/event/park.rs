@@ -1,7 +1,7 @@
 //! The events and acts of asynchronous chat: parking, waking and reopening.
 
-use crate::codec::{Redacted, Row, not_redacted};
-use crate::types::{AgentId, SessionId, Time, WorkbinId};
+use holdfast_base::codec::{Redacted, Row, not_redacted};
+use holdfast_base::types::{AgentId, SessionId, Time, WorkbinId};
 
 /// A request to park a conversation.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]

@@ -1,9 +1,10 @@
 //! The act of taking a conversation without an offer.
 
-use crate::codec::{Row, not_redacted};
+use holdfast_base::codec::{Row, not_redacted};
+use holdfast_base::types::{AgentId, ReservationId, Time};
+
 use crate::session::event::{Consult, StartOnChannel, Target};
 use crate::session::input::Act;
-use crate::types::{AgentId, ReservationId, Time};
 
 /// A request to assign a conversation at once: a pull, a takeover or a warm transfer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]

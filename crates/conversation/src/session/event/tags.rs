@@ -1,6 +1,6 @@
 //! Changes to the tags of a conversation or its contact. Tags are configured names, never free text.
 
-use crate::codec::{Row, not_redacted};
+use holdfast_base::codec::{Row, not_redacted};
 
 /// The most tags of one conversation or contact.
 pub const TAGS_MAX: usize = 16;

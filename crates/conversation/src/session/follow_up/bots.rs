@@ -1,17 +1,18 @@
 //! Whether a bot has answered the customer, and whether the customer has confirmed it.
 
+use holdfast_base::codec::Row;
+use holdfast_base::text::bot_reply::{BotReply, is_prompt};
+use holdfast_base::text::cues::is_thanks;
+use holdfast_base::text::topic;
+use holdfast_config::center::flow::answers::SOLVED;
+
 use super::Author;
 use super::requests::Requests;
 use super::wording::Wording;
-use crate::center::flow::answers::SOLVED;
-use crate::codec::Row;
 use crate::session::Session;
 use crate::session::content::Rich;
 use crate::session::event::{Event, EventKind, StepState};
 use crate::session::lookup::{self, Lookup, Outcome};
-use crate::text::bot_reply::{BotReply, is_prompt};
-use crate::text::cues::is_thanks;
-use crate::text::topic;
 
 /// The choices that the answer bot sends after an answer, and at no other time.
 const HELPED_CHOICES: [&str; 2] = ["yes", "no"];

@@ -2,10 +2,11 @@
 
 use std::collections::VecDeque;
 
+use holdfast_base::types::{Audience, Seq};
+
 use super::Author;
 use crate::session::Session;
 use crate::session::event::{DeliveryOutcome, Event, EventKind, Notice, ReceiptStatus, TargetId, TargetKind};
-use crate::types::{Audience, Seq};
 
 /// The automatic messages and the failed replies that are remembered. An older message counts as a reply.
 const REMEMBERED: usize = 32;

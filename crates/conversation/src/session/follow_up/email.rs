@@ -1,11 +1,12 @@
 //! What became of the emails to the first customer.
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::types::Seq;
+
 use crate::session::Session;
 use crate::session::event::{
     DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, EventKind, TargetKind,
 };
-use crate::types::Seq;
 
 /// The outcomes for the current address.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]

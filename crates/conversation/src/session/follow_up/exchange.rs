@@ -1,11 +1,12 @@
 //! How questions and replies change who has the last word.
 
+use holdfast_base::types::Seq;
+use holdfast_config::center::flow::steps::ANSWERED;
+
 use super::bots::BotAnswer;
 use super::wording::Wording;
 use super::{Exchange, HANDED_OVER, UNANSWERED_RESULTS};
-use crate::center::flow::steps::ANSWERED;
 use crate::session::event::{AttachmentFailure, Event, EventKind};
-use crate::types::Seq;
 
 impl Exchange {
     pub(super) fn ask(&mut self, seq: Seq, wording: Wording) {

@@ -16,17 +16,18 @@ use std::collections::VecDeque;
 use self::bots::BotDialog;
 use self::email::EmailProgress;
 pub use self::recipient::Recipient;
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::text::cues::{promises_contact, promises_later_reply};
+use holdfast_base::types::{Audience, PartyId, Role, Seq, SessionId, Time};
+use holdfast_config::center::flow::steps::{ANSWERED, OTHER};
+use holdfast_config::center::flow::survey;
+
 use self::wording::Wording;
-use crate::center::flow::steps::{ANSWERED, OTHER};
-use crate::center::flow::survey;
-use crate::codec::{Redacted, Row};
 use crate::session::event::{
     Actor, Event, EventKind, LeaveReason, MessageDeleted, Notice, StepState, Verdict,
 };
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{Deferral, Phase, Session};
-use crate::text::cues::{promises_contact, promises_later_reply};
-use crate::types::{Audience, PartyId, Role, Seq, SessionId, Time};
 
 /// The results of a flow's question that got no answer.
 const UNANSWERED_RESULTS: [&str; 6] = [OTHER, HANDED_OVER, "timeout", "left", "message", "due"];

@@ -1,6 +1,7 @@
 //! The customer to whom staff write when they continue a closed conversation.
 
-use crate::codec::{Redacted, Row};
+use holdfast_base::codec::{Redacted, Row};
+
 use crate::session::{Level, Reader, Session};
 
 /// What the next conversation of the thread needs to know about the first customer.

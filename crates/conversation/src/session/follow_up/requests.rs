@@ -1,9 +1,10 @@
 //! The requests that a customer left behind by asking a bot something else.
 
+use holdfast_base::codec::Row;
+use holdfast_base::text::topic;
+
 use super::bots::BotAnswer;
-use crate::codec::Row;
 use crate::session::Session;
-use crate::text::topic;
 
 /// Each number is a [`topic::of`] one or more messages, and 0 if there are none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]

@@ -1,10 +1,11 @@
 //! Classifies an applied event by whose turn it is afterwards, for the waits of the inbox.
 
+use holdfast_base::types::Audience;
+
 use super::Author;
 use super::wording::Wording;
 use crate::session::Session;
 use crate::session::event::{Event, EventKind, Notice};
-use crate::types::Audience;
 
 /// An event that may start or end a wait.
 #[derive(Clone, Copy, PartialEq, Eq)]

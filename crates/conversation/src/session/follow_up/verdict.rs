@@ -1,9 +1,10 @@
 //! Whether the customer of an open chat still expects to hear from staff.
 
+use holdfast_config::center::{FieldKind, Service};
+
 use super::Author;
 use super::bots::BotAnswer;
 use super::wording::Wording;
-use crate::center::{FieldKind, Service};
 use crate::session::event::{Actor, CloseWhy, FOLLOW_UP_LEVEL, Verdict};
 use crate::session::{DecisionContext, Deferral, Session};
 

@@ -1,9 +1,10 @@
 //! Distinguishes a customer's goodbye from a message that needs a reply. In doubt, a message needs one.
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::text::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
+use holdfast_base::text::cues::{is_promise, is_request};
+
 use crate::session::Session;
-use crate::text::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
-use crate::text::cues::{is_promise, is_request};
 
 /// How clearly a message needs a reply, in ascending order.
 #[rustfmt::skip]

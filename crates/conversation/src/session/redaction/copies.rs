@@ -3,13 +3,14 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_base::masking::decoded_characters;
+use holdfast_base::types::{Audience, PartyId, Role, Time};
+use holdfast_config::center::Center;
+
 use super::{CONTENT, FIELD_REDACTIONS_MAX, Inheritable, RANGES_MAX, may_hide};
-use crate::center::Center;
 use crate::contact::Conversation;
-use crate::masking::decoded_characters;
 use crate::session::event::{Actor, CharRange, Event, EventKind, MessageRedacted};
 use crate::session::{Session, forward};
-use crate::types::{Audience, PartyId, Role, Time};
 
 /// Shorter texts would match by chance, and are removed only from a saved answer.
 const SECRET_CHARS_MIN: usize = 3;

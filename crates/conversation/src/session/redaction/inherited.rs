@@ -1,9 +1,10 @@
 //! Recognizes a redacted value in the other conversations of its thread.
 
+use holdfast_base::masking::Masks;
+use holdfast_base::text::email;
+
 use super::{Planned, may_hide};
-use crate::masking::Masks;
 use crate::session::event::{CharRange, Event, EventKind};
-use crate::text::email;
 
 /// A reopened conversation stores a corrected address under another of these names.
 const EMAIL_FIELDS: [&str; 4] =

@@ -9,9 +9,10 @@ use std::sync::Arc;
 
 pub use self::copies::{CopyFinder, Planned, QuoteFinder};
 pub use self::inherited::Inheritable;
+use holdfast_base::types::Seq;
+
 use crate::session::Session;
 use crate::session::event::{CharRange, Event, EventKind, MessageRedacted};
-use crate::types::Seq;
 
 /// Ranges in one redaction.
 pub const RANGES_MAX: usize = 16;

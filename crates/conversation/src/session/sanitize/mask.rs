@@ -3,10 +3,11 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::Redacted;
+use holdfast_base::limits;
+use holdfast_base::masking::{Keys, Masked, Masks};
+
 use super::{Text, TextField};
-use crate::codec::Redacted;
-use crate::limits;
-use crate::masking::{Keys, Masked, Masks};
 use crate::session::event::Event;
 use crate::session::input::ActRequest;
 use crate::session::{Draft, email};

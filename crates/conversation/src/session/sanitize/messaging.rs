@@ -3,9 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+
 use super::validate::Sizes;
 use super::{Text, TextField};
-use crate::limits;
 use crate::session::content::Rich;
 use crate::session::event::{
     CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,

@@ -4,13 +4,14 @@
 
 use std::borrow::Cow;
 
+use holdfast_base::masking::is_json;
+use holdfast_base::text::normalize::{line, lines};
+
 use super::Text;
 use super::validate::forbidden;
-use crate::masking::is_json;
 use crate::session::content::{Rich, Template};
 use crate::session::event::Notice;
 use crate::session::input::Act;
-use crate::text::normalize::{line, lines};
 
 impl Act {
     /// The normalized act. One that is far too large is returned unread, to be rejected by its size.

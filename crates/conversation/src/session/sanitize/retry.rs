@@ -3,8 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::masking::Masks;
+
 use super::{mask, validate};
-use crate::masking::Masks;
 use crate::session::content::Rich;
 use crate::session::event::{EventKind, Notice};
 use crate::session::input::{Act, ActRequest};

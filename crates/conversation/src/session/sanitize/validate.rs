@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::limits;
+use holdfast_base::limits;
+
 use crate::session::Refusal;
 use crate::session::content::Rich;
 use crate::session::event::{Actor, Consult, Notice, Park, SessionInit, TAGS_MAX, TagChange};

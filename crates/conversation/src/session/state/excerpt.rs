@@ -1,10 +1,11 @@
 //! What a row of the inbox shows of a conversation's content. Without the inbox, nothing of it is stored.
 
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{Audience, Role, Seq};
+
 use super::Session;
-use crate::codec::{Redacted, Row};
 use crate::session::email::SUBJECT;
 use crate::session::event::{Actor, Event, EventKind};
-use crate::types::{Audience, Role, Seq};
 
 /// The length of a subject or preview.
 const EXCERPT_CHARS: usize = 120;

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::codec::{Redacted, Row};
-use crate::types::{PartyId, Seq, Time};
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{PartyId, Seq, Time};
 
 /// The current step of the flow.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]

@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{AgentId, ContactId, Seq, SessionId, Time};
+
 use super::center::park::Parking;
 use super::messaging::delivery::Undelivered;
 use super::{Excerpt, Phase, Session};
-use crate::codec::{Redacted, Row};
 use crate::session::email::EmailLinks;
 use crate::session::{FollowUp, Inbox, Mentioned};
-use crate::types::{AgentId, ContactId, Seq, SessionId, Time};
 
 /// The state of a record.
 #[rustfmt::skip]

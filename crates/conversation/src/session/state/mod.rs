@@ -1,4 +1,4 @@
-//! The state of a session, and its field numbers in a checkpoint (see [`crate::codec`]). It is derived from
+//! The state of a session, and its field numbers in a checkpoint (see [`holdfast_base::codec`]). It is derived from
 //! events only, and holds no transcript.
 
 pub(crate) mod center;
@@ -15,12 +15,13 @@ pub(crate) use routing::{Entry, Offer, QueueEntry, RoutingState, Work};
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::center::FilesSent;
-use crate::codec::{Redacted, Row};
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time};
+use holdfast_config::center::FilesSent;
+
 use crate::session::content::Question;
 use crate::session::event::{Actor, AfterLeave, CloseWhy, Party, SessionInit};
 use crate::session::follow_up::FollowUpState;
-use crate::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time};
 
 /// The phase of an interaction.
 #[rustfmt::skip]

@@ -2,10 +2,11 @@
 
 use std::collections::VecDeque;
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::types::routing::Requirements;
+use holdfast_base::types::{AgentId, ReservationId, Seq, Time};
+
 use crate::session::event::ReservationCommand;
-use crate::types::routing::Requirements;
-use crate::types::{AgentId, ReservationId, Seq, Time};
 
 /// The queue, offer and assignment of a session.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]

@@ -1,10 +1,11 @@
 //! Tests of a flow's bots and calls, including duplicate, late and missing responses.
 
+use holdfast_base::types::{PartyId, Seq};
+
 use super::flows::with;
 use crate::session::event::Actor;
 use crate::session::input::{Act, BotAct};
 use crate::session::{Effect, OutboundId};
-use crate::types::{PartyId, Seq};
 
 const FLOW: &str = r#"
 [bot.faq]
@@ -88,7 +89,10 @@ fn a_bot_takes_turns_and_hands_over() {
     play.script("0:10 customer says still here");
     turn(&mut play, "Yes", None);
     play.script("0:20 eve reserved\n0:21 eve accepts");
-    assert_eq!(play.session.parties().filter(|(party, _)| party.role == crate::types::Role::Bot).count(), 0);
+    assert_eq!(
+        play.session.parties().filter(|(party, _)| party.role == holdfast_base::types::Role::Bot).count(),
+        0
+    );
     assert_eq!(asked(&play), None);
 }
 
@@ -168,7 +172,7 @@ fn a_bot_account_keeps_no_chat_open_and_has_no_wrap_up() {
 #[test]
 fn a_bot_can_retry_a_conclusion_whose_summary_was_masked() {
     let mut play = with_bot_agent();
-    play.masks = crate::masking::Masks::new(crate::masking::DEFAULT, |_| None);
+    play.masks = holdfast_base::masking::Masks::new(holdfast_base::masking::DEFAULT, |_| None);
     let first = play.events.len();
     play.script("0:02 eve concludes done Pays with 4111111111111111");
     let id = play.events[first].id.clone().unwrap();

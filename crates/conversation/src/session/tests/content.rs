@@ -1,12 +1,13 @@
 //! Tests of structured messages: validation, answers, and the fallback to text below their storage level.
 
+use holdfast_base::types::{Audience, Seq};
+
 use super::{Play, Start};
 use crate::samples::content::{content, item, samples};
 use crate::session::Refusal;
 use crate::session::content::{Answer, Item, Kind, LEVEL, Rich};
 use crate::session::event::EventKind;
 use crate::session::input::Act;
-use crate::types::{Audience, Seq};
 
 fn served() -> Play {
     let mut play = Play::at(Start::Served);

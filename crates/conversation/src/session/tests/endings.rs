@@ -443,8 +443,8 @@ fn overdue_deadlines_fire_at_once() {
 fn event_times_do_not_decrease_when_the_clock_goes_back() {
     let mut play = Play::at(Start::Served);
     play.script("5:00 customer says late");
-    play.now = crate::types::Time(1_000_000);
-    play.ask(play.by("eve"), crate::session::input::Act::say("early", crate::types::Audience::All));
+    play.now = holdfast_base::types::Time(1_000_000);
+    play.ask(play.by("eve"), crate::session::input::Act::say("early", holdfast_base::types::Audience::All));
     play.assert("5:00 1 : late\n 5:00 2 : early");
 }
 
@@ -465,6 +465,6 @@ fn two_idle_alerts() {
 #[test]
 fn idle_control_off() {
     let mut play = super::Play::at(Start::Served);
-    play.service.timers.idle_alert_after = crate::center::Timers::OFF;
+    play.service.timers.idle_alert_after = holdfast_config::center::Timers::OFF;
     play.script("23:00:00 customer says still here").assert("23:00:00 1 : still here");
 }

@@ -1,7 +1,8 @@
 //! One test for each row of `docs/reference/endings.md` that concerns opening hours, queues and offers, named after it.
 
+use holdfast_config::center::AtClosing;
+
 use super::{Play, Start, check};
-use crate::center::AtClosing;
 
 #[test]
 fn flow_closed_hours() {

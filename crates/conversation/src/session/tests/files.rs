@@ -1,12 +1,13 @@
 //! Tests of file limits, of who may delete a file, and of who sees the deletion.
 
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, MessageId, Seq};
+use holdfast_config::center::{FileRefusal, Files, FilesSent};
+
 use super::{Play, Start};
-use crate::center::{FileRefusal, Files, FilesSent};
 use crate::session::event::{Actor, EventKind, GoneWhy, Notice};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Refusal};
-use crate::types::file::FileId;
-use crate::types::{Audience, MessageId, Seq};
 
 fn share(file: String, bytes: u64, mime: &str, audience: Audience) -> Act {
     Act::Notice {

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::masking::{DEFAULT, Masks, Pattern};
+use holdfast_base::types::{Audience, MessageId, PartyId, Role, Seq};
+
 use super::play::birth;
 use super::{Play, Start};
-use crate::limits;
-use crate::masking::{DEFAULT, Masks, Pattern};
 use crate::session::content::Rich;
 use crate::session::event::{Event, EventKind, Notice, SessionInit};
 use crate::session::input::{Act, ActRequest, BotAct, Input};
 use crate::session::{Presence, Refusal};
 use crate::stored::encode_event;
-use crate::types::{Audience, MessageId, PartyId, Role, Seq};
 
 const CARD: &str = "4111111111111111";
 const IBAN: &str = "DE89 3704 0044 0532 0130 00";

@@ -1,14 +1,14 @@
 //! Property tests of a session, with random scripts, takeovers, and journals that are torn at any event.
 
+use holdfast_base::types::{Audience, PartyId, Role, Seq};
+use holdfast_config::center::Timers;
 use proptest::prelude::*;
 
 use super::Play;
 use super::center::collaboration::{COLLABORATION, consults_are_sound};
 use super::play::replay;
-use crate::center::Timers;
 use crate::session::event::{Actor, EventKind};
 use crate::session::{Phase, Presence};
-use crate::types::{Audience, PartyId, Role, Seq};
 
 /// The actions of a script. Those that are invalid in the current state are rejected, which must be harmless.
 const ACTS: [&str; 58] = [

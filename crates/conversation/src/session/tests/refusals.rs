@@ -1,12 +1,13 @@
 //! Tests of rejected acts: missing permissions, wrong phases and exceeded limits.
 
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq};
+
 use super::play::birth;
 use super::{Play, Start};
-use crate::limits;
 use crate::session::event::{Actor, AfterLeave, Notice, Target};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Refusal};
-use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq};
 
 #[track_caller]
 fn refused(play: &Play, by: Actor, act: Act) -> Refusal {

@@ -1,11 +1,12 @@
 //! Tests of messages, notices, userdata and their rate limits.
 
+use holdfast_base::types::{Audience, MessageId, Seq, Time};
+use holdfast_config::center::Rate;
+
 use super::{Play, Start, check};
-use crate::center::Rate;
 use crate::session::event::{EventKind, Notice};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Refusal};
-use crate::types::{Audience, MessageId, Seq, Time};
 
 #[test]
 fn messages_notices_and_userdata_become_events() {

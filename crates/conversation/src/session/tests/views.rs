@@ -1,9 +1,10 @@
 //! Tests of what each participant sees (promise P7).
 
+use holdfast_base::types::{Audience, PartyId, Seq};
+
 use super::{Play, Start};
 use crate::session::event::{Actor, EventKind};
 use crate::session::{Ephemeral, Level};
-use crate::types::{Audience, PartyId, Seq};
 
 #[track_caller]
 fn sees(play: &Play, who: &str, expected: &str) {

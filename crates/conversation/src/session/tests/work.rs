@@ -1,11 +1,12 @@
 //! Tests of offers, assignments, transfers and wrap-up. The two journals must agree, and the customer is
 //! never stranded.
 
+use holdfast_base::types::{AgentId, Audience, ReservationId, Role, Time};
+
 use super::{Play, Start, check};
 use crate::session::event::{EventKind, ReservationCommand};
 use crate::session::input::{Act, FromAgent, Input};
 use crate::session::{Effect, PendingEffect, RecordState};
-use crate::types::{AgentId, Audience, ReservationId, Role, Time};
 
 #[test]
 fn an_offer_is_held_once_and_denied_to_others() {
@@ -114,11 +115,11 @@ fn a_duplicate_reservation_is_denied_after_its_offer_has_ended() {
 #[test]
 fn only_the_last_ended_reservations_are_remembered() {
     let mut play = Play::at(Start::Waiting);
-    for _ in 0..crate::limits::ENDED_RESERVATIONS + 1 {
+    for _ in 0..holdfast_base::limits::ENDED_RESERVATIONS + 1 {
         play.script("0:01 eve reserved\n 0:01 eve declines");
     }
     let ended = &play.session.line.ended;
-    assert_eq!(ended.len(), crate::limits::ENDED_RESERVATIONS);
+    assert_eq!(ended.len(), holdfast_base::limits::ENDED_RESERVATIONS);
     assert!(!ended.contains(&ReservationId(1)) && ended.contains(&ReservationId(17)));
 }
 
@@ -254,7 +255,7 @@ fn the_routing_request_lists_preferred_and_avoided_agents() {
     let agent = |name: &str| AgentId(name.into());
     let unit = play.session.unit().to_owned();
     let sought = |prefer: Option<&str>, avoid: &[&str]| {
-        Effect::Seek(Box::new(crate::types::routing::RoutingRequest {
+        Effect::Seek(Box::new(holdfast_base::types::routing::RoutingRequest {
             queue: "support".into(),
             since: Time(1_000_000),
             prefer: prefer.map(agent),

@@ -1,19 +1,18 @@
 //! Agent events and checkpoints: round trips, damaged rows and golden lines.
 
+use holdfast_base::codec::golden::assert_covers;
+use holdfast_base::codec::{DecodeError, Store};
+use holdfast_base::types::routing::Reasons;
+use holdfast_base::types::*;
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
 
+use super::assert_golden;
 use crate::agent::AgentDay;
 use crate::agent::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseWhy, Stage};
-use crate::codec::golden::assert_covers;
-use crate::codec::{DecodeError, Store};
 use crate::session::event::UnknownEvent;
 use crate::stored::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
-use crate::types::routing::Reasons;
-use crate::types::*;
-
-use super::assert_golden;
 
 fn bytes(event: &AgentEvent) -> Vec<u8> {
     let mut out = Vec::new();
@@ -196,7 +195,7 @@ fn only_the_level_3_samples_require_level_3() {
     let new = level_3_samples();
     for (name, event) in samples() {
         let is_new = new.iter().any(|(known, _)| *known == name);
-        assert_eq!(crate::codec::Row::<Store>::level(&event.what) == 3, is_new, "{name}");
+        assert_eq!(holdfast_base::codec::Row::<Store>::level(&event.what) == 3, is_new, "{name}");
     }
 }
 

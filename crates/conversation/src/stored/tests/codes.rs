@@ -1,12 +1,13 @@
 //! Pins the stored numbers of fieldless enums, because most of them appear in no golden line. Add entries,
 //! but never change existing ones.
 
+use holdfast_base::codec::{Kinds, Store};
+use holdfast_base::types::{ConsultMode, Role, Via};
+
 use crate::agent::event::{ReleaseWhy, Stage};
-use crate::codec::{Kinds, Store};
 use crate::session::content::{FieldInput, Kind};
 use crate::session::event::*;
 use crate::session::{Phase, RecordState};
-use crate::types::{ConsultMode, Role, Via};
 
 #[track_caller]
 fn assert_codes<T: Kinds<Store>>(expected: &str) {

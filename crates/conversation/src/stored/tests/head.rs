@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{AgentId, Seq, SessionId, Time};
+
 use super::assert_golden;
 use crate::session::{Head, RecordState};
 use crate::stored::{decode_head, encode_head};
-use crate::types::{AgentId, Seq, SessionId, Time};
 
 fn full() -> Head {
     Head {

@@ -1,11 +1,12 @@
 //! Samples of the session events and fields that were added at feature level 3.
 
+use holdfast_base::codec::Row as _;
+use holdfast_base::types::routing::{Cause, Preference, Reasons, Requirements, Skipped, Tier};
+use holdfast_base::types::*;
+
 use super::samples::sample;
-use crate::codec::Row as _;
 use crate::samples::{eve, identified, reopened, tag_change};
 use crate::session::event::*;
-use crate::types::routing::{Cause, Preference, Reasons, Requirements, Skipped, Tier};
-use crate::types::*;
 
 const RESERVATION: ReservationId = ReservationId(0xfeed_beef);
 

@@ -1,10 +1,11 @@
 //! Samples of the messaging events, fields and acts.
 
+use holdfast_base::codec::Row as _;
+use holdfast_base::types::*;
+
 use super::samples::sample;
-use crate::codec::Row as _;
 use crate::samples::messaging::*;
 use crate::session::event::*;
-use crate::types::*;
 
 fn meta() -> MessageMeta {
     MessageMeta {
@@ -119,7 +120,11 @@ fn the_redaction_of_a_field_matches_its_golden_line() {
     let seq = event.seq;
     let decode = |bytes: &[u8]| crate::stored::decode_event(seq, bytes);
     let samples = [("redacted-field", event)];
-    crate::codec::golden::assert_golden("tests/golden/redaction_v1.hex", &samples, encode, decode, |line| {
-        line
-    });
+    holdfast_base::codec::golden::assert_golden(
+        "tests/golden/redaction_v1.hex",
+        &samples,
+        encode,
+        decode,
+        |line| line,
+    );
 }

@@ -11,7 +11,7 @@ mod session;
 
 use std::fmt::Debug;
 
-use crate::codec::Decoded;
+use holdfast_base::codec::Decoded;
 
 #[track_caller]
 fn assert_golden<T: PartialEq + Debug>(
@@ -20,7 +20,11 @@ fn assert_golden<T: PartialEq + Debug>(
     encode: impl Fn(&T) -> Vec<u8>,
     decode: impl Fn(&[u8]) -> Decoded<T>,
 ) {
-    crate::codec::golden::assert_golden(&format!("tests/golden/{file}"), samples, encode, decode, |line| {
-        line
-    });
+    holdfast_base::codec::golden::assert_golden(
+        &format!("tests/golden/{file}"),
+        samples,
+        encode,
+        decode,
+        |line| line,
+    );
 }

@@ -1,9 +1,12 @@
 //! Samples of session events and checkpoints, and their golden lines.
 
+use holdfast_base::codec::golden::assert_covers;
+use holdfast_base::codec::{Kinds, Row, Store};
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::*;
+
 use super::assert_golden;
 use super::session::{bytes, state_bytes};
-use crate::codec::golden::assert_covers;
-use crate::codec::{Kinds, Row, Store};
 use crate::samples::content;
 use crate::session::content::Question;
 use crate::session::event::*;
@@ -11,8 +14,6 @@ use crate::session::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Phase, Session, Work,
 };
 use crate::stored::{decode_event, decode_head, decode_session, encode_head};
-use crate::types::file::FileId;
-use crate::types::*;
 
 pub(super) fn sample(what: EventKind) -> Event {
     Event {
@@ -196,7 +197,7 @@ fn a_listed_conversation_matches_its_golden_lines() {
         line.drain(at + 2..at + 4);
         line
     };
-    crate::codec::golden::assert_golden(
+    holdfast_base::codec::golden::assert_golden(
         "tests/golden/record_head_follow_up_v1.hex",
         &head,
         encode_head,

@@ -1,15 +1,15 @@
 //! Session events and checkpoints: round trips, damaged rows and rows of newer releases.
 
+use holdfast_base::codec::DecodeError;
+use holdfast_base::types::*;
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
 
 use super::samples::sample;
-use crate::codec::DecodeError;
 use crate::session::Session;
 use crate::session::event::*;
 use crate::stored::{decode_event, decode_session, encode_event, encode_session};
-use crate::types::*;
 
 pub(super) fn bytes(event: &Event) -> Vec<u8> {
     let mut out = Vec::new();

@@ -1,12 +1,13 @@
 //! Applies the events of consults and conferences.
 
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::Seq;
+
 use crate::session::event::{
     Actor, ConsultAccepted, ConsultEnded, ConsultOfferEnded, ConsultOffered, ConsultRequested, Event,
     EventKind, OfferEnd, ReservationCommand,
 };
 use crate::session::{Colleague, OpenConsult, Session};
-use crate::types::Seq;
 
 impl Session {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern consults")]

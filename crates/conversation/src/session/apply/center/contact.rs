@@ -1,9 +1,10 @@
 //! Applies the link to a contact, and tracks what the contact directory has yet to learn.
 
+use holdfast_base::types::Seq;
+
 use crate::session::Session;
 use crate::session::event::{Actor, Event, EventKind, Identified, Notice, TagChange, TagScope};
 use crate::session::state::center::contact::{ContactState, IDENTIFYING};
-use crate::types::Seq;
 
 impl Session {
     pub(super) fn apply_contact(&mut self, event: &Event) {

@@ -1,9 +1,10 @@
 //! Tracks how long a customer has waited for a reply.
 
+use holdfast_base::types::{Audience, Role, Time, Via};
+
 use crate::session::Session;
 use crate::session::event::{Actor, DeadlineKind, Event, EventKind, LeaveReason, Notice, Target};
 use crate::session::state::center::deadlines::DeadlineState;
-use crate::types::{Audience, Role, Time, Via};
 
 impl Session {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events neither start nor end a wait")]

@@ -1,12 +1,13 @@
 //! Applies parking and waking, and follows a woken conversation until an agent has it.
 
+use holdfast_base::text::own_address::Mention;
+use holdfast_base::types::{Role, Seq};
+
 use crate::session::content::Rich;
 use crate::session::event::{
     Actor, Event, EventKind, Notice, Parked, Reaction, StepState, UnparkWhy, Unparked,
 };
 use crate::session::{ParkStage, Parking, Present, Session};
-use crate::text::own_address::Mention;
-use crate::types::{Role, Seq};
 
 impl Session {
     pub(super) fn apply_park(&mut self, event: &Event) {

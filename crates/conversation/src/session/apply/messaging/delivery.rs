@@ -1,5 +1,6 @@
 //! Applies the events of delivery targets, and notes for every event which targets receive it.
 
+use holdfast_base::types::{Audience, Seq};
 use xxhash_rust::xxh3::xxh3_64;
 
 use crate::session::event::{
@@ -11,7 +12,6 @@ use crate::session::state::messaging::delivery::{
 };
 use crate::session::state::messaging::sending::Sender;
 use crate::session::{ParkStage, Reader, Session};
-use crate::types::{Audience, Seq};
 
 /// Sent and failed messages whose status is kept. An older one gets no receipts and cannot be resent.
 const TRACKED_MESSAGES: usize = 128;

@@ -1,10 +1,11 @@
 //! Applies events to the state of a conversation that receives email.
 
+use holdfast_base::types::{Audience, SessionId};
+
 use crate::session::event::{Actor, DeliveryReason, Event, EventKind, MessageMeta, Notice, StepState};
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::state::messaging::sending::Sender;
 use crate::session::{Session, email};
-use crate::types::{Audience, SessionId};
 
 /// Inline pictures that are recognized when they arrive again.
 const PICTURES_MAX: usize = 64;

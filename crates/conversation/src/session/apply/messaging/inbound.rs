@@ -1,9 +1,10 @@
 //! Applies events to the state of what the channel has reported.
 
+use holdfast_base::types::{Audience, Role};
+
 use crate::session::content::Rich;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::{Present, Session};
-use crate::types::{Audience, Role};
 
 impl Session {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern the channel's customer")]

@@ -1,9 +1,10 @@
 //! Tracks the messages that can be retracted, and those that were retracted or redacted.
 
+use holdfast_base::types::Role;
+
 use crate::session::Session;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, Retraction, StaffMessage};
-use crate::types::Role;
 
 impl Session {
     pub(super) fn apply_moderation(&mut self, event: &Event) {

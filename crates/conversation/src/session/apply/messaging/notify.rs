@@ -1,12 +1,13 @@
 //! Tracks what notified customers have not seen, and makes that pending for their push and email targets.
 
+use holdfast_base::types::{Audience, PartyId, Role, Seq};
+
 use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryTargetAdded, Event, EventKind, LeaveReason, Notice, TargetKind,
     TargetRemoval,
 };
 use crate::session::state::messaging::notify::{Emails, Notified, WRONG_ADDRESS};
 use crate::session::{Phase, Session};
-use crate::types::{Audience, PartyId, Role, Seq};
 
 impl Session {
     pub(super) fn apply_notify(&mut self, event: &Event) {

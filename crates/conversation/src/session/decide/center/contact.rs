@@ -1,17 +1,17 @@
 //! Links a conversation to its contact, and holds back a flow that depends on the result.
 
+use holdfast_base::types::{Audience, Previous, Time};
+use holdfast_config::center::ServiceText;
+use holdfast_config::center::flow::steps::{Step, StepAction};
+use holdfast_config::center::flow::templates::{Context, is_template};
 use jiff::Timestamp;
 
-use crate::center::ServiceText;
-use crate::center::flow::steps::{Step, StepAction};
-use crate::center::flow::templates::{Context, is_template};
 use crate::contact::provenance;
 use crate::session::decide::custom_flow::Move;
 use crate::session::decide::settle::Next;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, Identified};
 use crate::session::{DecisionContext, Phase, Refusal, Session};
-use crate::types::{Audience, Previous, Time};
 
 /// Milliseconds for which a flow waits for the contact directory.
 const WAIT_MAX: u64 = 500;

@@ -1,10 +1,11 @@
 //! Reply deadlines, and the requeueing of a customer whose agent does not reply.
 
-use crate::center::{OnMissed, OnUnanswered, Timers};
+use holdfast_base::types::{Audience, PartyId, Time};
+use holdfast_config::center::{OnMissed, OnUnanswered, Timers};
+
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{AfterLeave, DeadlineKind, EventKind, LeaveReason, ReplyDeadlineMissed};
 use crate::session::{DecisionContext, Session};
-use crate::types::{Audience, PartyId, Time};
 
 /// How often one conversation is taken from an agent who does not reply.
 const REQUEUES_MAX: u32 = 3;

@@ -1,13 +1,14 @@
 //! Ends a conversation in one decision, so that it can be erased. Nothing more leaves the conversation: the flow
 //! takes no further step, and pending deliveries are abandoned.
 
+use holdfast_base::types::{Audience, Time};
+
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
     Actor, CloseWhy, ConcludeWhy, ConsultEnd, EventKind, FOLLOW_UP_LEVEL, OfferEnd, StopWhy, TargetKind,
     TargetRemoval, Verdict,
 };
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session, Work};
-use crate::types::{Audience, Time};
 
 impl Session {
     /// Decides [`crate::session::input::Act::StopForErasure`]. A conversation that has stopped only loses the

@@ -1,9 +1,10 @@
 //! Stores the verdict with the close, and takes a conversation off the list "Needs follow-up".
 
+use holdfast_base::types::{Audience, Time};
+
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{Actor, EventKind, FOLLOW_UP_LEVEL, FollowUpResolved};
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
-use crate::types::{Audience, Time};
 
 impl Session {
     /// Decides a dismissal, or the report of a reply. A reply is also stored in a conversation that is not

@@ -1,10 +1,11 @@
 //! Parking a conversation, and who may resume it. `wake` brings it back.
 
-use crate::center::{PARK_FOR_MAX, Service};
+use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, Time, WorkbinId};
+use holdfast_config::center::{PARK_FOR_MAX, Service};
+
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{Actor, ConcludeWhy, EventKind, InboxWhy, LeaveReason, OfferEnd, Park, Parked};
 use crate::session::{DecisionContext, Parking, Present, Refusal, Session};
-use crate::types::{AgentId, Audience, PartyId, Role, Seq, Time, WorkbinId};
 
 impl Session {
     /// By how many conversations an agent may exceed their capacity to resume this one. `None` unless it is

@@ -3,13 +3,14 @@
 //! Each is decided twice. A valid request without a reservation is rejected with [`Refusal::NeedsCapacity`];
 //! the node that handles it then reserves the capacity and sends it again under the same id.
 
-use crate::center::StaffRole;
+use holdfast_base::types::{AgentId, Audience, PartyId, Role, Via};
+use holdfast_config::center::StaffRole;
+
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, AfterLeave, ConcludeWhy, Demand, EventKind, LeaveReason, OfferEnd, Pull, PullReservation,
 };
 use crate::session::{Phase, Receipt, Refusal, Work};
-use crate::types::{AgentId, Audience, PartyId, Role, Via};
 
 /// The storage level of consults, pulls and their events.
 const LEVEL: u32 = 3;

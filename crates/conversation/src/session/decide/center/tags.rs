@@ -1,10 +1,11 @@
 //! Adds and removes tags, for staff, API keys, flows and bots.
 
-use crate::center::Center;
+use holdfast_base::types::Audience;
+use holdfast_config::center::Center;
+
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{Actor, EventKind, TAGS_MAX, TagChange, TagScope};
 use crate::session::{Refusal, Session};
-use crate::types::Audience;
 
 /// The storage level of [`EventKind::TagsChanged`].
 const LEVEL: u32 = 3;

@@ -1,10 +1,11 @@
 //! Wakes a parked conversation, alerts its agent, and sends it back to its flow or queue.
 
+use holdfast_base::types::routing::Preference;
+use holdfast_base::types::{AgentId, Audience, Seq, Time};
+
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{Actor, CloseWhy, EventKind, FOLLOW_UP_LEVEL, OnDue, UnparkWhy, Unparked};
 use crate::session::{Decision, DecisionContext, Draft, ParkStage, Parking, Session};
-use crate::types::routing::Preference;
-use crate::types::{AgentId, Audience, Seq, Time};
 
 /// What must follow from the state of a parked or woken conversation.
 #[derive(Clone, Copy, Debug)]
@@ -73,9 +74,10 @@ impl Session {
     }
 
     /// The agent of the conversation that this one continues.
-    pub(in crate::session::decide) fn continued_agent(&self) -> Option<crate::types::AgentId> {
-        let linked =
-            || self.data.get(crate::session::email::PREVIOUS_AGENT).cloned().map(crate::types::AgentId);
+    pub(in crate::session::decide) fn continued_agent(&self) -> Option<holdfast_base::types::AgentId> {
+        let linked = || {
+            self.data.get(crate::session::email::PREVIOUS_AGENT).cloned().map(holdfast_base::types::AgentId)
+        };
         self.birth.as_ref()?.reopened.as_ref().map_or_else(linked, |reopened| reopened.last_agent.clone())
     }
 

@@ -1,11 +1,12 @@
 //! Who may share and delete files. The files' content never passes through a session.
 
-use crate::center::Files;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, Seq};
+use holdfast_config::center::Files;
+
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{Actor, EventKind, GoneWhy, Notice};
 use crate::session::{DecisionContext, Refusal, Session};
-use crate::types::file::FileId;
-use crate::types::{Audience, Seq};
 
 /// The storage level from which deleting a file is an event.
 const FILE_GONE_LEVEL: u32 = 2;

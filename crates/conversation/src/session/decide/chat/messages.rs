@@ -3,7 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::center::Rate;
+use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
+use holdfast_config::center::Rate;
+
 use crate::session::content::{self, Rich};
 use crate::session::decide::{Caller, Rank, validate};
 use crate::session::event::{Actor, EventKind, Notice};
@@ -12,7 +14,6 @@ use crate::session::sanitize::is_shared;
 use crate::session::{
     Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Present, Refusal, Session,
 };
-use crate::types::{Audience, PartyId, Role, Seq, Time};
 
 impl Session {
     pub(in crate::session::decide) fn message(

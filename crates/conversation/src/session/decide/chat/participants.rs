@@ -1,12 +1,13 @@
 //! Creating a session, and joining, leaving, removing and closing. `settle` works out who else must then
 //! leave, and what the interaction needs next.
 
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role};
+
 use crate::contact::signed;
-use crate::limits;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, messages, validate};
 use crate::session::event::{Actor, AfterLeave, CloseWhy, EventKind, LeaveReason, Party, SessionInit};
 use crate::session::{Phase, Receipt, Refusal};
-use crate::types::{AgentId, Audience, MessageId, PartyId, Role};
 
 impl DecisionBuilder<'_> {
     /// Creates the session. Its first party is the agent who creates it, or the customer.

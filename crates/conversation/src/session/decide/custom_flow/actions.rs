@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::text::email::find_address;
+use holdfast_base::types::{AgentId, Audience, Role};
+use holdfast_config::center::ServiceText;
+use holdfast_config::center::flow::steps::{Call, Mail, QueueStep, Say, Set, Step, StepAction};
+use holdfast_config::flow::Command;
+
 use super::FlowPosition;
-use crate::center::ServiceText;
-use crate::center::flow::steps::{Call, Mail, QueueStep, Say, Set, Step, StepAction};
-use crate::flow::Command;
 use crate::session::Phase;
 use crate::session::decide::{DecisionBuilder, validate};
 use crate::session::event::{Actor, CloseWhy, Entered, EventKind, Notice, TagChange, TagScope};
 use crate::session::outbound::{self, DATA};
-use crate::text::email::find_address;
-use crate::types::{AgentId, Audience, Role};
 
 impl<'a> DecisionBuilder<'a> {
     pub(super) fn enter_step(&mut self, position: FlowPosition<'a>, place: usize) {
@@ -110,7 +111,7 @@ impl<'a> DecisionBuilder<'a> {
         self.tag_automatically(Actor::System, &change);
         if let Some(code) = &set.values.disposition {
             let code = self.text(code);
-            if validate::name("disposition", &code, crate::limits::NAME_CHARS).is_ok() {
+            if validate::name("disposition", &code, holdfast_base::limits::NAME_CHARS).is_ok() {
                 self.system(Audience::Staff, EventKind::Disposition { code });
             }
         }

@@ -1,14 +1,15 @@
 //! What runs after the chat: the flow's steps from `closed` on, and the built-in survey.
 
+use holdfast_base::text::courtesy::{is_courtesy_to, is_goodbye_to};
+use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
+use holdfast_config::center::flow::steps::{CLOSED, Flow};
+use holdfast_config::center::flow::{answers, survey};
+use holdfast_config::flow;
+
 use super::FlowPosition;
-use crate::center::flow::steps::{CLOSED, Flow};
-use crate::center::flow::{answers, survey};
-use crate::flow;
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{CloseWhy, StepState};
 use crate::session::{DecisionContext, Phase, Session};
-use crate::text::courtesy::{is_courtesy_to, is_goodbye_to};
-use crate::types::{Audience, PartyId, Role, Seq, Time};
 
 const MINUTE: u64 = 60_000;
 /// How long a question stays open after the chat, unless its step has a limit.

@@ -1,9 +1,10 @@
 //! Where a service's `answer_bot` meets the built-in flow.
 
+use holdfast_base::types::Audience;
+
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::StepState;
 use crate::session::{DecisionContext, Phase, Session};
-use crate::types::Audience;
 
 impl Session {
     /// Whether a conversation without a step goes to the bot. One that staff have started does not.

@@ -10,14 +10,15 @@ mod render;
 mod step_transfer;
 mod template_context;
 
+use holdfast_base::types::{Audience, PartyId, Role, Time};
+use holdfast_config::center::ServiceText;
+use holdfast_config::center::flow::answers;
+use holdfast_config::center::flow::steps::{Flow, Pause, Step, StepAction};
+
 use super::DecisionBuilder;
-use crate::center::ServiceText;
-use crate::center::flow::answers;
-use crate::center::flow::steps::{Flow, Pause, Step, StepAction};
 use crate::session::event::{CloseWhy, Entered, EventKind, StepState};
 use crate::session::state::messaging::email::HANDED_OVER;
 use crate::session::{DecisionContext, Phase, SPAM, Session};
-use crate::types::{Audience, PartyId, Role, Time};
 
 /// The default timeouts of an external call in milliseconds: during the chat, and after it.
 const CALL: (u64, u64) = (10_000, 43_200_000);

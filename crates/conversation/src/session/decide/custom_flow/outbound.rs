@@ -3,16 +3,17 @@
 
 use std::collections::BTreeMap;
 
-use crate::center::Center;
-use crate::center::flow::steps::StepAction;
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, PartyId, Seq, Time};
+use holdfast_config::center::Center;
+use holdfast_config::center::flow::steps::StepAction;
+
 use crate::session::decide::messages::may_write;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
 use crate::session::input::BotAct;
 use crate::session::outbound::{BOT_ACTS, BOT_TURNS};
 use crate::session::{DecisionContext, OutboundId, Refusal, Session};
-use crate::types::{Audience, PartyId, Seq, Time};
 
 /// The result of a step whose bot did not respond.
 const FAILED: &str = "failed";

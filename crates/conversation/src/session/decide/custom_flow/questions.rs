@@ -2,18 +2,19 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::text::courtesy::has_question_mark;
+use holdfast_base::text::email::{find_address, is_attempt};
+use holdfast_base::text::matching::{Match, match_choice};
+use holdfast_base::types::Audience;
+use holdfast_config::center::Center;
+use holdfast_config::center::flow::steps::{ANSWERED, Ask, Flow, OTHER, Step, StepAction};
+use holdfast_config::center::flow::survey;
+
 use super::FlowPosition;
-use crate::center::Center;
-use crate::center::flow::steps::{ANSWERED, Ask, Flow, OTHER, Step, StepAction};
-use crate::center::flow::survey;
 use crate::session::content::{Content, Rich};
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{EventKind, StepState};
 use crate::session::{DecisionContext, Phase, Session};
-use crate::text::courtesy::has_question_mark;
-use crate::text::email::{find_address, is_attempt};
-use crate::text::matching::{Match, match_choice};
-use crate::types::Audience;
 
 /// How often a question is repeated after unrecognized answers.
 const RETRIES_MAX: u32 = 3;

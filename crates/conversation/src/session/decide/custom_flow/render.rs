@@ -3,14 +3,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::center::flow::steps::Step;
-use crate::center::flow::survey;
-use crate::center::flow::templates::{Context, TemplateError, is_template};
-use crate::center::{Label, SKILL_LEVEL_MAX, ServiceText};
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::routing::Skills;
+use holdfast_config::center::flow::steps::Step;
+use holdfast_config::center::flow::survey;
+use holdfast_config::center::flow::templates::{Context, TemplateError, is_template};
+use holdfast_config::center::{Label, SKILL_LEVEL_MAX, ServiceText};
+
 use crate::session::TemplateFailure;
 use crate::session::decide::DecisionBuilder;
-use crate::types::routing::Skills;
 
 impl DecisionBuilder<'_> {
     pub(super) fn holds(&mut self, step: &Step) -> bool {

@@ -1,11 +1,12 @@
 //! A transfer to a flow step, such as a bot, and the customer's return to the agent afterwards.
 
+use holdfast_base::types::routing::Preference;
+use holdfast_base::types::{Audience, PartyId};
+
 use super::FlowPosition;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{ConcludeWhy, EventKind, OfferEnd, Target};
 use crate::session::{Refusal, Session, Work};
-use crate::types::routing::Preference;
-use crate::types::{Audience, PartyId};
 
 /// How long the next wait is reserved for the agent who transferred the customer, in milliseconds.
 const RETURN_FOR: u64 = 120_000;

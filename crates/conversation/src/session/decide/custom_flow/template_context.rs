@@ -1,13 +1,13 @@
 //! The variables that flow templates and service texts see.
 
+use holdfast_base::types::routing::Estimate;
+use holdfast_base::types::{AgentId, Audience, Role, Time};
+use holdfast_config::center::flow::templates::{self, Context, Value};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
-use crate::center::flow::templates::{self, Context, Value};
 use crate::session::event::CloseWhy;
 use crate::session::{DecisionContext, Session};
-use crate::types::routing::Estimate;
-use crate::types::{AgentId, Audience, Role, Time};
 
 impl Session {
     /// The variables for conditions and texts.

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Audience, Seq};
+
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     AfterLeave, EventKind, FollowUpResolved, INBOX_LEVEL, InboxWhy, LeaveReason, Notice, Pull, Target,
@@ -10,7 +12,6 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Phase, Refusal, SPAM, Session};
-use crate::types::{AgentId, Audience, Seq};
 
 /// The disposition of spam. A service need not list it.
 const SPAM_CODE: &str = "spam";

@@ -1,12 +1,13 @@
 //! Mentions, which work in any conversation, and marking a conversation as seen.
 
-use crate::center::StaffRole;
+use holdfast_base::types::{AgentId, Audience, Time};
+use holdfast_config::center::StaffRole;
+
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, Seen};
 use crate::session::input::ActRequest;
 use crate::session::state::center::inbox::MENTIONS_MAX;
 use crate::session::{Decision, DecisionContext, Refusal, Session};
-use crate::types::{AgentId, Audience, Time};
 
 impl Session {
     /// Stores an event only if it clears the sender's unread mark or mention.

@@ -3,14 +3,15 @@
 mod acts;
 mod mentions;
 
+use holdfast_base::types::{AgentId, Audience, Role, Time};
+use holdfast_config::center::messaging::Channel;
+
 use super::DecisionBuilder;
 use super::center::deadlines::after_open_time;
-use crate::center::messaging::Channel;
 use crate::session::event::{
     Actor, DeadlineKind, EventKind, InboxChanged, InboxWait, InboxWhy, OfferEnd, UnparkWhy,
 };
 use crate::session::{DecisionContext, Parking, Phase, Session};
-use crate::types::{AgentId, Audience, Role, Time};
 
 /// What must follow from the state, at once or at a deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

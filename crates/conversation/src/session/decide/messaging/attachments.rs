@@ -1,6 +1,8 @@
 //! Settles pending attachments: each ends with a file notice or with `AttachmentFailed`.
 
-use crate::center::{FileRefusal, Files, ServiceText, write_size};
+use holdfast_base::types::{Audience, Seq};
+use holdfast_config::center::{FileRefusal, Files, ServiceText, write_size};
+
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
     Actor, AttachmentFailed, AttachmentFailure, AttachmentStored, EventKind, MessageMeta, Notice,
@@ -8,7 +10,6 @@ use crate::session::event::{
 use crate::session::sanitize::validate;
 use crate::session::state::messaging::attachments::PendingAttachment;
 use crate::session::{Phase, Refusal, email};
-use crate::types::{Audience, Seq};
 
 /// Pending attachments of one conversation. Further ones fail at once.
 const PENDING_MAX: usize = 32;

@@ -3,14 +3,15 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::text::email::is_recipient;
+use holdfast_base::types::Audience;
+
 use crate::contact::ChannelAddress;
 use crate::session::decide::validate;
 use crate::session::email::{CC_MAX, FORWARDED_TO, FORWARDS_MAX, REPLY_CC, addresses};
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Draft, Hidden, Refusal, Session};
-use crate::text::email::is_recipient;
-use crate::types::Audience;
 
 const INVALID: Refusal = Refusal::Malformed {
     field: "cc",

@@ -2,7 +2,8 @@
 
 use std::borrow::Cow;
 
-use crate::center::flow::steps::{Step, StepAction};
+use holdfast_config::center::flow::steps::{Step, StepAction};
+
 use crate::session::content::{Answer, Question, Rich};
 use crate::session::event::{ChannelEvent, ChannelEventKind, MediaRef};
 use crate::session::{DecisionContext, Session, email};

@@ -1,6 +1,8 @@
 //! Adds and removes delivery targets, and decides the worker's reports, providers' receipts and resends.
 
-use crate::center::Center;
+use holdfast_base::types::{Audience, MessageId, Seq, Time};
+use holdfast_config::center::Center;
+
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus,
@@ -10,7 +12,6 @@ use crate::session::event::{
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::delivery::{Outbox, TrackedMessage};
 use crate::session::{Decision, DecisionContext, NextSend, Phase, Refusal, Session};
-use crate::types::{Audience, MessageId, Seq, Time};
 
 /// Delivery targets of one conversation.
 const TARGETS_MAX: usize = 8;

@@ -2,8 +2,10 @@
 
 use std::ops::Range;
 
-use crate::center::ServiceText;
-use crate::center::messaging::Channel;
+use holdfast_base::types::Audience;
+use holdfast_config::center::ServiceText;
+use holdfast_config::center::messaging::Channel;
+
 use crate::contact::ChannelAddress;
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
@@ -11,7 +13,6 @@ use crate::session::event::{
     TargetKind,
 };
 use crate::session::{Deferral, Refusal, email};
-use crate::types::Audience;
 
 impl DecisionBuilder<'_> {
     /// Adds the target of a new conversation on a channel. An email in a web service that is not asynchronous

@@ -1,9 +1,11 @@
 //! Decides the events that a channel reports. The worker has already ruled out duplicates and resolved the
 //! message that an event refers to.
 
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, MessageId, PartyId, Seq, Time};
+
 use super::choices::Reading;
 use super::email::mark_new_text;
-use crate::limits;
 use crate::session::content::Rich;
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
@@ -14,7 +16,6 @@ use crate::session::event::{
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
 use crate::session::{Decision, DecisionContext, Ephemeral, Phase, Refusal, Session, email};
-use crate::types::{Audience, MessageId, PartyId, Seq, Time};
 
 const NO_CONTENT: Refusal = Refusal::Malformed { field: "text", wants: "is empty" };
 

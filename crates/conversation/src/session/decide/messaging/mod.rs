@@ -11,10 +11,11 @@ pub(super) mod notify;
 mod sending;
 mod start;
 
+use holdfast_base::types::Time;
+
 use crate::session::event::{Actor, EventKind, RemoveDeliveryTarget};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Refusal, Session};
-use crate::types::Time;
 
 /// Events after `Stopped`, each of which may be a part of the record. Edits may use only the first half.
 const LATE_EVENTS_MAX: u64 = 1_024;

@@ -1,14 +1,15 @@
 //! Retracts and redacts messages, and turns away blocked web visitors.
 
-use crate::center::ServiceText;
-use crate::flow::Command;
+use holdfast_base::types::{Audience, Seq, Time};
+use holdfast_config::center::ServiceText;
+use holdfast_config::flow::Command;
+
 use crate::session::decide::settle::Next;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{Actor, EventKind, MessageDeleted, MessageRedacted};
 use crate::session::redaction::{FIELD_REDACTIONS_MAX, RANGES_MAX, REDACTIONS_MAX};
 use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, RETRACTIONS_MAX, StaffMessage};
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
-use crate::types::{Audience, Seq, Time};
 
 impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn retract(

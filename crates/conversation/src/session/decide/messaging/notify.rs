@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::text::email;
+use holdfast_base::types::{PartyId, Role, Seq, Time};
+
 use crate::contact::is_placeholder;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
@@ -10,8 +13,6 @@ use crate::session::event::{
 };
 use crate::session::state::messaging::notify::{PUSH_PAYLOAD, WRONG_ADDRESS};
 use crate::session::{Decision, DecisionContext, Deferral, Phase, Presence, Refusal, Session};
-use crate::text::email;
-use crate::types::{PartyId, Role, Seq, Time};
 
 /// Push targets of one conversation.
 const DEVICES_MAX: usize = 3;

@@ -2,8 +2,10 @@
 //! breaks them is rejected. Nobody would receive the rejection of a flow's message, so that one is replaced by
 //! its step's template, or stored with the reason why the channel skips it.
 
-use crate::center::messaging::Channel;
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, Seq, Time};
+use holdfast_config::center::messaging::Channel;
+
 use crate::session::content::{Rich, Template};
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
@@ -11,7 +13,6 @@ use crate::session::event::{
 };
 use crate::session::state::messaging::sending::Sender;
 use crate::session::{Decision, DecisionContext, Refusal, Session};
-use crate::types::{Audience, Seq, Time};
 
 impl Session {
     /// Decides a message, which may be a template.

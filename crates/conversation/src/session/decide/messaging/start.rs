@@ -2,13 +2,14 @@
 //! key's conversation is parked until the customer replies. The reply to a web chat that needs a
 //! follow-up starts in the same way.
 
+use holdfast_base::types::{AgentId, Audience, Time, Via};
+
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
     Actor, Demand, EventKind, InboxWhy, OnDue, Parked, PullReservation, StartOnChannel, StepState,
 };
 use crate::session::input::ActRequest;
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
-use crate::types::{AgentId, Audience, Time, Via};
 
 /// The step of the default flow in which an agent has the conversation.
 const AGENT_STEP: &str = "agent";

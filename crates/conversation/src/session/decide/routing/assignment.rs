@@ -1,15 +1,16 @@
 //! Accepting and declining offers, transfers, notes, dispositions and concluding. An agent's capacity is kept
 //! in the agent's own journal, which the session updates through its outbox.
 
-use crate::center::StaffRole;
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Via};
+use holdfast_config::center::StaffRole;
+
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{
     Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Pull, Target,
 };
 use crate::session::{Phase, Present, Receipt, Refusal};
-use crate::text::normalize::fold;
-use crate::types::{AgentId, Audience, PartyId, ReservationId, Via};
 
 impl DecisionBuilder<'_> {
     /// The agent accepts the offer and joins in the same decision.

@@ -1,11 +1,12 @@
 //! Follow-up work: a `queue` step after `closed`. It is offered and uses capacity like a chat, and the agent
 //! who accepts reads, writes notes and concludes. Nobody joins, and the customer sees nothing of it.
 
-use crate::center::flow::steps::{Step, StepAction};
+use holdfast_base::types::{Audience, Time};
+use holdfast_config::center::flow::steps::{Step, StepAction};
+
 use crate::session::decide::DecisionBuilder;
 use crate::session::decide::custom_flow::Move;
 use crate::session::{DecisionContext, Phase, Session};
-use crate::types::{Audience, Time};
 
 /// The default time to wait for an agent, in milliseconds: a week, which outlasts holidays.
 const DEFAULT_WAIT: u64 = 7 * 24 * 3_600_000;

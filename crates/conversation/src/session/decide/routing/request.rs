@@ -1,13 +1,14 @@
 //! Builds the routing request that a `Queued` event stores, from the configuration, the overrides of the
 //! current queue step and the preferred agent.
 
-use crate::center::flow::steps::{QueueStep, Step, StepAction};
-use crate::center::{Center, Overflow, Queue, Service};
+use holdfast_base::types::routing::{Preference, Requirements, Skills, Tier};
+use holdfast_base::types::{AgentId, Audience, Time};
+use holdfast_config::center::flow::steps::{QueueStep, Step, StepAction};
+use holdfast_config::center::{Center, Overflow, Queue, Service};
+
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::EventKind;
 use crate::session::{DecisionContext, Phase, Session};
-use crate::types::routing::{Preference, Requirements, Skills, Tier};
-use crate::types::{AgentId, Audience, Time};
 
 /// The weight and tiers of a service's conversations in a queue, without a step's overrides.
 #[must_use]

@@ -1,13 +1,14 @@
 //! Handles messages from agents' journals. Every message is idempotent, because two journals reach agreement
 //! by resending.
 
+use holdfast_base::types::{AgentId, Audience, Purpose, ReservationId, Terms, Time};
+
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
     Actor, AfterLeave, ConcludeWhy, EventKind, LeaveReason, OfferEnd, ReservationCommand,
 };
 use crate::session::input::{FromAgent, ReservationReply};
 use crate::session::{Decision, DecisionContext, Phase, Session};
-use crate::types::{AgentId, Audience, Purpose, ReservationId, Terms, Time};
 
 impl Session {
     pub(crate) fn on_agent_message(

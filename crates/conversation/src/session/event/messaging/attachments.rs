@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::{Redacted, Row, not_redacted};
+use holdfast_base::types::Seq;
+
 use super::MessageMeta;
-use crate::codec::{Redacted, Row, not_redacted};
-use crate::types::Seq;
 
 /// A file at the provider. Its location and details never appear in the API or in logs.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]

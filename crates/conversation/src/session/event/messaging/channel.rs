@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::{Redacted, Row, not_redacted};
+use holdfast_base::types::{Seq, SessionId, Time};
+
 use super::{DeliveryReason, SendHistory};
-use crate::codec::{Redacted, Row, not_redacted};
-use crate::types::{Seq, SessionId, Time};
 
 /// The channel of a conversation. `SessionInit::reopened` names its thread and predecessor.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]

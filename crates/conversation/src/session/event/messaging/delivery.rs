@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::codec::{Redacted, Row, newtypes, not_redacted};
-use crate::types::{PartyId, Seq};
+use holdfast_base::codec::{Redacted, Row, newtypes, not_redacted};
+use holdfast_base::types::{PartyId, Seq};
 
 /// A delivery target within its session. Ids count from 1 and are never reused.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

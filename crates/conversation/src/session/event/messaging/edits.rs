@@ -1,7 +1,7 @@
 //! Events that refer to an earlier message. That message's own event never changes.
 
-use crate::codec::{Redacted, Row, not_redacted};
-use crate::types::Seq;
+use holdfast_base::codec::{Redacted, Row, not_redacted};
+use holdfast_base::types::Seq;
 
 /// The author's reaction to message `seq`, which replaces their earlier one.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::{Redacted, Row, not_redacted};
+use holdfast_base::types::{MessageId, Seq, SessionId, Time};
+
 use super::{DeliveryReason, MediaRef, ReceiptStatus, SendHistory};
-use crate::codec::{Redacted, Row, not_redacted};
 use crate::session::content::Answer;
 use crate::session::event::{Reopened, SessionInit};
-use crate::types::{MessageId, Seq, SessionId, Time};
 
 /// Bytes of text in one provider message. It is stored in as many events as it needs.
 pub const CHANNEL_TEXT_BYTES: usize = 128 * 1024;

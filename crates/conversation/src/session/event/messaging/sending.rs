@@ -1,11 +1,12 @@
 //! The types of the rules for sending on a channel, and the act that starts a conversation there.
 
+use holdfast_base::codec::{Redacted, Row, not_redacted};
+use holdfast_base::types::Time;
+use holdfast_config::center::messaging::ReplyWindow;
+
 use super::DeliveryReason;
-use crate::center::messaging::ReplyWindow;
-use crate::codec::{Redacted, Row, not_redacted};
 use crate::session::content::Rich;
 use crate::session::event::{EventKind, PullReservation, SessionInit};
-use crate::types::Time;
 
 /// What the rules for sending remember about a thread. Each conversation passes it on to the next.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]

@@ -1,9 +1,10 @@
 //! The consults and conferences of a session, from their request until their end.
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::types::{AgentId, ConsultMode, ReservationId, Seq, SessionId, Time};
+
 use crate::session::Session;
 use crate::session::event::ConsultTarget;
-use crate::types::{AgentId, ConsultMode, ReservationId, Seq, SessionId, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct ConsultState {

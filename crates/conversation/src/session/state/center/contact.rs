@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::types::{AgentId, Audience, Role, Seq, Time};
+
 use crate::session::Session;
 use crate::session::event::Identified;
-use crate::types::{AgentId, Audience, Role, Seq, Time};
 
 /// The attributes that can identify a customer, each with the userdata key that supplies it later.
 pub(crate) const IDENTIFYING: [(&str, &str); 4] = [

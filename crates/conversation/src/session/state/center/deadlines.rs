@@ -1,9 +1,10 @@
 //! The state from which a session computes its reply deadlines.
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::types::{AgentId, Time};
+
 use crate::session::Session;
 use crate::session::event::DeadlineKind;
-use crate::types::{AgentId, Time};
 
 /// The default starts no timer, so a checkpoint of an earlier release never causes a requeue.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]

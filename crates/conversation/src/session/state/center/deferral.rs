@@ -2,11 +2,12 @@
 //!
 //! The mark is userdata, so that flows, webhooks and staff see it without an event of its own.
 
-use crate::center::flow::steps::{Step, StepAction};
-use crate::center::{Center, Service};
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::types::{PartyId, Role, Seq};
+use holdfast_config::center::flow::steps::{Step, StepAction};
+use holdfast_config::center::{Center, Service};
+
 use crate::session::{DecisionContext, Phase, Session};
-use crate::types::{PartyId, Role, Seq};
 
 /// The userdata key that holds the name of a [`Deferral`]. It stays for the rest of the conversation.
 pub const DEFERRED: &str = "system.deferred";

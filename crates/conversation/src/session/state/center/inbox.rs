@@ -1,11 +1,12 @@
 //! The state of the team inbox. An inbox conversation is a parked one that wakes into a list instead of a
 //! queue, and whose assignee reserves no capacity.
 
-use crate::center::Center;
-use crate::codec::{Row, not_redacted};
+use holdfast_base::codec::{Row, not_redacted};
+use holdfast_base::types::{AgentId, Alert, InboxAlert, Seq, Time};
+use holdfast_config::center::Center;
+
 use crate::session::event::{InboxWait, InboxWhy};
 use crate::session::{Phase, Session};
-use crate::types::{AgentId, Alert, InboxAlert, Seq, Time};
 
 /// The userdata key of a conversation that was completed as spam.
 pub const SPAM: &str = "system.spam";

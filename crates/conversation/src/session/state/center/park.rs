@@ -1,10 +1,11 @@
 //! The state of a conversation from being parked until an agent has it again.
 
-use crate::center::Center;
-use crate::codec::{Redacted, Row};
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{AgentId, Seq, Time, WorkbinEntry, WorkbinId};
+use holdfast_config::center::Center;
+
 use crate::session::event::OnDue;
 use crate::session::{Phase, Session};
-use crate::types::{AgentId, Seq, Time, WorkbinEntry, WorkbinId};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct ParkState {

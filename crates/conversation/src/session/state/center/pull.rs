@@ -1,7 +1,7 @@
 //! What a session remembers of a transfer to a flow step.
 
-use crate::codec::Row;
-use crate::types::AgentId;
+use holdfast_base::codec::Row;
+use holdfast_base::types::AgentId;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct PullState {

@@ -1,6 +1,6 @@
 //! The tags of a conversation.
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct TagState {

@@ -1,9 +1,10 @@
 //! The state of files that are still at the provider.
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::types::{Seq, Time};
+
 use crate::session::event::{Actor, MediaRef};
 use crate::session::{Effect, PendingEffect, Session};
-use crate::types::{Seq, Time};
 
 /// Files of one conversation that are downloaded at once.
 const CONCURRENT_DOWNLOADS: usize = 2;

@@ -3,11 +3,12 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::center::Center;
-use crate::codec::{Redacted, Row};
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{Seq, Time};
+use holdfast_config::center::Center;
+
 use crate::session::Session;
 use crate::session::event::{Correlation, DeliveryTarget, ReceiptStatus, TargetId, TargetKind};
-use crate::types::{Seq, Time};
 
 /// Bytes of the texts that share a request, with their separators. They must fit one part on every channel
 /// with a quota.

@@ -1,11 +1,12 @@
 //! The state of a conversation that receives email, and which of its waiting messages form one email.
 
+use holdfast_base::codec::Row;
+use holdfast_base::types::{PartyId, Seq, Time};
+
 use super::delivery::QueuedMessage;
-use crate::codec::Row;
 use crate::contact::ChannelAddress;
 use crate::session::event::{ChannelEvent, ChannelEventKind, HOUR, Redirect, SendHistory};
 use crate::session::{Phase, Refusal, Session, email};
-use crate::types::{PartyId, Seq, Time};
 
 /// Automatic emails per address, and the milliseconds in which they are counted.
 #[doc(hidden)]

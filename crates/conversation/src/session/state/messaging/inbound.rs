@@ -1,10 +1,11 @@
 //! The state of what the channel has reported, and the rules that say which conversation of a thread takes an
 //! event. They need no configuration, so they also apply to an archived conversation.
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::types::{PartyId, Seq, SessionId, Time};
+
 use crate::session::event::{ChannelEvent, ChannelEventKind, Redirect, Reopened};
 use crate::session::{Phase, Refusal, Session};
-use crate::types::{PartyId, Seq, SessionId, Time};
 
 /// The nickname of a customer who gave none.
 pub(crate) const DEFAULT_NICK: &str = "Customer";

@@ -8,7 +8,8 @@ pub(crate) mod moderation;
 pub(crate) mod notify;
 pub(crate) mod sending;
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+
 use crate::session::Session;
 use crate::session::event::ChannelOrigin;
 

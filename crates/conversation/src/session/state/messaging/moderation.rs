@@ -1,8 +1,9 @@
 //! The messages that staff may still retract, and those that they have retracted or redacted.
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::types::{Audience, PartyId, Seq, Time};
+
 use crate::session::event::MessageRedacted;
-use crate::types::{Audience, PartyId, Seq, Time};
 
 /// The latest staff messages that can be retracted.
 pub(crate) const RETRACTABLE_MAX: usize = 32;

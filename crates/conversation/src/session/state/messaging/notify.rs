@@ -1,10 +1,11 @@
 //! What customers with a push or email target have not seen, and the limits on resume emails.
 
+use holdfast_base::codec::Row;
+use holdfast_base::types::{PartyId, Seq, SessionId, Time};
+
 use super::delivery::TargetState;
-use crate::codec::Row;
 use crate::session::Session;
 use crate::session::event::{DeliveryTarget, TargetId, TargetKind};
-use crate::types::{PartyId, Seq, SessionId, Time};
 
 /// Milliseconds between two resume emails.
 const EMAIL_INTERVAL: u64 = 15 * 60_000;

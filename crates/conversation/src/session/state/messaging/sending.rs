@@ -1,9 +1,10 @@
 //! The state of the rules for sending on a channel.
 
-use crate::codec::Row;
+use holdfast_base::codec::Row;
+use holdfast_base::types::{Audience, Role, Seq};
+
 use crate::session::Session;
 use crate::session::event::{Actor, EventKind, Notice, SendHistory};
-use crate::types::{Audience, Role, Seq};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct SendingState {

@@ -2,6 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_base::types::{
+    AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Seq, Terms,
+};
+
 use crate::session::event::{
     Actor, Consult, ConsultTarget, EventKind, Pull, PullReservation, ReservationCommand, Target,
 };
@@ -9,7 +13,6 @@ use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::{Play, expect_retry_is_recognized};
 use crate::session::{OpenConsult, Phase, Refusal};
 use crate::stored::{decode_session, encode_session};
-use crate::types::{AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Seq, Terms};
 
 /// What the property test adds to its scripts. Some lines combine several steps that random choice would
 /// rarely produce.

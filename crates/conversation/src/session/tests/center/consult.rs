@@ -1,10 +1,11 @@
 //! Consults and conferences: who is invited, what the customer sees, and how they end.
 
+use holdfast_base::types::{AgentId, ConsultMode};
+
 use crate::session::event::{Consult, ConsultTarget, Park, ReservationCommand};
 use crate::session::input::Act;
 use crate::session::tests::{Play, Start, check};
 use crate::session::{Effect, Refusal};
-use crate::types::{AgentId, ConsultMode};
 
 pub(super) const CONSULTING: &str =
     "0:10 eve consults adam\n0:10 adam invited\n0:11 adam helps\n0:11 journals answer";
@@ -17,9 +18,10 @@ pub(super) fn after(setup: &str, script: &str, expected: &str) -> Play {
     let mut play = Play::at(Start::Served);
     for name in ["bea", "cal", "dan", "fay"] {
         let adam = play.center.agents[&AgentId("adam".into())].clone();
-        play.center
-            .agents
-            .insert(AgentId(name.into()), crate::center::Agent { nick: name.to_uppercase(), ..adam });
+        play.center.agents.insert(
+            AgentId(name.into()),
+            holdfast_config::center::Agent { nick: name.to_uppercase(), ..adam },
+        );
     }
     play.script(setup).said.clear();
     let before = play.transcript();

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{AgentId, ContactId, Previous, Seq, SessionId, Time};
+
 use crate::session::Phase;
 use crate::session::event::{Actor, EventKind, Identified, SessionInit};
 use crate::session::input::Act;
 use crate::session::tests::flows::with;
 use crate::session::tests::play::{Play, Start, birth, replay};
-use crate::types::{AgentId, ContactId, Previous, Seq, SessionId, Time};
 
 const FLOW: &str = r#"
 [flow]
@@ -143,7 +144,7 @@ fn tag_changes_stay_pending_until_a_result_covers_them() {
           { step = "agent", queue = "support" },
         ]"#;
     let mut play = with(flow);
-    let tag = crate::center::Tag { title: None, units: Vec::new() };
+    let tag = holdfast_config::center::Tag { title: None, units: Vec::new() };
     play.center.tags.extend(["vip", "refund"].map(|name| (name.to_owned(), tag.clone())));
     let mut play = create(play, 3);
     let first = link(&play, true, 5);

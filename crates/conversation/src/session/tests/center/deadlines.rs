@@ -1,11 +1,12 @@
 //! Reply deadlines, and customers whose agent never replies.
 
-use crate::center::{Hours, OnMissed, OnUnanswered, ReplyDeadlines, ServiceText, Timers};
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::{Hours, OnMissed, OnUnanswered, ReplyDeadlines, ServiceText, Timers};
+
 use crate::session::event::{DeadlineKind, EventKind};
 use crate::session::tests::flows::with;
 use crate::session::tests::{Play, Start};
 use crate::stored::{decode_session, encode_session};
-use crate::types::{AgentId, Time};
 
 const MINUTE: u64 = 60_000;
 

@@ -1,19 +1,19 @@
 //! Asynchronous services: their rules, parking and waking.
 
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{AgentId, Audience, MessageId, Seq, WorkbinId};
+use holdfast_config::center::{Files, Workbin};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 use super::collaboration::COLLABORATION;
-use crate::center::{Files, Workbin};
 use crate::session::event::{EventKind, Notice, OnDue, Park, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::flows::with;
 use crate::session::tests::{Play, Start};
 use crate::session::{Effect, Phase, Refusal};
 use crate::stored::{decode_session, encode_session};
-use crate::types::file::FileId;
-use crate::types::{AgentId, Audience, MessageId, Seq, WorkbinId};
 
 const HOUR: u64 = 3_600_000;
 

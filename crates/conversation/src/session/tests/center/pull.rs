@@ -1,11 +1,12 @@
 //! Pulls, takeovers, warm transfers and transfers to a flow step.
 
+use holdfast_base::types::{AgentId, ReservationId};
+
 use super::consult::{CONFERRING, CONSULTING, after, released};
 use crate::session::event::{Pull, PullReservation, Target};
 use crate::session::input::Act;
 use crate::session::tests::flows::with;
 use crate::session::tests::{Play, Start, check};
-use crate::types::{AgentId, ReservationId};
 
 fn waiting_in_pull_queue() -> Play {
     let mut play = Play::at(Start::Waiting);

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::center::{Overflow, Queue};
+use holdfast_base::types::routing::{Requirements, RoutingRequest, Skills};
+use holdfast_base::types::{AgentId, Previous, SessionId, Time};
+use holdfast_config::center::{Overflow, Queue};
+
 use crate::session::Effect;
 use crate::session::event::{Actor, EventKind, Identified, SessionInit};
 use crate::session::input::Act;
 use crate::session::tests::flows::with;
 use crate::session::tests::play::{Play, birth};
-use crate::types::routing::{Requirements, RoutingRequest, Skills};
-use crate::types::{AgentId, Previous, SessionId, Time};
 
 fn configure(play: &mut Play, change: impl FnOnce(&mut Queue)) {
     change(&mut play.queue);

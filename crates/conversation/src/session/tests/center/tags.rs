@@ -1,6 +1,7 @@
 //! Tags set by staff, API keys, flows and bots.
 
-use crate::center::Tag;
+use holdfast_config::center::Tag;
+
 use crate::session::event::{Actor, TAGS_MAX, TagChange, TagScope};
 use crate::session::input::{Act, BotAct};
 use crate::session::tests::flows::with;

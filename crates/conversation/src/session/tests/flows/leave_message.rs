@@ -1,8 +1,9 @@
 //! Leave a message, and a service's settings with a custom flow.
 
+use holdfast_config::center::{AtClosing, Label, Source, parse};
+
 use super::questions::replies;
 use super::{Play, with};
-use crate::center::{AtClosing, Label, Source, parse};
 use crate::session::event::{Actor, DeliveryOutcome, DeliveryRecorded, Park, TargetKind};
 use crate::session::input::Act;
 use crate::session::{Deferral, Phase, ReplyOutlook};

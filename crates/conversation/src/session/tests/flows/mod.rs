@@ -6,11 +6,12 @@ pub(super) mod questions;
 mod survey;
 mod texts;
 
+use holdfast_base::types::{Audience, MessageId, PartyId, Seq, Time};
+use holdfast_config::center::{Source, parse};
+
 use super::{Play, Start};
-use crate::center::{Source, parse};
 use crate::session::event::{Actor, EventKind, StepState};
 use crate::session::input::{Act, ActRequest, Input};
-use crate::types::{Audience, MessageId, PartyId, Seq, Time};
 
 /// Runs a script with this flow, and compares the transcript.
 #[track_caller]

@@ -1,11 +1,12 @@
 //! Questions: typed answers, asking again, and what happens when no answer is understood.
 
+use holdfast_base::types::{Audience, PartyId};
+
 use super::{Play, with};
 use crate::session::Phase;
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
 use crate::stored::{decode_session, encode_session};
-use crate::types::{Audience, PartyId};
 
 const CANCEL: &str = r#"
 [flow]

@@ -1,14 +1,15 @@
 //! Rendered texts: URLs, service texts in the customer's language, and templates that fail.
 
+use holdfast_base::types::MessageId;
+use holdfast_config::center::Label;
+
 use super::questions::replies;
 use super::with;
-use crate::center::Label;
 use crate::session::event::Actor;
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::play::birth;
 use crate::session::tests::{Play, Start};
 use crate::session::{Presence, TemplateFailure};
-use crate::types::MessageId;
 
 fn create(key: &str, value: &str) -> Input {
     let mut birth = Box::new(birth());

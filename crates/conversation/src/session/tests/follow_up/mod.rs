@@ -3,9 +3,11 @@
 mod bots;
 mod property;
 
+use holdfast_base::types::{Audience, Seq, SessionId};
+use holdfast_config::center::{FieldKind, FormField};
+
 use super::flows::with;
 use super::play::{Play, Start, birth};
-use crate::center::{FieldKind, FormField};
 use crate::session::event::{
     Actor, AttachmentFailed, AttachmentFailure, ChannelEvent, ChannelEventKind, ChannelMessage,
     ChannelOrigin, ChannelReceipt, Correlation, DeliveryOutcome, DeliveryRecorded, EventKind,
@@ -13,7 +15,6 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, BotAct};
 use crate::session::{Effect, FollowUpReason, OutboundId, Phase};
-use crate::types::{Audience, Seq, SessionId};
 
 const UNANSWERED: Option<FollowUpReason> = Some(FollowUpReason::Unanswered);
 const UNDELIVERED: Option<FollowUpReason> = Some(FollowUpReason::Undelivered);

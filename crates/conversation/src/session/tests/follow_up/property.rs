@@ -5,6 +5,8 @@
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{Audience, Role};
+use holdfast_config::center::{AtClosing, OnMissed};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -12,7 +14,6 @@ use proptest::test_runner::{RngSeed, TestRunner};
 
 use super::bots::MISSES;
 use super::{BOT, MENU, at_level_4, bot_acts, bot_turn, deliver, fail_by_receipt, new, receive, text};
-use crate::center::{AtClosing, OnMissed};
 use crate::session::Phase;
 use crate::session::content::{Content, Rich};
 use crate::session::event::{
@@ -22,7 +23,6 @@ use crate::session::input::{Act, BotAct};
 use crate::session::tests::Play;
 use crate::session::tests::flows::with;
 use crate::stored::{decode_session, encode_session};
-use crate::types::{Audience, Role};
 
 const QUESTION: &str = "Where is my parcel?";
 const REQUEST: &str = "Thanks, please refund it";

@@ -1,6 +1,9 @@
 //! Tests of files that are still at the provider.
 
-use crate::center::Files;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, Seq};
+use holdfast_config::center::Files;
+
 use crate::session::event::{
     Actor, AttachmentFailed, AttachmentFailure, AttachmentPending, AttachmentStored, Event, EventKind,
     MediaRef, MessageMeta, Notice,
@@ -9,8 +12,6 @@ use crate::session::input::Act;
 use crate::session::tests::{Play, Start};
 use crate::session::{Effect, Phase};
 use crate::stored as codec;
-use crate::types::file::FileId;
-use crate::types::{Audience, Seq};
 
 /// A served conversation whose customer has sent this many files, and their events.
 fn with_pending(count: usize) -> (Play, Vec<Seq>) {

@@ -1,7 +1,9 @@
 //! Tests of delivery targets and their progress. `shard/tests/delivery` covers sending.
 
+use holdfast_base::types::{Seq, Time};
+use holdfast_config::center::{Source, parse};
+
 use super::super::play::{Play, birth, replay};
-use crate::center::{Source, parse};
 use crate::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, ChannelReceipt, Correlation,
     DeliveryOutcome, DeliveryRecorded, EventKind, Identified, Park, ReceiptStatus, SessionInit, TargetId,
@@ -9,7 +11,6 @@ use crate::session::event::{
 use crate::session::input::Act;
 use crate::session::{Effect, Phase};
 use crate::stored::{decode_session, encode_session};
-use crate::types::{Seq, Time};
 
 const TABLES: &str = r#"
 [unit.main]

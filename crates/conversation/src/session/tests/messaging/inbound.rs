@@ -1,5 +1,7 @@
 //! Tests of what the channel has reported. `shard/tests/inbound` covers threads and duplicates.
 
+use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
+
 use super::super::flows::with;
 use super::super::play::{Play, birth};
 use crate::session::content::{Content, Rich};
@@ -8,7 +10,6 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, BotAct};
 use crate::session::{Effect, OutboundId, Phase};
-use crate::types::{Audience, PartyId, Role, Seq, Time};
 
 const BOT: &str = r#"
 [bot.faq]

@@ -1,11 +1,12 @@
 //! Tests of retractions and blocks.
 
+use holdfast_base::types::Seq;
+
 use crate::session::event::{Actor, Identified};
 use crate::session::input::Act;
 use crate::session::state::messaging::moderation::{RETRACTABLE_MAX, RETRACTIONS_MAX};
 use crate::session::tests::{Play, Start};
 use crate::session::{Phase, Refusal};
-use crate::types::Seq;
 
 fn served() -> Play {
     let mut play = Play::at(Start::Served);

@@ -1,6 +1,8 @@
 //! Tests of push notifications and resume email.
 
-use crate::center::messaging::{CustomPush, Push};
+use holdfast_base::types::{Audience, PartyId, Seq, Time};
+use holdfast_config::center::messaging::{CustomPush, Push};
+
 use crate::session::event::{
     Actor, DeliveryOutcome, DeliveryRecorded, DeliveryTarget, Event, EventKind, MessageDeleted,
     RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval,
@@ -9,7 +11,6 @@ use crate::session::input::Act;
 use crate::session::tests::{Play, Start};
 use crate::session::{PUSH_WHILE_PRESENT, Phase};
 use crate::stored::{decode_session, encode_session};
-use crate::types::{Audience, PartyId, Seq, Time};
 
 const MINUTE: u64 = 60_000;
 

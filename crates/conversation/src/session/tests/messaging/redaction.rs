@@ -1,5 +1,7 @@
 //! Tests of redactions before archiving.
 
+use holdfast_base::types::{Audience, Seq};
+
 use crate::session::Phase;
 use crate::session::content::{Answer, Rich};
 use crate::session::event::{CharRange, Event, EventKind, MessageEdited, MessageRedacted};
@@ -7,7 +9,6 @@ use crate::session::input::Act;
 use crate::session::redaction::{RANGES_MAX, REDACTIONS_MAX, Redactions};
 use crate::session::tests::{Play, Start};
 use crate::stored::{decode_session, encode_session};
-use crate::types::{Audience, Seq};
 
 fn redaction(seq: Seq, ranges: &[(u32, u32)]) -> MessageRedacted {
     MessageRedacted::new(seq, ranges.iter().map(|&(start, end)| CharRange { start, end }).collect())

@@ -1,12 +1,13 @@
 //! Tests of the rules for sending on a channel.
 
+use holdfast_base::types::{Audience, Seq, Time};
+use holdfast_config::center::{Source, parse};
+
 use super::super::play::{Play, birth};
-use crate::center::{Source, parse};
 use crate::session::content::{Rich, Template};
 use crate::session::event::*;
 use crate::session::input::Act;
 use crate::stored::{decode_session, encode_session};
-use crate::types::{Audience, Seq, Time};
 
 const CENTER: &str = r#"
 unit.main.title = "Main"
@@ -91,7 +92,7 @@ pub(super) fn customer_writes(play: &mut Play, channel: &str) {
 /// The customer has written at 0:00, and eve has the conversation. It is never idle.
 fn served(channel: &str) -> Play {
     let mut play = with_channels("");
-    play.service.timers.idle_alert_after = crate::center::Timers::OFF;
+    play.service.timers.idle_alert_after = holdfast_config::center::Timers::OFF;
     customer_writes(&mut play, channel);
     play.script("0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer").said.clear();
     play
@@ -238,7 +239,7 @@ fn a_failed_message_is_resent_only_if_it_could_be_sent_now() {
         assert_eq!(play.said, "");
     }
     play.script("25:00:00 clock")
-        .ask(Actor::Staff(crate::types::AgentId("eve".into())), Act::Resend { seq: text });
+        .ask(Actor::Staff(holdfast_base::types::AgentId("eve".into())), Act::Resend { seq: text });
     assert!(std::mem::take(&mut play.said).contains(WINDOW_CLOSED));
     play.ask(play.by("eve"), Act::Resend { seq: latest });
     assert_eq!(play.said, "");
@@ -252,7 +253,7 @@ fn a_flow_sends_its_steps_template_once_outside_the_window_and_skips_the_rest() 
         { step = "late", say = "Late", url = "https://example.com/a", template = "hello" },
         { step = "broken", say = "Broken", template = "news" }, { step = "queue", queue = "support" }"#,
     );
-    play.service.timers.idle_alert_after = crate::center::Timers::OFF;
+    play.service.timers.idle_alert_after = holdfast_config::center::Timers::OFF;
     customer_writes(&mut play, "wa");
     play.script("26:00:00 clock");
     let closed = Some(DeliveryReason::ReplyWindowClosed);

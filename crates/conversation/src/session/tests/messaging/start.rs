@@ -1,11 +1,12 @@
 //! Tests of conversations that agents and API keys start on a channel.
 
+use holdfast_base::types::{PartyId, ReservationId};
+
 use super::sending::{WINDOW_CLOSED, birth_on, customer_writes, outgoing, template, with_channels};
 use crate::session::content::Rich;
 use crate::session::event::{Actor, PullReservation, SendHistory, StartOnChannel};
 use crate::session::input::Act;
 use crate::session::{Phase, Session};
-use crate::types::{PartyId, ReservationId};
 
 const FLOW: &str = r#"{ step = "topic", ask = "What is it about?" }, { step = "queue", queue = "support" }"#;
 

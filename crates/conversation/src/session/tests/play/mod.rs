@@ -11,14 +11,16 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 pub use self::render::render;
+use holdfast_base::masking::Masks;
+use holdfast_config::center::{self, Center, Queue, Service, StaffRole, Texts, Timers};
+
 use self::render::stamp;
-use crate::center::{self, Center, Queue, Service, StaffRole, Texts, Timers};
-use crate::masking::Masks;
 pub use crate::samples::birth;
+use holdfast_base::types::*;
+
 use crate::session::event::*;
 use crate::session::input::*;
 use crate::session::*;
-use crate::types::*;
 
 /// A session with its configuration, queue state and clock.
 pub struct Play {
@@ -52,12 +54,12 @@ pub fn service() -> Service {
         queue: "support".into(),
         greeting: None,
         hours: None,
-        at_closing: crate::center::AtClosing::default(),
+        at_closing: holdfast_config::center::AtClosing::default(),
         dispositions: vec!["solved".into(), "spam".into()],
         anonymous: true,
         timers: Timers::default(),
         texts: Texts::default(),
-        rate: crate::center::Rate::default(),
+        rate: holdfast_config::center::Rate::default(),
         identity_key: None,
         ..Service::default()
     }

@@ -1,8 +1,9 @@
 //! Prints events as the lines that the scripts expect.
 
+use holdfast_base::types::*;
+
 use super::START;
 use crate::session::event::*;
-use crate::types::*;
 
 pub(super) fn stamp(at: Time) -> String {
     let seconds = at.since(Time(START)) / 1000;

@@ -1,12 +1,13 @@
 //! How consults and conferences end: on request, by a deadline, or because the conversation has moved on.
 
+use holdfast_base::types::{AgentId, Audience, ConsultMode, ReservationId, Seq, Time, Via};
+
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, AfterLeave, ConsultEnd, ConsultEnded, EventKind, LeaveReason, OfferEnd, ReservationCommand,
 };
 use crate::session::input::ReservationReply;
 use crate::session::{Colleague, OpenConsult, Phase, Present, Refusal, Session};
-use crate::types::{AgentId, Audience, ConsultMode, ReservationId, Seq, Time, Via};
 
 /// A consequence of the state for one consult.
 pub(in crate::session::decide) enum ConsultMove {

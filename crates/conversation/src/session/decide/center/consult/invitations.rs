@@ -1,6 +1,8 @@
 //! Inviting a colleague to a consult or conference: the request, its offers and the invitee's response.
 
-use crate::center::StaffRole;
+use holdfast_base::types::{AgentId, Audience, ConsultMode, ReservationId, Seq, Time};
+use holdfast_config::center::StaffRole;
+
 use crate::session::decide::{Caller, DecisionBuilder, validate};
 use crate::session::event::{
     Actor, Consult, ConsultAccepted, ConsultEnd, ConsultOfferEnded, ConsultOffered, ConsultRequested,
@@ -8,7 +10,6 @@ use crate::session::event::{
 };
 use crate::session::input::ReservationReply;
 use crate::session::{OpenConsult, Phase, Receipt, Refusal};
-use crate::types::{AgentId, Audience, ConsultMode, ReservationId, Seq, Time};
 
 /// Consults and conferences in one conversation, including those that are only requested.
 const CONSULTS_MAX: usize = 4;

@@ -1,18 +1,18 @@
 //! The invariants of the inbox, after every step of random histories. `Play` also checks that each accepted
 //! request is recognized when it is retried.
 
+use holdfast_base::codec::{Row, Store};
+use holdfast_base::types::{AgentId, Audience, MessageId, Role, Seq};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
 
 use super::{customer_writes, with_inbox};
-use crate::codec::{Row, Store};
 use crate::session::event::*;
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::Play;
 use crate::session::{Effect, Phase, Session};
 use crate::stored::{decode_session, encode_session};
-use crate::types::{AgentId, Audience, MessageId, Role, Seq};
 
 const QUESTION: &str = "Where is my parcel?";
 const REPLY: &str = "It has shipped.";

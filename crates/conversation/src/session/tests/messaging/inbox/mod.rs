@@ -2,13 +2,14 @@
 
 mod invariants;
 
+use holdfast_base::types::AgentId;
+use holdfast_config::center::Agent;
+
 use super::sending::{birth_on, customer_writes, with_channels};
-use crate::center::Agent;
 use crate::session::event::*;
 use crate::session::input::Act;
 use crate::session::tests::Play;
 use crate::session::{Inbox, Phase};
-use crate::types::AgentId;
 
 fn with_inbox(steps: &str) -> Play {
     let mut play = with_channels(steps);
