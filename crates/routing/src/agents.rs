@@ -4,10 +4,11 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use holdfast_base::types::routing::{Availability, Skills};
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::Center;
+
 use super::eligibility::QueueKey;
-use crate::center::Center;
-use crate::types::routing::{Availability, Skills};
-use crate::types::{AgentId, Time};
 
 /// What the configuration says about an agent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

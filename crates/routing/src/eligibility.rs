@@ -3,13 +3,13 @@
 use std::cmp::Ordering;
 use std::hash::Hash as _;
 
+use holdfast_base::types::AgentId;
+use holdfast_base::types::routing::{Cause, RoutingRequest, Skills};
+use holdfast_config::center::Center;
 use xxhash_rust::xxh3::{Xxh3, xxh3_128};
 
 use super::agents::Member;
 use super::request::{ActiveTier, Waiting};
-use crate::center::Center;
-use crate::types::AgentId;
-use crate::types::routing::{Cause, RoutingRequest, Skills};
 
 /// A hash of a queue's name, which compares faster than the name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

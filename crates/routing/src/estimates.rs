@@ -6,9 +6,10 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use holdfast_base::types::routing::Estimate;
+use holdfast_base::types::{SessionId, Time};
+
 use super::{Matchmaker, count};
-use crate::types::routing::Estimate;
-use crate::types::{SessionId, Time};
 
 /// The number of intervals in the mean.
 const INTERVALS: usize = 20;

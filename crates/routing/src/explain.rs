@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::Row;
+use holdfast_base::limits;
+use holdfast_base::types::routing::{Cause, Estimate, Preference, Reasons, Skipped, Tier};
+use holdfast_base::types::{AgentId, SessionId, Time};
+
 use super::agents::Member;
 use super::matching::Choice;
 use super::ranking::balances_load;
 use super::request::{ActiveTier, Waiting};
 use super::{Matchmaker, count};
-use crate::codec::Row;
-use crate::limits;
-use crate::types::routing::{Cause, Estimate, Preference, Reasons, Skipped, Tier};
-use crate::types::{AgentId, SessionId, Time};
 
 /// Why a conversation is waiting. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]

@@ -20,21 +20,22 @@ mod wait_queue;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use holdfast_base::{codec, limits, types};
-use holdfast_config::center;
+// The derive macros expand to `crate::codec`.
+use holdfast_base::codec;
 
 pub use self::explain::WaitReport;
 pub use self::proposals::Proposal;
 pub use self::request::Ignored;
+
+use holdfast_base::types::routing::{Availability, RequestId, RoutingRequest};
+use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
+use holdfast_config::center::Center;
 
 use self::agents::Roster;
 use self::estimates::AnswerRates;
 use self::proposals::Proposals;
 use self::request::Waiting;
 use self::wait_queue::WaitQueues;
-use crate::center::Center;
-use crate::types::routing::{Availability, RequestId, RoutingRequest};
-use crate::types::{AgentId, ReservationId, SessionId, Time};
 
 /// The matchmaker. The same calls with the same times give the same proposals.
 #[derive(Clone, Debug)]

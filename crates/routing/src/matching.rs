@@ -4,15 +4,16 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
+use holdfast_base::limits;
+use holdfast_base::types::routing::RequestId;
+use holdfast_base::types::{AgentId, ReservationId, Time};
+
 use super::agents::Member;
 use super::eligibility::QueueKey;
 use super::ranking::Ranking;
 use super::request::{ActiveTier, Waiting};
 use super::wait_queue::Source;
 use super::{Matchmaker, Proposal};
-use crate::limits;
-use crate::types::routing::RequestId;
-use crate::types::{AgentId, ReservationId, Time};
 
 /// The outcome of comparing the eligible agents of a request.
 pub(super) struct Choice<'a> {

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::limits;
-use crate::types::routing::{Reasons, RequestId};
-use crate::types::{AgentId, Purpose, ReservationId, Seq, SessionId, Terms, Time};
+use holdfast_base::limits;
+use holdfast_base::types::routing::{Reasons, RequestId};
+use holdfast_base::types::{AgentId, Purpose, ReservationId, Seq, SessionId, Terms, Time};
 
 /// A match. The agent's journal must store its reservation before the agent is offered anything.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,10 +3,11 @@
 //! Agents without work are compared with each other by idle time, and so are agents with work. Between the
 //! best of each group, the one with work counts as not idle at all, so only `skill_weight` lets them win.
 
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::Center;
+
 use super::agents::Member;
 use super::request::{ActiveTier, Waiting};
-use crate::center::Center;
-use crate::types::{AgentId, Time};
 
 /// The smallest is the best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use holdfast_base::limits;
+use holdfast_base::types::routing::{RequestId, RoutingRequest, Skills};
+use holdfast_base::types::{AgentId, ReservationId, Time};
+use holdfast_config::center::Center;
+
 use super::agents::Roster;
 use super::eligibility::Class;
-use crate::center::Center;
-use crate::limits;
-use crate::types::routing::{RequestId, RoutingRequest, Skills};
-use crate::types::{AgentId, ReservationId, Time};
 
 /// A consult's request expires if it is not repeated within this many milliseconds. Its withdrawal may be
 /// lost, and a session forgets a consult that has ended.

@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound::{Excluded, Unbounded};
 use std::sync::Arc;
 
+use holdfast_base::types::routing::{Estimate, RequestId, RoutingRequest};
+use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
+
 use super::agents::Roster;
 use super::eligibility::{Class, QueueKey};
 use super::request::{Rank, Waiting};
-use crate::types::routing::{Estimate, RequestId, RoutingRequest};
-use crate::types::{AgentId, ReservationId, SessionId, Time};
 
 /// An ordered set of requests that matching walks.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

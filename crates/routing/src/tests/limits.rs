@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Time};
+
 use super::{Run, agent, availability, matches, request, session};
-use crate::limits;
-use crate::types::{AgentId, Time};
 
 #[test]
 fn a_large_backlog_is_matched_in_order_over_several_calls() {

@@ -11,10 +11,13 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::sync::{Arc, LazyLock};
 
+use holdfast_base::types::routing::{
+    Availability, Estimate, Preference, RequestId, RoutingRequest, Skills, Tier,
+};
+use holdfast_base::types::{AgentId, ReservationId, Seq, SessionId, Time};
+use holdfast_config::center::{Agent, Center, Source, parse};
+
 use super::{Matchmaker, Proposal};
-use crate::center::{Agent, Center, Source, parse};
-use crate::types::routing::{Availability, Estimate, Preference, RequestId, RoutingRequest, Skills, Tier};
-use crate::types::{AgentId, ReservationId, Seq, SessionId, Time};
 
 static CENTER: LazyLock<Center> = LazyLock::new(|| {
     let text = r#"

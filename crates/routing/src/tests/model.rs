@@ -3,6 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::limits;
+use holdfast_base::types::routing::{
+    Availability, Preference, RequestId, Requirements, RoutingRequest, Skills, Tier,
+};
+use holdfast_base::types::{AgentId, ReservationId, Seq, Time};
+use holdfast_config::center::{Center, Routing};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -10,12 +16,6 @@ use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
 use super::{CENTER, agent, matches, profile, session, skills};
-use crate::center::{Center, Routing};
-use crate::limits;
-use crate::types::routing::{
-    Availability, Preference, RequestId, Requirements, RoutingRequest, Skills, Tier,
-};
-use crate::types::{AgentId, ReservationId, Seq, Time};
 use crate::{Matchmaker, Proposal};
 
 #[derive(Clone, Debug)]
