@@ -18,6 +18,5 @@ pub mod metrics;
 pub mod runtime;
 pub mod store;
 
-use holdfast_base::{codec, limits, types};
-use holdfast_config::center;
-use holdfast_conversation::{contact, session};
+// The derive macros expand to `crate::codec`.
+use holdfast_base::codec;

@@ -12,8 +12,8 @@ use std::time::Duration;
 use parking_lot::Mutex;
 pub use tokio::sync::{mpsc, oneshot, watch};
 
-use crate::limits;
-use crate::types::Time;
+use holdfast_base::limits;
+use holdfast_base::types::Time;
 
 /// The exit code after an unrecoverable internal failure.
 pub const EXIT_GAVE_UP: i32 = 71;

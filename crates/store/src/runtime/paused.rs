@@ -5,8 +5,9 @@ use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::SeqCst;
 use std::time::Duration;
 
+use holdfast_base::types::Time;
+
 use super::Runtime;
-use crate::types::Time;
 
 type Pending<T> = std::pin::Pin<Box<dyn Future<Output = T> + Send>>;
 

@@ -4,14 +4,14 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use holdfast_base::codec::{Fields, Row, Store, Writer};
+use holdfast_base::types::{MessageId, SessionId, Time};
+use holdfast_config::center::messaging::ChannelKind;
+use holdfast_conversation::contact::ChannelAddress;
 
-use crate::center::messaging::ChannelKind;
-use crate::codec::{Fields, Row, Store, Writer};
-use crate::contact::ChannelAddress;
 use crate::store::contacts::Hasher;
 use crate::store::reading;
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Swap, Table, WriteError};
-use crate::types::{MessageId, SessionId, Time};
 
 const VERSION: u8 = 1;
 const FLAGS: Bytes = Bytes::from_static(b"flags");

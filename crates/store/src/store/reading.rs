@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use futures_util::future::try_join;
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Seq, Time};
 
-use crate::limits;
 use crate::store::erasure::Marker;
 use crate::store::journal::adopt::{Read, epoch_of};
 use crate::store::journal::checkpoint::Checkpoint;
@@ -17,7 +18,6 @@ use crate::store::journal::row::Stored;
 use crate::store::journal::{Epoch, Unreadable, keys};
 use crate::store::rows::damage::read_past_damage;
 use crate::store::rows::{Page, ReadError, Row, Rows, Slice, Table};
-use crate::types::{JournalId, Seq, Time};
 
 /// A clustering key between a list's *mark* (the row that tells readers where to start) and its first entry.
 pub const AFTER_MARK: Bytes = Bytes::from_static(&[0]);

@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use arc_swap::ArcSwap;
 use bytes::Bytes;
+use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
+use holdfast_base::types::Time;
 
-use crate::codec::{Decoded, Fields, Row, Store, Writer};
 use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Swap, Table, WriteError};
-use crate::types::Time;
 
 /// The lowest level at which a store can have this row.
 pub const LEVEL: u32 = 4;

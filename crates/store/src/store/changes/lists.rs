@@ -1,18 +1,18 @@
 //! Resumable iteration over the monthly lists of all records and all contact items, newest first.
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_base::types::Time;
+use holdfast_conversation::contact::EntryId;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
 use super::scan::successor;
 use super::{DAY, Subject};
-use crate::contact::EntryId;
-use crate::limits;
 use crate::store::journal::Unreadable;
 use crate::store::journal::record::index_partition;
 use crate::store::monthly;
 use crate::store::rows::{Mutation, ReadError, Rows, Slice, Table};
-use crate::types::Time;
 
 /// The start of January 2020, the first month of each list. Older entries are listed in that month.
 const FIRST_MONTH: Time = Time(1_577_836_800_000);

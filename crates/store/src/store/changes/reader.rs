@@ -6,12 +6,12 @@ use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
+use holdfast_base::types::Time;
 
 use super::row::time_key;
 use super::{Change, ChangeState, FeedScan, RETENTION, SETTLED_AFTER, Subject};
 use crate::store::journal::Unreadable;
 use crate::store::rows::{ReadError, Rows};
-use crate::types::Time;
 
 /// Each scan of new rows overlaps the previous one by this many milliseconds, because concurrent writes are
 /// not stored in the order of their times.

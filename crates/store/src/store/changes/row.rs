@@ -1,12 +1,12 @@
 //! A change and its stored form. Keys and state numbers are part of the storage format.
 
 use bytes::Bytes;
+use holdfast_base::codec::{Fields, Row, Store, Writer};
+use holdfast_base::types::{JournalId, Seq, Time};
+use holdfast_conversation::contact::EntryId;
 
-use crate::codec::{Fields, Row, Store, Writer};
-use crate::contact::EntryId;
 use crate::store::journal::{Unreadable, keys};
 use crate::store::rows::{self, Mutation, Table};
-use crate::types::{JournalId, Seq, Time};
 
 /// Milliseconds of the feed that share a partition.
 pub(super) const QUARTER: u64 = 900_000;

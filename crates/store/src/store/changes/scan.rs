@@ -1,13 +1,13 @@
 //! Reads a range of the feed once, and deletes expired partitions.
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_base::types::Time;
 
 use super::row::{QUARTER, partition, time_key};
 use super::{Change, DAY, FeedCursor, RETENTION};
-use crate::limits;
 use crate::store::journal::keys;
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table, WriteError};
-use crate::types::Time;
 
 /// The maximum number of partitions that one call reads or deletes. They cover one day.
 const PARTITIONS: u64 = DAY / QUARTER;

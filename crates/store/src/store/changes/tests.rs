@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
+use holdfast_conversation::contact::EntryId;
+
 use super::*;
-use crate::contact::EntryId;
 use crate::store::journal::record;
 use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
 use crate::store::rows::{Batch, Mutation, Rows};
-use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 /// 2026-02-02T02:45:00Z, the start of a quarter hour.
 const START: Time = Time(1_770_000_300_000);
@@ -68,7 +69,13 @@ fn stored_forms_are_stable() {
         samples.push((format!("{name}-value"), value.into()));
     }
     let file = "crates/store/src/store/changes/changes_v1.hex";
-    crate::codec::golden::assert_golden(file, &samples, Vec::clone, |bytes| Ok(bytes.to_vec()), |line| line);
+    holdfast_base::codec::golden::assert_golden(
+        file,
+        &samples,
+        Vec::clone,
+        |bytes| Ok(bytes.to_vec()),
+        |line| line,
+    );
 }
 
 #[test]

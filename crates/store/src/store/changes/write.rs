@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use holdfast_base::limits;
+
 use super::{Change, TIMELY};
-use crate::limits;
 use crate::runtime::Runtime;
 use crate::store::rows::{Batch, Rows};
 

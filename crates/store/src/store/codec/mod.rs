@@ -4,4 +4,4 @@ pub mod cluster;
 
 pub use holdfast_conversation::stored::*;
 
-crate::codec::newtypes!(super::journal::Epoch);
+holdfast_base::codec::newtypes!(super::journal::Epoch);

@@ -3,11 +3,11 @@
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use holdfast_base::types::ContactId;
+use holdfast_conversation::contact::Contact;
 
 use super::{ContactReader, keys};
-use crate::contact::Contact;
 use crate::store::rows::{ReadError, Table};
-use crate::types::ContactId;
 
 /// How many partitions of the list are read in each round. Ids are spread evenly, so a further round is
 /// needed only if the partitions are nearly empty.

@@ -3,15 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
+use holdfast_base::types::{ContactId, JournalId, SessionId, Time};
+use holdfast_conversation::contact::{Contact, EntryId, Member, Profile, Year};
 
 use super::ContactReader;
 use super::keys::{self, Subject};
 use super::rows::{HistoryValue, ListValue, decode, id_key};
-use crate::contact::{Contact, EntryId, Member, Profile, Year};
 use crate::store::erasure::ERASED;
 use crate::store::journal::keys::journal;
 use crate::store::rows::{Mutation, ReadError, Table};
-use crate::types::{ContactId, JournalId, SessionId, Time};
 
 /// How many rows of the contact list one call examines.
 const LIST_PAGE: usize = 500;

@@ -5,14 +5,14 @@ use std::fmt;
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use holdfast_base::types::{SessionId, Time};
+use holdfast_conversation::contact::{Contact, EntryId, Item, Year, limits};
+use holdfast_conversation::session::Head;
 
 use super::ContactReader;
 use super::keys::{self, Subject};
 use super::rows::{HistoryValue, decode};
-use crate::contact::{Contact, EntryId, Item, Year, limits};
-use crate::session::Head;
 use crate::store::rows::{ReadError, Table};
-use crate::types::{SessionId, Time};
 
 /// After examining this many history rows, a request returns a cursor even if its page is not full.
 const EXAMINED: usize = 1_000;

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use hmac::{Hmac, KeyInit, Mac};
+use holdfast_base::types::{ContactId, SessionId, Time};
+use holdfast_conversation::contact::{EntryId, Identifier, Profile, Year, names};
 use sha2::Sha256;
 
-use crate::contact::{EntryId, Identifier, Profile, Year, names};
 use crate::store::journal::keys::number;
-use crate::types::{ContactId, SessionId, Time};
 
 /// The clustering key of the link row in `record_heads`. The head row has the empty key.
 pub const LINK: Bytes = Bytes::from_static(b"contact");

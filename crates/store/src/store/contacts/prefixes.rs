@@ -8,14 +8,14 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use holdfast_base::codec::Row;
+use holdfast_base::types::ContactId;
+use holdfast_conversation::contact::{KeyKind, Probe, Profile, SearchKey};
 
 use super::keys::{NAME_PARTS, partition};
 use super::rows::{VERSION, delete, encode, put};
 use super::{ContactReader, Hasher};
-use crate::codec::Row;
-use crate::contact::{KeyKind, Probe, Profile, SearchKey};
 use crate::store::rows::{Mutation, ReadError, Slice, Table};
-use crate::types::ContactId;
 
 /// The storage level from which these rows are written.
 pub const LEVEL: u32 = 4;
@@ -153,7 +153,7 @@ impl ContactReader {
                 from: place.path.clone().into(),
                 to: Some([&place.path[..], &[u8::MAX]].concat().into()),
                 limit: ROWS_PER_PART,
-                bytes: crate::limits::PAGE_BYTES,
+                bytes: holdfast_base::limits::PAGE_BYTES,
                 reverse: false,
             })
         };

@@ -6,18 +6,20 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::future::{try_join, try_join_all};
+use holdfast_base::codec::{self, Store};
+use holdfast_base::types::{ContactId, JournalId, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::{
+    Contact, Conversation, EntryId, Item, LEVEL, Link, Note, Policy, Profile, limits,
+};
+use holdfast_conversation::session::Head;
 
 use super::rows::{Backfill, decode};
 use super::{Hasher, keys};
-use crate::center::Center;
-use crate::codec::{self, Store};
-use crate::contact::{Contact, Conversation, EntryId, Item, LEVEL, Link, Note, Policy, Profile, limits};
-use crate::session::Head;
 use crate::store::codec::decode_head;
 use crate::store::journal::keys::journal;
 use crate::store::reading;
 use crate::store::rows::{Page, ReadError, Row, Rows, Slice, Table};
-use crate::types::{ContactId, JournalId, SessionId};
 
 /// The limit on notes per profile in the first round of reads, which covers all profiles concurrently.
 /// Profiles with more notes are then read one at a time, to limit memory use.
@@ -240,7 +242,7 @@ impl ContactReader {
         from: Bytes,
         limit: usize,
     ) -> Result<Page, ReadError> {
-        let bytes = crate::limits::PAGE_BYTES;
+        let bytes = holdfast_base::limits::PAGE_BYTES;
         self.rows.read(Slice { table, partition, from, to: None, limit, bytes, reverse: false }).await
     }
 }

@@ -1,14 +1,14 @@
 //! The values of contact rows, and the mutations that write and delete them.
 
 use bytes::Bytes;
+use holdfast_base::codec::{Fields, Row, Store, Writer};
+use holdfast_base::types::{ContactId, JournalId, SessionId, Time};
+use holdfast_conversation::contact::{Conversation, EntryId, Item, Link, Note, Profile, Year};
 
 use super::keys::{self, Subject};
-use crate::codec::{Fields, Row, Store, Writer};
-use crate::contact::{Conversation, EntryId, Item, Link, Note, Profile, Year};
 use crate::store::changes;
 use crate::store::journal::keys::journal;
 use crate::store::rows::{Mutation, ReadError, Table};
-use crate::types::{ContactId, JournalId, SessionId, Time};
 
 pub(super) const VERSION: u8 = 1;
 

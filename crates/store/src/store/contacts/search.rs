@@ -4,13 +4,13 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::{try_join, try_join_all};
+use holdfast_base::types::{ContactId, Time};
+use holdfast_conversation::contact::{Contact, Identifier, SearchTerm, limits, names};
 
 use super::ContactReader;
 use super::keys::NAME_PARTS;
 use super::prefixes::Listing;
-use crate::contact::{Contact, Identifier, SearchTerm, limits, names};
 use crate::store::rows::ReadError;
-use crate::types::{ContactId, Time};
 
 /// The maximum number of contacts that a search reads per term. `LISTED_TOTAL` is the limit for all terms.
 const LISTED_PER_TERM: usize = 200;

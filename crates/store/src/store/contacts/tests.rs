@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use super::{Backfill, Hasher, keys, rows};
-use crate::codec::golden::assert_golden;
-use crate::contact::disclosure::TagSource;
-use crate::contact::provenance::{Supplied, Visit};
-use crate::contact::{
+use holdfast_base::codec::golden::assert_golden;
+use holdfast_base::types::{ContactId, SessionId, Time};
+use holdfast_conversation::contact::disclosure::TagSource;
+use holdfast_conversation::contact::provenance::{Supplied, Visit};
+use holdfast_conversation::contact::{
     Applied, Conversation, Decision, EntryId, Identifier, Item, Link, Member, Note, Profile,
 };
+
+use super::{Backfill, Hasher, keys, rows};
 use crate::store::rows::Mutation;
-use crate::types::{ContactId, SessionId, Time};
 
 const AT: Time = Time(1_798_000_000_000);
 const SESSION: SessionId = SessionId([5; 16]);

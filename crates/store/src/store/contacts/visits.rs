@@ -5,14 +5,16 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use futures_util::future::try_join_all;
+use holdfast_base::types::{ContactId, SessionId};
+use holdfast_conversation::contact::provenance::{Supplied, Visit};
+use holdfast_conversation::contact::withdrawal::Departure;
+use holdfast_conversation::contact::{
+    Contact, Conversation, Identifier, IdentifierKind, Link, Profile, limits,
+};
+use holdfast_conversation::session::Head;
 
 use super::{ContactReader, HistoryRow};
-use crate::contact::provenance::{Supplied, Visit};
-use crate::contact::withdrawal::Departure;
-use crate::contact::{Contact, Conversation, Identifier, IdentifierKind, Link, Profile, limits};
-use crate::session::Head;
 use crate::store::rows::ReadError;
-use crate::types::{ContactId, SessionId};
 
 /// The number of link rows that are read concurrently.
 const AT_ONCE: usize = 32;

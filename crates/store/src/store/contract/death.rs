@@ -1,12 +1,13 @@
 //! Archiving (rule 16), rewritten records and erasure, including their interruption after any step.
 
+use holdfast_base::types::{JournalId, Seq};
+
 use super::owner::{Opened, land};
 use super::{Answered as _, Corner, bodies};
 use crate::store::erasure::{Inventory, Marker, Stub};
 use crate::store::journal::record::{part_key, read_part};
 use crate::store::journal::{Epoch, keys, lists, record};
 use crate::store::rows::{Mutation, Slice, Table};
-use crate::types::{JournalId, Seq};
 
 /// The record holds all published events, archiving deletes the journal, and a late write does not revive it.
 pub async fn record_then_nothing(corner: &Corner) {

@@ -1,11 +1,12 @@
 //! The active list and the wake-up list (rule 20): late deletes, dormancy, marks and tombstones. A list's
 //! *mark* is the stored position at which its reads start.
 
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Time};
+
 use super::owner::{Opened, land};
 use super::{Answered as _, Corner, bodies};
-use crate::limits;
 use crate::store::reading;
-use crate::types::{JournalId, Time};
 
 /// An evicted owner's late delete does not unlist a journal that its successor has loaded (trace F15).
 pub async fn late_delete(corner: &Corner) {

@@ -8,10 +8,10 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use holdfast_base::types::{JournalId, SessionId};
 
 use self::owner::{Opened, Owner};
 use super::rows::{Rows, Swap, Table};
-use crate::types::{JournalId, SessionId};
 
 pub mod death;
 pub mod lists;

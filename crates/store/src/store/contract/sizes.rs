@@ -1,11 +1,12 @@
 //! Long journals and large events: segment boundaries, paging and checkpoints (rules 6 and 19).
 
+use holdfast_base::types::{JournalId, Seq};
+
 use super::owner::{Opened, Owner, land};
 use super::{Answered as _, Corner};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::keys::SEGMENT;
 use crate::store::reading;
-use crate::types::{JournalId, Seq};
 
 /// Takeovers just before, at and after a segment boundary, with and without a checkpoint.
 pub async fn across_segments(corner: &Corner) {

@@ -1,9 +1,10 @@
 //! Creation, takeover, late and partial writes, fence checks and checkpoints (rules 4 to 14 and 19).
 
+use holdfast_base::types::Seq;
+
 use super::owner::{Opened, What, land};
 use super::{Answered as _, Corner, bodies};
 use crate::store::rows::FenceKey;
-use crate::types::Seq;
 
 /// Rule 14: a new journal publishes nothing until its epoch start, active-list row and first event are
 /// stored.

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::{Seq, Time};
+
 use super::owner::{Opened, What};
 use super::{Corner, Ground, all, bodies};
 use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Options, open_at};
-use crate::types::{Seq, Time};
 
 async fn ground() -> Ground {
     let options =

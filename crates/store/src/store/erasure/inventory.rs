@@ -4,11 +4,13 @@
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{JournalId, MessageId, Seq, Time};
+use holdfast_conversation::session::event::{EventKind, Notice};
+use holdfast_conversation::session::{Head, Session};
 
 use super::{ERASED, Marker};
-use crate::limits;
-use crate::session::event::{EventKind, Notice};
-use crate::session::{Head, Session};
 use crate::store::addresses::is_channel_id;
 use crate::store::codec::{decode_event, decode_head, decode_session};
 use crate::store::journal::keys;
@@ -16,8 +18,6 @@ use crate::store::journal::record::{RecordHead, part_key, read_part};
 use crate::store::journal::row::Stored;
 use crate::store::rows::damage::read_past_damage;
 use crate::store::rows::{Mutation, Page, Pending, ReadError, Row, Rows, Slice, Table};
-use crate::types::file::FileId;
-use crate::types::{JournalId, MessageId, Seq, Time};
 
 type ReadSlice<'a> = &'a (dyn Fn(Slice) -> Pending<Result<Page, ReadError>> + Sync);
 

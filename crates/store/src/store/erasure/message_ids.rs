@@ -2,9 +2,9 @@
 //! are keyed hashes of the providers' ids, and say nothing about the content.
 
 use bytes::Bytes;
+use holdfast_base::types::{MessageId, SessionId, Time};
 
 use crate::store::rows::{Mutation, ReadError, Rows, Slice, Table};
-use crate::types::{MessageId, SessionId, Time};
 
 /// The storage level of these rows.
 pub const LEVEL: u32 = 4;
@@ -54,8 +54,9 @@ pub async fn contains(
 
 #[cfg(test)]
 mod tests {
+    use holdfast_base::codec::golden::assert_golden;
+
     use super::*;
-    use crate::codec::golden::assert_golden;
 
     #[test]
     fn the_row_matches_its_golden_lines() {

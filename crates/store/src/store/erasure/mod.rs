@@ -9,11 +9,12 @@ use bytes::Bytes;
 
 pub use self::inventory::Inventory;
 pub use self::stub::Stub;
-use crate::codec::{Fields, Row, Store, Writer};
+use holdfast_base::codec::{Fields, Row, Store, Writer};
+use holdfast_base::types::JournalId;
+
 use crate::store::journal::{Unreadable, keys};
 use crate::store::reading::{self, Proof};
 use crate::store::rows::{Mutation, ReadError, Rows, Table};
-use crate::types::JournalId;
 
 /// The write timestamp of an erasure. It exceeds that of any other write.
 pub const ERASED: i64 = i64::MAX - 1;

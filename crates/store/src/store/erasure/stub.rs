@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::Row;
+use holdfast_base::types::{JournalId, Seq, SessionId, Time};
+use holdfast_conversation::session::{Head, RecordState};
+
 use super::ERASED;
-use crate::codec::Row;
-use crate::session::{Head, RecordState};
 use crate::store::codec::encode_head;
 use crate::store::journal::record::put_head;
 use crate::store::rows::Mutation;
-use crate::types::{JournalId, Seq, SessionId, Time};
 
 /// The fields of a head that an erasure keeps. None of them describes the customer. The default value is used
 /// for a conversation that has no stored data.

@@ -3,11 +3,12 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::Seq;
+
 use super::checkpoint::Checkpoint;
 use super::epoch_start::{Chain, EpochStart};
 use super::row::Stored;
 use super::{Epoch, Unreadable};
-use crate::types::Seq;
 
 /// The rows of one journal, from its checkpoint on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -2,12 +2,12 @@
 //! published events, so it is valid regardless of who wrote it and when it arrives.
 
 use bytes::Bytes;
+use holdfast_base::types::{JournalId, Seq};
 use minicbor::Encoder;
 
 use super::epoch_start::{Chain, chain, numbers};
 use super::{Epoch, Unreadable, keys, walk};
 use crate::store::rows::{Mutation, Table};
-use crate::types::{JournalId, Seq};
 
 const VERSION: u8 = 1;
 

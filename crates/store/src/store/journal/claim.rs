@@ -2,13 +2,13 @@
 //! retries the same bytes until they are stored.
 
 use bytes::Bytes;
+use holdfast_base::types::{JournalId, Seq};
 
 use super::adopt::Adopted;
 use super::epoch_start::EpochStart;
 use super::row::Stored;
 use super::{Epoch, keys};
 use crate::store::rows::{Mutation, Table};
-use crate::types::{JournalId, Seq};
 
 /// The timestamp of immutable rows. Its value is arbitrary, but must be the same in every retry.
 pub const CONSTANT: i64 = 1;

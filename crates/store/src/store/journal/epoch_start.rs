@@ -1,10 +1,10 @@
 //! The epoch start, which records the rows of earlier epochs that an owner adopted. It is written once per
 //! journal and epoch (rule 7).
 
+use holdfast_base::types::Seq;
 use minicbor::Encoder;
 
 use super::{Epoch, Unreadable, walk};
-use crate::types::Seq;
 
 const VERSION: u8 = 1;
 

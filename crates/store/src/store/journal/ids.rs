@@ -2,9 +2,8 @@
 
 use std::collections::VecDeque;
 
+use holdfast_base::types::Seq;
 use xxhash_rust::xxh3::xxh3_64;
-
-use crate::types::Seq;
 
 /// The number of recent events whose ids are kept in memory.
 pub const WINDOW: usize = 1024;

@@ -2,11 +2,11 @@
 //! numeric order.
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 use super::lists::ListPosition;
 use super::{Epoch, Unreadable};
-use crate::limits;
-use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 /// Events per partition. This keeps a partition under 100 MB with the largest events, and lets an owner load
 /// a journal from its checkpoint by reading one or two segments.

@@ -29,12 +29,12 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Time};
 use minicbor::Encoder;
 
 use super::{Epoch, Unreadable, keys, walk};
-use crate::limits;
 use crate::store::rows::{Mutation, Table};
-use crate::types::{JournalId, Time};
 
 /// The counter has 22 bits. Before it overflows, the worker releases the shard to itself to get a new epoch.
 pub const K_MAX: u32 = (1 << 22) - 1;

@@ -2,11 +2,11 @@
 //! so every writer produces the same bytes. Part 0 is written last, and marks the record as complete.
 
 use bytes::Bytes;
+use holdfast_base::types::{JournalId, Seq, Time};
 use minicbor::{Decoder, Encoder};
 
 use super::{Unreadable, keys, unwrapped, walk};
 use crate::store::rows::{Mutation, Table};
-use crate::types::{JournalId, Seq, Time};
 
 /// The size limit of a part. A single larger event gets a part of its own.
 pub const PART_BYTES: usize = 1 << 20;

@@ -1,10 +1,10 @@
 //! The value of a journal row: an opaque event, and the metadata that a takeover needs.
 
 use bytes::Bytes;
+use holdfast_base::types::Seq;
 use minicbor::Encoder;
 
 use super::{Unreadable, walk};
-use crate::types::Seq;
 
 const VERSION: u8 = 1;
 

@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use crate::types::Seq;
+use holdfast_base::types::Seq;
 
 /// A journal accepts no further input while it has this many unpublished events.
 pub const EVENTS: usize = 32;

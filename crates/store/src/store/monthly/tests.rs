@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use holdfast_base::types::{JournalId, SessionId, Time};
+
 use super::*;
 use crate::store::journal::record::{self, index_key, index_partition};
 use crate::store::rows::Batch;
 use crate::store::rows::embedded::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
-use crate::types::{JournalId, SessionId, Time};
 
 /// 2026-02-02T02:45:00Z, the start of a quarter hour.
 const START: Time = Time(1_770_000_300_000);

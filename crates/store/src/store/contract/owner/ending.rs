@@ -1,12 +1,13 @@
 //! The steps of dormancy (rule 20) and archiving (rule 16).
 
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Seq, Time};
+
 use super::{Owner, land};
-use crate::limits;
 use crate::store::journal::lists::{self, ListPosition};
 use crate::store::journal::record::{Parts, RecordHead, delete_journal};
 use crate::store::reading;
 use crate::store::rows::{Mutation, ReadError};
-use crate::types::{JournalId, Seq, Time};
 
 /// How many times a failed page read is retried while building a record.
 const READS: usize = 20;

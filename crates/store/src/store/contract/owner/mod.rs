@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use holdfast_base::types::{JournalId, Seq, Time};
 
 use crate::store::journal::Epoch;
 use crate::store::journal::adopt::{Adopted, Read};
@@ -17,7 +18,6 @@ use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::lists::{ActiveList, ListClock, ListPosition};
 use crate::store::journal::window::Window;
 use crate::store::rows::{Batch, FenceKey, Mutation, Rows};
-use crate::types::{JournalId, Seq, Time};
 
 pub use opening::Opened;
 pub use writing::Covers;

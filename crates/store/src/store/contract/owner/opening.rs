@@ -1,5 +1,7 @@
 //! The steps of a takeover (rules 4 to 6): fence, read and adopt.
 
+use holdfast_base::types::{JournalId, Seq, Time};
+
 use super::{Journal, Owner};
 use crate::store::erasure::Marker;
 use crate::store::journal::adopt::{Read, Verdict, adopt};
@@ -8,7 +10,6 @@ use crate::store::journal::record::RecordHead;
 use crate::store::journal::window::Window;
 use crate::store::reading::{self, Proof};
 use crate::store::rows::{FenceKey, ReadError, Table};
-use crate::types::{JournalId, Seq, Time};
 
 /// The result of opening a journal.
 #[derive(Clone, Debug, PartialEq, Eq)]

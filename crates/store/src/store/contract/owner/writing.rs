@@ -1,6 +1,7 @@
 //! The steps of claiming, appending, publishing and checkpointing (rules 7 to 11, 14 and 19).
 
 use bytes::Bytes;
+use holdfast_base::types::{JournalId, Seq};
 
 use super::{Owner, What, Write};
 use crate::store::journal::adopt::extend;
@@ -9,7 +10,6 @@ use crate::store::journal::row::Stored;
 use crate::store::journal::window::Part;
 use crate::store::journal::{claim, lists};
 use crate::store::rows::{FenceState, Mutation, ReadError, Table};
-use crate::types::{JournalId, Seq};
 
 /// The writes that a fence check covers: those known to be stored when it began (rule 10).
 #[derive(Clone, Debug, Default)]

@@ -1,6 +1,7 @@
 //! Rows written by the first release, which every later release must read.
 
 use bytes::Bytes;
+use holdfast_base::types::{Seq, Time};
 
 use super::super::Epoch;
 use super::super::adopt::{Read, Verdict, adopt};
@@ -11,7 +12,6 @@ use super::super::lists::{ListPosition, read_mark};
 use super::super::record::{RecordHead, read_part};
 use super::super::row::{Stored, WriterState};
 use super::epoch;
-use crate::types::{Seq, Time};
 
 /// Loads a golden row. Each line has a name, a space and hexadecimal bytes.
 fn golden(name: &str) -> Bytes {

@@ -3,12 +3,13 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, SessionId, Time};
+
 use super::super::lists::{ActiveList, ListClock, ListPosition, mark_active, mark_wakeups, read_mark};
 use super::super::{Epoch, keys};
 use super::epoch;
-use crate::limits;
 use crate::store::rows::Mutation;
-use crate::types::{JournalId, SessionId, Time};
 
 fn id(number: u64) -> JournalId {
     let mut id = [0; 16];

@@ -3,6 +3,8 @@
 mod golden;
 mod listing;
 
+use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
+
 use super::adopt::{Read, Verdict, adopt};
 use super::checkpoint::Checkpoint;
 use super::epoch_start::EpochStart;
@@ -11,7 +13,6 @@ use super::row::Stored;
 use super::window::{Part, Window, publishable};
 use super::{Epoch, claim, keys, lists, record};
 use crate::store::rows::Mutation;
-use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 const ID: JournalId = JournalId::Session(SessionId([7; 16]));
 

@@ -6,13 +6,13 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use holdfast_base::limits;
 use parking_lot::{Condvar, Mutex};
 use redb::{Database, Durability, Error};
 
 use super::file::database;
 use super::memory::{Changes, Frozen};
 use super::{OpenError, Shared, now};
-use crate::limits;
 
 /// Passes finished laps from the writer to the flusher, one at a time.
 #[derive(Debug, Default)]

@@ -14,6 +14,7 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_base::limits;
 use parking_lot::{Condvar, Mutex, RwLock};
 use redb::{Database, StorageBackend};
 use tokio::sync::oneshot;
@@ -30,7 +31,6 @@ use super::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError, fences,
 };
-use crate::limits;
 
 mod apply;
 #[cfg(any(test, feature = "test-util"))]

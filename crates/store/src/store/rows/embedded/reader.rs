@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_base::limits;
 use redb::{Error, ReadableDatabase, StorageError};
 use tokio::sync::oneshot;
 
@@ -10,7 +11,6 @@ use super::file::database;
 use super::memory::{Base, Range, Walk, walk};
 use super::queue::{Taken, Weight};
 use super::{Shared, key};
-use crate::limits;
 use crate::store::rows::{FenceKey, Page, ReadError, Row, Slice, Table, fences};
 
 /// A read that waits for a thread.

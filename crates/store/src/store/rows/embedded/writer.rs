@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
+use holdfast_base::limits;
 use redb::Error;
 
 use super::apply::{Budget, View};
@@ -14,7 +15,6 @@ use super::group::{Group, Job, Progress};
 use super::memory::{Changes, Frozen};
 use super::queue::{Taken, Weight};
 use super::{Shared, now, pace};
-use crate::limits;
 use crate::store::rows::{FenceKey, Mutation, Refused, Table, fences};
 
 const MOST: Weight = Weight { ops: limits::STORE_COMMIT_OPS, bytes: limits::STORE_COMMIT_BYTES };

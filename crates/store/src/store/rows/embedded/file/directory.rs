@@ -6,11 +6,11 @@ use std::io::{self, Read, Seek, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
+use holdfast_base::limits;
 use redb::backends::FileBackend;
 use redb::{Database, StorageBackend};
 
 use super::{Place, database};
-use crate::limits;
 use crate::store::rows::embedded::OpenError;
 
 /// The database's file.

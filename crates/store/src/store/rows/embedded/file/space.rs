@@ -4,8 +4,9 @@
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
+use holdfast_base::limits;
+
 use super::Place;
-use crate::limits;
 use crate::store::rows::embedded::Stats;
 
 /// The reserve, and the time of the last check.
