@@ -20,11 +20,8 @@ pub mod config;
 pub mod history;
 pub mod wire;
 
-use holdfast_base::{codec, limits, masking, text, types};
-use holdfast_config::center;
-use holdfast_conversation::{agent, contact, session};
-use holdfast_routing as routing;
-use holdfast_store::{metrics, runtime, store};
+// The derive macros expand to `crate::codec`.
+use holdfast_base::codec;
 
 pub use config::accounts::security as account_security;
 pub use config::documents::Documents;

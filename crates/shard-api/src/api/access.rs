@@ -4,11 +4,12 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicU64;
 
+use holdfast_base::codec::{Decoded, Fields, Redacted, Row, Store, Writer};
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::sign_in::{Binding, Revocation};
+use holdfast_store::runtime::watch;
+
 use super::{RequestError, Wait, place};
-use crate::center::sign_in::{Binding, Revocation};
-use crate::codec::{Decoded, Fields, Redacted, Row, Store, Writer};
-use crate::runtime::watch;
-use crate::types::{AgentId, Time};
 
 /// A sign-out wakes the streams of only one of so many groups of agents.
 const WAKE_GROUPS: u16 = 32;
@@ -45,7 +46,7 @@ pub trait Accounts {
     fn change_password(&self, agent: AgentId, old: String, new: String) -> Wait<Result<bool, RequestError>>;
 
     /// The stored nickname and groups of a single sign-on user.
-    fn person(&self, agent: &AgentId) -> Option<crate::center::Person>;
+    fn person(&self, agent: &AgentId) -> Option<holdfast_config::center::Person>;
 
     /// Whether every node of the cluster runs a release that supports a level, raised or not.
     fn all_nodes_support(&self, level: u32) -> bool;

@@ -7,13 +7,14 @@
 //! A reservation that the session does not use is left to the journal's overdue check. It cannot be released
 //! here, because a retry of the same request may be about to use it.
 
+use holdfast_base::types::SessionId;
+use holdfast_conversation::agent::event::Pull;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{Demand, PullReservation};
+use holdfast_conversation::session::input::{Act, ActRequest};
+
 use super::request::Request;
 use super::{Principal, Receipt, RequestError, SessionRouter};
-use crate::agent::event::Pull;
-use crate::session::Refusal;
-use crate::session::event::{Demand, PullReservation};
-use crate::session::input::{Act, ActRequest};
-use crate::types::SessionId;
 
 /// Performs any act, with all three steps if it needs them.
 ///

@@ -1,8 +1,11 @@
 //! Requests to the contact directory: how they reach it, and how they fail.
 
+use holdfast_conversation::contact::{
+    ContactErased, ContactError, ContactRequest, Identification, Outcome, Written,
+};
+use holdfast_store::runtime::oneshot;
+
 use super::RequestError;
-use crate::contact::{ContactErased, ContactError, ContactRequest, Identification, Outcome, Written};
-use crate::runtime::oneshot;
 
 /// A request in the directory's inbox. If `reply` is dropped, the directory has ended.
 #[derive(Debug)]

@@ -1,7 +1,8 @@
 //! Applies to a summary the address that staff corrected after the conversation had stopped.
 
+use holdfast_conversation::session::{RecordState, Session, WRONG_ADDRESS, address_hash};
+
 use super::Summary;
-use crate::session::{RecordState, Session, WRONG_ADDRESS, address_hash};
 
 impl Summary {
     /// Whether the conversation's link can have a `reply_address`.

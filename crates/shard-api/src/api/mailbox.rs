@@ -3,8 +3,9 @@
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Weak};
 
+use holdfast_store::runtime::mpsc;
+
 use super::Delivery;
-use crate::runtime::mpsc;
 
 /// Accounts for the memory of the deliveries that wait in a mailbox.
 pub trait MailboxMeter: Send + Sync {

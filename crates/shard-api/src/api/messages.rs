@@ -4,17 +4,18 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::agent::AgentRefusal;
-use crate::agent::event::{AgentAct, AgentInput};
+use holdfast_base::types::routing::{Availability, Estimate, RequestId, RoutingRequest};
+use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId};
+use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::event::{AgentAct, AgentInput};
+use holdfast_conversation::session::input::{ActRequest, FromAgent, ReservationReply};
+use holdfast_routing::WaitReport;
+use holdfast_store::runtime::oneshot;
+use holdfast_store::store::erasure::Marker;
+use holdfast_store::store::journal::epoch_start::Chain;
+
 use crate::api::background::erasure::ErasureRequest;
 use crate::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Summary};
-use crate::routing::WaitReport;
-use crate::runtime::oneshot;
-use crate::session::input::{ActRequest, FromAgent, ReservationReply};
-use crate::store::erasure::Marker;
-use crate::store::journal::epoch_start::Chain;
-use crate::types::routing::{Availability, Estimate, RequestId, RoutingRequest};
-use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId};
 
 /// Where the result of an act is sent.
 #[derive(Debug)]

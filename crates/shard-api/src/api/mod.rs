@@ -1,5 +1,5 @@
 //! Requests to the owner of a journal and their results, with their field numbers between nodes (see
-//! [`crate::codec`]), and the traits for owners, other nodes and shard ownership. The router in the crate
+//! [`holdfast_base::codec`]), and the traits for owners, other nodes and shard ownership. The router in the crate
 //! `holdfast-shard` finds the owner.
 
 pub mod access;
@@ -24,26 +24,25 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use futures_util::future::join;
-
-use crate::agent::event::{AgentAct, AgentEvent, Pull, WorkbinAlert};
-pub use crate::center::version::Document;
-use crate::center::version::{Provenance, VersionInfo};
-use crate::center::{Center, FilesSent, Person, StaffRole};
-use crate::codec::{Redacted, Row};
-use crate::contact::{ChangeRequest, ContactRequest, Written};
-use crate::runtime::watch;
-use crate::session::RecordState;
-use crate::session::event::{Actor, Event};
-use crate::session::input::ActRequest;
-use crate::session::refusal::Refusal;
-use crate::store::contacts::ContactReader;
-use crate::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
+pub use holdfast_config::center::version::Document;
+use holdfast_config::center::version::{Provenance, VersionInfo};
+use holdfast_config::center::{Center, FilesSent, Person, StaffRole};
+use holdfast_conversation::agent::event::{AgentAct, AgentEvent, Pull, WorkbinAlert};
+use holdfast_conversation::contact::{ChangeRequest, ContactRequest, Written};
+use holdfast_conversation::session::RecordState;
+use holdfast_conversation::session::event::{Actor, Event};
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_store::runtime::watch;
+use holdfast_store::store::contacts::ContactReader;
 pub use mailbox::{Mailbox, MailboxMeter};
 use request::{Request, Response};
 pub use staffing::AgentSummary;
 
 #[doc(inline)]
-pub use crate::session::idempotency::Receipt;
+pub use holdfast_conversation::session::idempotency::Receipt;
 
 /// Why a request failed.
 #[rustfmt::skip]
@@ -57,7 +56,7 @@ pub enum RequestError {
     /// The agent's journal rejected it; nothing was stored.
     #[error(transparent)]
     #[peer(2)]
-    AgentRefused(#[peer(2)] #[from] crate::agent::AgentRefusal),
+    AgentRefused(#[peer(2)] #[from] holdfast_conversation::agent::AgentRefusal),
     /// No response within the deadline: it may be stored now, later or never.
     #[error("outcome unknown; retry with the same id")]
     #[peer(3)]
@@ -161,7 +160,7 @@ pub struct EventPage {
     pub next: Seq,
     /// Whether events after `next` are published.
     pub more: bool,
-    pub phase: crate::session::Phase,
+    pub phase: holdfast_conversation::session::Phase,
     /// The parties that the reader may know of; the first release sends none. Staff get the names of parties
     /// that left only if the page or the latest events contain them.
     pub voices: Vec<PartyInfo>,
@@ -170,9 +169,9 @@ pub struct EventPage {
 /// The state of a session, as one reader sees it.
 #[derive(Clone, Redacted, PartialEq)]
 pub struct Summary {
-    pub head: crate::session::Head,
+    pub head: holdfast_conversation::session::Head,
     /// The present parties that the reader may see.
-    pub parties: Vec<crate::session::event::Party>,
+    pub parties: Vec<holdfast_conversation::session::event::Party>,
     /// The last published event.
     pub seq: Seq,
     /// For staff. Earlier releases send none.
@@ -191,11 +190,11 @@ pub struct Summary {
     pub asks: bool,
     /// How the customer gets a reply, while the chat is open. Earlier releases send none.
     #[show]
-    pub reply: Option<crate::session::ReplyOutlook>,
+    pub reply: Option<holdfast_conversation::session::ReplyOutlook>,
     /// For staff, once the chat has closed. Earlier releases send none.
     #[show]
-    pub recipient: Option<crate::session::Recipient>,
-    /// The [`crate::session::address_hash`] of the customer's email address. Earlier releases send none.
+    pub recipient: Option<holdfast_conversation::session::Recipient>,
+    /// The [`holdfast_conversation::session::address_hash`] of the customer's email address. Earlier releases send none.
     pub address_hash: Option<u64>,
     /// The [`Self::identity_hash`] for an edge, which does not get the identity. Earlier releases send none.
     pub subject_hash: Option<String>,
@@ -246,7 +245,7 @@ pub struct RecordQuery {
 /// One page of records, newest first.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RecordPage {
-    pub heads: Vec<(SessionId, crate::session::Head)>,
+    pub heads: Vec<(SessionId, holdfast_conversation::session::Head)>,
     /// The start of the next page.
     pub cursor: Option<String>,
 }
@@ -436,7 +435,7 @@ pub trait StaffRouter:
 }
 
 /// A future that the router returns.
-pub type Wait<T> = crate::store::rows::Pending<T>;
+pub type Wait<T> = holdfast_store::store::rows::Pending<T>;
 
 /// Why a configuration was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
+use holdfast_base::limits;
 
 use super::Wait;
-use crate::limits;
 
 /// A shard's owner, according to this node.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,12 +4,13 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_conversation::session::event::{Actor, DeliveryReason, MediaRef, TargetId, TargetKind};
+use holdfast_conversation::session::input::BotAct;
+use holdfast_conversation::session::outbound::OutboundRequest;
+use holdfast_store::store::rows::Pending;
+
 use super::messaging::delivery::{Attempt, Outcome, TypingIndicator};
-use crate::session::event::{Actor, DeliveryReason, MediaRef, TargetId, TargetKind};
-use crate::session::input::BotAct;
-use crate::session::outbound::OutboundRequest;
-use crate::store::rows::Pending;
-use crate::types::{MessageId, Seq, SessionId};
 
 /// Sends requests to external systems.
 pub trait OutboundPort: Send + Sync + 'static {

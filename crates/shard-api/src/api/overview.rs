@@ -5,17 +5,17 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{AgentId, Role, SessionId, Time};
+use holdfast_conversation::agent::AgentDay;
+use holdfast_conversation::session::event::DeadlineKind;
+use holdfast_conversation::session::{Phase, Session};
+use holdfast_store::runtime::watch;
+use holdfast_store::store::journal::Epoch;
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 
-use crate::agent::AgentDay;
 use crate::api::place;
-use crate::codec::{Redacted, Row};
-use crate::runtime::watch;
-use crate::session::event::DeadlineKind;
-use crate::session::{Phase, Session};
-use crate::store::journal::Epoch;
-use crate::types::{AgentId, Role, SessionId, Time};
 
 /// The maximum of waiting conversations, and of others, that one node reports per unit.
 pub const LINES_OF_UNIT: usize = 200;

@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 pub use holdfast_ownership::View;
 use holdfast_ownership::{Answer, Command};
+use holdfast_store::runtime::watch;
 
 use crate::api::Wait;
-use crate::runtime::watch;
 
 /// The outcome of a proposal is unknown. Proposals are idempotent, so a retry is safe.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::future::ready;
 use std::sync::Arc;
 
+use holdfast_base::types::{AgentId, SessionId, WorkbinId};
+
 use super::background::MaintenanceJob;
 use super::overview::{Overview, SessionFilter};
 use super::{Principal, RecordPage, RecordQuery, RequestError, Wait};
-use crate::types::{AgentId, SessionId, WorkbinId};
 
 /// The most follow-ups of one unit that are counted.
 pub const FOLLOW_UPS_COUNTED: u32 = 10_000;

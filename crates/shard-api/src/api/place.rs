@@ -1,8 +1,7 @@
 //! Assigns journals to shards by a documented hash. Stored data depends on it, so it must never change.
 
+use holdfast_base::types::{AgentId, JournalId, SessionId};
 use xxhash_rust::xxh3::xxh3_64;
-
-use crate::types::{AgentId, JournalId, SessionId};
 
 /// A session's shard: XXH3-64 of the 16 bytes of its id, modulo the number of shards.
 #[must_use]

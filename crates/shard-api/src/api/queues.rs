@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::Row;
 use parking_lot::RwLock;
-
-use crate::codec::Row;
 
 /// One queue, as last reported by the matchmaker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
@@ -28,7 +27,7 @@ pub struct QueueStats {
     queues: RwLock<BTreeMap<String, QueueStatus>>,
 }
 
-impl crate::session::Queues for QueueStats {
+impl holdfast_conversation::session::Queues for QueueStats {
     fn queue(&self, name: &str) -> (u32, bool) {
         let now = self.queue(name);
         (now.waiting, now.staffed)

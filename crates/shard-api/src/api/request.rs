@@ -2,20 +2,21 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::{Peer, Row, Writer};
+use holdfast_base::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId};
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::contact::{ContactRequest, Outcome};
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_routing::WaitReport;
+use holdfast_store::store::erasure::Marker;
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::journal::epoch_start::Chain;
+
 use super::background::erasure::ErasureRequest;
 use super::background::import::{RecordImport, RecordImported};
 use super::overview::Overview;
 use super::queues::QueueStatus;
 use super::{AgentSummary, EventPage, Principal, Receipt, RequestError, Summary, place};
-use crate::agent::event::AgentAct;
-use crate::codec::{Peer, Row, Writer};
-use crate::contact::{ContactRequest, Outcome};
-use crate::routing::WaitReport;
-use crate::session::input::ActRequest;
-use crate::store::erasure::Marker;
-use crate::store::journal::Epoch;
-use crate::store::journal::epoch_start::Chain;
-use crate::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId};
 
 /// A request to an owner.
 #[rustfmt::skip]
@@ -92,7 +93,7 @@ fn put_caller(who: &Principal, row: &mut Writer<'_, Peer>, key: u64) {
 }
 
 /// The message with which a customer continues a closed conversation.
-#[derive(Clone, crate::codec::Redacted, PartialEq, Eq, Row)]
+#[derive(Clone, holdfast_base::codec::Redacted, PartialEq, Eq, Row)]
 pub struct FirstMessage {
     /// Determines the new conversation's id.
     #[peer(1)]

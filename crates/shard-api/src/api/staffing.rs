@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::agent::event::{ExternalWork, Held};
-use crate::agent::{AgentRefusal, Load};
-use crate::codec::{Redacted, Row};
-use crate::session::event::SendHistory;
-use crate::session::{Level, OpenConsult, Reader, Session};
-use crate::types::{AgentId, Purpose, ReservationId, Seq, SessionId};
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{AgentId, Purpose, ReservationId, Seq, SessionId};
+use holdfast_conversation::agent::event::{ExternalWork, Held};
+use holdfast_conversation::agent::{AgentRefusal, Load};
+use holdfast_conversation::session::event::SendHistory;
+use holdfast_conversation::session::{Level, OpenConsult, Reader, Session};
 
 /// The part of a summary that is only for staff.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]

@@ -5,6 +5,12 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use arc_swap::ArcSwap;
+use holdfast_base::masking::Masks;
+use holdfast_base::types::{AgentId, Time, WorkbinId};
+use holdfast_config::center::messaging::Messaging;
+use holdfast_config::center::{Center, Person, Queue, SecretFiles, Service};
+use holdfast_conversation::session::event::TargetKind;
+use holdfast_store::runtime::watch;
 use parking_lot::Mutex;
 
 use super::former::{Former, Wanted};
@@ -12,12 +18,6 @@ use super::mask_history::MaskHistory;
 use super::passwords::{self, Overrides};
 use super::secrets::SecretDirectory;
 use crate::api::Document;
-use crate::center::messaging::Messaging;
-use crate::center::{Center, Person, Queue, SecretFiles, Service};
-use crate::masking::Masks;
-use crate::runtime::watch;
-use crate::session::event::TargetKind;
-use crate::types::{AgentId, Time, WorkbinId};
 
 /// The configuration as this node knows it.
 #[derive(Debug)]
@@ -458,8 +458,8 @@ impl Place {
 /// Exports the counters that alerts use before anything is counted. Prometheus sees no increase in the first
 /// sample of a series, so an alert would miss the first burst of failures.
 fn declare_metrics(center: &Center) {
-    center.queues.keys().for_each(|queue| crate::metrics::shard().knows(queue));
-    let messaging = crate::metrics::messaging();
+    center.queues.keys().for_each(|queue| holdfast_store::metrics::shard().knows(queue));
+    let messaging = holdfast_store::metrics::messaging();
     let declare = |kind: TargetKind, name: &str| messaging.declare_destination(kind.label(), name);
     for name in center.channels.keys() {
         messaging.declare_requests(name);

@@ -1,11 +1,12 @@
 //! Tests which configuration version applies to a session, and the closing time of its service.
 
+use holdfast_base::types::AgentId;
+use holdfast_base::types::Time;
+use holdfast_config::center::Center;
+use holdfast_config::center::{SecretFiles, Source, parse};
+
 use super::centers::Centers;
 use super::secrets::SecretDirectory;
-use crate::center::Center;
-use crate::center::{SecretFiles, Source, parse};
-use crate::types::AgentId;
-use crate::types::Time;
 
 fn version(version: u64, nick: &str, limit: u32, more: &str) -> Center {
     let text = format!(

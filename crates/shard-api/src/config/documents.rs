@@ -2,11 +2,11 @@
 //! compare-and-set. The row holds the text, or the key of a partition that is named by the text's hash.
 
 use bytes::Bytes;
+use holdfast_config::center::version::text_hash;
+use holdfast_store::store::journal::keys::number;
+use holdfast_store::store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError};
 
 use crate::api::{Document, RequestError};
-use crate::center::version::text_hash;
-use crate::store::journal::keys::number;
-use crate::store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError};
 
 /// The versions of one document, by the name of their partition.
 #[derive(Clone, Copy, Debug)]

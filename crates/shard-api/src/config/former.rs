@@ -4,9 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use holdfast_base::types::{AgentId, WorkbinId};
+use holdfast_config::center::{Center, Service};
+
 use super::centers::ServiceMasks;
-use crate::center::{Center, Service};
-use crate::types::{AgentId, WorkbinId};
 
 /// Something that the active version lacks and an earlier one may have.
 #[derive(Clone, Debug)]

@@ -5,11 +5,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
 use holdfast_ownership::{Command, Map, State};
+use holdfast_store::runtime::Runtime;
 
 use crate::api::ownership::OwnershipLog;
-use crate::limits;
-use crate::runtime::Runtime;
 
 /// Raises the level of a cluster.
 #[derive(Clone)]

@@ -14,7 +14,7 @@ pub mod responses;
 pub mod secrets;
 pub mod versions;
 
-use crate::runtime::{Runtime, oneshot};
+use holdfast_store::runtime::{Runtime, oneshot};
 
 /// Runs blocking work on its own thread. `None` if the runtime dropped it.
 pub async fn off_thread<T: Send + 'static>(

@@ -4,17 +4,17 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::Center;
+use holdfast_store::store::journal::keys::number;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{ReadError, Rows, Table};
 use sha2::{Digest as _, Sha256};
 
 use super::accounts::{ATTEMPTS, CONTENDED, swapped, unreadable};
 use super::centers::Centers;
 use crate::api::RequestError;
 use crate::api::access::PasswordOverride;
-use crate::center::Center;
-use crate::store::journal::keys::number;
-use crate::store::reading;
-use crate::store::rows::{ReadError, Rows, Table};
-use crate::types::{AgentId, Time};
 
 /// The partition of all changes.
 pub const PARTITION: Bytes = Bytes::from_static(b"passwords");

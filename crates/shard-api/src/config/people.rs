@@ -3,15 +3,15 @@
 //! groups; the configuration defines what those groups may do.
 
 use bytes::Bytes;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::Person;
+use holdfast_store::store::codec::{decode_person, encode_person};
+use holdfast_store::store::journal::keys::number;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{ReadError, Rows, Table, WriteError};
 
 use crate::api::RequestError;
-use crate::center::Person;
 use crate::config::centers::Centers;
-use crate::store::codec::{decode_person, encode_person};
-use crate::store::journal::keys::number;
-use crate::store::reading;
-use crate::store::rows::{ReadError, Rows, Table, WriteError};
-use crate::types::AgentId;
 
 /// The partition of these rows in the table `config`.
 pub const KIND: &[u8] = b"people";

@@ -3,10 +3,11 @@
 //!
 //! From level 3 on, the text has a partition of its own, and the version's row holds that partition's key.
 
+use holdfast_store::store::rows::{ReadError, Rows};
+
 use crate::api::{ApplyError, RequestError};
 use crate::config::centers::Centers;
 use crate::config::documents::Documents;
-use crate::store::rows::{ReadError, Rows};
 
 /// The partition of the versions.
 pub const KIND: &[u8] = RESPONSES.0.as_bytes();

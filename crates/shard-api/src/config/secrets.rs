@@ -7,11 +7,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::text::encoding;
+use holdfast_config::center::{Secret, SecretFiles, is_secret_file_name};
+use holdfast_store::runtime::Runtime;
+
 use super::centers::Centers;
 use super::off_thread;
-use crate::center::{Secret, SecretFiles, is_secret_file_name};
-use crate::runtime::Runtime;
-use crate::text::encoding;
 
 /// The largest secret file, in bytes.
 const FILE_BYTES: u64 = 16 * 1024;

@@ -4,20 +4,20 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_config::center::version::{Provenance, VersionInfo, VersionRow, text_hash};
+use holdfast_config::center::{self, Center, Origin, Parsed, Source, StaffRole, level};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::journal::keys::number;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 
 use crate::api::{ApplyError, RequestError};
-use crate::center::version::{Provenance, VersionInfo, VersionRow, text_hash};
-use crate::center::{self, Center, Origin, Parsed, Source, StaffRole, level};
 use crate::config::accounts::security::reset_reused_names;
 use crate::config::centers::Centers;
 use crate::config::former::Wanted;
 use crate::config::levels::{Levels, TooEarly};
 use crate::config::{off_thread, people};
-use crate::limits;
-use crate::runtime::Runtime;
-use crate::store::journal::keys::number;
-use crate::store::reading;
-use crate::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 
 /// The kind of configuration that a contact center is.
 pub const KIND: &[u8] = b"center";

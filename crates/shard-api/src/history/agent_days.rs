@@ -2,15 +2,16 @@
 //! read from the store and not from its owner, so it may end with an event that is never published. No
 //! decision may depend on it.
 
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, JournalId, Seq, Time};
+use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind};
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::journal::adopt::{Read, Verdict, adopt};
+use holdfast_store::store::reading::Proof;
+use holdfast_store::store::rows::{ReadError, Rows};
+use holdfast_store::store::{self, codec};
+
 use super::reading::{self, Opened, record_part};
-use crate::agent::event::{AgentEvent, AgentEventKind};
-use crate::limits;
-use crate::store::journal::Epoch;
-use crate::store::journal::adopt::{Read, Verdict, adopt};
-use crate::store::reading::Proof;
-use crate::store::rows::{ReadError, Rows};
-use crate::store::{self, codec};
-use crate::types::{AgentId, JournalId, Seq, Time};
 
 /// The most days that are searched, counted back from the current one.
 const DAYS_MAX: usize = 5_000;

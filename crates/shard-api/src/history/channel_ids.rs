@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, MessageId, Seq};
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::{ChannelEvent, Event};
+use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{ReadError, Rows};
+
 use super::reading::{contains, event, record_part};
-use crate::limits;
-use crate::session::Session;
-use crate::session::event::{ChannelEvent, Event};
-use crate::store::journal::epoch_start::Chain;
-use crate::store::reading;
-use crate::store::rows::{ReadError, Rows};
-use crate::types::{JournalId, MessageId, Seq};
 
 /// The two ids that a channel event is looked up by, and the events that have them.
 #[derive(Debug, Default)]

@@ -2,15 +2,15 @@
 
 use bytes::Bytes;
 use futures_util::future::{try_join, try_join_all};
+use holdfast_base::types::Time;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::journal::keys::number;
+use holdfast_store::store::journal::record::index_partition;
+use holdfast_store::store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
 use parking_lot::Mutex;
 
 use super::recent_reads::RecentReads;
 use super::records::{FIRST_RECORD, month, next_month};
-use crate::runtime::Runtime;
-use crate::store::journal::keys::number;
-use crate::store::journal::record::index_partition;
-use crate::store::rows::{Mutation, ReadError, Row, Rows, Slice, Table};
-use crate::types::Time;
 
 /// The storage level from which every writer of a list maintains the row.
 const LEVEL: u32 = 4;

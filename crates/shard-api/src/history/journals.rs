@@ -2,17 +2,17 @@
 //! to be published: those that the owner names, or those up to the watermark (rule 8).
 
 use bytes::Bytes;
+use holdfast_base::codec::Decoded;
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_store::store::journal::adopt::{Verdict, adopt, epoch_of};
+use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::store::journal::record::{RecordHead, part_key, read_part};
+use holdfast_store::store::journal::row::Stored;
+use holdfast_store::store::journal::{Epoch, keys};
+use holdfast_store::store::reading::{self, PartitionRows};
+use holdfast_store::store::rows::{Rows, Table};
 
 use crate::api::background::SourceError;
-use crate::codec::Decoded;
-use crate::store::journal::adopt::{Verdict, adopt, epoch_of};
-use crate::store::journal::epoch_start::Chain;
-use crate::store::journal::record::{RecordHead, part_key, read_part};
-use crate::store::journal::row::Stored;
-use crate::store::journal::{Epoch, keys};
-use crate::store::reading::{self, PartitionRows};
-use crate::store::rows::{Rows, Table};
-use crate::types::{JournalId, Seq};
 
 /// The most stored bytes of a journal that is collected in memory. A scan has no limit.
 const JOURNAL_BYTES_MAX: usize = 32 << 20;

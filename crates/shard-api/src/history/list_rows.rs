@@ -13,13 +13,13 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures_util::FutureExt as _;
 use futures_util::future::try_join_all;
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Seq, SessionId, Time, WorkbinId};
+use holdfast_store::store::reading::PartitionRows;
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
 use parking_lot::Mutex;
 
 use crate::api::parking::UnitList;
-use crate::limits;
-use crate::store::reading::PartitionRows;
-use crate::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
-use crate::types::{AgentId, Seq, SessionId, Time, WorkbinId};
 
 /// The storage level of partitions by day.
 pub const DAYS_LEVEL: u32 = 4;

@@ -16,4 +16,4 @@ pub mod scan;
 pub mod threads;
 pub mod workbins;
 
-pub use crate::session::idempotency;
+pub use holdfast_conversation::session::idempotency;

@@ -4,20 +4,19 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-
-use crate::limits;
-use crate::session::event::{Actor, Event};
-use crate::session::input::ActRequest;
-use crate::session::redaction::Redactions;
-use crate::store::codec;
-use crate::store::erasure::Marker;
-use crate::store::journal::adopt::Read;
-use crate::store::journal::epoch_start::Chain;
-use crate::store::journal::record::{RecordHead, part_key, read_part};
-use crate::store::journal::{Unreadable, keys};
-use crate::store::reading::{self, Proof};
-use crate::store::rows::{ReadError, Rows, Slice, Table};
-use crate::types::{AgentId, JournalId, Seq};
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, JournalId, Seq};
+use holdfast_conversation::session::event::{Actor, Event};
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_conversation::session::redaction::Redactions;
+use holdfast_store::store::codec;
+use holdfast_store::store::erasure::Marker;
+use holdfast_store::store::journal::adopt::Read;
+use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::store::journal::record::{RecordHead, part_key, read_part};
+use holdfast_store::store::journal::{Unreadable, keys};
+use holdfast_store::store::reading::{self, Proof};
+use holdfast_store::store::rows::{ReadError, Rows, Slice, Table};
 
 /// A request whose earlier attempt is searched for.
 pub struct Wanted<'a> {
@@ -39,7 +38,7 @@ impl Wanted<'_> {
 }
 
 /// The reservations and external work that an agent's previous day still had.
-pub type HeldBefore = crate::agent::CarriedOver;
+pub type HeldBefore = holdfast_conversation::agent::CarriedOver;
 
 /// The result of reading a journal.
 pub enum Opened {

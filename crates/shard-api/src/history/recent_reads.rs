@@ -4,10 +4,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_store::store::rows::ReadError;
 use parking_lot::Mutex;
 use tokio::sync::OnceCell;
-
-use crate::store::rows::ReadError;
 
 /// A result, and the monotonic time at which it expires.
 type Shared<V> = (u64, Arc<OnceCell<V>>);

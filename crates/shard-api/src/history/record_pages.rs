@@ -6,19 +6,19 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures_util::future::{try_join, try_join_all};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::contacts::ContactReader;
+use holdfast_store::store::journal::record::{index_key, index_partition, parse_index_key};
+use holdfast_store::store::monthly::{self, ListPage};
+use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Table};
 use jiff::civil::Date;
 
 use super::first_month::FirstMonth;
 use super::records::{FIRST_RECORD, clear_list, date, matches, undelivered_list};
 use crate::api::background::RecordFilter;
 use crate::api::{Principal, RecordPage, RecordQuery};
-use crate::limits;
-use crate::runtime::Runtime;
-use crate::store::contacts::ContactReader;
-use crate::store::journal::record::{index_key, index_partition, parse_index_key};
-use crate::store::monthly::{self, ListPage};
-use crate::store::rows::{ReadError, Row, Rows, Slice, Table};
-use crate::types::{JournalId, SessionId, Time};
 
 /// The heads that are read at once. A page of the default size takes one round trip.
 const CONCURRENT_HEADS: usize = 64;

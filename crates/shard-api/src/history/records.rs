@@ -2,19 +2,19 @@
 //! data and may lag briefly, so they are never used to authorize a read of a transcript.
 
 use futures_util::future::try_join_all;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{JournalId, Time};
+use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::{Head, RecordState, Undelivered};
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::erasure::ERASED;
+use holdfast_store::store::journal::record::{self, index_key, index_partition};
+use holdfast_store::store::monthly;
+use holdfast_store::store::rows::{Mutation, ReadError, Rows};
 use jiff::Timestamp;
 use jiff::civil::Date;
 
 use crate::api::{Principal, RecordQuery};
-use crate::session::event::Actor;
-use crate::session::{Head, RecordState, Undelivered};
-use crate::store::contacts::Hasher;
-use crate::store::erasure::ERASED;
-use crate::store::journal::record::{self, index_key, index_partition};
-use crate::store::monthly;
-use crate::store::rows::{Mutation, ReadError, Rows};
-use crate::text::normalize::fold;
-use crate::types::{JournalId, Time};
 
 /// The start of the first month of every list. Imported records that are older are listed in that month, under
 /// their true time.

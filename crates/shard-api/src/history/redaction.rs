@@ -1,17 +1,17 @@
 //! Builds the redacted rows of a record, when it is first stored and when it is rewritten.
 
 use bytes::Bytes;
+use holdfast_base::types::{JournalId, Seq, SessionId};
+use holdfast_conversation::session::event::MessageRedacted;
+use holdfast_conversation::session::redaction::Redactions;
+use holdfast_store::store::codec;
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::journal::record::{RecordHead, rewrite_part};
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows};
 
 use super::reading::record_part;
 use super::records::erase_attribute_rows;
 use crate::api::{RequestError, StaffRouter};
-use crate::session::event::MessageRedacted;
-use crate::session::redaction::Redactions;
-use crate::store::codec;
-use crate::store::contacts::Hasher;
-use crate::store::journal::record::{RecordHead, rewrite_part};
-use crate::store::rows::{Batch, Mutation, ReadError, Rows};
-use crate::types::{JournalId, Seq, SessionId};
 
 /// The bytes of event `seq` in a record.
 #[must_use]

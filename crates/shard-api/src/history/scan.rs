@@ -2,18 +2,19 @@
 
 use std::sync::Arc;
 
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Seq, SessionId};
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::Event;
+use holdfast_conversation::session::redaction::Redactions;
+use holdfast_store::store::codec::decode_event;
+use holdfast_store::store::reading::{Proof, proof};
+use holdfast_store::store::rows::Rows;
+
 use super::journals::{Location, Sink, decoded};
 use super::reading;
 use crate::api::background::scan::ReadPage;
 use crate::api::background::{Journal, Scan, ScanPage, SourceError};
-use crate::limits;
-use crate::session::Session;
-use crate::session::event::Event;
-use crate::session::redaction::Redactions;
-use crate::store::codec::decode_event;
-use crate::store::reading::{Proof, proof};
-use crate::store::rows::Rows;
-use crate::types::{JournalId, Seq, SessionId};
 
 /// The memory up to which a conversation's events are kept after the first pass.
 const KEPT_BYTES: usize = 2 << 20;

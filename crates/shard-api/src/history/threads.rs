@@ -5,21 +5,22 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, MessageId, PartyId, Role, Seq, SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::{
+    Actor, Event, EventKind, FOLLOW_UP_LEVEL, LeaveReason, Notice, Reopened, SessionInit,
+};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{Head, Refusal, Session, email};
+use holdfast_store::store::contacts::{ContactReader, Hasher};
+use holdfast_store::store::journal::record;
+use holdfast_store::store::rows::{Mutation, ReadError, Rows, Slice, Table};
+
 use super::workbins::BAD_CURSOR;
 use crate::api::parking::Paging;
 use crate::api::request::{FirstMessage, Request, Response};
 use crate::api::{Principal, Receipt, RecordPage, RequestError, Summary, Wait};
-use crate::center::Center;
-use crate::limits;
-use crate::session::event::{
-    Actor, Event, EventKind, FOLLOW_UP_LEVEL, LeaveReason, Notice, Reopened, SessionInit,
-};
-use crate::session::input::{Act, ActRequest};
-use crate::session::{Head, Refusal, Session, email};
-use crate::store::contacts::{ContactReader, Hasher};
-use crate::store::journal::record;
-use crate::store::rows::{Mutation, ReadError, Rows, Slice, Table};
-use crate::types::{JournalId, MessageId, PartyId, Role, Seq, SessionId, Time};
 
 /// The most closed or erased conversations that one request skips.
 const SKIPPED_MAX: usize = 256;

@@ -1,15 +1,15 @@
 //! A node's answer to a request. Pages and summaries are encoded by hand, because they have bodies.
 
 use bytes::Bytes;
+use holdfast_base::codec::Decoded;
+use holdfast_config::center::FilesSent;
+use holdfast_store::store::codec::{decode_event, decode_head, encode_event, encode_head};
 
 use super::frame::{Chunks, chunk, get_event, message, put_event};
 use super::{Fields, KIND, PeerError};
 use crate::api::request::Response;
 use crate::api::staffing::Staffing;
 use crate::api::{EventPage, Summary};
-use crate::center::FilesSent;
-use crate::codec::Decoded;
-use crate::store::codec::{decode_event, decode_head, encode_event, encode_head};
 
 /// The kinds that [`Response`] does not read.
 const PAGE: u64 = 2;

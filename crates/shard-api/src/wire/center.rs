@@ -1,9 +1,10 @@
 //! The public part of the configuration, as an edge receives it.
 
+use holdfast_base::codec::{Decoded, Keys, Peer, Row};
+use holdfast_config::center::messaging::PublicPush;
+use holdfast_config::center::{Appearance, FormField, Gms, Hours, Label, Secret, Upstream};
+
 use super::{Fields, Writer};
-use crate::center::messaging::PublicPush;
-use crate::center::{Appearance, FormField, Gms, Hours, Label, Secret, Upstream};
-use crate::codec::{Decoded, Keys, Peer, Row};
 
 /// The part of the configuration that the public API needs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]

@@ -1,11 +1,12 @@
 //! The errors that one node returns to another. A rejection keeps all its details.
 
+use holdfast_base::codec::{Decoded, Keys, Peer, Row, nested};
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::Refusal;
+use holdfast_store::store::journal::Epoch;
+
 use super::{Fields, KIND, Writer};
 use crate::api::RequestError;
-use crate::codec::{Decoded, Keys, Peer, Row, nested};
-use crate::session::Refusal;
-use crate::store::journal::Epoch;
-use crate::types::Seq;
 
 /// Why a request to another node failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

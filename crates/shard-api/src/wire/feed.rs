@@ -2,11 +2,11 @@
 //! heartbeats. Nothing about agents, queues or the store.
 
 use bytes::Bytes;
+use holdfast_base::codec::{DecodeError, Decoded, Row};
+use holdfast_store::store::status::StoreStatus;
 
 use super::PublicCenter;
 use super::frame::{Chunks, chunk, message};
-use crate::codec::{DecodeError, Decoded, Row};
-use crate::store::status::StoreStatus;
 
 /// Bytes of one shard in the body: the index of its owner, and the epoch.
 const SHARD_BYTES: usize = 10;

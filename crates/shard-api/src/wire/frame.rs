@@ -1,9 +1,10 @@
 //! The framing of a message: a version byte, then length-prefixed chunks. The first chunk is the head, a row
 //! of numbered fields. The others are bodies in their stored form. Extra chunks are ignored.
 
+use holdfast_base::codec::{DecodeError, Decoded};
+use holdfast_base::types::Seq;
+
 use super::{Fields, Writer};
-use crate::codec::{DecodeError, Decoded};
-use crate::types::Seq;
 
 /// Precedes the chunks, and also the head's row.
 const VERSION: u8 = 1;

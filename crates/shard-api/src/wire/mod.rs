@@ -1,5 +1,5 @@
 //! The messages between nodes: requests and their answers, streams, feeds to edges, and one-way notes. This
-//! module only encodes and decodes them; the types declare their own field numbers (see [`crate::codec`]).
+//! module only encodes and decodes them; the types declare their own field numbers (see [`holdfast_base::codec`]).
 //!
 //! **Compatibility.** A release ignores fields and chunks that it does not know, and returns a typed error
 //! for an unknown kind. A number never changes its meaning, so adjacent releases can run side by side.
@@ -26,13 +26,13 @@ pub use note::PeerNote;
 pub use stream::{Down, Open, Up};
 
 use bytes::Bytes;
+use holdfast_base::codec::{Decoded, Peer};
 
 use crate::api::overview::SessionFilter;
 use crate::api::request::Request;
-use crate::codec::{Decoded, Peer};
 
-type Fields<'b> = crate::codec::Fields<'b, Peer>;
-type Writer<'a> = crate::codec::Writer<'a, Peer>;
+type Fields<'b> = holdfast_base::codec::Fields<'b, Peer>;
+type Writer<'a> = holdfast_base::codec::Writer<'a, Peer>;
 
 /// The key of a message's kind.
 const KIND: u64 = 1;

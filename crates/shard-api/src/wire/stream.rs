@@ -4,16 +4,16 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use holdfast_base::codec::{Decoded, Keys, Peer, Redacted, Row};
+use holdfast_base::types::{AgentId, PartyId, Seq, SessionId};
+use holdfast_conversation::agent::event::{AgentEvent, WorkbinAlert};
+use holdfast_conversation::session::event::Event;
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_store::store::codec::{decode_agent_event, decode_event, encode_agent_event, encode_event};
 
 use super::frame::{Chunks, chunk, get_event, message, put_event};
 use super::{Fields, KIND, PeerError, Writer};
-use crate::agent::event::{AgentEvent, WorkbinAlert};
 use crate::api::{Delivery, Original, Principal, Receipt, RequestError};
-use crate::codec::{Decoded, Keys, Peer, Redacted, Row};
-use crate::session::event::Event;
-use crate::session::input::ActRequest;
-use crate::store::codec::{decode_agent_event, decode_event, encode_agent_event, encode_event};
-use crate::types::{AgentId, PartyId, Seq, SessionId};
 
 /// The kinds of [`Down`] whose content is a body.
 const EVENT: u64 = 3;

@@ -3,14 +3,15 @@
 
 use std::sync::Arc;
 
+use holdfast_base::codec::Row;
+use holdfast_base::types::{ContactId, JournalId, SessionId};
+use holdfast_conversation::contact::{ContactErased, ContactErasure, Conversation};
+use holdfast_conversation::session::Head;
+use holdfast_store::store::erasure::{Marker, Stub};
+use holdfast_store::store::rows::{ReadError, Table};
+
 use crate::api::contacts::DirectoryError;
 use crate::api::{RequestError, Wait};
-use crate::codec::Row;
-use crate::contact::{ContactErased, ContactErasure, Conversation};
-use crate::session::Head;
-use crate::store::erasure::{Marker, Stub};
-use crate::store::rows::{ReadError, Table};
-use crate::types::{ContactId, JournalId, SessionId};
 
 /// The state of a conversation after [`Eraser::stop`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,15 +2,15 @@
 //! validated and replayed its events. `docs/protocol.md` gives the rules.
 
 use bytes::Bytes;
+use holdfast_base::codec::{Redacted, Row};
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_conversation::session::Head;
+use holdfast_store::runtime::oneshot;
+use holdfast_store::store::codec::encode_head;
+use holdfast_store::store::journal::record::Parts;
+use holdfast_store::store::rows::Mutation;
 
 use crate::api::RequestError;
-use crate::codec::{Redacted, Row};
-use crate::runtime::oneshot;
-use crate::session::Head;
-use crate::store::codec::encode_head;
-use crate::store::journal::record::Parts;
-use crate::store::rows::Mutation;
-use crate::types::{JournalId, Seq};
 
 /// One part of a record. The parts are sent in order, each after the previous one is stored.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]

@@ -10,16 +10,17 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 pub use self::scan::{Scan, ScanPage, ScanPages};
+use holdfast_base::types::{AgentId, SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::agent::event::AgentEvent;
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::Event;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::revisions::Watch;
+use holdfast_store::store::rows::{ReadError, Rows, Table};
+use holdfast_store::store::status::StatusCell;
+
 use super::{RecordQuery, Wait};
-use crate::agent::event::AgentEvent;
-use crate::center::Center;
-use crate::runtime::Runtime;
-use crate::session::Session;
-use crate::session::event::Event;
-use crate::store::revisions::Watch;
-use crate::store::rows::{ReadError, Rows, Table};
-use crate::store::status::StatusCell;
-use crate::types::{AgentId, SessionId, Time};
 
 /// All published events of a journal, for every audience.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::amendments::Amendments;
+use holdfast_conversation::session::event::Event;
+
 use super::{Journal, SourceError};
 use crate::api::Wait;
-use crate::session::Session;
-use crate::session::amendments::Amendments;
-use crate::session::event::Event;
-use crate::types::{Seq, SessionId};
 
 /// Consecutive events of a conversation; never empty.
 pub type ScanPage = Arc<[Event]>;

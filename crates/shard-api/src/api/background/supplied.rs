@@ -1,11 +1,12 @@
 //! Recovers the values that a conversation gave to its contact.
 
+use holdfast_conversation::contact::Conversation;
+use holdfast_conversation::contact::provenance::Supplied;
+use holdfast_conversation::session::event::Event;
+use holdfast_conversation::session::{Head, Session};
+use holdfast_store::store::contacts::ContactReader;
+
 use super::{JournalSource, SourceError};
-use crate::contact::Conversation;
-use crate::contact::provenance::Supplied;
-use crate::session::event::Event;
-use crate::session::{Head, Session};
-use crate::store::contacts::ContactReader;
 
 /// A conversation with the values that it supplied. Below level 4, only its journal has the nickname, the channel
 /// address and identifiers from userdata.

@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::center::Center;
-use crate::session::Session;
-use crate::session::event::{DeliveryReason, DeliveryTarget, Event, TargetId, TargetKind};
-use crate::types::{PartyId, Role, Seq, SessionId};
+use holdfast_base::types::{PartyId, Role, Seq, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::{DeliveryReason, DeliveryTarget, Event, TargetId, TargetKind};
 
 /// The requests after which a message fails if each had an ambiguous error.
 pub const AMBIGUOUS_ATTEMPTS: u32 = 4;

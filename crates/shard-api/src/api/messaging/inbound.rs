@@ -3,13 +3,16 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::codec::Redacted;
+use holdfast_conversation::session::content::Answer;
+use holdfast_conversation::session::event::{
+    DeliveryReason, MediaRef, ReceiptStatus, SendHistory, SessionInit,
+};
+use holdfast_store::store::addresses::AddressError;
+
 use crate::api::{RequestError, Wait};
-use crate::codec::Redacted;
-use crate::session::content::Answer;
-use crate::session::event::{DeliveryReason, MediaRef, ReceiptStatus, SendHistory, SessionInit};
-use crate::store::addresses::AddressError;
-pub use crate::store::addresses::{AddressFlags, Block};
-use crate::types::{Seq, SessionId, Time};
+use holdfast_base::types::{Seq, SessionId, Time};
+pub use holdfast_store::store::addresses::{AddressFlags, Block};
 
 /// One event of a provider.
 #[derive(Clone, Redacted, PartialEq, Eq)]

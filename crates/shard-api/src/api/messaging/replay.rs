@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::Head;
+
 use super::delivery::Cause;
 use crate::api::{RequestError, Wait};
-use crate::session::Head;
-use crate::types::Seq;
 
 /// How far a replay got.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,12 +1,13 @@
 //! Which identity an account is bound to. The account's row decides; the identity's row is only an index, valid
 //! while the account points back to it. Read at sign-in and never cached.
 
+use holdfast_base::types::AgentId;
+use holdfast_config::center::sign_in::Binding;
+use holdfast_store::store::codec::access::{decode_binding, encode_binding};
+use holdfast_store::store::rows::Rows;
+
 use super::{Cell, unreadable};
 use crate::api::RequestError;
-use crate::center::sign_in::Binding;
-use crate::store::codec::access::{decode_binding, encode_binding};
-use crate::store::rows::Rows;
-use crate::types::AgentId;
 
 fn account_cell(agent: &AgentId) -> Cell {
     Cell::single(format!("account\0{}", agent.0))

@@ -6,9 +6,9 @@ pub mod revocations;
 pub mod security;
 
 use bytes::Bytes;
+use holdfast_store::store::rows::{ReadError, Refused, Rows, Slice, Swap, Table, WriteError};
 
 use crate::api::RequestError;
-use crate::store::rows::{ReadError, Refused, Rows, Slice, Swap, Table, WriteError};
 
 /// Attempts at a compare-and-set that other nodes keep winning.
 pub(super) const ATTEMPTS: usize = 20;

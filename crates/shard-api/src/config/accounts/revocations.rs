@@ -8,18 +8,18 @@ use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::sign_in::Revocation;
+use holdfast_store::store::codec::access::{decode_revocations, encode_revocations};
+use holdfast_store::store::journal::keys::number;
+use holdfast_store::store::reading;
+use holdfast_store::store::revisions::{BUCKET_LEVEL, REVOCATIONS};
+use holdfast_store::store::rows::{ReadError, Row, Rows, Table};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
 use crate::api::RequestError;
 use crate::api::access::Access;
-use crate::center::sign_in::Revocation;
-use crate::store::codec::access::{decode_revocations, encode_revocations};
-use crate::store::journal::keys::number;
-use crate::store::reading;
-use crate::store::revisions::{BUCKET_LEVEL, REVOCATIONS};
-use crate::store::rows::{ReadError, Row, Rows, Table};
-use crate::types::{AgentId, Time};
 
 /// The partition of the entries.
 pub const LIST: Bytes = REVOCATIONS;

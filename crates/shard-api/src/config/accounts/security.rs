@@ -2,14 +2,14 @@
 //! compare-and-set, so a code is used once and guesses are counted across all nodes.
 
 use futures_util::future::try_join_all;
+use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::Center;
+use holdfast_store::store::rows::Rows;
 
 use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
 use crate::api::RequestError;
-use crate::center::Center;
-use crate::codec::{Decoded, Fields, Row, Store, Writer};
 use crate::config::passwords::password_mark;
-use crate::store::rows::Rows;
-use crate::types::{AgentId, Time};
 
 /// The storage level of these rows. Writers check it.
 pub const LEVEL: u32 = 4;

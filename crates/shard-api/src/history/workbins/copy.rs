@@ -4,14 +4,14 @@
 use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
+use holdfast_base::limits::RECORDS_PAGE;
+use holdfast_base::types::WorkbinId;
+use holdfast_conversation::session::event::INBOX_LEVEL;
+use holdfast_store::store::reading::PartitionRows;
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Table};
 
 use super::{Hint, ListReader};
 use crate::history::list_rows::{List, put};
-use crate::limits::RECORDS_PAGE;
-use crate::session::event::INBOX_LEVEL;
-use crate::store::reading::PartitionRows;
-use crate::store::rows::{Batch, Mutation, ReadError, Table};
-use crate::types::WorkbinId;
 
 const MARKERS: &str = "parked\0copied";
 

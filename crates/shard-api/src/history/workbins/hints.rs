@@ -1,12 +1,12 @@
 //! The rows that a head needs in its agents' and its unit's lists, from level 5 on.
 
 use bytes::Bytes;
+use holdfast_base::types::{AgentId, Seq, Time};
+use holdfast_conversation::session::{Head, Mark};
+use holdfast_store::store::rows::Mutation;
 
 use crate::api::parking::UnitList;
 use crate::history::list_rows::{Key, List};
-use crate::session::{Head, Mark};
-use crate::store::rows::Mutation;
-use crate::types::{AgentId, Seq, Time};
 
 /// A row of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -14,16 +14,17 @@ use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use parking_lot::Mutex;
 
 pub use self::hints::Hint;
+use holdfast_base::limits;
+use holdfast_base::types::{SessionId, Time, WorkbinEntry};
+use holdfast_conversation::session::{FollowUp, Head, Refusal};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::contacts::ContactReader;
+use holdfast_store::store::rows::{Mutation, ReadError, Rows};
+
 use super::list_rows::{DAYS_LEVEL, Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
 use super::recent_reads::RecentReads;
 use crate::api::parking::{FOLLOW_UPS_COUNTED, ListCounts, Paging, Selection, UnitList};
 use crate::api::{RecordPage, RequestError};
-use crate::limits;
-use crate::runtime::Runtime;
-use crate::session::{FollowUp, Head, Refusal};
-use crate::store::contacts::ContactReader;
-use crate::store::rows::{Mutation, ReadError, Rows};
-use crate::types::{SessionId, Time, WorkbinEntry};
 
 /// A workbin is read from this many milliseconds in the past. Older entries have woken, and only their
 /// tombstones remain.

@@ -4,15 +4,16 @@ use std::pin::Pin;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::time::Duration;
 
+use holdfast_base::types::{JournalId, Seq, WorkbinId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::{FollowUpReason, ParkStage, Parking, Session};
+use holdfast_store::store::codec::encode_head;
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::journal::record::put_head;
+use holdfast_store::store::rows::Batch;
+use holdfast_store::store::rows::doubles::{Faulty, Memory};
+
 use super::*;
-use crate::center::Center;
-use crate::session::{FollowUpReason, ParkStage, Parking, Session};
-use crate::store::codec::encode_head;
-use crate::store::contacts::Hasher;
-use crate::store::journal::record::put_head;
-use crate::store::rows::Batch;
-use crate::store::rows::doubles::{Faulty, Memory};
-use crate::types::{JournalId, Seq, WorkbinId};
 
 const DAY: u64 = 86_400_000;
 

@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use holdfast_base::types::WorkbinId;
+use holdfast_config::center::Center;
+use holdfast_store::store::rows::ReadError;
 
 use super::hints::{Hint, Label};
 use super::{COUNT_AGE, ListReader, PAGE_AGE, bounds};
 use crate::api::parking::{ListCounts, Paging, Selection, UnitList};
 use crate::api::{RecordPage, RequestError};
-use crate::center::Center;
 use crate::history::list_rows::{Filter, Key, List, Wanted};
-use crate::store::rows::ReadError;
-use crate::types::WorkbinId;
 
 /// The most rows of one list that are counted.
 const ROWS_COUNTED: usize = 25_000;

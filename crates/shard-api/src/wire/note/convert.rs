@@ -1,11 +1,12 @@
 //! Converts between notes and the messages of workers and the matchmaker. A message that needs a reply is
 //! not a note, and is returned to the caller.
 
+use holdfast_base::types::routing::{Availability, RequestId};
+use holdfast_base::types::{AgentId, SessionId};
+use holdfast_conversation::agent::event::AgentInput;
+
 use super::{AgentNote, MatchmakerNote, PeerNote};
-use crate::agent::event::AgentInput;
 use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
-use crate::types::routing::{Availability, RequestId};
-use crate::types::{AgentId, SessionId};
 
 impl PeerNote {
     /// The note for a session.

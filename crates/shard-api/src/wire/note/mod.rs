@@ -4,16 +4,16 @@
 mod convert;
 
 use bytes::Bytes;
+use holdfast_base::codec::{Decoded, Keys, Kinds, Peer, Row};
+use holdfast_base::types::routing::{Estimate, RoutingRequest};
+use holdfast_base::types::{AgentId, Invitation, ReservationId, Seq, SessionId, Terms, Time};
+use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::event::WorkbinAlert;
+use holdfast_conversation::session::event::ReservationCommand;
+use holdfast_conversation::session::input::{FromAgent, ReservationReply};
 
 use super::frame::{Chunks, message};
 use super::{Fields, KIND, Writer};
-use crate::agent::AgentRefusal;
-use crate::agent::event::WorkbinAlert;
-use crate::codec::{Decoded, Keys, Kinds, Peer, Row};
-use crate::session::event::ReservationCommand;
-use crate::session::input::{FromAgent, ReservationReply};
-use crate::types::routing::{Estimate, RoutingRequest};
-use crate::types::{AgentId, Invitation, ReservationId, Seq, SessionId, Terms, Time};
 
 /// The key of the sender's time.
 const SENT: u64 = 15;

@@ -3,6 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::codec::Peer;
+use holdfast_base::codec::golden::assert_covers;
+use holdfast_base::types::*;
+use holdfast_config::center::FilesSent;
+use holdfast_conversation::agent::event::{ExternalWork, Held, Stage};
+use holdfast_conversation::session::event::Party;
+use holdfast_conversation::session::{Head, Phase, RecordState};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
@@ -11,17 +18,10 @@ use proptest::sample::select;
 use super::leaves::*;
 use super::refusals::*;
 use super::{covers, kinds, round_trips};
-use crate::agent::event::{ExternalWork, Held, Stage};
 use crate::api::overview::{AgentOverview, Overview, SessionOverview, Totals, Waiting};
 use crate::api::queues::QueueStatus;
 use crate::api::request::Response;
 use crate::api::{AgentSummary, EventPage, PartyInfo, Receipt, RequestError, Summary};
-use crate::center::FilesSent;
-use crate::codec::Peer;
-use crate::codec::golden::assert_covers;
-use crate::session::event::Party;
-use crate::session::{Head, Phase, RecordState};
-use crate::types::*;
 use crate::wire::{Answer, PeerError};
 
 kinds!(kind, KINDS, Answer, {
@@ -80,7 +80,10 @@ fn summary() -> impl Strategy<Value = Summary> {
             recipient: None,
             address_hash: None,
             subject_hash: None,
-            reply: asks.then(|| crate::session::ReplyOutlook { leave_after: Some(9), ..Default::default() }),
+            reply: asks.then(|| holdfast_conversation::session::ReplyOutlook {
+                leave_after: Some(9),
+                ..Default::default()
+            }),
         },
     )
 }
@@ -171,8 +174,10 @@ fn a_head() -> Head {
 }
 
 fn a_page() -> EventPage {
-    let events =
-        vec![Arc::new(an_event()), Arc::new(crate::session::event::Event { seq: Seq(5), ..an_event() })];
+    let events = vec![
+        Arc::new(an_event()),
+        Arc::new(holdfast_conversation::session::event::Event { seq: Seq(5), ..an_event() }),
+    ];
     EventPage { events, next: Seq(5), more: true, phase: Phase::Offline, voices: Vec::new() }
 }
 
@@ -234,9 +239,9 @@ fn an_agent_summary() -> AgentSummary {
     }
 }
 
-fn a_wait_report() -> crate::routing::WaitReport {
+fn a_wait_report() -> holdfast_routing::WaitReport {
     let tier = routing::Tier { after: 0, queue: "shop".into(), skills: [("law".into(), 3)].into() };
-    crate::routing::WaitReport {
+    holdfast_routing::WaitReport {
         queue: "shop".into(),
         estimate: routing::Estimate { position: 3, wait_s: Some(90) },
         weight: 2,
@@ -315,8 +320,8 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ("queues", Response::Queues(a_board())),
         ("yes", Response::Yes),
         ("imported", Response::Imported(crate::api::background::import::RecordImported::Exists)),
-        ("erased", Response::Erased(crate::store::erasure::Marker { events: 9, files: 2 })),
-        ("published", Response::Published(vec![(crate::store::journal::Epoch(806), Seq(9))])),
+        ("erased", Response::Erased(holdfast_store::store::erasure::Marker { events: 9, files: 2 })),
+        ("published", Response::Published(vec![(holdfast_store::store::journal::Epoch(806), Seq(9))])),
         ("reopened", Response::Reopened { session: SESSION, receipt: a_receipt() }),
         ("overview", Response::Overview(an_overview().into())),
         ("overview-bare", Response::Overview(Box::default())),

@@ -1,6 +1,9 @@
 //! Generators and samples of act requests.
 
+use holdfast_base::types::*;
 use holdfast_conversation::samples::content;
+use holdfast_conversation::session::event::{Actor, AfterLeave, FollowUpResolved, Notice, Target};
+use holdfast_conversation::session::input::{Act, ActRequest, BotAct};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
@@ -8,9 +11,6 @@ use proptest::sample::select;
 
 use super::kinds;
 use super::leaves::*;
-use crate::session::event::{Actor, AfterLeave, FollowUpResolved, Notice, Target};
-use crate::session::input::{Act, ActRequest, BotAct};
-use crate::types::*;
 
 kinds!(by_kind, BYS, Actor, {
     Actor::Party(_) => "party",
@@ -150,8 +150,10 @@ fn acts() -> Vec<(&'static str, Act)> {
 
 /// The acts of level 3.
 fn contact_center_acts() -> Vec<(&'static str, Act)> {
-    use crate::session::event::{Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, SessionInit};
     use holdfast_conversation::samples::{identified, reopened, tag_change};
+    use holdfast_conversation::session::event::{
+        Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, SessionInit,
+    };
     let note = || Some("called back".to_owned());
     let (target, mode) = (ConsultTarget::Agent(ann()), ConsultMode::Conference);
     let reservation = Some(PullReservation { id: RESERVATION, deadline: Time(99) });

@@ -1,12 +1,12 @@
 //! Damaged messages, messages of newer releases and false lengths give an error or another message. They
 //! never cause a panic, or an allocation larger than the input.
 
+use holdfast_base::codec::DecodeError;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
 use super::{Message, answers, calls, down, feeds, notes, streams};
 use crate::api::request::Request;
-use crate::codec::DecodeError;
 use crate::wire::frame::{chunk, message};
 use crate::wire::{Answer, Down, Feed, Open, PeerNote, Up, Writer};
 

@@ -1,5 +1,13 @@
 //! Generators and samples of requests.
 
+use holdfast_base::codec::Peer;
+use holdfast_base::codec::golden::assert_covers;
+use holdfast_base::types::{JournalId, MessageId, Seq};
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::session::event::Notice;
+use holdfast_conversation::session::input::Act;
+use holdfast_store::store::erasure::{Marker, Stub};
+use holdfast_store::store::journal::Epoch;
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -7,17 +15,9 @@ use proptest::prelude::*;
 use super::asks::{BYS, ask, asks, by_kind};
 use super::leaves::*;
 use super::{covers, round_trips};
-use crate::agent::event::AgentAct;
 use crate::api::background::erasure::ErasureRequest;
 use crate::api::background::import::{RecordEnd, RecordImport};
 use crate::api::request::Request;
-use crate::codec::Peer;
-use crate::codec::golden::assert_covers;
-use crate::session::event::Notice;
-use crate::session::input::Act;
-use crate::store::erasure::{Marker, Stub};
-use crate::store::journal::Epoch;
-use crate::types::{JournalId, MessageId, Seq};
 
 fn call() -> impl Strategy<Value = Request> {
     let act =
@@ -48,7 +48,7 @@ fn call() -> impl Strategy<Value = Request> {
 fn agent_acts() -> Vec<(&'static str, AgentAct)> {
     let device = || "desk Zo\u{eb}".to_owned();
     let request = MessageId("p-1".into());
-    let pull = crate::agent::event::Pull {
+    let pull = holdfast_conversation::agent::event::Pull {
         session: SESSION,
         request,
         queue: "shop".into(),
@@ -96,11 +96,11 @@ pub(super) fn samples() -> Vec<(String, Request)> {
             "continue",
             Request::Continue {
                 session: SESSION,
-                party: crate::types::PartyId(1),
+                party: holdfast_base::types::PartyId(1),
                 first: crate::api::request::FirstMessage { key: SESSION, text: "hello".into() },
             },
         ),
-        ("reopen", Request::Reopen { session: SESSION, party: crate::types::PartyId(1) }),
+        ("reopen", Request::Reopen { session: SESSION, party: holdfast_base::types::PartyId(1) }),
     ];
     let calls = calls.into_iter().chain(agent_acts().into_iter().map(|(name, act)| (name, agent(act))));
     let calls = calls.chain(super::contacts::requests());

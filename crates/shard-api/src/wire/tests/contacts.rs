@@ -2,16 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use super::leaves::{SESSION, ann};
-use crate::api::request::{Request, Response};
-use crate::codec::Peer;
-use crate::codec::golden::assert_covers;
-use crate::contact::{
+use holdfast_base::codec::Peer;
+use holdfast_base::codec::golden::assert_covers;
+use holdfast_base::types::{ContactId, Disclosure, MessageId, Previous, Seq, Time};
+use holdfast_conversation::contact::{
     Change, ChangeRequest, ContactErased, ContactErasure, ContactError, ContactRequest, ContactRow,
     ContactTags, Conversation, Edit, EntryId, Identification, Identifier, Identify, NewItem, Outcome,
     Written,
 };
-use crate::types::{ContactId, Disclosure, MessageId, Previous, Seq, Time};
+
+use super::leaves::{SESSION, ann};
+use crate::api::request::{Request, Response};
 
 const CONTACT: ContactId = ContactId([3; 16]);
 

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::{PartyId, Seq, Time};
+use holdfast_store::store::journal::Epoch;
 use proptest::option;
 use proptest::prelude::*;
 
@@ -9,8 +11,6 @@ use super::leaves::*;
 use super::refusals::why;
 use super::{covers, kinds, round_trips};
 use crate::api::{Delivery, Original, RequestError};
-use crate::store::journal::Epoch;
-use crate::types::{PartyId, Seq, Time};
 use crate::wire::{Down, PeerError};
 
 kinds!(kind, KINDS, Down, {

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_config::center::{Appearance, FieldKind, FormField, Gms, Hours, Label, Repeats, Side, Upstream};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 
 use super::leaves::*;
 use super::{covers, kinds, round_trips};
-use crate::center::{Appearance, FieldKind, FormField, Gms, Hours, Label, Repeats, Side, Upstream};
 use crate::wire::{Feed, OwnerTable, PublicCenter, PublicService};
 
 kinds!(kind, KINDS, Feed, {

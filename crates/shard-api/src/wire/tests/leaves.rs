@@ -1,15 +1,17 @@
 //! Generators and samples of values that several messages share.
 
+use holdfast_base::types::*;
+use holdfast_config::center::StaffRole;
+use holdfast_conversation::agent::event::{
+    AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage, WorkbinAlert,
+};
+use holdfast_conversation::session::event::*;
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage, WorkbinAlert};
 use crate::api::{Principal, Receipt};
-use crate::center::StaffRole;
-use crate::session::event::*;
-use crate::types::*;
 
 pub(super) const SESSION: SessionId = SessionId([7; 16]);
 pub(super) const RESERVATION: ReservationId = ReservationId(0xfeed_beef);

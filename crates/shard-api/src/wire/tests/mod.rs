@@ -17,10 +17,10 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 
 use bytes::Bytes;
+use holdfast_base::codec::DecodeError;
 use proptest::test_runner::TestCaseError;
 
 use crate::api::request::Request;
-use crate::codec::DecodeError;
 use crate::wire::{Answer, Down, Feed, Open, PeerNote, Up};
 
 /// The interface of all message types.

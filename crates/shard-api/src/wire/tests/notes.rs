@@ -1,5 +1,12 @@
 //! Generators and samples of notes, and their conversion to and from worker messages.
 
+use holdfast_base::types::routing::{Estimate, Preference, Requirements, RoutingRequest, Tier};
+use holdfast_base::types::{AgentId, Invitation, Purpose, ReservationId, Seq, Terms, Time};
+use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::event::AgentInput;
+use holdfast_conversation::session::event::ReservationCommand;
+use holdfast_conversation::session::input::{FromAgent, ReservationReply};
+use holdfast_store::runtime::oneshot;
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -8,14 +15,7 @@ use proptest::sample::select;
 use super::leaves::*;
 use super::refusals::{agent_refusal, known};
 use super::{covers, kinds, round_trips};
-use crate::agent::AgentRefusal;
-use crate::agent::event::AgentInput;
 use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
-use crate::runtime::oneshot;
-use crate::session::event::ReservationCommand;
-use crate::session::input::{FromAgent, ReservationReply};
-use crate::types::routing::{Estimate, Preference, Requirements, RoutingRequest, Tier};
-use crate::types::{AgentId, Invitation, Purpose, ReservationId, Seq, Terms, Time};
 use crate::wire::note::{AgentNote, MatchmakerNote, PeerNote};
 
 kinds!(kind, KINDS, PeerNote, {
@@ -330,7 +330,7 @@ fn times_are_converted_to_the_receivers_clock() {
             deadline,
             terms: Terms::default(),
         };
-        PeerNote::Session(crate::types::SessionId([7; 16]), ann(), agent_message)
+        PeerNote::Session(holdfast_base::types::SessionId([7; 16]), ann(), agent_message)
     };
     let (theirs, ours) = (note(sent.plus(20_000)), note(Time(9 * HOUR + 21_000)));
     assert_eq!(PeerNote::decode_at(&theirs.encode_at(sent), read), Ok(ours));

@@ -2,18 +2,18 @@
 
 use std::sync::LazyLock;
 
+use holdfast_base::codec::interned::intern;
+use holdfast_base::types::{AgentId, Seq, SessionId};
+use holdfast_config::center::FileRefusal;
+use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{Demand, Redirect, Reopened, SendHistory};
+use holdfast_store::store::journal::Epoch;
 use proptest::prelude::*;
 use proptest::sample::select;
 
 use super::kinds;
-use crate::agent::AgentRefusal;
 use crate::api::RequestError;
-use crate::center::FileRefusal;
-use crate::codec::interned::intern;
-use crate::session::Refusal;
-use crate::session::event::{Demand, Redirect, Reopened, SendHistory};
-use crate::store::journal::Epoch;
-use crate::types::{AgentId, Seq, SessionId};
 use crate::wire::PeerError;
 
 /// Interned before the damage tests fill the interner up to its limit.

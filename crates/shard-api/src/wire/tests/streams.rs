@@ -1,11 +1,11 @@
 //! Generators and samples of stream openings and of messages to an owner.
 
+use holdfast_base::types::Seq;
 use proptest::prelude::*;
 
 use super::asks::{ask, asks};
 use super::leaves::*;
 use super::{covers, kinds, round_trips};
-use crate::types::Seq;
 use crate::wire::{Open, Up};
 
 kinds!(open_kind, OPENS, Open, {

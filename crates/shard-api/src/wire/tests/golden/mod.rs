@@ -6,7 +6,7 @@ use super::{Message, answers, calls, down, feeds, notes, streams};
 #[track_caller]
 fn assert_golden<T: Message>(file: &str, samples: &[(String, T)]) {
     let file = format!("crates/shard-api/src/wire/tests/golden/{file}");
-    crate::codec::golden::assert_golden(
+    holdfast_base::codec::golden::assert_golden(
         &file,
         samples,
         |value| value.bytes().into(),
