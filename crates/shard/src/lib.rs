@@ -43,12 +43,6 @@ mod tests;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod worker;
 
-use holdfast_base::{codec, limits, masking, text, types};
-use holdfast_config::center;
-use holdfast_conversation::{agent, contact, session};
-use holdfast_routing as routing;
-use holdfast_store::{metrics, runtime, store};
-
 pub use holdfast_shard_api::*;
 pub use start::cluster::{Many, NodeIdentity, Ports, start_many};
 pub use start::edge::start_edge;

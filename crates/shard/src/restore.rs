@@ -4,21 +4,20 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-
-use crate::api::place::shard_of_journal;
-use crate::store::codec;
-use crate::store::erasure::Inventory;
-use crate::store::journal::adopt::{Read, Verdict, adopt, epoch_of};
-use crate::store::journal::epoch_start::EpochStart;
-use crate::store::journal::record::part_key;
-use crate::store::journal::row::Stored;
-use crate::store::journal::{Epoch, Unreadable, keys, lists};
-use crate::store::reading::{self, PartitionRows, Proof};
-use crate::store::rows::{
+use holdfast_base::types::{JournalId, Seq, Time};
+use holdfast_shard_api::api::place::shard_of_journal;
+use holdfast_store::store::codec;
+use holdfast_store::store::erasure::Inventory;
+use holdfast_store::store::journal::adopt::{Read, Verdict, adopt, epoch_of};
+use holdfast_store::store::journal::epoch_start::EpochStart;
+use holdfast_store::store::journal::record::part_key;
+use holdfast_store::store::journal::row::Stored;
+use holdfast_store::store::journal::{Epoch, Unreadable, keys, lists};
+use holdfast_store::store::reading::{self, PartitionRows, Proof};
+use holdfast_store::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError,
 };
-use crate::types::{JournalId, Seq, Time};
 
 /// Milliseconds by which the clocks of two nodes may differ.
 const CLOCK_SKEW: u64 = 90_000;

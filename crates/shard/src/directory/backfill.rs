@@ -7,15 +7,17 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_shard_api::history::records::{
+    FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month,
+};
+use holdfast_store::store::contacts::{Backfill, rows};
+use holdfast_store::store::erasure;
+use holdfast_store::store::journal::record::{self, index_key, index_partition, parse_index_key};
+use holdfast_store::store::rows::{Mutation, Slice, Table};
 
 use super::{Attempt, Directory, IN_FLIGHT};
-use crate::history::records::{FIRST_RECORD, clear_list, erase_attribute_rows, month, next_month};
-use crate::limits;
-use crate::store::contacts::{Backfill, rows};
-use crate::store::erasure;
-use crate::store::journal::record::{self, index_key, index_partition, parse_index_key};
-use crate::store::rows::{Mutation, Slice, Table};
-use crate::types::{JournalId, SessionId, Time};
 
 /// Milliseconds for which other nodes may still create records below level 3 after this one has seen the
 /// raise.
@@ -35,7 +37,7 @@ struct Running;
 
 impl Drop for Running {
     fn drop(&mut self) {
-        crate::metrics::contacts().backfill_reached.set(0);
+        holdfast_store::metrics::contacts().backfill_reached.set(0);
     }
 }
 
@@ -59,7 +61,7 @@ impl Directory {
 
     /// Waits for level 3, and then runs the backfill to its end, and again whenever a phone region is added.
     pub(super) async fn backfill(&self) {
-        self.level_reached(crate::contact::LEVEL).await;
+        self.level_reached(holdfast_conversation::contact::LEVEL).await;
         loop {
             let regions = self.phone_regions();
             while let Err(error) = self.resume_backfill(&regions).await {
@@ -147,7 +149,7 @@ impl Directory {
 
     /// Processes the next page, or moves on to the next month. Returns `false` if nothing is left for now.
     async fn backfill_page(&self, progress: &mut Backfill) -> Attempt<bool> {
-        crate::metrics::contacts().backfill_reached.set((progress.reached.0 / 1_000).cast_signed());
+        holdfast_store::metrics::contacts().backfill_reached.set((progress.reached.0 / 1_000).cast_signed());
         let page = self.next_records(progress).await?;
         let Some(&(reached, last)) = page.last() else {
             let next = next_month(progress.reached);
@@ -228,7 +230,7 @@ impl Directory {
             self.write(erase_attribute_rows(&*self.services.rows, &head, &self.services.hasher).await?).await;
         }
         self.write(clear).await;
-        crate::metrics::contacts().backfilled.inc();
+        holdfast_store::metrics::contacts().backfilled.inc();
         Ok(())
     }
 }

@@ -1,8 +1,9 @@
 //! Blocks the contact of a conversation, or lifts its block. A retry sets the same state again.
 
+use holdfast_base::types::Time;
+use holdfast_conversation::contact::{ContactError, Conversation, Written};
+
 use super::{Attempt, Directory};
-use crate::contact::{ContactError, Conversation, Written};
-use crate::types::Time;
 
 impl Directory {
     /// `until` is `None` to lift the block. A conversation that identifies nobody has no contact.

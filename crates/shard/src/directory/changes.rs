@@ -3,18 +3,19 @@
 
 use std::collections::BTreeMap;
 
-use super::locks::Guard;
-use super::selection::Selection;
-use super::{Attempt, Directory};
-use crate::codec::{Peer, Writer};
-use crate::contact::scope::Scope;
-use crate::contact::{
+use holdfast_base::codec::{Peer, Writer};
+use holdfast_base::types::{ContactId, Seq};
+use holdfast_conversation::contact::scope::Scope;
+use holdfast_conversation::contact::{
     Applied, Change, ChangeRequest, Contact, ContactError, Edit, EntryId, Identifier, Item, NewItem, Note,
     Profile, Written, edit, limits, merge,
 };
-use crate::store::changes::{self, ChangeState, Subject};
-use crate::store::contacts::rows;
-use crate::types::{ContactId, Seq};
+use holdfast_store::store::changes::{self, ChangeState, Subject};
+use holdfast_store::store::contacts::rows;
+
+use super::locks::Guard;
+use super::selection::Selection;
+use super::{Attempt, Directory};
 
 impl Directory {
     pub(super) async fn change(&self, request: &ChangeRequest) -> Attempt<Written> {

@@ -1,14 +1,15 @@
 //! Separates two people's conversations when the mistyped identifier that joined them is corrected.
 
-use super::selection::Selection;
-use super::{Attempt, Directory};
-use crate::contact::coincidence::{StatedBy, is_stranger};
-use crate::contact::provenance::Supplied;
-use crate::contact::{
+use holdfast_base::types::{ContactId, SessionId};
+use holdfast_conversation::contact::coincidence::{StatedBy, is_stranger};
+use holdfast_conversation::contact::provenance::Supplied;
+use holdfast_conversation::contact::{
     Contact, ContactError, Conversation, Edit, Identifier, IdentifierKind, Identify, Link, Policy, Profile,
     Written, edit, matching,
 };
-use crate::types::{ContactId, SessionId};
+
+use super::selection::Selection;
+use super::{Attempt, Directory};
 
 impl Directory {
     /// Returns the link and contact that apply now. The writes follow rule C8, and a retry decides the same. The

@@ -1,16 +1,17 @@
 //! Moves a conversation to another contact, or withdraws its values before it is erased.
 
+use holdfast_base::types::{ContactId, SessionId};
+use holdfast_conversation::contact::provenance::Supplied;
+use holdfast_conversation::contact::scope::Scope;
+use holdfast_conversation::contact::withdrawal::Withdrawn;
+use holdfast_conversation::contact::{
+    Applied, Contact, ContactError, Conversation, EntryId, Identifier, Link, Note, Profile, Written, matching,
+};
+use holdfast_store::store::contacts::rows;
+
 use super::locks::Guard;
 use super::selection::Selection;
 use super::{Attempt, Directory};
-use crate::contact::provenance::Supplied;
-use crate::contact::scope::Scope;
-use crate::contact::withdrawal::Withdrawn;
-use crate::contact::{
-    Applied, Contact, ContactError, Conversation, EntryId, Identifier, Link, Note, Profile, Written, matching,
-};
-use crate::store::contacts::rows;
-use crate::types::{ContactId, SessionId};
 
 impl Directory {
     /// Sets a verified link to `target`, or else to the contact that the identifiers select.

@@ -1,13 +1,16 @@
 //! Unlinks erased conversations, and erases contacts. An erased profile keeps only its id, its years and its
 //! merges, so that its id is never reused and a repeated request finds every member and history row.
 
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::contact::{
+    Contact, ContactErased, ContactErasure, ContactError, Conversation, EntryId, Link,
+};
+use holdfast_store::store::changes::{self, Change, ChangeState};
+use holdfast_store::store::contacts::keys::Subject;
+use holdfast_store::store::contacts::{HistoryRow, erasure, rows};
+use holdfast_store::store::erasure::ERASED;
+
 use super::{Attempt, Directory};
-use crate::contact::{Contact, ContactErased, ContactErasure, ContactError, Conversation, EntryId, Link};
-use crate::store::changes::{self, Change, ChangeState};
-use crate::store::contacts::keys::Subject;
-use crate::store::contacts::{HistoryRow, erasure, rows};
-use crate::store::erasure::ERASED;
-use crate::types::{Seq, SessionId};
 
 /// The history rows that are deleted under one set of locks.
 const ROWS_PER_ROUND: usize = 128;

@@ -1,11 +1,12 @@
-//! Stores profiles, notes, items and links from another store. [`crate::contact::import`] decides what a
+//! Stores profiles, notes, items and links from another store. [`holdfast_conversation::contact::import`] decides what a
 //! repeated import may replace.
 
+use holdfast_base::types::{ContactId, SessionId, Time};
+use holdfast_conversation::contact::import::{ContactImport, ContactImported, ProfileImport};
+use holdfast_conversation::contact::{Item, Link, Note, scope};
+use holdfast_store::store::contacts::rows;
+
 use super::{Attempt, Directory};
-use crate::contact::import::{ContactImport, ContactImported, ProfileImport};
-use crate::contact::{Item, Link, Note, scope};
-use crate::store::contacts::rows;
-use crate::types::{ContactId, SessionId, Time};
 
 impl Directory {
     pub(super) async fn import(&self, request: &ContactImport) -> Attempt<ContactImported> {

@@ -1,9 +1,10 @@
 //! Adds what a conversation learned after it was linked: a name from its channel, or a typed identifier,
 //! which replaces its earlier one of that kind.
 
+use holdfast_conversation::contact::provenance::{Supplied, Visit};
+use holdfast_conversation::contact::{Contact, Conversation, Link};
+
 use super::{Attempt, Directory};
-use crate::contact::provenance::{Supplied, Visit};
-use crate::contact::{Contact, Conversation, Link};
 
 impl Directory {
     /// Returns the link, which then records the values as supplied. The caller has locked the session.

@@ -1,16 +1,17 @@
 //! Links a conversation to its contact, by its identifiers or at the request of staff.
 
-use super::selection::Selection;
-use super::{Attempt, Directory};
-use crate::contact::provenance::{Supplied, Visit};
-use crate::contact::scope::{self, Scope};
-use crate::contact::{
+use holdfast_base::types::{AgentId, ContactId, Disclosure, Previous, SessionId};
+use holdfast_conversation::contact::provenance::{Supplied, Visit};
+use holdfast_conversation::contact::scope::{self, Scope};
+use holdfast_conversation::contact::{
     Applied, Contact, Conversation, Identification, IdentifierKind, Identify, Link, Profile, SharedNumbers,
     limits,
 };
-use crate::session::Head;
-use crate::store::contacts::{HistoryEntry, HistoryQuery};
-use crate::types::{AgentId, ContactId, Disclosure, Previous, SessionId};
+use holdfast_conversation::session::Head;
+use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
+
+use super::selection::Selection;
+use super::{Attempt, Directory};
 
 /// A contact whose last [`limits::RECENT`] conversations began within this many milliseconds is logged.
 const PLACEHOLDER_WITHIN: u64 = 3_600_000;
@@ -77,7 +78,7 @@ impl Directory {
             return Ok(None);
         }
         if let Some(link) = link {
-            crate::metrics::contacts().repeated.inc();
+            holdfast_store::metrics::contacts().repeated.inc();
             return self.confirm_link(conversation, link).await.map(Some);
         }
         let request = Applied {

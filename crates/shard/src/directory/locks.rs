@@ -4,11 +4,11 @@
 use std::collections::BTreeSet;
 
 use futures_util::future::try_join_all;
+use holdfast_base::types::ContactId;
+use holdfast_conversation::contact::{Contact, ContactError, Identifier};
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::{Attempt, Directory};
-use crate::contact::{Contact, ContactError, Identifier};
-use crate::types::ContactId;
 
 const STRIPES: u64 = 1_024;
 

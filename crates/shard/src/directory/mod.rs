@@ -45,18 +45,20 @@ use std::task::Poll;
 
 use futures_util::future::join3;
 use futures_util::stream::{FuturesUnordered, StreamExt};
+use holdfast_base::types::ContactId;
+use holdfast_conversation::contact::{
+    ContactErased, ContactError, ContactRequest, LEVEL, Outcome, provenance,
+};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::contacts::ToDirectory;
+use holdfast_store::runtime::mpsc;
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::rows::{FenceState, ReadError, Refused};
 use parking_lot::Mutex;
 
 use self::locks::Locks;
-use crate::api::RequestError;
-use crate::api::contacts::ToDirectory;
-use crate::contact::{ContactErased, ContactError, ContactRequest, LEVEL, Outcome, provenance};
 use crate::fence::FenceChecks;
-use crate::runtime::mpsc;
 use crate::services::NodeServices;
-use crate::store::journal::Epoch;
-use crate::store::rows::{FenceState, ReadError, Refused};
-use crate::types::ContactId;
 
 /// Requests that run or wait for a lock. Further ones wait in the inbox.
 const IN_FLIGHT: usize = 128;
@@ -142,7 +144,7 @@ impl Directory {
         let result = match self.services.rows.admits() {
             Some(Refused::Full) if is_erasure => self.outcome(&request).await,
             Some(Refused::Full) => Err(RequestError::Full),
-            Some(Refused::Busy) => Err(RequestError::Busy { retry_ms: crate::limits::REPEAT_AFTER }),
+            Some(Refused::Busy) => Err(RequestError::Busy { retry_ms: holdfast_base::limits::REPEAT_AFTER }),
             Some(Refused::Closing) => Err(RequestError::Closing),
             None => self.outcome(&request).await,
         };
@@ -167,7 +169,7 @@ impl Directory {
         if matches!(outcome, Outcome::Identified(_)) {
             let took =
                 std::time::Duration::from_nanos(self.services.runtime.monotonic().saturating_sub(began));
-            crate::metrics::contacts().identify_seconds.observe(took.as_secs_f64());
+            holdfast_store::metrics::contacts().identify_seconds.observe(took.as_secs_f64());
         }
         Ok(outcome)
     }

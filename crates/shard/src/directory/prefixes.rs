@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use futures_util::future::try_join_all;
+use holdfast_base::limits;
+use holdfast_base::types::{ContactId, Time};
+use holdfast_conversation::contact::Profile;
+use holdfast_store::store::contacts::prefixes::{LEVEL, Progress};
+use holdfast_store::store::rows::Mutation;
 
 use super::{Attempt, Directory};
-use crate::contact::Profile;
-use crate::limits;
-use crate::store::contacts::prefixes::{LEVEL, Progress};
-use crate::store::rows::Mutation;
-use crate::types::{ContactId, Time};
 
 /// Profiles that are indexed at once.
 const AT_ONCE: usize = 16;

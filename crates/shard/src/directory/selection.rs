@@ -1,15 +1,15 @@
 //! Finds or creates the contact for a set of identifiers.
 
 use futures_util::future::try_join_all;
-
-use super::{Attempt, Directory};
-use crate::contact::coincidence::{StatedBy, is_stranger};
-use crate::contact::provenance::{Supplied, Visit};
-use crate::contact::scope::Scope;
-use crate::contact::{
+use holdfast_base::types::ContactId;
+use holdfast_conversation::contact::coincidence::{StatedBy, is_stranger};
+use holdfast_conversation::contact::provenance::{Supplied, Visit};
+use holdfast_conversation::contact::scope::Scope;
+use holdfast_conversation::contact::{
     Applied, Contact, ContactError, Conversation, Decision, Identifier, Profile, disclosure, limits, matching,
 };
-use crate::types::ContactId;
+
+use super::{Attempt, Directory};
 
 /// Contacts that are tried for a free id, among those created from one identifier.
 const ORIGINS: u128 = 8;
@@ -108,7 +108,7 @@ impl Directory {
                 .update(profile, |profile| profile.remember(Applied { decision: Some(decision), ..request }));
         }
         let contact = self.store(before, after).await?;
-        let metrics = crate::metrics::contacts();
+        let metrics = holdfast_store::metrics::contacts();
         if decision.created { &metrics.created } else { &metrics.matched }.inc();
         Ok(Selection { contact, profile, decision })
     }

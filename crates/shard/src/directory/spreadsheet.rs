@@ -1,8 +1,9 @@
 //! Applies one row of a spreadsheet import.
 
+use holdfast_conversation::contact::{Applied, ContactError, ContactRow, Decision, Written};
+
 use super::changes::is_retry;
 use super::{Attempt, Directory};
-use crate::contact::{Applied, ContactError, ContactRow, Decision, Written};
 
 impl Directory {
     /// The contact remembers the request, so a late retry does not undo an edit that followed the import.
@@ -26,7 +27,7 @@ impl Directory {
         after.enter(&row.identifiers);
         let contact = self.store(before, after).await?;
         if before.is_none() {
-            crate::metrics::contacts().created.inc();
+            holdfast_store::metrics::contacts().created.inc();
         }
         let decision = contact.applied(request.id).and_then(|(_, applied)| applied.decision);
         Ok(Written { created: decision.is_some_and(|decision| decision.created), ..Written::of(&contact) })

@@ -1,14 +1,15 @@
 //! Identifies a conversation again when its contact is erased and the conversation is not, so that its customer's
 //! later exports and erasures still cover it.
 
+use holdfast_base::types::SessionId;
+use holdfast_conversation::contact::provenance::Supplied;
+use holdfast_conversation::contact::scope::Scope;
+use holdfast_conversation::contact::withdrawal::Departure;
+use holdfast_conversation::contact::{Contact, ContactErasure, Conversation, Identifier, Link, Profile};
+use holdfast_store::store::contacts::HistoryRow;
+
 use super::selection::Selection;
 use super::{Attempt, Directory};
-use crate::contact::provenance::Supplied;
-use crate::contact::scope::Scope;
-use crate::contact::withdrawal::Departure;
-use crate::contact::{Contact, ContactErasure, Conversation, Identifier, Link, Profile};
-use crate::store::contacts::HistoryRow;
-use crate::types::SessionId;
 
 impl Directory {
     /// The caller holds no lock. The contact is not changed, so a retry decides the same.

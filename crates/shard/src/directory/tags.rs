@@ -1,10 +1,11 @@
 //! Applies edits and a flow's tags, and records whom the new values describe.
 
+use holdfast_base::types::{ContactId, SessionId};
+use holdfast_conversation::contact::disclosure::TagSource;
+use holdfast_conversation::contact::provenance::{Supplied, Visit};
+use holdfast_conversation::contact::{Contact, ContactTags, Edit, edit};
+
 use super::{Attempt, Directory};
-use crate::contact::disclosure::TagSource;
-use crate::contact::provenance::{Supplied, Visit};
-use crate::contact::{Contact, ContactTags, Edit, edit};
-use crate::types::{ContactId, SessionId};
 
 impl Directory {
     /// Applies a flow's or bot's change once.

@@ -3,13 +3,14 @@
 
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_base::types::{ContactId, SessionId, Time};
+use holdfast_conversation::contact::{Contact, Conversation, Link, Profile};
+use holdfast_store::store::contacts::rows;
+use holdfast_store::store::journal::lists::{K_MAX, stamp};
+use holdfast_store::store::rows::{Batch, Mutation};
+
 use super::{Attempt, Directory, Failure};
-use crate::contact::{Contact, Conversation, Link, Profile};
-use crate::limits;
-use crate::store::contacts::rows;
-use crate::store::journal::lists::{K_MAX, stamp};
-use crate::store::rows::{Batch, Mutation};
-use crate::types::{ContactId, SessionId, Time};
 
 impl Directory {
     /// Whether a stamp is of an earlier epoch, so that an evicted directory could still overwrite its row.

@@ -19,9 +19,10 @@ use futures_util::stream::{FuturesUnordered, StreamExt};
 
 pub use order::CheckPace;
 
+use holdfast_store::runtime::{Runtime, mpsc, watch};
+use holdfast_store::store::rows::{FenceKey, FenceState, Pending, ReadError, Rows};
+
 use self::order::{CheckOrder, Next};
-use crate::runtime::{Runtime, mpsc, watch};
-use crate::store::rows::{FenceKey, FenceState, Pending, ReadError, Rows};
 
 /// A handle to one incarnation's fence checks, shared by its workers.
 #[derive(Clone)]
@@ -94,7 +95,7 @@ impl FenceChecks {
             return None;
         }
         let check = self.rows.check_fence(self.of).now_or_never()?.ok()?;
-        crate::metrics::shard().looks.inc();
+        holdfast_store::metrics::shard().looks.inc();
         if check == FenceState::Fenced {
             self.fenced.send_replace(true);
         }
@@ -230,7 +231,7 @@ impl FenceTask {
     fn answered(&mut self, number: u64, began: u64, answer: Result<FenceState, ReadError>) -> FenceState {
         let now = self.runtime.monotonic();
         let took = now.saturating_sub(began);
-        let metrics = crate::metrics::shard();
+        let metrics = holdfast_store::metrics::shard();
         metrics.looks.inc();
         match answer {
             Ok(FenceState::Fenced) => return FenceState::Fenced,

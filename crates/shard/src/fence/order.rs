@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::limits;
+use holdfast_base::limits;
 
 /// Limits the rate of fence checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,13 +6,13 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::FutureExt;
+use holdfast_store::runtime::{Real, Runtime, mpsc, oneshot};
+use holdfast_store::store::rows::{
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+};
 
 use super::order::{CheckOrder, Next};
 use super::{CheckPace, FenceChecks};
-use crate::runtime::{Real, Runtime, mpsc, oneshot};
-use crate::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
-};
 
 const OF: FenceKey = FenceKey { generation: 1, number: 1 };
 

@@ -4,10 +4,9 @@
 use std::ops::Range;
 
 use bytes::Bytes;
-
-use crate::store::codec::cluster::{Cluster, KEY};
-use crate::store::journal::Unreadable;
-use crate::store::rows::{FenceKey, FenceState, Rows, Slice, Swap, Table, WriteError};
+use holdfast_store::store::codec::cluster::{Cluster, KEY};
+use holdfast_store::store::journal::Unreadable;
+use holdfast_store::store::rows::{FenceKey, FenceState, Rows, Slice, Swap, Table, WriteError};
 
 /// Why a node may not start on this store.
 #[derive(Debug, thiserror::Error)]

@@ -6,18 +6,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{Either, select};
+use holdfast_base::limits;
+use holdfast_base::types::routing::{RequestId, RoutingRequest};
+use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
+use holdfast_conversation::agent::event::AgentInput;
+use holdfast_routing::{Ignored, Matchmaker, Proposal};
+use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker};
+use holdfast_shard_api::api::place;
+use holdfast_shard_api::api::queues::{QueueStats, QueueStatus};
+use holdfast_shard_api::config::centers::Centers;
+use holdfast_store::runtime::{Runtime, Steady, mpsc};
 
-use crate::agent::event::AgentInput;
-use crate::api::messages::{ToAgent, ToMatchmaker};
-use crate::api::place;
-use crate::api::queues::{QueueStats, QueueStatus};
-use crate::config::centers::Centers;
-use crate::limits;
-use crate::routing::{Ignored, Matchmaker, Proposal};
-use crate::runtime::{Runtime, Steady, mpsc};
 use crate::services::local::LocalShards;
-use crate::types::routing::{RequestId, RoutingRequest};
-use crate::types::{AgentId, ReservationId, SessionId, Time};
 
 /// Milliseconds between two rounds of estimates.
 const ESTIMATE_EVERY: u64 = 5_000;
@@ -190,7 +190,7 @@ impl MatchmakerTask {
         if self.matchmaker.register(session, request, now) {
             self.request_silence.rounds.insert(id, 0);
         } else {
-            crate::metrics::shed("seeks");
+            holdfast_store::metrics::shed("seeks");
         }
     }
 
@@ -267,8 +267,8 @@ impl Drop for MatchmakerTask {
 }
 
 fn set_waiting_gauges(queue: &str, waiting: u32, messages: u32) {
-    crate::metrics::shard().queue_waiting.with_label_values(&[queue]).set(i64::from(waiting));
-    crate::metrics::shard().queue_messages.with_label_values(&[queue]).set(i64::from(messages));
+    holdfast_store::metrics::shard().queue_waiting.with_label_values(&[queue]).set(i64::from(waiting));
+    holdfast_store::metrics::shard().queue_messages.with_label_values(&[queue]).set(i64::from(messages));
 }
 
 fn log_ignored(ignored: &Ignored) {
@@ -284,10 +284,11 @@ fn log_ignored(ignored: &Ignored) {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_shard_api::config::secrets::SecretDirectory;
+    use holdfast_store::runtime::oneshot;
+    use holdfast_store::runtime::paused::Clock;
+
     use super::*;
-    use crate::config::secrets::SecretDirectory;
-    use crate::runtime::oneshot;
-    use crate::runtime::paused::Clock;
     use crate::services::local::NoRemoteShards;
 
     #[tokio::test(start_paused = true)]

@@ -10,22 +10,22 @@ use std::time::Duration;
 
 use futures_util::FutureExt as _;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
+use holdfast_base::limits;
 use holdfast_ownership::{Answer, Command, Epoch, Incarnation, Map, Reason, Shard, State, surplus};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::nodes::{Method, Peers};
+use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_shard_api::api::place;
+use holdfast_shard_api::api::request::Request;
+use holdfast_store::runtime::{mpsc, watch};
+use holdfast_store::store::{journal, rows};
 
 use super::Drain;
 use super::fences::Fences;
 use super::sites::{PARALLEL_HANDOVERS, Probation};
 use super::store_probe::{StoreHistory, StoreProbe, StoreReachability};
-use crate::api::Wait;
-use crate::api::nodes::{Method, Peers};
-use crate::api::ownership::OwnershipLog;
-use crate::api::place;
-use crate::api::request::Request;
 use crate::fence::{CheckPace, FenceChecks};
-use crate::limits;
-use crate::runtime::{mpsc, watch};
 use crate::services::NodeServices;
-use crate::store::{journal, rows};
 use crate::worker::End;
 use crate::worker::workers::{Ended, ShardWorkers};
 
@@ -226,7 +226,9 @@ impl RunningIncarnation {
             }
         }
         self.fences.tidy(map);
-        crate::metrics::shard().shards_owned.set(i64::try_from(self.working.len()).unwrap_or(i64::MAX));
+        holdfast_store::metrics::shard()
+            .shards_owned
+            .set(i64::try_from(self.working.len()).unwrap_or(i64::MAX));
         self.notify_owner_changes(map);
         self.hand_over(map);
     }
@@ -355,7 +357,7 @@ impl RunningIncarnation {
             Done::Released(shard, epoch) => {
                 if self.leaving.get(&shard) == Some(&epoch) {
                     self.leaving.remove(&shard);
-                    crate::metrics::cluster().handed_over.inc();
+                    holdfast_store::metrics::cluster().handed_over.inc();
                 }
             }
             Done::Paused { with_matchmaker } => {

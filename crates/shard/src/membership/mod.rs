@@ -25,16 +25,17 @@ use holdfast_ownership::{Answer, Command, Incarnation, Join, Nonce, Reason};
 
 pub use owners::MapOwners;
 
+use holdfast_base::limits;
+use holdfast_shard_api::api::nodes::{Peers, Timeout};
+use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_store::runtime::{Runtime, mpsc, oneshot, watch};
+use holdfast_store::store::rows;
+
 use self::incarnation::{EndReason, RunningIncarnation};
 use self::sites::{Cause, Isolation, Reach};
-use crate::api::nodes::{Peers, Timeout};
-use crate::api::ownership::OwnershipLog;
 use crate::fence::CheckPace;
 use crate::generation;
-use crate::limits;
-use crate::runtime::{Runtime, mpsc, oneshot, watch};
 use crate::services::NodeServices;
-use crate::store::rows;
 use crate::takeovers::reason;
 
 /// Whether this node is cut off from the cluster, and should send its clients elsewhere.
@@ -130,7 +131,7 @@ impl Membership {
             );
             let over = running.run(&mut self.orders).await;
             self.owners.is_now(None);
-            crate::metrics::shard().lives_ended.with_label_values(&[over.name()]).inc();
+            holdfast_store::metrics::shard().lives_ended.with_label_values(&[over.name()]).inc();
             match over {
                 EndReason::Stopped => return,
                 EndReason::Deposed => self.deposed(incarnation),

@@ -3,12 +3,11 @@
 use std::sync::Arc;
 
 use holdfast_ownership::{Holding, Incarnation, Shard, State};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::nodes::{Owner, SharedOwners};
+use holdfast_shard_api::api::ownership::OwnershipLog;
 use parking_lot::RwLock;
 use tokio::sync::Notify;
-
-use crate::api::Wait;
-use crate::api::nodes::{Owner, SharedOwners};
-use crate::api::ownership::OwnershipLog;
 
 /// Looks up owners in the map, and notifies waiters of changes.
 pub struct MapOwners {

@@ -7,15 +7,15 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use holdfast_ownership::{Incarnation, Join, Map, Reason, State};
+use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
+use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_shard_api::api::request::Request;
+use holdfast_store::runtime::watch;
+use holdfast_store::store::rows::FenceKey;
 use parking_lot::Mutex;
 
 use super::store_probe::StoreProbe;
-use crate::api::nodes::{Method, Peers, Timeout};
-use crate::api::ownership::OwnershipLog;
-use crate::api::request::Request;
-use crate::runtime::watch;
 use crate::services::NodeServices;
-use crate::store::rows::FenceKey;
 
 /// The number of shards that a node hands over concurrently. Each takes about eight round trips, so handing
 /// them over one by one could exceed the stop deadline.
@@ -52,7 +52,7 @@ impl Isolation {
         let has_changed = std::mem::replace(&mut causes[cause as usize], applies) != applies;
         if has_changed {
             let is_isolated = causes.contains(&true);
-            crate::metrics::sites().isolated.set(i64::from(is_isolated));
+            holdfast_store::metrics::sites().isolated.set(i64::from(is_isolated));
             self.published.send_replace(is_isolated);
         }
         has_changed

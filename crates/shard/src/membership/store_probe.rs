@@ -5,13 +5,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{Either, join_all, select};
-
-use crate::api::nodes::{Method, Peers, Timeout};
-use crate::api::request::{Request, Response};
-use crate::limits;
-use crate::runtime::Runtime;
-use crate::store::rows::{FenceKey, FenceState, Rows};
-use crate::wire::Answer;
+use holdfast_base::limits;
+use holdfast_shard_api::api::nodes::{Method, Peers, Timeout};
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::wire::Answer;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::{FenceKey, FenceState, Rows};
 
 /// The result of a probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,16 +3,16 @@
 use std::time::Duration;
 
 use futures_util::future::{Either, select};
+use holdfast_base::limits;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::sign_in::{Binding, Revocation};
+use holdfast_shard_api::api::access::Accounts;
+use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_shard_api::config::accounts::{bindings, revocations};
+use holdfast_shard_api::config::passwords;
 
 use super::staff::{NodeRouter, for_node_routers};
-use crate::api::access::Accounts;
-use crate::api::{RequestError, Wait};
-use crate::center::sign_in::{Binding, Revocation};
-use crate::config::accounts::{bindings, revocations};
-use crate::config::passwords;
-use crate::limits;
 use crate::services::NodeServices;
-use crate::types::AgentId;
 
 fn refresh(node: &NodeServices, buckets: Option<Vec<u8>>) -> Wait<Result<(), RequestError>> {
     let (rows, access) = (node.rows.clone(), node.access.clone());
@@ -77,7 +77,7 @@ for_node_routers!(impl Accounts for Router {
         })
     }
 
-    fn person(&self, agent: &AgentId) -> Option<crate::center::Person> {
+    fn person(&self, agent: &AgentId) -> Option<holdfast_config::center::Person> {
         self.services().centers.person(agent)
     }
 

@@ -2,19 +2,20 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::{AgentId, Seq, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::access::Access;
+use holdfast_shard_api::api::nodes::Owner;
+use holdfast_shard_api::api::place;
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError, SessionRouter, Wait};
+
 use super::owner_search::OwnerSearch;
 use super::staff::{NodeRouter, Sender};
 use super::stream::Target;
 use super::streams::Streams;
-use crate::api::access::Access;
-use crate::api::nodes::Owner;
-use crate::api::place;
-use crate::api::request::{Request, Response};
-use crate::api::{Delivery, Mailbox, Principal, RequestError, SessionRouter, Wait};
-use crate::center::Center;
 use crate::services::NodeServices;
-use crate::session::input::{Act, ActRequest};
-use crate::types::{AgentId, Seq, SessionId};
 
 /// Provides a router with the configuration: a node's [`NodeServices`], or an edge's view of the cluster.
 pub trait CenterSource: Send + Sync + 'static {
@@ -140,8 +141,11 @@ impl NodeRouter for ClusterRouter<NodeServices> {
     }
 
     fn attach_device(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>> {
-        let who =
-            Principal { by: crate::session::event::Actor::System, roles: Vec::new(), units: Vec::new() };
+        let who = Principal {
+            by: holdfast_conversation::session::event::Actor::System,
+            roles: Vec::new(),
+            units: Vec::new(),
+        };
         let attached = self.streams.get(&who, Target::Agent(agent, device), &to).attach(Seq(0));
         Box::pin(async move { attached.await.map(drop) })
     }

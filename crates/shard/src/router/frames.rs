@@ -9,7 +9,7 @@ pub struct StreamOpen {
     pub token: u128,
     /// The epoch in which the caller believes that the receiving node owns the shard.
     pub epoch: u64,
-    /// A [`crate::wire::Open`].
+    /// A [`holdfast_shard_api::wire::Open`].
     pub open: Bytes,
 }
 
@@ -20,7 +20,7 @@ pub struct StreamFrame {
     pub token: u128,
     /// Consecutive, starting at 0.
     pub number: u64,
-    /// A [`crate::wire::Up`].
+    /// A [`holdfast_shard_api::wire::Up`].
     pub up: Bytes,
 }
 

@@ -4,19 +4,20 @@
 
 use std::sync::Arc;
 
-use crate::api::background::import::ToImporter;
-use crate::api::contacts::ToDirectory;
-use crate::api::messages::{
+use holdfast_base::limits;
+use holdfast_base::types::routing::Estimate;
+use holdfast_base::types::{AgentId, Seq, SessionId};
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_shard_api::api::background::import::ToImporter;
+use holdfast_shard_api::api::contacts::ToDirectory;
+use holdfast_shard_api::api::messages::{
     ErasureOrder, PendingReply, PublishedQuery, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession,
 };
-use crate::api::request::{Request, Response};
-use crate::api::{Mailbox, Principal, RequestError, Wait};
-use crate::limits;
-use crate::runtime::oneshot;
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{Mailbox, Principal, RequestError, Wait};
+use holdfast_store::runtime::oneshot;
+
 use crate::services::local::{LocalShards, Unsent};
-use crate::session::input::ActRequest;
-use crate::types::routing::Estimate;
-use crate::types::{AgentId, Seq, SessionId};
 
 /// Why a call has no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -118,7 +119,7 @@ impl LocalCalls {
         let (missed, unsent) = match self.local_shards.session(session, ToSession::Act(who, ask, reply)) {
             Ok(()) => return Ok(()),
             Err(Unsent::Full(unsent)) => {
-                crate::metrics::shed("shard_queue");
+                holdfast_store::metrics::shed("shard_queue");
                 (Missed::Refused(busy()), unsent)
             }
             Err(Unsent::NotHere(unsent)) => (Missed::NotOwner, unsent),
@@ -210,7 +211,7 @@ fn answered<T: Send + 'static, R: Send + 'static, M>(
             }
         }),
         Err(Unsent::Full(_)) => {
-            crate::metrics::shed("shard_queue");
+            holdfast_store::metrics::shed("shard_queue");
             Box::pin(std::future::ready(Err(Missed::Refused(busy()))))
         }
         Err(Unsent::NotHere(_)) => Box::pin(std::future::ready(Err(Missed::NotOwner))),

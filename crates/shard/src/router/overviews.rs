@@ -6,14 +6,14 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::join_all;
+use holdfast_shard_api::api::nodes::{Method, Owner};
+use holdfast_shard_api::api::overview::Overview;
+use holdfast_shard_api::api::request::Response;
+use holdfast_shard_api::wire::Answer;
 use parking_lot::Mutex;
 
 use super::OwnerSearch;
-use crate::api::nodes::{Method, Owner};
-use crate::api::overview::Overview;
-use crate::api::request::Response;
 use crate::services::NodeServices;
-use crate::wire::Answer;
 
 /// How long a response may take.
 const WITHIN: Duration = Duration::from_millis(700);

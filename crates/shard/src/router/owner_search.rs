@@ -5,16 +5,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{Either, select};
+use holdfast_base::limits;
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_shard_api::api::nodes::{Method, Owner, Owners, Peers};
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_shard_api::wire::{Answer, PeerError};
+use holdfast_store::runtime::Runtime;
 
-use crate::api::nodes::{Method, Owner, Owners, Peers};
-use crate::api::request::{Request, Response};
-use crate::api::{RequestError, Wait};
-use crate::limits;
 use crate::router::local_calls::{Called, LocalCalls, Missed};
-use crate::runtime::Runtime;
 use crate::services::local::LocalShards;
-use crate::session::refusal::Refusal;
-use crate::wire::{Answer, PeerError};
 
 /// What calls and streams need to reach a shard's owner.
 #[derive(Clone)]

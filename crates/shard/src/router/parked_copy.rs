@@ -3,13 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::api::Wait;
-use crate::api::background::{Lease, MaintenanceJob};
-use crate::config::former::Wanted;
+use holdfast_base::types::WorkbinId;
+use holdfast_conversation::session::event::INBOX_LEVEL;
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::config::former::Wanted;
+use holdfast_store::store::rows::ReadError;
+
 use crate::services::NodeServices;
-use crate::session::event::INBOX_LEVEL;
-use crate::store::rows::ReadError;
-use crate::types::WorkbinId;
 
 /// The pause before each pass. The second finds what a node parked before it had seen the new level.
 const PAUSES: [Duration; 2] = [Duration::ZERO, Duration::from_secs(60)];

@@ -5,18 +5,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{Either, select};
+use holdfast_base::limits;
+use holdfast_base::types::routing::Estimate;
+use holdfast_base::types::{AgentId, SessionId};
+use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker, ToSession};
+use holdfast_shard_api::api::nodes::{Method, Owner, Owners, Peers};
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{RequestError, Wait, place};
+use holdfast_shard_api::wire::{Answer, PeerError, PeerNote};
+use holdfast_store::runtime::{Runtime, oneshot};
 use parking_lot::Mutex;
 
-use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
-use crate::api::nodes::{Method, Owner, Owners, Peers};
-use crate::api::request::{Request, Response};
-use crate::api::{RequestError, Wait, place};
-use crate::limits;
-use crate::runtime::{Runtime, oneshot};
 use crate::services::local::RemoteShards;
-use crate::types::routing::Estimate;
-use crate::types::{AgentId, SessionId};
-use crate::wire::{Answer, PeerError, PeerNote};
 
 /// Whose state a note to the matchmaker replaces.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -137,12 +137,12 @@ impl RemoteShards for PeerShards {
 mod tests {
     use bytes::Bytes;
     use futures_util::stream::BoxStream;
+    use holdfast_base::types::Time;
+    use holdfast_base::types::routing::Availability;
+    use holdfast_shard_api::api::nodes::Lost;
+    use holdfast_store::runtime::paused::Clock;
 
     use super::*;
-    use crate::api::nodes::Lost;
-    use crate::runtime::paused::Clock;
-    use crate::types::Time;
-    use crate::types::routing::Availability;
 
     /// A matchmaker that gets an announcement after as many milliseconds as it has free capacity.
     struct Delayed(Arc<Clock>, Arc<Mutex<Vec<u32>>>);

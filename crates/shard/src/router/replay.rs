@@ -2,17 +2,20 @@
 
 use std::sync::Arc;
 
+use holdfast_base::limits;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::session::event::{Actor, DeliveryReason, EventKind, MessageDeleted};
+use holdfast_conversation::session::{Head, Reader, Refusal};
+use holdfast_shard_api::api::messaging::delivery::{
+    Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent,
+};
+use holdfast_shard_api::api::messaging::replay::{Replayed, WebhookReplay};
+use holdfast_shard_api::api::{EventPage, Principal, RequestError, Wait};
+use holdfast_shard_api::history::records;
+use holdfast_store::store::rows::Batch;
+
 use super::staff::{NodeRouter, for_node_routers};
-use crate::api::messaging::delivery::{Attempt, Cause, Deferral, Outcome, Payload, WebhookEvent};
-use crate::api::messaging::replay::{Replayed, WebhookReplay};
-use crate::api::{EventPage, Principal, RequestError, Wait};
-use crate::history::records;
-use crate::limits;
 use crate::services::NodeServices;
-use crate::session::event::{Actor, DeliveryReason, EventKind, MessageDeleted};
-use crate::session::{Head, Reader, Refusal};
-use crate::store::rows::Batch;
-use crate::types::{Seq, SessionId};
 
 /// Milliseconds after which a call starts no further request.
 const REPLAY_FOR: u64 = 5_000;

@@ -7,28 +7,28 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 use bytes::Bytes;
 use futures_util::future::{Either, select};
+use holdfast_base::limits;
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_shard_api::api::messages::{ReplySink, ToSession};
+use holdfast_shard_api::api::nodes::{Lost, Method, Owner, Timeout};
+use holdfast_shard_api::api::overview::SessionFilter;
+use holdfast_shard_api::api::place;
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{Delivery, Mailbox, Receipt, RequestError, Wait};
+use holdfast_shard_api::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
+use holdfast_store::runtime::mpsc;
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::rows::FenceKey;
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 
 use super::overviews::EncodedOverview;
 use super::owner_search::OwnerSearch;
 use super::{StreamFrame, StreamOpen};
-use crate::api::messages::{ReplySink, ToSession};
-use crate::api::nodes::{Lost, Method, Owner, Timeout};
-use crate::api::overview::SessionFilter;
-use crate::api::place;
-use crate::api::request::{Request, Response};
-use crate::api::{Delivery, Mailbox, Receipt, RequestError, Wait};
-use crate::limits;
 use crate::router::edge::{Denied, PeerRights};
 use crate::router::local_calls::{Called, Missed};
-use crate::runtime::mpsc;
 use crate::services::NodeServices;
-use crate::session::refusal::Refusal;
-use crate::store::journal::Epoch;
-use crate::store::rows::FenceKey;
-use crate::types::Seq;
-use crate::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 
 /// Serves the requests of other nodes.
 #[derive(Clone)]
@@ -100,7 +100,7 @@ impl PeerServer {
     /// Counts a denied request from an edge. A customer can cause a denied act, or name a service that was
     /// just removed. Any other denial suggests a compromised edge, and is logged at a limited rate.
     fn log_denied(&self, from: &str, Denied(what): Denied) -> Answer {
-        crate::metrics::cluster().edge_denied.with_label_values(&[what]).inc();
+        holdfast_store::metrics::cluster().edge_denied.with_label_values(&[what]).inc();
         let now = self.search.runtime.monotonic();
         let before = self.last_logged.load(Relaxed);
         let is_time = before == 0 || now.saturating_sub(before) >= limits::EDGE_DENIED_TOLD * 1_000_000_000;
@@ -377,7 +377,7 @@ impl StreamServer<'_> {
             };
         }
         if self.mailbox.overflowed() {
-            crate::metrics::shed("slow_lane");
+            holdfast_store::metrics::shed("slow_lane");
         }
     }
 

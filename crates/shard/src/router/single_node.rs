@@ -4,20 +4,20 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{Either, select};
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Seq, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_shard_api::api::access::Access;
+use holdfast_shard_api::api::messages::{Reply, ToSession};
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{Mailbox, Principal, RequestError, SessionRouter, Wait};
+use holdfast_store::runtime::Runtime;
 
-use crate::api::access::Access;
-use crate::api::messages::{Reply, ToSession};
-use crate::api::request::{Request, Response};
-use crate::api::{Mailbox, Principal, RequestError, SessionRouter, Wait};
-use crate::center::Center;
-use crate::limits;
 use crate::router::local_calls::{Called, LocalCalls, Missed};
 use crate::router::staff::{NodeRouter, Sender};
-use crate::runtime::Runtime;
 use crate::services::NodeServices;
 use crate::services::local::Unsent;
-use crate::session::input::ActRequest;
-use crate::types::{AgentId, Seq, SessionId};
 
 /// The router of this node.
 pub struct SingleNodeRouter {
@@ -80,7 +80,7 @@ impl SessionRouter for SingleNodeRouter {
         match self.services.local_shards.session(session, ask) {
             Ok(()) => {}
             Err(Unsent::Full(ToSession::Act(_, _, reply))) => {
-                crate::metrics::shed("shard_queue");
+                holdfast_store::metrics::shed("shard_queue");
                 reply.give(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER }));
             }
             Err(Unsent::NotHere(ToSession::Act(_, _, reply))) => reply.give(Err(RequestError::Closing)),

@@ -5,32 +5,32 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use futures_util::future::try_join_all;
+use holdfast_base::types::{AgentId, SessionId, Time, WorkbinId};
+use holdfast_config::center::version::{Provenance, VersionInfo};
+use holdfast_config::center::{Center, Person};
+use holdfast_conversation::agent::event::AgentEvent;
+use holdfast_conversation::session::event::INBOX_LEVEL;
+use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts};
+use holdfast_shard_api::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
+use holdfast_shard_api::api::overview::{Overview, Seen, SessionFilter};
+use holdfast_shard_api::api::parking::{ListCounts, Paging, ParkingLists, Selection, UnitList};
+use holdfast_shard_api::api::queues::QueueStatus;
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{
+    ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
+    StaffRouter, Wait,
+};
+use holdfast_shard_api::config::former::Wanted;
+use holdfast_shard_api::config::versions;
+use holdfast_shard_api::history::list_rows::List;
+use holdfast_shard_api::history::{agent_days, threads};
+use holdfast_store::runtime::watch;
+use holdfast_store::store::contacts::ContactReader;
 
 use super::background::{NodeEraser, NodeSource};
 use super::parked_copy::ParkedCopy;
 use super::{OwnerSearch, other_overviews};
-use crate::agent::event::AgentEvent;
-use crate::api::background::erasure::{Eraser, ErasurePorts};
-use crate::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
-use crate::api::overview::{Overview, Seen, SessionFilter};
-use crate::api::parking::{ListCounts, Paging, ParkingLists, Selection, UnitList};
-use crate::api::queues::QueueStatus;
-use crate::api::request::{Request, Response};
-use crate::api::{
-    ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
-    StaffRouter, Wait,
-};
-use crate::center::version::{Provenance, VersionInfo};
-use crate::center::{Center, Person};
-use crate::config::former::Wanted;
-use crate::config::versions;
-use crate::history::list_rows::List;
-use crate::history::{agent_days, threads};
-use crate::runtime::watch;
 use crate::services::NodeServices;
-use crate::session::event::INBOX_LEVEL;
-use crate::store::contacts::ContactReader;
-use crate::types::{AgentId, SessionId, Time, WorkbinId};
 
 /// Sends a request to its owner.
 pub type Sender = Arc<dyn Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync>;

@@ -4,12 +4,12 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::types::AgentId;
+use holdfast_shard_api::api::{Mailbox, Principal};
 use parking_lot::Mutex;
 
 use super::owner_search::OwnerSearch;
 use super::stream::{SessionStream, Target};
-use crate::api::{Mailbox, Principal};
-use crate::types::AgentId;
 
 /// The open streams, by mailbox number and target.
 pub(super) struct Streams {

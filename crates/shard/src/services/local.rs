@@ -4,21 +4,22 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
+use holdfast_base::limits;
+use holdfast_base::types::routing::Estimate;
+use holdfast_base::types::{AgentId, SessionId};
+use holdfast_conversation::contact::{ContactRequest, Identification, Identify, Outcome};
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_shard_api::api::background::import::ToImporter;
+use holdfast_shard_api::api::contacts::{DirectoryError, ToDirectory, identification};
+use holdfast_shard_api::api::messages::Reply;
+use holdfast_shard_api::api::messages::{
+    ErasureOrder, Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession,
+};
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{Principal, Receipt};
+use holdfast_shard_api::api::{RequestError, Wait, place};
+use holdfast_store::runtime::{mpsc, oneshot, watch};
 use parking_lot::RwLock;
-
-use crate::api::background::import::ToImporter;
-use crate::api::contacts::{DirectoryError, ToDirectory, identification};
-use crate::api::messages::Reply;
-use crate::api::messages::{ErasureOrder, Msg, PublishedQuery, ToAgent, ToMatchmaker, ToSession};
-use crate::api::request::{Request, Response};
-use crate::api::{Principal, Receipt};
-use crate::api::{RequestError, Wait, place};
-use crate::contact::{ContactRequest, Identification, Identify, Outcome};
-use crate::limits;
-use crate::runtime::{mpsc, oneshot, watch};
-use crate::session::input::ActRequest;
-use crate::types::routing::Estimate;
-use crate::types::{AgentId, SessionId};
 
 /// Senders to the workers of this node, by shard, and to the matchmaker, if it is here.
 #[derive(Clone)]
@@ -186,7 +187,7 @@ impl LocalShards {
         let outcome: Wait<Result<Outcome, RequestError>> = match self.directory(request) {
             Ok(()) => Box::pin(async move { answer.await.unwrap_or(Err(RequestError::Unknown)) }),
             Err(Unsent::Full(_)) => {
-                crate::metrics::shed("shard_queue");
+                holdfast_store::metrics::shed("shard_queue");
                 Box::pin(std::future::ready(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER })))
             }
             Err(Unsent::NotHere(request)) => {

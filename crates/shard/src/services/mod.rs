@@ -8,35 +8,36 @@ pub mod recovery;
 
 use std::sync::{Arc, OnceLock};
 
-use crate::api::access::Access;
-use crate::api::background::erasure::ErasurePorts;
-use crate::api::background::{MaintenanceJob, RecordFilter};
-use crate::api::outbound::OutboundPort;
-use crate::api::overview::Overviews;
-use crate::api::queues::QueueStats;
-use crate::api::request::{Request, Response};
-use crate::api::{ApplyError, Principal, RecordPage, RecordQuery, RequestError, Wait};
-use crate::center::Person;
-use crate::center::version::Provenance;
-use crate::config::centers::Centers;
-use crate::config::former::Wanted;
-use crate::config::levels::Levels;
-use crate::config::{people, responses, versions};
-use crate::history::first_month::FirstMonth;
-use crate::history::record_pages::{RecordLists, is_cursor};
-use crate::history::threads::Reopener;
-use crate::history::workbins::{ListReader, SharedLists};
-use crate::runtime::{Runtime, watch};
+use holdfast_base::types::{AgentId, PartyId, SessionId};
+use holdfast_config::center::Person;
+use holdfast_config::center::version::Provenance;
+use holdfast_conversation::session::Refusal;
+use holdfast_shard_api::api::access::Access;
+use holdfast_shard_api::api::background::erasure::ErasurePorts;
+use holdfast_shard_api::api::background::{MaintenanceJob, RecordFilter};
+use holdfast_shard_api::api::outbound::OutboundPort;
+use holdfast_shard_api::api::overview::Overviews;
+use holdfast_shard_api::api::queues::QueueStats;
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{ApplyError, Principal, RecordPage, RecordQuery, RequestError, Wait};
+use holdfast_shard_api::config::centers::Centers;
+use holdfast_shard_api::config::former::Wanted;
+use holdfast_shard_api::config::levels::Levels;
+use holdfast_shard_api::config::{people, responses, versions};
+use holdfast_shard_api::history::first_month::FirstMonth;
+use holdfast_shard_api::history::record_pages::{RecordLists, is_cursor};
+use holdfast_shard_api::history::threads::Reopener;
+use holdfast_shard_api::history::workbins::{ListReader, SharedLists};
+use holdfast_store::runtime::{Runtime, watch};
+use holdfast_store::store::contacts::{ContactReader, Hasher};
+use holdfast_store::store::monthly::ListWriter;
+use holdfast_store::store::revisions::Revisions;
+use holdfast_store::store::rows::{ReadError, Rows};
+use holdfast_store::store::status::StatusCell;
+
 use crate::services::local::LocalShards;
 use crate::services::recovery::RecoveryQueue;
-use crate::session::Refusal;
-use crate::store::contacts::{ContactReader, Hasher};
-use crate::store::monthly::ListWriter;
-use crate::store::revisions::Revisions;
-use crate::store::rows::{ReadError, Rows};
-use crate::store::status::StatusCell;
 use crate::takeovers::TakeoverLog;
-use crate::types::{AgentId, PartyId, SessionId};
 
 /// The services that all of a node's workers and routers share.
 #[derive(Clone)]

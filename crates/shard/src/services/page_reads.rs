@@ -4,10 +4,9 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Weak};
 
+use holdfast_base::types::JournalId;
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
-
-use crate::types::JournalId;
 
 const CONCURRENT_READS: usize = 16;
 

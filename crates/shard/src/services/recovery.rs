@@ -8,12 +8,11 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use futures_util::future::OptionFuture;
+use holdfast_base::limits;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::Pending;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
-
-use crate::limits;
-use crate::runtime::Runtime;
-use crate::store::rows::Pending;
 
 /// Journals that wake-ups may hold in a node's memory at once. After downtime, every retry is overdue.
 pub const WOKEN_AT_ONCE: usize = 256;
@@ -62,7 +61,7 @@ pub struct PendingRecovery(Arc<AtomicUsize>);
 
 impl Drop for PendingRecovery {
     fn drop(&mut self) {
-        crate::metrics::shard().recovering.dec();
+        holdfast_store::metrics::shard().recovering.dec();
         self.0.fetch_sub(1, Ordering::Relaxed);
     }
 }
@@ -144,7 +143,7 @@ impl RecoveryQueue {
 
     /// Counts a journal as awaiting recovery until the returned guard is dropped.
     pub fn expect(&self) -> PendingRecovery {
-        crate::metrics::shard().recovering.inc();
+        holdfast_store::metrics::shard().recovering.inc();
         self.unread.fetch_add(1, Ordering::Relaxed);
         PendingRecovery(self.unread.clone())
     }
@@ -211,7 +210,7 @@ impl RecoveryQueue {
 }
 
 fn tell(turns: usize) {
-    crate::metrics::shard().recovery_turns.set(i64::try_from(turns).unwrap_or(i64::MAX));
+    holdfast_store::metrics::shard().recovery_turns.set(i64::try_from(turns).unwrap_or(i64::MAX));
 }
 
 /// The adaptive concurrency limit.
@@ -310,7 +309,7 @@ mod tests {
     fn a_permit_rests_after_a_slow_read_but_only_while_there_are_senders() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let queue = RecoveryQueue::new(crate::runtime::Real::start());
+            let queue = RecoveryQueue::new(holdfast_store::runtime::Real::start());
             // Every read is slower than this.
             queue.width.lock().quickest = 0;
             queue.list(queue.next().await, async {}).await;
@@ -331,7 +330,7 @@ mod tests {
     fn a_failover_defers_recovery_only_while_there_are_senders() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let queue = RecoveryQueue::new(crate::runtime::Real::start());
+            let queue = RecoveryQueue::new(holdfast_store::runtime::Real::start());
             queue.defer();
             assert_eq!(queue.deferred_until.load(Ordering::Relaxed), 0);
             queue.few_until.store(u64::MAX, Ordering::Relaxed);
@@ -346,7 +345,7 @@ mod tests {
     fn there_are_many_permits_until_a_client_request_arrives() {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let turns = RecoveryQueue::new(crate::runtime::Real::start());
+            let turns = RecoveryQueue::new(holdfast_store::runtime::Real::start());
             let turn = turns.next().await.unwrap();
             assert_eq!(turns.gate.available_permits(), limits::RECOVERIES_UNASKED - 1);
             turns.asked();
@@ -366,7 +365,9 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_large_takeover_has_many_permits_after_the_first_senders_and_until_its_end() {
-        let queue = RecoveryQueue::new(crate::runtime::paused::Clock::starting(crate::types::Time(1_000)));
+        let queue = RecoveryQueue::new(holdfast_store::runtime::paused::Clock::starting(
+            holdfast_base::types::Time(1_000),
+        ));
         let permits = || {
             drop(queue.next());
             queue.gate.available_permits()

@@ -4,27 +4,27 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
 use holdfast_ownership::Join;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::api::nodes::{Method, Owner, Peers};
+use holdfast_shard_api::api::outbound::OutboundPort;
+use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_shard_api::api::place;
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::config::levels::Levels;
+use holdfast_shard_api::wire::Answer;
+use holdfast_store::runtime::{Runtime, mpsc, oneshot};
+use holdfast_store::store::rows::Rows;
 
 use super::{LocalSettings, StartError, poll, services};
-use crate::api::StaffRouter;
-use crate::api::nodes::{Method, Owner, Peers};
-use crate::api::outbound::OutboundPort;
-use crate::api::ownership::OwnershipLog;
-use crate::api::place;
-use crate::api::request::Request;
-use crate::config::levels::Levels;
 use crate::fence::CheckPace;
-use crate::limits;
 use crate::membership::{Drain, Isolated, MapOwners, Membership};
 use crate::router::edge::EdgeFeed;
 use crate::router::{ClusterRouter, OwnerSearch, PeerServer, PeerShards};
-use crate::runtime::{Runtime, mpsc, oneshot};
 use crate::services::NodeServices;
 use crate::start::gather::keep_overview;
-use crate::store::rows::Rows;
 use crate::takeovers::TakeoverLog;
-use crate::wire::Answer;
 
 /// The ports of a node to its cluster.
 #[derive(Clone)]

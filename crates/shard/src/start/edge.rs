@@ -3,11 +3,12 @@
 
 use std::sync::Arc;
 
-use crate::api::SessionRouter;
-use crate::api::nodes::Peers;
+use holdfast_shard_api::api::SessionRouter;
+use holdfast_shard_api::api::nodes::Peers;
+use holdfast_store::runtime::Runtime;
+
 use crate::router::edge::EdgeView;
 use crate::router::{ClusterRouter, OwnerSearch};
-use crate::runtime::Runtime;
 use crate::services::local::{LocalShards, NoRemoteShards};
 
 /// Creates an edge's router for a cluster with the given number of shards.

@@ -4,7 +4,8 @@
 
 use std::time::Duration;
 
-use crate::api::request::Request;
+use holdfast_shard_api::api::request::Request;
+
 use crate::router::{OVERVIEW_CACHED_FOR, OwnerSearch, other_overviews};
 use crate::services::NodeServices;
 

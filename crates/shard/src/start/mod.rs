@@ -11,30 +11,30 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::join_all;
+use holdfast_base::limits;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::api::access::Access;
+use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
+use holdfast_shard_api::api::overview::Overviews;
+use holdfast_shard_api::config::accounts::revocations;
+use holdfast_shard_api::config::centers::Centers;
+use holdfast_shard_api::config::levels::Levels;
+use holdfast_shard_api::config::secrets::{self, SecretDirectory};
+use holdfast_shard_api::config::{responses, versions};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::rows::{FenceKey, ReadError, Rows};
+use holdfast_store::store::status::StatusCell;
 
-use crate::api::StaffRouter;
-use crate::api::access::Access;
-use crate::api::outbound::{NoOutbound, OutboundPort};
-use crate::api::overview::Overviews;
-use crate::config::accounts::revocations;
-use crate::config::centers::Centers;
-use crate::config::levels::Levels;
-use crate::config::secrets::{self, SecretDirectory};
-use crate::config::{responses, versions};
 use crate::fence::{CheckPace, FenceChecks};
 use crate::generation::{self, GenerationError};
-use crate::limits;
 use crate::restore::Rebased;
 use crate::router::single_node::SingleNodeRouter;
-use crate::runtime::Runtime;
 use crate::services::NodeServices;
 use crate::services::local::{LocalShards, NoRemoteShards, RemoteShards};
 use crate::services::recovery::RecoveryQueue;
 use crate::start::gather::keep_overview;
-use crate::store::contacts::Hasher;
-use crate::store::journal::Epoch;
-use crate::store::rows::{FenceKey, ReadError, Rows};
-use crate::store::status::StatusCell;
 use crate::takeovers::TakeoverLog;
 use crate::worker::End;
 use crate::worker::workers::ShardWorkers;
@@ -53,7 +53,7 @@ pub struct Shards {
     workers: Arc<ShardWorkers>,
     /// Lets a test make a list busy without thousands of conversations.
     #[cfg(test)]
-    pub(super) list_writer: Arc<crate::store::monthly::ListWriter>,
+    pub(super) list_writer: Arc<holdfast_store::store::monthly::ListWriter>,
 }
 
 /// Why the shards could not start.
@@ -136,7 +136,7 @@ pub async fn start_reaching(
     for shard in 0..shards {
         workers.start(shard, epoch);
     }
-    crate::metrics::shard().shards_owned.set(i64::from(shards));
+    holdfast_store::metrics::shard().shards_owned.set(i64::from(shards));
     let (node, running) = (runtime.clone(), Arc::downgrade(&workers));
     runtime.spawn(Box::pin(async move {
         while let Some(ended) = ends.recv().await {

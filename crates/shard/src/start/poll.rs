@@ -3,14 +3,15 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::config::accounts::revocations;
-use crate::config::{passwords, people, responses, versions};
-use crate::limits;
-use crate::runtime::watch;
+use holdfast_base::limits;
+use holdfast_shard_api::config::accounts::revocations;
+use holdfast_shard_api::config::{passwords, people, responses, versions};
+use holdfast_store::runtime::watch;
+use holdfast_store::store::revisions::{Revisions, Watch};
+use holdfast_store::store::rows::{ReadError, Table};
+use holdfast_store::store::status;
+
 use crate::services::NodeServices;
-use crate::store::revisions::{Revisions, Watch};
-use crate::store::rows::{ReadError, Table};
-use crate::store::status;
 
 /// Failures that last this long are logged, once.
 const WARN_AFTER: Duration = Duration::from_secs(5);
@@ -70,7 +71,7 @@ async fn run(
             (current_at, has_warned) = (now, false);
         }
         let behind = Duration::from_nanos(now.saturating_sub(current_at));
-        crate::metrics::config_behind().set(behind.as_secs().cast_signed());
+        holdfast_store::metrics::config_behind().set(behind.as_secs().cast_signed());
         if let Err(error) = result
             && behind >= WARN_AFTER
             && !std::mem::replace(&mut has_warned, true)

@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_base::types::Time;
 use holdfast_ownership::{Epoch, Holding, Incarnation, Map, Shard, State};
 
 use super::takeover::{Phases, SeenTakeover, What};
-use crate::limits;
-use crate::types::Time;
 
 /// A point in time, by the wall clock and by the monotonic clock.
 #[derive(Clone, Copy, Debug)]

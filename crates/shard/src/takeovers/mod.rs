@@ -14,8 +14,8 @@ use parking_lot::Mutex;
 
 use self::collected::{Now, Takeovers};
 pub use self::takeover::{Phases, SeenTakeover, What};
-use crate::runtime::Runtime;
-use crate::store::journal;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::journal;
 
 /// A node's recent takeovers and handovers.
 pub struct TakeoverLog {
@@ -93,8 +93,13 @@ fn tell(entry: &SeenTakeover) {
     match entry.what {
         What::Takeover => {
             // A drill's failovers must not spend the error budget.
-            let is_drill = entry.at.0 / 1_000 < crate::metrics::cluster().drill_end.get().unsigned_abs();
-            let record = if is_drill { crate::metrics::drill_takeover } else { crate::metrics::takeover };
+            let is_drill =
+                entry.at.0 / 1_000 < holdfast_store::metrics::cluster().drill_end.get().unsigned_abs();
+            let record = if is_drill {
+                holdfast_store::metrics::drill_takeover
+            } else {
+                holdfast_store::metrics::takeover
+            };
             for (phase, since) in entry.phases.over() {
                 record(phase, since.as_secs_f64());
             }
@@ -114,7 +119,7 @@ fn tell(entry: &SeenTakeover) {
         }
         What::HandOver => {
             if let Some(since) = acknowledged {
-                crate::metrics::takeover("handed_over", since.as_secs_f64());
+                holdfast_store::metrics::takeover("handed_over", since.as_secs_f64());
             }
             tracing::info!(
                 peer,

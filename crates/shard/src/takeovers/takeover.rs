@@ -2,9 +2,8 @@
 
 use std::time::Duration;
 
+use holdfast_base::types::Time;
 use holdfast_ownership::{Incarnation, NodeName, Reason};
-
-use crate::types::Time;
 
 /// The kind of ownership change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,13 +1,13 @@
 //! Scenario tests of the takeover log: map changes, worker progress, and when an entry is reported.
 
+use holdfast_base::limits;
+use holdfast_base::types::Time;
 use holdfast_ownership::{
     Addresses, Answer, Command, Epoch, Incarnation, Join, Map, Nonce, Reason, Shard, apply,
 };
 
 use super::collected::{Now, Takeovers};
 use super::*;
-use crate::limits;
-use crate::types::Time;
 
 const SHARDS: u16 = 6;
 

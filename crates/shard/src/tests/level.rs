@@ -5,15 +5,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_base::codec::Row;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::RequestError;
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Options, open_at};
+use holdfast_store::store::rows::{Rows, Table};
 
 use super::life::{Clock, Node, accepted, center, customer, live, session};
-use crate::api::RequestError;
-use crate::codec::Row;
-use crate::session::Refusal;
-use crate::session::input::Act;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::embedded::{Options, open_at};
-use crate::store::rows::{Rows, Table};
 
 const FLOW: &str = r#"
 [[flow.main]]

@@ -7,16 +7,17 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::time::Duration;
 
-use crate::agent::event::{AgentAct, Stage};
-use crate::api::{AgentSummary, Principal, Receipt, RequestError, StaffRouter};
-use crate::center::StaffRole;
-use crate::runtime::{Real, Runtime};
-use crate::session::event::{Actor, Event, SessionInit};
-use crate::session::input::{Act, ActRequest};
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, SessionId, Time};
+use holdfast_config::center::StaffRole;
+use holdfast_conversation::agent::event::{AgentAct, Stage};
+use holdfast_conversation::session::event::{Actor, Event, SessionInit};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::{AgentSummary, Principal, Receipt, RequestError, StaffRouter};
+use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
+
 use crate::start;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::embedded::{Embedded, Options, open_at};
-use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, SessionId, Time};
 
 /// Few shards, so that each has several sessions.
 pub const SHARDS: u16 = 4;

@@ -4,13 +4,13 @@
 use std::collections::BTreeSet;
 
 use futures_util::future::join_all;
+use holdfast_base::types::{JournalId, SessionId};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::place;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::life::{Clock, Node, SHARDS, accepted, customer, live, session};
-use crate::api::place;
-use crate::session::input::Act;
-use crate::store::reading;
-use crate::store::rows::embedded::disk::Disk;
-use crate::types::{JournalId, SessionId};
 
 /// A shard's list, and the sessions on it.
 pub(super) async fn listed((node, shard): (&Node, u16)) -> (reading::Active, BTreeSet<SessionId>) {
@@ -32,7 +32,7 @@ pub(super) async fn pass_through(node: &Node, many: &[SessionId]) {
 
 /// Waits up to ten seconds until the list satisfies a condition.
 pub(super) async fn until(of: (&Node, u16), is: impl Fn(&reading::Active, &BTreeSet<SessionId>) -> bool) {
-    let now = || crate::runtime::Real::start().now().0;
+    let now = || holdfast_store::runtime::Real::start().now().0;
     let deadline = now() + 10_000;
     loop {
         let (active, ids) = listed(of).await;

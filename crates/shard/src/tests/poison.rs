@@ -1,10 +1,11 @@
 //! Tests a state machine that panics during replay. No real input makes `apply` panic, so test builds have a
 //! failpoint for one special text.
 
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_shard_api::api::RequestError;
+use holdfast_store::store::rows::embedded::disk::Disk;
+
 use super::life::{Clock, Node, accepted, customer, live, session};
-use crate::api::RequestError;
-use crate::session::event::{Event, EventKind};
-use crate::store::rows::embedded::disk::Disk;
 
 /// The message text that triggers the failpoint.
 pub(super) const POISON: &str = "replay this and panic";

@@ -1,12 +1,13 @@
 //! Tests for clients that poll: pages name their authors and who is typing, and polling counts as presence.
 
+use holdfast_base::limits;
+use holdfast_base::types::{Role, Seq, SessionId};
+use holdfast_conversation::session::event::{AfterLeave, EventKind};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::{EventPage, PartyInfo};
+use holdfast_store::store::rows::embedded::disk::Disk;
+
 use super::life::{Clock, Node, accepted, customer, live, session, staff};
-use crate::api::{EventPage, PartyInfo};
-use crate::limits;
-use crate::session::event::{AfterLeave, EventKind};
-use crate::session::input::Act;
-use crate::store::rows::embedded::disk::Disk;
-use crate::types::{Role, Seq, SessionId};
 
 async fn page(node: &Node, id: SessionId, from: u64) -> EventPage {
     node.router.page(customer(), id, Seq(from), 500).await.unwrap()

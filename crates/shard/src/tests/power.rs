@@ -6,12 +6,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::future::join_all;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::session::event::Event;
+use holdfast_shard_api::api::{Delivery, Mailbox};
+use holdfast_store::store::rows::embedded::disk::{Dice, Disk};
 
 use super::life::{Clock, Node, auditor, customer, live, session};
-use crate::api::{Delivery, Mailbox};
-use crate::session::event::Event;
-use crate::store::rows::embedded::disk::{Dice, Disk};
-use crate::types::{Seq, SessionId};
 
 const SESSIONS: u64 = 6;
 /// Power cuts per disk.

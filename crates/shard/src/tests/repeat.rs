@@ -2,15 +2,15 @@
 //! the close or after archiving. The same id with other content is always rejected.
 
 use futures_util::stream::{self, StreamExt};
+use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
+use holdfast_conversation::session::Phase;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{self, Options};
 
 use super::life::{Answer, Clock, Node, accepted, auditor, customer, live, session, staff};
-use crate::api::{Principal, RequestError};
-use crate::session::Phase;
-use crate::session::Refusal;
-use crate::session::input::Act;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::embedded::{self, Options};
-use crate::types::{Audience, MessageId, Role, Seq, SessionId};
 
 const EVENTS: usize = 50_000;
 
@@ -53,7 +53,7 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
                 .ask(
                     &staff("ann"),
                     id,
-                    ("l", None, Act::Leave { then: crate::session::event::AfterLeave::Keep }),
+                    ("l", None, Act::Leave { then: holdfast_conversation::session::event::AfterLeave::Keep }),
                 )
                 .await,
         );
@@ -88,10 +88,13 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
 async fn until_archived(node: &Node, id: SessionId) {
     loop {
         let attached = node.router.page(super::life::auditor(), id, Seq(0), 1).await.unwrap();
-        let store: &dyn crate::store::rows::Rows = &*node.store;
-        let heads = crate::store::rows::Slice {
-            table: crate::store::rows::Table::Heads,
-            partition: crate::store::journal::keys::journal(&crate::types::JournalId::Session(id)).into(),
+        let store: &dyn holdfast_store::store::rows::Rows = &*node.store;
+        let heads = holdfast_store::store::rows::Slice {
+            table: holdfast_store::store::rows::Table::Heads,
+            partition: holdfast_store::store::journal::keys::journal(
+                &holdfast_base::types::JournalId::Session(id),
+            )
+            .into(),
             from: bytes::Bytes::new(),
             to: None,
             limit: 1,

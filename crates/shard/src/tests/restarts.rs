@@ -4,14 +4,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::types::{AgentId, Audience, MessageId, SessionId};
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::{AfterLeave, Event};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::Summary;
+use holdfast_store::store::rows::embedded::disk::{Dice, Disk};
+
 use super::life::{Clock, Node, auditor, customer, live, session, staff};
-use crate::agent::event::AgentAct;
-use crate::api::Summary;
-use crate::session::Session;
-use crate::session::event::{AfterLeave, Event};
-use crate::session::input::Act;
-use crate::store::rows::embedded::disk::{Dice, Disk};
-use crate::types::{AgentId, Audience, MessageId, SessionId};
 
 const SESSIONS: u64 = 5;
 const AGENTS: [&str; 3] = ["ann", "ben", "sue"];

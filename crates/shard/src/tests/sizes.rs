@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, JournalId};
+use holdfast_conversation::session::event::Notice;
+use holdfast_conversation::session::input::Act;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::embedded::disk::Disk;
+
 use super::life::{Clock, Node, accepted, auditor, birth, customer, live, session, staff};
-use crate::limits;
-use crate::session::event::Notice;
-use crate::session::input::Act;
-use crate::store::reading;
-use crate::store::rows::embedded::disk::Disk;
-use crate::types::{Audience, JournalId};
 
 /// Userdata of about `bytes`, with the maximum number of keys.
 fn data(bytes: usize, fill: char) -> BTreeMap<String, String> {

@@ -1,14 +1,15 @@
 //! Tests of sessions that become dormant and are loaded again, with and without a restart.
 
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Seq, SessionId};
+use holdfast_conversation::agent::event::Stage;
+use holdfast_conversation::session::event::{EventKind, LeaveReason};
+use holdfast_shard_api::api::place;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::Rows;
+use holdfast_store::store::rows::embedded::disk::Disk;
+
 use super::life::{Clock, Node, SHARDS, accepted, auditor, center, customer, live, session, staff};
-use crate::agent::event::Stage;
-use crate::api::place;
-use crate::limits;
-use crate::session::event::{EventKind, LeaveReason};
-use crate::store::reading;
-use crate::store::rows::Rows;
-use crate::store::rows::embedded::disk::Disk;
-use crate::types::{JournalId, Seq, SessionId};
 
 /// Waits until the session is dormant, which removes its active-list row.
 async fn until_dormant(node: &Node, clock: &Clock, id: SessionId) {
@@ -122,5 +123,5 @@ fn an_agent_who_polls_is_not_absent() {
 }
 
 fn clock_now() -> u64 {
-    crate::runtime::Real::start().now().0
+    holdfast_store::runtime::Real::start().now().0
 }

@@ -5,25 +5,26 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_base::types::{Seq, Time, Via};
+use holdfast_conversation::agent::AgentDraft;
+use holdfast_conversation::agent::event::AgentEvent;
+use holdfast_conversation::session::event::{Event, EventKind, OfferEnd, StepState, TargetRemoval};
+use holdfast_conversation::session::{Draft, Session};
+use holdfast_store::store::codec;
+use holdfast_store::store::journal::adopt::extend;
+use holdfast_store::store::journal::checkpoint::Checkpoint;
+use holdfast_store::store::journal::claim;
+use holdfast_store::store::journal::ids::hash;
+use holdfast_store::store::journal::lists::ListPosition;
+use holdfast_store::store::journal::row::{Stored, WriterState};
+use holdfast_store::store::journal::window::Part;
+use holdfast_store::store::rows::{Batch, Mutation, WriteError};
+
 use super::journal::{Item, Journals, Machine, OpenJournal, Trigger, WriteInFlight};
 use super::publish::Replaced;
 use super::requests::senders::event_hash;
 use super::{Completion, Key, Worker, backoff};
-use crate::agent::AgentDraft;
-use crate::agent::event::AgentEvent;
-use crate::limits;
-use crate::session::event::{Event, EventKind, OfferEnd, StepState, TargetRemoval};
-use crate::session::{Draft, Session};
-use crate::store::codec;
-use crate::store::journal::adopt::extend;
-use crate::store::journal::checkpoint::Checkpoint;
-use crate::store::journal::claim;
-use crate::store::journal::ids::hash;
-use crate::store::journal::lists::ListPosition;
-use crate::store::journal::row::{Stored, WriterState};
-use crate::store::journal::window::Part;
-use crate::store::rows::{Batch, Mutation, WriteError};
-use crate::types::{Seq, Time, Via};
 
 /// The write of one decision, under construction.
 struct WriteBuilder {
@@ -222,7 +223,7 @@ impl Worker {
             self.schedule(journal);
         }
         let took = Duration::from_nanos(self.shared.runtime.monotonic().saturating_sub(flight.sent));
-        crate::metrics::shard().store_write_seconds.observe(took.as_secs_f64());
+        holdfast_store::metrics::shard().store_write_seconds.observe(took.as_secs_f64());
         self.stored.insert(key);
         self.replaced.extend(flight.list.map(|place| Replaced::ByRow(journal.id.clone(), place)));
     }
@@ -232,7 +233,7 @@ impl Worker {
         let Some(flight) = journal.flights.get_mut(&ticket) else { return };
         flight.tries += 1;
         let tries = flight.tries;
-        crate::metrics::shard().store_unknown_total.inc();
+        holdfast_store::metrics::shard().store_unknown_total.inc();
         tracing::debug!(shard = self.shard, tries, error = %error, "write outcome unknown; retrying");
         let (key, sleep) = (journal.key(), self.shared.runtime.sleep(backoff(tries)));
         self.wait(async move {
@@ -260,7 +261,7 @@ impl Worker {
 /// Records the metrics of flows and offers. Call it before the event is applied.
 #[expect(clippy::wildcard_enum_match_arm, reason = "other events have no metric")]
 pub(super) fn record_metrics(session: &Session, event: &Event) {
-    let shard = crate::metrics::shard();
+    let shard = holdfast_store::metrics::shard();
     let offers = &shard.offers_total;
     match &event.what {
         EventKind::Step { step, state: StepState::Entered(entered) } => {

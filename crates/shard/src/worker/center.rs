@@ -1,17 +1,18 @@
 //! Applies a new configuration to open journals. A state machine is only woken for changes that it can detect
 //! itself; for the others, the worker sends it an input.
 
+use holdfast_base::types::{Audience, MessageId, Role};
+use holdfast_config::center::{Agent, Center, StaffRole};
+use holdfast_conversation::agent::AgentDay;
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::session::event::{Actor, AfterLeave, Notice};
+use holdfast_conversation::session::input::{Act, FromAgent};
+use holdfast_conversation::session::{DecisionContext, Session};
+use holdfast_shard_api::api::messages::{Reply, ToAgent, ToSession};
+use holdfast_shard_api::config::centers::Place;
+
 use super::journal::{Journals, Machine, OpenJournal, PendingInput};
 use super::{Completion, Worker};
-use crate::agent::AgentDay;
-use crate::agent::event::AgentAct;
-use crate::api::messages::{Reply, ToAgent, ToSession};
-use crate::center::{Agent, Center, StaffRole};
-use crate::config::centers::Place;
-use crate::session::event::{Actor, AfterLeave, Notice};
-use crate::session::input::{Act, FromAgent};
-use crate::session::{DecisionContext, Session};
-use crate::types::{Audience, MessageId, Role};
 
 impl Worker {
     /// The context for a session's decision. `clock_offset` is how far its time is ahead of the worker's.
@@ -105,9 +106,12 @@ impl Worker {
 }
 
 /// Logs and counts the configured templates that failed during a decision.
-pub(super) fn report_template_failures(session: &Session, decision: &crate::session::Decision) {
-    for crate::session::TemplateFailure { template, error } in &decision.template_failures {
-        crate::metrics::shard().template_failures.with_label_values(&["flow"]).inc();
+pub(super) fn report_template_failures(
+    session: &Session,
+    decision: &holdfast_conversation::session::Decision,
+) {
+    for holdfast_conversation::session::TemplateFailure { template, error } in &decision.template_failures {
+        holdfast_store::metrics::shard().template_failures.with_label_values(&["flow"]).inc();
         tracing::warn!(session = %session.id(), %template, %error, "a template failed");
     }
 }

@@ -1,8 +1,8 @@
 //! Counts the results of invitations to consults and conferences.
 
-use crate::session::Session;
-use crate::session::event::{ConsultEnd, EventKind};
-use crate::types::ConsultMode;
+use holdfast_base::types::ConsultMode;
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::{ConsultEnd, EventKind};
 
 /// Counts an event that settles an invitation. Call it before the event is applied.
 pub(super) fn record(session: &Session, event: &EventKind) {
@@ -20,7 +20,7 @@ pub(super) fn record(session: &Session, event: &EventKind) {
         ConsultMode::Consult => "consult",
         ConsultMode::Conference => "conference",
     };
-    crate::metrics::shard().consults_total.with_label_values(&[mode, result]).inc();
+    holdfast_store::metrics::shard().consults_total.with_label_values(&[mode, result]).inc();
 }
 
 const fn result(why: ConsultEnd) -> &'static str {

@@ -9,14 +9,14 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::select;
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_store::runtime::{Runtime, watch};
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::journal::lists::ListClock;
 use parking_lot::Mutex;
 
 use super::WorkerServices;
-use crate::api::Wait;
-use crate::api::background::{Lease, MaintenanceJob};
-use crate::runtime::{Runtime, watch};
-use crate::store::journal::Epoch;
-use crate::store::journal::lists::ListClock;
 
 /// The pause before a job that panicked is started again.
 const RESTART_AFTER: Duration = Duration::from_secs(30);

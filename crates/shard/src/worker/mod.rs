@@ -1,6 +1,6 @@
 //! The task that runs one shard. It passes inputs to the state machines of the shard's journals, stores their
 //! events, and performs their effects once the events behind them are published. It takes no locks, gets time
-//! and tasks only from [`crate::runtime::Runtime`], and knows no wire format.
+//! and tasks only from [`holdfast_store::runtime::Runtime`], and knows no wire format.
 //!
 //! | Module | Purpose |
 //! |---|---|
@@ -33,33 +33,31 @@ pub mod workers;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::future::Future;
-
 use std::sync::Arc;
 use std::task::{Context, Poll};
 use std::time::Duration;
 
 use futures_util::stream::{FuturesUnordered, StreamExt};
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::OutboundId;
+use holdfast_conversation::session::event::Identified;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messages::{Msg, ToMatchmaker, ToSession};
+use holdfast_shard_api::api::outbound::Answer;
+use holdfast_shard_api::history::reading::Opened;
+use holdfast_store::runtime::{Steady, mpsc, oneshot};
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::journal::lists::{ActiveList, ListClock};
+use holdfast_store::store::reading::Active;
+use holdfast_store::store::rows::{Batch, Mutation, Pending, ReadError, WriteError};
 
 use self::journal::{JournalState, Journals, PendingInput};
 use self::publish::Replaced;
-use crate::api::RequestError;
-use crate::api::messages::{Msg, ToMatchmaker, ToSession};
-use crate::api::outbound::Answer;
-use crate::center::Center;
 use crate::fence::FenceChecks;
-use crate::history::reading::Opened;
-use crate::limits;
-use crate::runtime::{Steady, mpsc, oneshot};
 use crate::services::NodeServices;
 use crate::services::recovery::{PendingRecovery, RecoveryPermit};
-use crate::session::OutboundId;
-use crate::session::event::Identified;
-use crate::store::journal::Epoch;
-use crate::store::journal::lists::{ActiveList, ListClock};
-
-use crate::store::reading::Active;
-use crate::store::rows::{Batch, Mutation, Pending, ReadError, WriteError};
-use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 /// What all workers of an incarnation share.
 #[derive(Clone)]

@@ -2,17 +2,18 @@
 //! their responses, followers get the events, and other journals are notified. Nothing else makes an event
 //! visible.
 
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Seq, Time};
+use holdfast_conversation::session::event::{Actor, EventKind};
+use holdfast_conversation::session::input::ReservationReply;
+use holdfast_conversation::session::{Presence, Refusal, Session};
+use holdfast_shard_api::api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
+use holdfast_shard_api::api::{Delivery, RequestError};
+use holdfast_store::store::journal::lists::ListPosition;
+use holdfast_store::store::rows::FenceState;
+
 use super::journal::{AfterPublish, Follower, Item, Journals, Machine, OpenJournal};
 use super::{BUSY, Completion, Key, Worker};
-use crate::api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
-use crate::api::{Delivery, RequestError};
-use crate::limits;
-use crate::session::event::{Actor, EventKind};
-use crate::session::input::ReservationReply;
-use crate::session::{Presence, Refusal, Session};
-use crate::store::journal::lists::ListPosition;
-use crate::store::rows::FenceState;
-use crate::types::{JournalId, Seq, Time};
 
 /// What a clean fence check allows.
 #[derive(Debug, Default)]
@@ -153,7 +154,7 @@ impl Worker {
 
     /// A fence check that began after all this was stored found nothing.
     fn on_clean_check(&mut self, journals: &mut Journals, covered: Covered) {
-        crate::metrics::shard().looks_shared.inc_by(covered.publish.len() as u64);
+        holdfast_store::metrics::shard().looks_shared.inc_by(covered.publish.len() as u64);
         covered.ahead.into_iter().for_each(|(caller, refusal)| caller.reject(refusal.into()));
         for (id, upto) in covered.publish {
             // The agent's next day may have begun since, and the fence check does not cover it.
@@ -236,7 +237,7 @@ impl Worker {
             match due {
                 AfterPublish::Reply(reply, result) => {
                     if result.as_ref().is_ok_and(|receipt| !receipt.repeated) {
-                        crate::metrics::shard().sends_acknowledged.inc();
+                        holdfast_store::metrics::shard().sends_acknowledged.inc();
                         self.record_acknowledgement();
                     }
                     reply.give(result);

@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use holdfast_base::types::JournalId;
+use holdfast_shard_api::api::Delivery;
+use holdfast_store::runtime::oneshot;
+
 use super::journal::{Journals, OpenJournal};
 use super::{Completion, Worker};
-use crate::api::Delivery;
-use crate::runtime::oneshot;
-use crate::types::JournalId;
 
 impl Worker {
     /// Ends streams with "resume", accepts and opens nothing more, and lets in-flight writes finish.

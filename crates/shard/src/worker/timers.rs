@@ -3,11 +3,12 @@
 
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_base::types::Time;
+use holdfast_conversation::session::DecisionContext;
+
 use super::Worker;
 use super::journal::{Journals, Machine, OpenJournal};
-use crate::limits;
-use crate::session::DecisionContext;
-use crate::types::Time;
 
 impl Worker {
     pub(super) fn set_sleep(&mut self) {

@@ -3,10 +3,10 @@
 
 use std::time::Duration;
 
-use crate::center::Center;
-use crate::session::event::{Event, EventKind};
-use crate::session::{DEFERRED, Deferral, Phase, Session};
-use crate::types::Time;
+use holdfast_base::types::Time;
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_conversation::session::{DEFERRED, Deferral, Phase, Session};
 
 fn is_live(session: &Session) -> bool {
     session.deferral().is_none() && !session.is_on_email()
@@ -43,7 +43,7 @@ pub(super) fn record(session: &Session, event: &Event, center: &Center) {
         }
         _ => return,
     };
-    let shard = crate::metrics::shard();
+    let shard = holdfast_store::metrics::shard();
     if !is_live(session) {
         return shard.message_waits.with_label_values(&[name, outcome]).inc();
     }

@@ -8,17 +8,17 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::{Either, join, select};
+use holdfast_shard_api::api::messages::Msg;
+use holdfast_shard_api::api::place;
+use holdfast_store::runtime::{mpsc, oneshot};
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::rows::Pending;
 use parking_lot::Mutex;
 
-use crate::api::messages::Msg;
-use crate::api::place;
 use crate::directory::Directory;
 use crate::fence::FenceChecks;
 use crate::matchmaker::MatchmakerTask;
-use crate::runtime::{mpsc, oneshot};
 use crate::services::NodeServices;
-use crate::store::journal::Epoch;
-use crate::store::rows::Pending;
 use crate::worker::maintenance::{Maintenance, StopJobs};
 use crate::worker::{End, Worker, WorkerServices};
 

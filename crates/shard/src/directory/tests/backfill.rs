@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
+use holdfast_conversation::contact::{Change, ContactError};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::RecordQuery;
+use holdfast_shard_api::history::records::{clear_list, month};
+use holdfast_store::store::journal::record::index_partition;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::doubles::Fault;
+use holdfast_store::store::rows::{Rows, Table};
 
 use super::{Owner, UNIT, email, empty_store, eventually};
-use crate::api::RecordQuery;
-use crate::contact::{Change, ContactError};
-use crate::history::records::{clear_list, month};
-use crate::session::input::Act;
-use crate::store::journal::record::index_partition;
-use crate::store::reading;
-use crate::store::rows::doubles::Fault;
-use crate::store::rows::{Rows, Table};
 use crate::tests::life::{Clock, auditor, birth, center, customer, live, session};
 
 const RECORDS: u64 = 150;

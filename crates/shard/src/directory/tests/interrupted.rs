@@ -5,13 +5,15 @@ use std::collections::BTreeMap;
 use std::pin::pin;
 
 use futures_util::future::{Either, select};
+use holdfast_base::types::{ContactId, MessageId};
+use holdfast_conversation::contact::{
+    Change, ChangeRequest, ContactRequest, Conversation, Edit, NewItem, Outcome,
+};
+use holdfast_shard_api::api::request::Request;
+use holdfast_store::store::rows::doubles::Fault;
 
 use super::{Owner, UNIT, email, phone, plain};
-use crate::api::request::Request;
-use crate::contact::{Change, ChangeRequest, ContactRequest, Conversation, Edit, NewItem, Outcome};
-use crate::store::rows::doubles::Fault;
 use crate::tests::life::{live, session};
-use crate::types::{ContactId, MessageId};
 
 /// Contacts `a` (session 1) and `b` (session 2), `c` (session 3) merged into `b`, and the unlinked session 4.
 struct Setup {

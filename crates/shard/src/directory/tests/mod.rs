@@ -8,20 +8,21 @@ mod rules;
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::api::StaffRouter;
-use crate::api::contacts::{DirectoryError, identification};
-use crate::api::request::Request;
-use crate::contact::{
+use holdfast_base::types::{ContactId, MessageId};
+use holdfast_conversation::contact::{
     Change, ChangeRequest, Contact, ContactRequest, Conversation, Identification, Identifier, IdentifierKind,
     Identify, Written,
 };
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::api::contacts::{DirectoryError, identification};
+use holdfast_shard_api::api::request::Request;
+use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
+use holdfast_store::store::rows::doubles::Faulty;
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
+
 use crate::start;
-use crate::store::contacts::{HistoryEntry, HistoryQuery};
-use crate::store::rows::doubles::Faulty;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::embedded::{Embedded, Options, open_at};
 use crate::tests::life::{self, Clock, Node, SHARDS, session};
-use crate::types::{ContactId, MessageId};
 
 const UNIT: &str = "demo";
 
@@ -135,17 +136,17 @@ impl Owner {
                 HistoryEntry::Item(item) => item.title,
             }));
             let Some(cursor) = page.cursor else { return all };
-            query.cursor = crate::store::contacts::HistoryCursor::parse(&cursor.to_string());
+            query.cursor = holdfast_store::store::contacts::HistoryCursor::parse(&cursor.to_string());
             assert_eq!(query.cursor, Some(cursor));
         }
     }
 }
 
-fn is_of_directory(mutation: &crate::store::rows::Mutation) -> bool {
-    use crate::store::rows::{Mutation, Table};
+fn is_of_directory(mutation: &holdfast_store::store::rows::Mutation) -> bool {
+    use holdfast_store::store::rows::{Mutation, Table};
     match mutation {
         Mutation::Put { table: Table::RecordHeads, clustering, .. } => {
-            *clustering == crate::store::contacts::keys::LINK
+            *clustering == holdfast_store::store::contacts::keys::LINK
         }
         Mutation::Put { table, .. } | Mutation::Delete { table, .. } => *table == Table::Contacts,
         Mutation::DeletePartition { .. } => false,

@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 
 use futures_util::future::join_all;
-
-use super::{Owner, UNIT, email, eventually, phone, plain};
-use crate::contact::{
+use holdfast_base::types::{AgentId, ContactId, Seq, Time};
+use holdfast_conversation::contact::{
     Change, ContactError, ContactTags, Conversation, Edit, Identifier, Identify, NewItem, Written,
 };
-use crate::store::changes::{FeedScan, List, ListWalk, Subject};
-use crate::store::contacts::HistoryQuery;
+use holdfast_store::store::changes::{FeedScan, List, ListWalk, Subject};
+use holdfast_store::store::contacts::HistoryQuery;
+
+use super::{Owner, UNIT, email, eventually, phone, plain};
 use crate::tests::life::{live, session};
-use crate::types::{AgentId, ContactId, Seq, Time};
 
 fn merge(contact: ContactId, from: ContactId) -> Change {
     Change::Merge { contact, from, values: BTreeMap::new() }

@@ -5,22 +5,22 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
+use holdfast_config::center::level::NEWEST;
 use holdfast_ownership::{Addresses, Answer, Command, Incarnation, Join, Map, Nonce, Shard, State, apply};
+use holdfast_shard_api::api::nodes::{Lost, Method, Peers};
+use holdfast_shard_api::api::outbound::NoOutbound;
+use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown, View};
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{StaffRouter, Wait};
+use holdfast_shard_api::wire::Answer as Read;
+use holdfast_store::runtime::{Real, Runtime, watch};
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 use parking_lot::Mutex;
 
-use crate::api::nodes::{Lost, Method, Peers};
-use crate::api::outbound::NoOutbound;
-use crate::api::ownership::{OwnershipLog, ProposalUnknown, View};
-use crate::api::request::{Request, Response};
-use crate::api::{StaffRouter, Wait};
-use crate::center::level::NEWEST;
 use crate::fence::CheckPace;
-use crate::runtime::{Real, Runtime, watch};
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::embedded::{Embedded, Options, open_at};
 use crate::takeovers::TakeoverLog;
 use crate::tests::life::{SHARDS, center};
-use crate::wire::Answer as Read;
 use crate::{Many, NodeIdentity, Ports, start_many};
 
 /// An ownership log that applies proposals immediately, without Raft.

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits::{self, HANDED_OVER_AT_ONCE};
+use holdfast_base::types::SessionId;
 use holdfast_ownership::{Command, Reason, State};
+use holdfast_shard_api::api::place;
 
 use super::fixtures::{LocalLog, Node, Slow, node, slow_node, store};
-use crate::api::place;
-use crate::limits::{self, HANDED_OVER_AT_ONCE};
 use crate::takeovers::{SeenTakeover, What};
 use crate::tests::life::{self, SHARDS, accepted, live, session};
-use crate::types::SessionId;
 
 /// Two nodes with half of the shards each.
 async fn two(ownership_log: &Arc<LocalLog>) -> (Node, Node) {
@@ -33,9 +33,9 @@ async fn create_everywhere(node: &Node, ownership_log: &LocalLog, name: &str) {
         here.next().expect("some session id should map to this shard")
     };
     for id in ownership_log.shards(name).iter().map(session_in) {
-        let asked = crate::session::input::ActRequest {
+        let asked = holdfast_conversation::session::input::ActRequest {
             by: life::customer().by,
-            id: crate::types::MessageId("create".into()),
+            id: holdfast_base::types::MessageId("create".into()),
             after: None,
             act: life::birth(),
         };
@@ -45,7 +45,7 @@ async fn create_everywhere(node: &Node, ownership_log: &LocalLog, name: &str) {
 
 /// Polls the takeover log for a matching entry.
 async fn until(node: &Node, what: &str, is_so: impl Fn(&SeenTakeover) -> bool) -> SeenTakeover {
-    let runtime = crate::runtime::Real::start();
+    let runtime = holdfast_store::runtime::Real::start();
     let polling = async {
         loop {
             if let Some(entry) = node.takeover_log.entries().into_iter().find(&is_so) {

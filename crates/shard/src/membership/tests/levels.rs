@@ -2,10 +2,10 @@
 //! such a node cannot join.
 
 use holdfast_ownership::{Addresses, Command, Join, Nonce};
+use holdfast_shard_api::config::levels::{Levels, TooEarly};
+use holdfast_store::runtime::Real;
 
 use super::fixtures::LocalLog;
-use crate::config::levels::{Levels, TooEarly};
-use crate::runtime::Real;
 
 fn join(node: &str, level: u32, nonce: u128) -> Command {
     let (addresses, zone) = (Addresses::default(), String::new());

@@ -4,25 +4,25 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{Either, join, join_all, select};
+use holdfast_base::types::{ContactId, JournalId, MessageId, SessionId};
+use holdfast_conversation::contact::{ContactErased, ContactErasure, ContactRequest, Conversation};
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::background::erasure::{Eraser, ErasureRequest, SearchPurged, Stopped};
+use holdfast_shard_api::api::contacts::{self, DirectoryError};
+use holdfast_shard_api::api::nodes::Method;
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{Principal, RequestError, Wait};
+use holdfast_shard_api::wire::Answer;
+use holdfast_store::store::erasure::{Inventory, Marker, Stub};
+use holdfast_store::store::reading::{self, Proof};
+use holdfast_store::store::rows::{ReadError, Table};
 
-use crate::api::background::erasure::{Eraser, ErasureRequest, SearchPurged, Stopped};
-use crate::api::contacts::{self, DirectoryError};
-use crate::api::nodes::Method;
-use crate::api::request::{Request, Response};
-use crate::api::{Principal, RequestError, Wait};
-use crate::contact::{ContactErased, ContactErasure, ContactRequest, Conversation};
 use crate::router::OwnerSearch;
 use crate::router::staff::Sender;
 use crate::services::NodeServices;
-use crate::session::Head;
-use crate::session::Refusal;
-use crate::session::event::Actor;
-use crate::session::input::{Act, ActRequest};
-use crate::store::erasure::{Inventory, Marker, Stub};
-use crate::store::reading::{self, Proof};
-use crate::store::rows::{ReadError, Table};
-use crate::types::{ContactId, JournalId, MessageId, SessionId};
-use crate::wire::Answer;
 
 /// The pauses, in milliseconds, while an owner archives or loads a journal.
 const OWNER_PAUSES: [u64; 12] = [2, 5, 10, 20, 50, 100, 200, 400, 800, 1_500, 3_000, 4_000];

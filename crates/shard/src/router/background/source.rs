@@ -4,26 +4,27 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::agent::event::AgentEvent;
-use crate::api::background::{Journal, JournalSource, Scan, SourceError, Sourced};
-use crate::api::request::{Request, Response};
-use crate::api::{RequestError, Wait};
-use crate::center::Center;
-use crate::config::former::Wanted;
-use crate::config::{people, versions};
-use crate::history::journals::{self, Archived, Collected, Decode, Location, Sink, Unarchived};
-use crate::history::scan::Replay;
+use holdfast_base::types::{AgentId, JournalId, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::agent::event::AgentEvent;
+use holdfast_conversation::session::event::Event;
+use holdfast_conversation::session::redaction::Redactions;
+use holdfast_shard_api::api::background::{Journal, JournalSource, Scan, SourceError, Sourced};
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_shard_api::config::former::Wanted;
+use holdfast_shard_api::config::{people, versions};
+use holdfast_shard_api::history::journals::{self, Archived, Collected, Decode, Location, Sink, Unarchived};
+use holdfast_shard_api::history::scan::Replay;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::codec::{decode_agent_event, decode_event};
+use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::store::revisions::Watch;
+use holdfast_store::store::rows::{Rows, Table};
+use holdfast_store::store::status::StatusCell;
+
 use crate::router::staff::Sender;
-use crate::runtime::Runtime;
 use crate::services::NodeServices;
-use crate::session::event::Event;
-use crate::session::redaction::Redactions;
-use crate::store::codec::{decode_agent_event, decode_event};
-use crate::store::journal::epoch_start::Chain;
-use crate::store::revisions::Watch;
-use crate::store::rows::{Rows, Table};
-use crate::store::status::StatusCell;
-use crate::types::{AgentId, JournalId, SessionId};
 
 /// The pauses, in milliseconds, while an owner loads and claims a journal.
 const OWNER_PAUSES: [u64; 5] = [10, 40, 150, 500, 1_500];

@@ -7,18 +7,18 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::{Either, select};
+use holdfast_base::limits;
+use holdfast_base::types::Time;
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::DeriveVapidKey;
 use holdfast_ownership::{Map, State};
+use holdfast_shard_api::api::ownership::OwnershipLog;
+use holdfast_shard_api::config::centers::Centers;
+use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
+use holdfast_store::runtime::{Runtime, mpsc};
+use holdfast_store::store::status::{Phase, StatusCell};
 
-use crate::api::ownership::OwnershipLog;
-use crate::center::Center;
-use crate::center::messaging::DeriveVapidKey;
-use crate::config::centers::Centers;
-use crate::limits;
 use crate::membership::Isolated;
-use crate::runtime::{Runtime, mpsc};
-use crate::store::status::{Phase, StatusCell};
-use crate::types::Time;
-use crate::wire::{Feed, OwnerTable, PublicCenter, PublicService, encode_rotated_keys};
 
 /// The source of the feeds to edges.
 #[derive(Clone)]

@@ -13,7 +13,7 @@ mod feed;
 mod rights;
 mod view;
 
-pub use crate::wire::OwnerTable;
 pub use feed::EdgeFeed;
+pub use holdfast_shard_api::wire::OwnerTable;
 pub use rights::{Denied, PeerRights};
 pub use view::EdgeView;

@@ -4,16 +4,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::api::request::{Request, Response};
-use crate::api::staffing::Staffing;
-use crate::api::{Delivery, Principal, Summary};
-use crate::center::Center;
-use crate::session::Head;
-use crate::session::event::{Actor, Event, EventKind, Notice, Party, TargetKind};
-use crate::session::input::{Act, ActRequest};
-use crate::types::file::FileId;
-use crate::types::{Audience, Role};
-use crate::wire::Open;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, Role};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, Party, TargetKind};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::request::{Request, Response};
+use holdfast_shard_api::api::staffing::Staffing;
+use holdfast_shard_api::api::{Delivery, Principal, Summary};
+use holdfast_shard_api::wire::Open;
 
 /// The kind of peer that sent a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -251,9 +251,10 @@ fn is_unprivileged(who: &Principal) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_base::types::{MessageId, PartyId};
+    use holdfast_conversation::session::event::DeliveryTarget;
+
     use super::*;
-    use crate::session::event::DeliveryTarget;
-    use crate::types::{MessageId, PartyId};
 
     fn is_allowed(by: Actor, act: Act) -> bool {
         let who = Principal { by: by.clone(), roles: Vec::new(), units: Vec::new() };

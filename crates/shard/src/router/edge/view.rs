@@ -11,17 +11,17 @@ use bytes::Bytes;
 use futures_util::StreamExt as _;
 use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
+use holdfast_base::limits;
+use holdfast_config::center::{Asynchronous, Center, FeatureKeys, Service};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::nodes::{Owner, SharedOwners};
+use holdfast_shard_api::wire::{Feed, OwnerTable, PublicCenter, decode_rotated_keys};
+use holdfast_store::runtime::{Runtime, watch};
+use holdfast_store::store::status::StatusCell;
 use parking_lot::Mutex;
 
-use crate::api::Wait;
-use crate::api::nodes::{Owner, SharedOwners};
-use crate::center::{Asynchronous, Center, FeatureKeys, Service};
-use crate::limits;
 use crate::membership::Isolated;
 use crate::router::CenterSource;
-use crate::runtime::{Runtime, watch};
-use crate::store::status::StatusCell;
-use crate::wire::{Feed, OwnerTable, PublicCenter, decode_rotated_keys};
 
 /// A node and the number of one connection to it.
 type Source = (Arc<str>, u64);

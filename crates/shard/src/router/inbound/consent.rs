@@ -1,11 +1,12 @@
 //! Opt-outs: which messages are keywords, and how signals change an address's flags. A provider may redeliver a
 //! signal after a later one, which must then have no effect.
 
+use holdfast_base::types::{MessageId, Time};
+use holdfast_config::center::messaging::ChannelKind;
+use holdfast_shard_api::api::RequestError;
+use holdfast_store::store::addresses::{AddressRows, StoredFlags};
+
 use super::Inbox;
-use crate::api::RequestError;
-use crate::center::messaging::ChannelKind;
-use crate::store::addresses::{AddressRows, StoredFlags};
-use crate::types::{MessageId, Time};
 
 const STOP: [&str; 8] = ["STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "OPTOUT", "REVOKE"];
 const START: [&str; 2] = ["START", "UNSTOP"];

@@ -3,18 +3,19 @@
 
 use std::collections::BTreeMap;
 
-use super::Inbox;
-use super::thread::Submission;
-use crate::api::messaging::inbound::{CorrelationId, InboundEvent, InboundKind, InboundMessage};
-use crate::limits;
-use crate::session::content::Rich;
-use crate::session::event::{
+use holdfast_base::limits;
+use holdfast_base::text::normalize::line;
+use holdfast_base::types::MessageId;
+use holdfast_conversation::session::content::Rich;
+use holdfast_conversation::session::event::{
     CHANNEL_EMOJI_CHARS, CHANNEL_FILES, CHANNEL_OPAQUE_BYTES, CHANNEL_TEXT_BYTES, ChannelEvent,
     ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, MediaRef,
 };
-use crate::store::addresses::{event_id, message_id};
-use crate::text::normalize::line;
-use crate::types::MessageId;
+use holdfast_shard_api::api::messaging::inbound::{CorrelationId, InboundEvent, InboundKind, InboundMessage};
+use holdfast_store::store::addresses::{event_id, message_id};
+
+use super::Inbox;
+use super::thread::Submission;
 
 /// Milliseconds after which a message's id may have left the owner's memory.
 const SEARCH_ALL_AFTER: u64 = 60_000;

@@ -1,16 +1,17 @@
 //! The emails that are not simply appended to their sender's thread.
 
+use holdfast_base::types::SessionId;
+use holdfast_config::center::messaging::ChannelKind;
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::email::{self, AUTOMATIC_EMAILS};
+use holdfast_conversation::session::event::{Actor, SendHistory};
+use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::api::{Principal, RequestError, Summary};
+use holdfast_store::store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
+
 use super::Inbox;
 use super::thread::Submission;
-use crate::api::messaging::inbound::{Acknowledged, DropReason};
-use crate::api::request::Request;
-use crate::api::{Principal, RequestError, Summary};
-use crate::center::messaging::ChannelKind;
-use crate::contact::ChannelAddress;
-use crate::session::email::{self, AUTOMATIC_EMAILS};
-use crate::session::event::{Actor, SendHistory};
-use crate::store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
-use crate::types::SessionId;
 
 pub(super) const UNMATCHED: Acknowledged = Acknowledged::Dropped(DropReason::Unmatched);
 

@@ -19,19 +19,20 @@ mod thread;
 
 use std::future::Future;
 
-use super::staff::{NodeRouter, Sender, for_node_routers};
-use crate::api::messaging::inbound::{
+use holdfast_base::types::SessionId;
+use holdfast_config::center::messaging::ChannelKind;
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{MESSAGING_LEVEL, SendHistory};
+use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, AddressFlags, Block, ChannelInbox, DropReason, InboundEvent, InboundKind, NextConversation,
     ThreadState,
 };
-use crate::api::{RequestError, Wait};
-use crate::center::messaging::ChannelKind;
-use crate::contact::ChannelAddress;
+use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_store::store::addresses::{AddressBook, AddressRows, Latest};
+
+use super::staff::{NodeRouter, Sender, for_node_routers};
 use crate::services::NodeServices;
-use crate::session::Refusal;
-use crate::session::event::{MESSAGING_LEVEL, SendHistory};
-use crate::store::addresses::{AddressBook, AddressRows, Latest};
-use crate::types::SessionId;
 
 /// Addresses of one customer that are read; further ones are ignored.
 const ADDRESSES_MAX: usize = 8;
@@ -53,10 +54,10 @@ struct Inbox {
 for_node_routers!(impl ChannelInbox for Router {
     fn receive(&self, channel: &str, mut event: InboundEvent) -> Wait<Result<Acknowledged, RequestError>> {
         with_inbox(self, channel, |mut inbox| async move {
-            inbox.book.set_topic(event.facts.remove(crate::session::email::TOPIC));
+            inbox.book.set_topic(event.facts.remove(holdfast_conversation::session::email::TOPIC));
             let result = inbox.receive(event).await;
             let labels = [inbox.channel.as_str(), outcome(&result)];
-            crate::metrics::messaging().inbound.with_label_values(&labels).inc();
+            holdfast_store::metrics::messaging().inbound.with_label_values(&labels).inc();
             result
         })
     }

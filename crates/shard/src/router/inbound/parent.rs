@@ -1,16 +1,16 @@
 //! Takes an email to the thread that it answers, if its sender is not that thread's customer (rule I10).
 
 use futures_util::future::try_join_all;
+use holdfast_base::types::SessionId;
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::email;
+use holdfast_conversation::session::event::ChannelEventKind;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::inbound::Acknowledged;
 
 use super::Inbox;
 use super::email::UNMATCHED;
 use super::thread::Submission;
-use crate::api::RequestError;
-use crate::api::messaging::inbound::Acknowledged;
-use crate::contact::ChannelAddress;
-use crate::session::email;
-use crate::session::event::ChannelEventKind;
-use crate::types::SessionId;
 
 /// A conversation that has an email which the new one refers to.
 struct Parent {

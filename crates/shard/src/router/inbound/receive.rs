@@ -1,18 +1,19 @@
 //! The steps of receiving one event: the flags, the conversation, and then the rows that follow from it. A
 //! redelivery repeats whatever step failed.
 
+use holdfast_base::types::Time;
+use holdfast_conversation::contact::{Change, ChangeRequest, ContactRequest, Policy};
+use holdfast_conversation::session::event::ChannelEventKind;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::inbound::{
+    Acknowledged, AddressFlags, DropReason, InboundEvent, InboundKind, InboundReceipt,
+};
+use holdfast_shard_api::api::request::Request;
+use holdfast_store::store::addresses::{AddressRows, Latest, event_id};
+
 use super::consent::{self, Signal};
 use super::thread::Submission;
 use super::{ADDRESSES_MAX, Inbox};
-use crate::api::RequestError;
-use crate::api::messaging::inbound::{
-    Acknowledged, AddressFlags, DropReason, InboundEvent, InboundKind, InboundReceipt,
-};
-use crate::api::request::Request;
-use crate::contact::{Change, ChangeRequest, ContactRequest, Policy};
-use crate::session::event::ChannelEventKind;
-use crate::store::addresses::{AddressRows, Latest, event_id};
-use crate::types::Time;
 
 /// The sender of an event, or the recipient of a message that it reports on.
 struct Customer {

@@ -3,20 +3,21 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::Inbox;
-use crate::api::messaging::inbound::{Acknowledged, DropReason};
-use crate::api::request::Request;
-use crate::api::{Principal, RequestError};
-use crate::history::threads::successor;
-use crate::session::Refusal;
-use crate::session::email::PREVIOUS_AGENT;
-use crate::session::event::{
+use holdfast_base::types::{AgentId, MessageId, SessionId};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::email::PREVIOUS_AGENT;
+use holdfast_conversation::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelOrigin, Redirect, Reopened, SendHistory, SessionInit,
 };
-use crate::session::input::{Act, ActRequest};
-use crate::store::addresses::{AddressRows, Latest};
-use crate::store::erasure::message_ids;
-use crate::types::{AgentId, MessageId, SessionId};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason};
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::history::threads::successor;
+use holdfast_store::store::addresses::{AddressRows, Latest};
+use holdfast_store::store::erasure::message_ids;
+
+use super::Inbox;
 
 /// Requests for one event in one direction. `latest` is rarely more than one conversation behind.
 const STEPS_MAX: usize = 256;

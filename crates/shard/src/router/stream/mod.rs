@@ -8,23 +8,23 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use futures_util::future::{Either, select};
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Seq, SessionId};
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_shard_api::api::messages::ReplySink;
+use holdfast_shard_api::api::nodes::{Method, Owner};
+use holdfast_shard_api::api::place;
+use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Receipt, RequestError, Wait};
+use holdfast_shard_api::wire;
+use holdfast_store::runtime::oneshot;
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 
 use super::StreamFrame;
 use super::owner_search::OwnerSearch;
 use super::streams::Streams;
-use crate::api::messages::ReplySink;
-use crate::api::nodes::{Method, Owner};
-use crate::api::place;
-use crate::api::{Delivery, Mailbox, Principal, Receipt, RequestError, Wait};
-use crate::limits;
 use crate::router::local_calls::Missed;
-use crate::runtime::oneshot;
-use crate::session::input::ActRequest;
-use crate::session::refusal::Refusal;
-use crate::types::{AgentId, Seq, SessionId};
-use crate::wire;
 
 /// The journal that a stream connects to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -8,14 +8,14 @@ use bytes::Bytes;
 use futures_util::StreamExt as _;
 use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
+use holdfast_base::types::SessionId;
+use holdfast_shard_api::api::nodes::{Owner, Timeout};
+use holdfast_shard_api::api::{Delivery, RequestError};
+use holdfast_shard_api::wire;
 use tokio::sync::Notify;
 
 use super::super::StreamOpen;
 use super::{Route, SessionStream, Target, Up};
-use crate::api::nodes::{Owner, Timeout};
-use crate::api::{Delivery, RequestError};
-use crate::types::SessionId;
-use crate::wire;
 
 impl SessionStream {
     /// Handles the end of the local worker.

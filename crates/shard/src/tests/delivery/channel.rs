@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
+use holdfast_base::types::{Audience, Seq, SessionId};
+use holdfast_conversation::session::event::{DeliveryReason, EventKind, ReceiptStatus};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
+use holdfast_shard_api::api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
+
 use super::super::life::{Node, accepted, auditor, live, staff};
 use super::{CHANNEL, Call, World, accept, configure, open_on_channel, receive, records};
-use crate::api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
-use crate::api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
-use crate::session::event::{DeliveryReason, EventKind, ReceiptStatus};
-use crate::session::input::Act;
-use crate::types::{Audience, Seq, SessionId};
 
 pub(super) async fn reply(node: &Node, id: SessionId, text: &str) -> u64 {
     accepted(&node.say(&auditor(), id, (&text.replace(' ', "-"), None, text)).await).0
@@ -67,7 +68,7 @@ impl World {
         step: u64,
     ) -> Vec<String> {
         self.until("the records", step, async || records(node, id).await.len() >= count).await;
-        let describe = |record: &crate::session::event::DeliveryRecorded| {
+        let describe = |record: &holdfast_conversation::session::event::DeliveryRecorded| {
             let (more, doubt) =
                 (if record.more { "+" } else { "" }, if record.possibly_duplicated { "!" } else { "" });
             let reason = record.reason.map(|reason| format!(" {reason:?}")).unwrap_or_default();

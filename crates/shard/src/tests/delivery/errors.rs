@@ -1,17 +1,19 @@
 //! Errors of a channel that are ambiguous or arrive in a receipt, cancellation, and events after the stop.
 
 use futures_util::future::join;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{DeliveryReason, EventKind, ReceiptStatus};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::RecordQuery;
+use holdfast_shard_api::api::messaging::delivery::Outcome;
+use holdfast_shard_api::api::messaging::inbound::{
+    Acknowledged, DropReason, InboundKind, InboundMessage, InboundReceipt,
+};
 
 use super::super::life::{Node, accepted, auditor, live};
 use super::channel::reply;
 use super::{CHANNEL, World, accept, is_archived, open_on_channel, receive};
-use crate::api::RecordQuery;
-use crate::api::messaging::delivery::Outcome;
-use crate::api::messaging::inbound::{Acknowledged, DropReason, InboundKind, InboundMessage, InboundReceipt};
-use crate::session::Refusal;
-use crate::session::event::{DeliveryReason, EventKind, ReceiptStatus};
-use crate::session::input::Act;
-use crate::types::{Seq, SessionId};
 
 /// A receipt that names only the provider's id of a request.
 async fn report(node: &Node, request: &str, status: ReceiptStatus, retries: u32) -> Acknowledged {

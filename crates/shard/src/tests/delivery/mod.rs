@@ -10,22 +10,22 @@ mod webhooks;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::types::{JournalId, SessionId};
+use holdfast_conversation::session::event::{DeliveryRecorded, EventKind};
+use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
+use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
+use holdfast_shard_api::api::{StaffRouter, place};
+use holdfast_store::runtime::watch;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Options, open_at};
 use parking_lot::Mutex;
 
 use super::life::{Clock, Node, SHARDS, center};
-use crate::api::messaging::delivery::{Attempt, Outcome, Payload, Sent, TypingIndicator};
-use crate::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use crate::api::outbound::{Answer, OutboundPort, Request};
-use crate::api::{StaffRouter, place};
 use crate::fence::CheckPace;
-use crate::runtime::watch;
-use crate::session::event::{DeliveryRecorded, EventKind};
 use crate::start::{self, Shards};
-use crate::store::reading;
-use crate::store::rows::Pending;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::embedded::{Options, open_at};
-use crate::types::{JournalId, SessionId};
 
 /// An asynchronous service with the channel `sms`, whose further keys may follow.
 pub(super) const CHANNEL: &str = r#"
@@ -250,9 +250,9 @@ pub(super) async fn open_on_channel(router: &dyn StaffRouter, customer: u64) -> 
 
 /// The published records of all targets, including those that no client sees.
 pub(super) async fn records(node: &Node, session: SessionId) -> Vec<DeliveryRecorded> {
-    let by = crate::session::event::Actor::System;
-    let system = crate::api::Principal { by, roles: Vec::new(), units: Vec::new() };
-    let page = node.router.page(system, session, crate::types::Seq(0), 500).await.unwrap();
+    let by = holdfast_conversation::session::event::Actor::System;
+    let system = holdfast_shard_api::api::Principal { by, roles: Vec::new(), units: Vec::new() };
+    let page = node.router.page(system, session, holdfast_base::types::Seq(0), 500).await.unwrap();
     let records = page.events.iter().filter_map(|event| match &event.what {
         EventKind::DeliveryRecorded(record) => Some(record.clone()),
         _ => None,

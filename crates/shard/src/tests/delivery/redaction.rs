@@ -3,19 +3,19 @@
 use std::time::Duration;
 
 use futures_util::future::join_all;
+use holdfast_base::types::{Audience, JournalId, Seq, SessionId};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{CharRange, DeliveryReason, MessageRedacted};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::messaging::delivery::Outcome;
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::Table;
 
 use super::super::life::{Node, accepted, auditor, customer, live, session};
 use super::channel::reply;
 use super::{CHANNEL, WEBHOOK, World, accept, is_archived, is_listed, open_on_channel};
-use crate::api::messaging::delivery::Outcome;
-use crate::api::{Principal, Receipt, RequestError};
-use crate::session::Refusal;
-use crate::session::event::{CharRange, DeliveryReason, MessageRedacted};
-use crate::session::input::Act;
-use crate::store::journal::keys;
-use crate::store::reading;
-use crate::store::rows::Table;
-use crate::types::{Audience, JournalId, Seq, SessionId};
 
 async fn say(node: &Node, id: SessionId, text: &str) -> (u64, bool) {
     accepted(&node.say(&customer(), id, (&format!("id-{}", text.len()), None, text)).await)

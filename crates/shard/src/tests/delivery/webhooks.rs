@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::{Audience, Seq, SessionId};
+use holdfast_conversation::session::event::{DeliveryOutcome, DeliveryReason};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::RecordQuery;
+use holdfast_shard_api::api::messaging::delivery::Outcome;
 use parking_lot::Mutex;
 
 use super::super::life::{Node, accepted, auditor, customer, live, session, staff};
 use super::{WEBHOOK, World, accept, configure, is_archived, is_listed, records};
-use crate::api::RecordQuery;
-use crate::api::messaging::delivery::Outcome;
 use crate::services::recovery::WOKEN_AT_ONCE;
-use crate::session::event::{DeliveryOutcome, DeliveryReason};
-use crate::session::input::Act;
-use crate::types::{Audience, Seq, SessionId};
 
 fn down() -> Outcome {
     Outcome::retry(DeliveryReason::Unavailable)

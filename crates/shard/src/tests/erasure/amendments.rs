@@ -4,16 +4,16 @@
 use std::pin::pin;
 
 use futures_util::future::{Either, select};
+use holdfast_base::types::{JournalId, SessionId};
+use holdfast_conversation::session::event::EventKind;
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundKind};
+use holdfast_store::store::rows::doubles::Fault;
+use holdfast_store::store::rows::embedded::disk::Dice;
 
 use super::{CANARY, Owner};
-use crate::api::messaging::inbound::{Acknowledged, InboundKind};
-use crate::session::event::EventKind;
-use crate::session::input::Act;
-use crate::store::rows::doubles::Fault;
-use crate::store::rows::embedded::disk::Dice;
 use crate::tests::delivery::{CHANNEL, configure, open_on_channel, receive, until};
 use crate::tests::life::{accepted, auditor, live};
-use crate::types::{JournalId, SessionId};
 
 async fn edit(owner: &Owner) -> Acknowledged {
     let edit = InboundKind::Edit { target: "in-1".into(), text: CANARY.into(), revision: Some(1) };

@@ -4,16 +4,18 @@ use std::collections::BTreeMap;
 use std::pin::pin;
 
 use futures_util::future::{Either, select};
+use holdfast_base::types::{ContactId, MessageId, SessionId, Time};
+use holdfast_conversation::contact::{
+    Change, ChangeRequest, ContactErasure, ContactError, Identify, NewItem, Written,
+};
+use holdfast_shard_api::api::contacts::DirectoryError;
+use holdfast_store::store::changes::{ChangeState, FeedScan, Subject};
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::rows::doubles::Fault;
 
 use super::{CANARY, Owner};
-use crate::api::contacts::DirectoryError;
-use crate::contact::{Change, ChangeRequest, ContactErasure, ContactError, Identify, NewItem, Written};
 use crate::directory::tests::{email, identify};
-use crate::store::changes::{ChangeState, FeedScan, Subject};
-use crate::store::rows::Table;
-use crate::store::rows::doubles::Fault;
 use crate::tests::life::live;
-use crate::types::{ContactId, MessageId, SessionId, Time};
 
 /// A contact with one member. The conversations `held` and `excluded` are not erased.
 struct Setup {

@@ -5,16 +5,16 @@ use std::pin::pin;
 use std::sync::atomic::Ordering;
 
 use futures_util::future::{Either, join, select};
+use holdfast_base::types::JournalId;
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::api::{RecordQuery, RequestError};
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::rows::doubles::Fault;
 
 use super::store::Store;
 use super::{CANARY, ERASED, FILE_KEY, Owner};
-use crate::api::request::Request;
-use crate::api::{RecordQuery, RequestError};
-use crate::store::rows::Table;
-use crate::store::rows::doubles::Fault;
 use crate::tests::delivery::until;
 use crate::tests::life::{auditor, live};
-use crate::types::JournalId;
 
 #[test]
 fn an_erasure_that_is_interrupted_after_any_write_is_completed() {

@@ -1,19 +1,19 @@
 //! Partitions that level 3 splits: earlier and later rows are listed, paged and erased together.
 
 use bytes::Bytes;
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::RecordQuery;
+use holdfast_shard_api::history::records::month;
+use holdfast_store::store::changes::{List, ListWalk, Subject};
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::journal::record::{self, index_key, index_partition};
+use holdfast_store::store::monthly::{BUCKET, BUSY_AFTER};
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{Batch, Rows, Table};
 
 use super::{Arc, CANARY, Clock, Owner, Store, until};
-use crate::api::RecordQuery;
-use crate::history::records::month;
-use crate::session::input::Act;
-use crate::store::changes::{List, ListWalk, Subject};
-use crate::store::contacts::Hasher;
-use crate::store::journal::record::{self, index_key, index_partition};
-use crate::store::monthly::{BUCKET, BUSY_AFTER};
-use crate::store::reading;
-use crate::store::rows::{Batch, Rows, Table};
 use crate::tests::life::{accepted, auditor, birth, center, customer, live, session};
-use crate::types::{JournalId, SessionId, Time};
 
 /// 2026-02-04T02:45:00Z, the start of a quarter hour.
 const START: Time = Time(1_770_173_100_000);

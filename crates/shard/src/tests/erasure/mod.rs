@@ -11,23 +11,23 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, ContactId, JournalId, SessionId};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::Notice;
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts, FileDeleter, IndexPurger};
+use holdfast_shard_api::api::{RecordQuery, RequestError, Wait, place};
+use holdfast_store::store::erasure::Marker;
+use holdfast_store::store::monthly::ListWriter;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::rows::doubles::Faulty;
 use parking_lot::Mutex;
 
 use self::store::Store;
-use crate::api::background::erasure::{Eraser, ErasurePorts, FileDeleter, IndexPurger};
-use crate::api::{RecordQuery, RequestError, Wait, place};
-use crate::session::Refusal;
-use crate::session::event::Notice;
-use crate::session::input::Act;
-use crate::store::erasure::Marker;
-use crate::store::monthly::ListWriter;
-use crate::store::reading;
-use crate::store::rows::Table;
-use crate::store::rows::doubles::Faulty;
 use crate::tests::delivery::until;
 use crate::tests::life::{Clock, Node, SHARDS, accepted, auditor, birth, center, customer, session};
-use crate::types::file::FileId;
-use crate::types::{Audience, ContactId, JournalId, SessionId};
 use crate::{Shards, start};
 
 /// The text that must not survive.

@@ -1,25 +1,26 @@
 //! Journals are erased in every state.
 
+use holdfast_base::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId, Time};
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::session::event::Park;
+use holdfast_conversation::session::input::Act;
+use holdfast_conversation::session::{Head, Refusal, Session};
+use holdfast_shard_api::api::background::erasure::Stopped;
+use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError};
+use holdfast_shard_api::history::records::{clear_list, month};
+use holdfast_store::store::codec::encode_head;
+use holdfast_store::store::erasure::Marker;
+use holdfast_store::store::journal::record::{self, Parts};
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::rows::{Batch, Rows as _};
+
 use super::{CANARY, ERASED, FILE_KEY, Owner};
-use crate::agent::event::AgentAct;
-use crate::api::background::erasure::Stopped;
-use crate::api::parking::Paging;
-use crate::api::request::Request;
-use crate::api::{Delivery, Mailbox, Principal, RequestError};
-use crate::history::records::{clear_list, month};
-use crate::session::event::Park;
-use crate::session::input::Act;
-use crate::session::{Head, Refusal, Session};
-use crate::store::codec::encode_head;
-use crate::store::erasure::Marker;
-use crate::store::journal::record::{self, Parts};
-use crate::store::reading;
-use crate::store::rows::Table;
-use crate::store::rows::{Batch, Rows as _};
 use crate::tests::delivery::until;
 use crate::tests::life::{accepted, auditor, customer, live, session, staff};
 use crate::tests::poison::POISON;
-use crate::types::{AgentId, JournalId, MessageId, PartyId, Seq, SessionId, Time};
 
 const OPEN: Result<Marker, RequestError> = Err(RequestError::Refused(Refusal::SessionOpen));
 

@@ -4,15 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use bytes::Bytes;
-use parking_lot::Mutex;
-
-use crate::store::reading;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::embedded::{Embedded, Options, open_at};
-use crate::store::rows::{
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
+use holdfast_store::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError,
 };
+use parking_lot::Mutex;
 
 /// A table, a partition and a clustering key. A partition's tombstone has no clustering key.
 type TombstoneKey = (Table, Bytes, Option<Bytes>);

@@ -1,15 +1,18 @@
 //! What a conversation stores for each kind of event, and that flows, masks and workbins apply to it.
 
+use holdfast_base::limits;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::session::ParkStage;
+use holdfast_conversation::session::content::{Answer, Rich};
+use holdfast_conversation::session::event::{CHANNEL_TEXT_BYTES, Event, EventKind, MediaRef, Park};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::messaging::inbound::{
+    Acknowledged, DropReason, InboundEvent, InboundKind, InboundMessage,
+};
+use holdfast_shard_api::api::{Delivery, Mailbox};
+
 use super::super::life::{accepted, auditor, staff};
 use super::{Inbox, stored, text, with_inbox};
-use crate::api::messaging::inbound::{Acknowledged, DropReason, InboundEvent, InboundKind, InboundMessage};
-use crate::api::{Delivery, Mailbox};
-use crate::limits;
-use crate::session::ParkStage;
-use crate::session::content::{Answer, Rich};
-use crate::session::event::{CHANNEL_TEXT_BYTES, Event, EventKind, MediaRef, Park};
-use crate::session::input::Act;
-use crate::types::{Seq, SessionId};
 
 const CARD: &str = "4111 1111 1111 1111";
 const MASKED: &str = "**** **** **** 1111";

@@ -1,9 +1,12 @@
 //! Opt-outs and blocks, which outlive conversations.
 
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_shard_api::api::messaging::inbound::{
+    Acknowledged, Block, DropReason, InboundEvent, InboundKind,
+};
+
 use super::{Inbox, KIM, stored, text, with_inbox};
-use crate::api::messaging::inbound::{Acknowledged, Block, DropReason, InboundEvent, InboundKind};
-use crate::session::event::{Event, EventKind};
-use crate::types::SessionId;
 
 const BLOCKED: Acknowledged = Acknowledged::Dropped(DropReason::Blocked);
 
@@ -63,7 +66,7 @@ fn on_other_channels_only_a_new_message_ends_an_opt_out() {
 fn a_blocked_sender_is_dropped_and_counted_until_the_block_ends() {
     with_inbox(async |inbox| {
         let router = &inbox.node.router;
-        let counter = crate::metrics::messaging().inbound.with_label_values(&["wa", "blocked"]);
+        let counter = holdfast_store::metrics::messaging().inbound.with_label_values(&["wa", "blocked"]);
         let block = Block { until: inbox.now().plus(60_000), by: "agent:ann".into() };
         router.set_block("wa", &[format!("+{KIM}")], Some(block.clone())).await.unwrap();
         assert_eq!(router.address_flags("wa", KIM).await.unwrap().block, Some(block.clone()));

@@ -6,15 +6,16 @@ mod threads;
 
 use std::sync::Arc;
 
+use holdfast_base::types::{SessionId, Time};
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_conversation::session::input::Act;
+use holdfast_conversation::session::{Phase, Refusal};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast_store::runtime::Real;
+use holdfast_store::store::rows::embedded::disk::Disk;
+
 use super::life::{Clock, Node, accepted, auditor, center, live};
-use crate::api::RequestError;
-use crate::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
-use crate::runtime::Real;
-use crate::session::event::{Event, EventKind};
-use crate::session::input::Act;
-use crate::session::{Phase, Refusal};
-use crate::store::rows::embedded::disk::Disk;
-use crate::types::{SessionId, Time};
 
 const KIM: &str = "4915155501234";
 
@@ -146,7 +147,7 @@ impl Inbox {
     /// Closes a conversation, and waits until only its record is left.
     async fn archive(&self, session: SessionId) {
         self.close(session).await;
-        let (to, _from) = crate::api::Mailbox::open(4_096);
+        let (to, _from) = holdfast_shard_api::api::Mailbox::open(4_096);
         until(async || {
             let page = self.node.router.page(auditor(), session, Default::default(), 1).await.unwrap();
             let attached = || self.node.router.attach(auditor(), session, page.next, to.clone());

@@ -2,21 +2,23 @@
 
 use bytes::Bytes;
 use futures_util::future::join_all;
+use holdfast_base::types::{ContactId, JournalId, PartyId, SessionId};
+use holdfast_conversation::contact::{ChannelAddress, Identifier};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::inbound::{
+    Acknowledged, DropReason, InboundEvent, InboundKind, ThreadState,
+};
+use holdfast_shard_api::api::request::Request;
+use holdfast_store::store::addresses::{AddressBook, Latest};
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table};
 
 use super::super::life::{Clock, accepted, auditor, birth, customer, live, session};
 use super::{Inbox, KIM, stored, text, until, with_inbox};
-use crate::api::RequestError;
-use crate::api::messaging::inbound::{Acknowledged, DropReason, InboundEvent, InboundKind, ThreadState};
-use crate::api::request::Request;
-use crate::contact::{ChannelAddress, Identifier};
-use crate::session::Refusal;
-use crate::session::event::{Event, EventKind};
-use crate::session::input::Act;
-use crate::store::addresses::{AddressBook, Latest};
-use crate::store::contacts::Hasher;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::{Batch, Mutation, Rows as _, Table};
-use crate::types::{ContactId, JournalId, PartyId, SessionId};
 
 const DAY: u64 = 86_400_000;
 
@@ -126,7 +128,8 @@ fn the_latest_row_may_lag_or_name_a_conversation_that_is_gone() {
         let mutations = vec![Mutation::DeletePartition { table: Table::ChannelAddresses, partition }];
         inbox.node.store.write(Batch { mutations }).await.unwrap();
         let book = AddressBook::new(inbox.node.store.clone(), inbox.hasher());
-        let address = ChannelAddress::new(crate::center::messaging::ChannelKind::Whatsapp, KIM).unwrap();
+        let address =
+            ChannelAddress::new(holdfast_config::center::messaging::ChannelKind::Whatsapp, KIM).unwrap();
         let read = async || book.read("wa", std::slice::from_ref(&address)).await.unwrap().remove(0);
         assert_eq!(read().await.latest, None);
         assert_eq!(stored(inbox.send("wa", "m3", text("3")).await), second);
@@ -258,7 +261,7 @@ fn an_erased_conversation_drops_redeliveries_and_passes_new_messages_on() {
 
         inbox.clock.advance(1_000);
         let second = stored(inbox.send("wa", "m2", text("new")).await);
-        assert_eq!(second, crate::history::threads::successor(&inbox.hasher(), first));
+        assert_eq!(second, holdfast_shard_api::history::threads::successor(&inbox.hasher(), first));
         assert_eq!(inbox.deliver("wa", &old).await, Acknowledged::Dropped(DropReason::Erased));
         assert_eq!(stored(inbox.send("wa", "m3", text("more")).await), second);
         assert_eq!(inbox.texts(second).await, ["new", "more"]);

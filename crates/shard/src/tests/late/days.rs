@@ -5,20 +5,20 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::future::{join, try_join_all};
+use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId, Time};
+use holdfast_conversation::agent::AgentDay;
+use holdfast_conversation::agent::event::{AgentAct, AgentEvent, AgentEventKind, Held, Stage};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::place;
+use holdfast_store::store::codec;
+use holdfast_store::store::journal::record::{RecordHead, put_head};
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::{Mutation, Table};
 
 use super::slow::{Faults, next_owner};
 use super::{reads, reads_list, row, sessions, write};
-use crate::agent::AgentDay;
-use crate::agent::event::{AgentAct, AgentEvent, AgentEventKind, Held, Stage};
-use crate::api::RequestError;
-use crate::api::place;
-use crate::store::codec;
-use crate::store::journal::record::{RecordHead, put_head};
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::{Mutation, Table};
 use crate::tests::life::{Clock, Node, SHARDS, accepted, customer, live};
 use crate::tests::list::until;
-use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId, Time};
 
 fn ann() -> AgentId {
     AgentId("ann".into())

@@ -6,25 +6,25 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::FutureExt as _;
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, JournalId, MessageId, Seq, SessionId, Time};
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::session::RecordState;
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::api::{Mailbox, RecordQuery};
+use holdfast_shard_api::history::records::month;
+use holdfast_store::runtime::Real;
+use holdfast_store::store::changes::{self, Change, ChangeState, FeedScan, Subject};
+use holdfast_store::store::journal::{Epoch, keys, record};
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Options, open_at};
+use holdfast_store::store::rows::{Mutation, Rows as _, Table};
 
 use super::slow::{Faults, Step, next_owner};
 use super::{one_lives_one_ended, row, sessions};
-use crate::agent::event::AgentAct;
-use crate::api::request::Request;
-use crate::api::{Mailbox, RecordQuery};
-use crate::history::records::month;
-use crate::limits;
-use crate::runtime::Real;
-use crate::session::RecordState;
-use crate::store::changes::{self, Change, ChangeState, FeedScan, Subject};
-use crate::store::journal::{Epoch, keys, record};
-use crate::store::reading;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::embedded::{Options, open_at};
-use crate::store::rows::{Mutation, Rows as _, Table};
 use crate::tests::life::{Clock, Node, accepted, auditor, center, customer, live};
 use crate::tests::list::{listed, pass_through, until};
-use crate::types::{AgentId, JournalId, MessageId, Seq, SessionId, Time};
 
 const QUARTER: u64 = 900_000;
 

@@ -11,18 +11,18 @@ use std::pin::pin;
 use std::sync::Arc;
 
 use futures_util::future::{Either, select};
+use holdfast_base::types::{JournalId, SessionId};
+use holdfast_conversation::session::Refusal;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::place;
+use holdfast_store::store::journal::lists::{ListPosition, list, stamp};
+use holdfast_store::store::journal::{Epoch, claim, keys};
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table};
 
 use self::slow::{Faults, Nth, Step, next_owner};
 use super::life::{Clock, Node, SHARDS, accepted, customer, live, session};
 use super::list::{listed, pass_through, until};
-use crate::api::RequestError;
-use crate::api::place;
-use crate::session::Refusal;
-use crate::store::journal::lists::{ListPosition, list, stamp};
-use crate::store::journal::{Epoch, claim, keys};
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::{Batch, Mutation, Rows as _, Table};
-use crate::types::{JournalId, SessionId};
 
 /// Session ids that belong to this shard.
 fn sessions<const N: usize>(shard: u16) -> [SessionId; N] {

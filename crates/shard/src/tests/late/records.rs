@@ -3,16 +3,16 @@
 use std::time::Duration;
 
 use futures_util::future::{Either, select};
+use holdfast_base::types::JournalId;
+use holdfast_shard_api::api::RecordQuery;
+use holdfast_store::runtime::Real;
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::slow::{Faults, next_owner};
 use super::{reads, sessions};
-use crate::api::RecordQuery;
-use crate::runtime::Real;
-use crate::store::rows::Table;
-use crate::store::rows::embedded::disk::Disk;
 use crate::tests::life::{Clock, Node, auditor, live};
 use crate::tests::list::{pass_through, until};
-use crate::types::JournalId;
 
 #[test]
 fn a_list_reads_several_heads_at_once() {

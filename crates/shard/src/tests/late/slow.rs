@@ -3,15 +3,15 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-
-use crate::runtime::watch;
-use crate::start;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::embedded::{Embedded, Options, open_at};
-use crate::store::rows::{
+use holdfast_store::runtime::watch;
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
+use holdfast_store::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError,
 };
+
+use crate::start;
 use crate::tests::life::{Clock, Node, SHARDS};
 
 /// An operation on a partition.

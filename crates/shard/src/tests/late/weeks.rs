@@ -5,22 +5,22 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, MessageId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
+use holdfast_conversation::agent::event::{AgentAct, Stage};
+use holdfast_conversation::session::event::{EventKind, Park, Pull, UnparkWhy};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::api::{Principal, RequestError, capacity};
+use holdfast_shard_api::history::workbins;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Slice, Table};
 use tokio::task::yield_now;
 use tokio::time::timeout;
 
-use crate::agent::event::{AgentAct, Stage};
-use crate::api::parking::Paging;
-use crate::api::{Principal, RequestError, capacity};
-use crate::history::workbins;
-use crate::limits;
-use crate::session::event::{EventKind, Park, Pull, UnparkWhy};
-use crate::session::input::{Act, ActRequest};
-use crate::store::reading;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::{Batch, Mutation, Rows as _, Slice, Table};
 use crate::tests::life::{Clock, Node, SHARDS, accepted, center, customer, live, session, staff};
 use crate::tests::list::listed;
-use crate::types::{AgentId, MessageId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
 
 const HOUR: u64 = 3_600_000;
 const PATIENCE: Duration = Duration::from_secs(20);

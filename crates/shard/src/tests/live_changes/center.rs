@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
+use holdfast_base::types::{AgentId, MessageId, SessionId};
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::session::event::{Event, EventKind, Notice};
+use holdfast_conversation::session::input::Act;
+use holdfast_store::store::rows::embedded::disk::Disk;
+
 use super::super::life::{Clock, Node, accepted, auditor, center, customer, live, session, staff};
-use crate::agent::event::AgentAct;
-use crate::session::event::{Event, EventKind, Notice};
-use crate::session::input::Act;
-use crate::store::rows::embedded::disk::Disk;
-use crate::types::{AgentId, MessageId, SessionId};
 
 /// The time within which a change must apply.
 const SOON: Duration = Duration::from_secs(1);

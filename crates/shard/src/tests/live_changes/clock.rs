@@ -3,11 +3,12 @@
 
 use std::time::Duration;
 
+use holdfast_base::types::{AgentId, MessageId, SessionId};
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::session::event::{Event, EventKind, OfferEnd};
+use holdfast_store::store::rows::embedded::disk::Disk;
+
 use super::super::life::{Clock, Node, accepted, center, customer, live, session, staff};
-use crate::agent::event::AgentAct;
-use crate::session::event::{Event, EventKind, OfferEnd};
-use crate::store::rows::embedded::disk::Disk;
-use crate::types::{AgentId, MessageId, SessionId};
 
 const HOUR: i64 = 3_600_000;
 

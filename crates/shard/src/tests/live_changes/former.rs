@@ -1,9 +1,10 @@
 //! A node starts with the newest configuration version only, and reads earlier ones when something needs
 //! them.
 
+use holdfast_conversation::session::input::Act;
+use holdfast_store::store::rows::embedded::disk::Disk;
+
 use super::super::life::{Clock, Node, accepted, auditor, center, customer, live, session};
-use crate::session::input::Act;
-use crate::store::rows::embedded::disk::Disk;
 
 /// Applies `text` twice, so that the version before the newest does not differ from it either.
 async fn apply(node: &Node, text: &str) {
@@ -39,11 +40,11 @@ fn a_session_of_a_removed_service_continues_after_a_restart_with_the_last_rules(
 
 #[test]
 fn an_agent_who_was_removed_while_the_node_was_down_is_signed_out() {
-    use crate::config::centers::Centers;
-    use crate::config::levels::Levels;
-    use crate::config::secrets::SecretDirectory;
-    use crate::config::versions;
-    use crate::store::rows::embedded::{Options, open_at};
+    use holdfast_shard_api::config::centers::Centers;
+    use holdfast_shard_api::config::levels::Levels;
+    use holdfast_shard_api::config::secrets::SecretDirectory;
+    use holdfast_shard_api::config::versions;
+    use holdfast_store::store::rows::embedded::{Options, open_at};
 
     let (disk, clock) = (Disk::new(), Clock::new());
     live(async {

@@ -1,19 +1,19 @@
 //! Consults, pulls and warm transfers whose session changes its owner halfway.
 
 use futures_util::future::join;
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, ConsultMode, MessageId, ReservationId, Seq, SessionId, Via};
+use holdfast_conversation::agent::PULL_TIMEOUT;
+use holdfast_conversation::agent::event::{AgentAct, Stage};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, Target};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::{Principal, RequestError, capacity};
+use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::super::life::{Answer, Clock, Node, accepted, center, session, staff};
 use super::fleet::{Fleet, Member};
 use super::{fleet, node, play};
-use crate::agent::PULL_TIMEOUT;
-use crate::agent::event::{AgentAct, Stage};
-use crate::api::{Principal, RequestError, capacity};
-use crate::limits;
-use crate::session::Refusal;
-use crate::session::event::{Actor, Consult, ConsultTarget, EventKind, Pull, Target};
-use crate::session::input::{Act, ActRequest};
-use crate::store::rows::embedded::disk::Disk;
-use crate::types::{AgentId, ConsultMode, MessageId, ReservationId, Seq, SessionId, Via};
 
 /// Lets agents pull from the queue, and signs in two of them.
 async fn allow_pulls(node: &Node) {

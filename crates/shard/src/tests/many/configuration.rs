@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
+use holdfast_shard_api::api::ApplyError;
+
 use super::super::life::center;
 use super::fleet::{Fleet, Member};
 use super::{play, store};
-use crate::api::ApplyError;
 
 const SERVICE: &str = "[service.support]\n";
 

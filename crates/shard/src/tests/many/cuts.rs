@@ -1,9 +1,10 @@
 //! Tests of nodes that are cut off from the store, or from the other nodes.
 
+use holdfast_base::limits;
+
 use super::super::life::{accepted, session};
 use super::fleet::Member;
 use super::{Acked, even, fleet, node, play, talk_everywhere};
-use crate::limits;
 
 const SESSIONS: u64 = 12;
 

@@ -3,27 +3,27 @@
 
 use bytes::Bytes;
 use futures_util::StreamExt as _;
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, SessionId};
+use holdfast_config::center::StaffRole;
+use holdfast_config::center::messaging::PublicPush;
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::session::event::{
+    Actor, DeliveryTarget, EventKind, RemoveDeliveryTarget, TargetKind, TargetRemoval,
+};
+use holdfast_conversation::session::input::{Act, ActRequest, FromAgent};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_shard_api::api::nodes::{Method, Peers as _};
+use holdfast_shard_api::api::place;
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::api::{Delivery, Mailbox, Principal, Receipt, RequestError};
+use holdfast_shard_api::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
+use holdfast_store::runtime::mpsc;
+use holdfast_store::store::journal::Epoch;
 
 use super::super::life::{accepted, birth, customer, session, staff};
 use super::fleet::{Edge, Fleet};
 use super::{fleet, node, play};
-use crate::agent::event::AgentAct;
-use crate::api::nodes::{Method, Peers as _};
-use crate::api::place;
-use crate::api::request::Request;
-use crate::api::{Delivery, Mailbox, Principal, Receipt, RequestError};
-use crate::center::StaffRole;
-use crate::center::messaging::PublicPush;
 use crate::router::{StreamFrame, StreamOpen};
-use crate::runtime::mpsc;
-use crate::session::event::{
-    Actor, DeliveryTarget, EventKind, RemoveDeliveryTarget, TargetKind, TargetRemoval,
-};
-use crate::session::input::{Act, ActRequest, FromAgent};
-use crate::session::refusal::Refusal;
-use crate::store::journal::Epoch;
-use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, SessionId};
-use crate::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 
 const WITHIN: std::time::Duration = std::time::Duration::from_secs(20);
 

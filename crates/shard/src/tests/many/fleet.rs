@@ -11,30 +11,30 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::{self, BoxStream, StreamExt as _};
+use holdfast_base::types::{SessionId, Time};
+use holdfast_config::center::level::NEWEST;
 use holdfast_ownership::View;
 use holdfast_ownership::{
     Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, State, apply,
 };
+use holdfast_shard_api::api::nodes::{Lost, Method, Peers};
+use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
+use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
+use holdfast_shard_api::api::{SessionRouter, StaffRouter, Wait};
+use holdfast_store::runtime::{Real, Runtime, mpsc, watch};
+use holdfast_store::store::rows::embedded::Embedded;
 use parking_lot::Mutex;
 use tokio::task::AbortHandle;
 
 use super::store_link::StoreLink;
-use crate::api::nodes::{Lost, Method, Peers};
-use crate::api::outbound::{NoOutbound, OutboundPort};
-use crate::api::ownership::{OwnershipLog, ProposalUnknown};
-use crate::api::{SessionRouter, StaffRouter, Wait};
-use crate::center::level::NEWEST;
 use crate::fence::CheckPace;
 use crate::generation;
 use crate::membership::Isolated;
 use crate::router::PeerServer;
 use crate::router::edge::{EdgeFeed, EdgeView};
-use crate::runtime::{Real, Runtime, mpsc, watch};
 use crate::start::cluster::{Many, NodeIdentity, Ports, start_many};
 use crate::start::edge::start_edge;
-use crate::store::rows::embedded::Embedded;
 use crate::takeovers::TakeoverLog;
-use crate::types::{SessionId, Time};
 
 /// The number of shards.
 pub const SHARDS: u16 = 16;
@@ -377,7 +377,7 @@ impl Fleet {
 
     /// Whether a node owns a session's shard now.
     pub fn has(&self, name: &str, session: SessionId) -> bool {
-        self.owner(crate::api::place::shard_of_session(session, SHARDS)).as_deref() == Some(name)
+        self.owner(holdfast_shard_api::api::place::shard_of_session(session, SHARDS)).as_deref() == Some(name)
     }
 
     /// The number of incarnations so far.

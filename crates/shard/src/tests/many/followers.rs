@@ -5,22 +5,22 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::join;
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, JournalId, MessageId, Seq, SessionId};
+use holdfast_conversation::session::event::{Actor, EventKind};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_shard_api::api::place;
+use holdfast_shard_api::api::{Delivery, Mailbox, RequestError};
+use holdfast_store::runtime::mpsc;
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::rows::contract::whole;
+use holdfast_store::store::rows::embedded::Embedded;
+use holdfast_store::store::rows::{Rows as _, Table};
 
 use super::super::life::{accepted, customer, session, staff};
 use super::fleet::{Fleet, Member};
 use super::{fleet, node, play};
-use crate::api::place;
-use crate::api::{Delivery, Mailbox, RequestError};
-use crate::limits;
-use crate::runtime::mpsc;
-use crate::session::event::{Actor, EventKind};
-use crate::session::input::{Act, ActRequest};
-use crate::session::refusal::Refusal;
-use crate::store::journal::keys;
-use crate::store::rows::contract::whole;
-use crate::store::rows::embedded::Embedded;
-use crate::store::rows::{Rows as _, Table};
-use crate::types::{Audience, JournalId, MessageId, Seq, SessionId};
 
 /// A session whose owner is this node.
 fn owned_by(fleet: &Fleet, name: &str) -> SessionId {

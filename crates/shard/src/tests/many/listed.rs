@@ -16,7 +16,7 @@ fn a_new_owner_rewrites_only_heads_that_may_be_outdated() {
         }
         let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
         let (silent, talking) = lost.split_at(lost.len() / 2);
-        let written_by = async |member: usize, of: &[crate::types::SessionId]| {
+        let written_by = async |member: usize, of: &[holdfast_base::types::SessionId]| {
             while !of.iter().all(|id| members[member].store_link().has_written_head(*id)) {
                 tokio::task::yield_now().await;
             }

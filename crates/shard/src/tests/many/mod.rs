@@ -20,16 +20,16 @@ mod takeovers;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::types::{MessageId, SessionId};
+use holdfast_conversation::session::event::Event;
+use holdfast_shard_api::api::outbound::{NoOutbound, OutboundPort};
+use holdfast_shard_api::api::{RequestError, StaffRouter};
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 use parking_lot::Mutex;
 
 use self::fleet::{Fleet, Member};
 use super::life::{self, Node, center};
-use crate::api::outbound::{NoOutbound, OutboundPort};
-use crate::api::{RequestError, StaffRouter};
-use crate::session::event::Event;
-use crate::store::rows::embedded::disk::Disk;
-use crate::store::rows::embedded::{Embedded, Options, open_at};
-use crate::types::{MessageId, SessionId};
 
 /// A store in memory.
 fn store() -> Arc<Embedded> {

@@ -2,15 +2,16 @@
 
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, MessageId, SessionId};
+use holdfast_conversation::agent::event::{AgentAct, Stage};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::Mailbox;
+use holdfast_shard_api::api::place;
+
 use super::super::life::{Node, accepted, session, staff};
 use super::fleet::{Fleet, Member, SHARDS};
 use super::{fleet, node, play};
-use crate::agent::event::{AgentAct, Stage};
-use crate::api::Mailbox;
-use crate::api::place;
-use crate::limits;
-use crate::session::input::Act;
-use crate::types::{AgentId, MessageId, SessionId};
 
 /// The matchmaker's node, another node, and an agent whose journal the other node owns.
 fn apart<'s>(fleet: &Fleet, members: &'s [Member]) -> (&'s Member, &'s Member, String) {

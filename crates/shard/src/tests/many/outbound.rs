@@ -6,16 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::types::{Audience, PartyId, SessionId};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, StepState};
+use holdfast_conversation::session::input::{Act, BotAct};
+use holdfast_conversation::session::outbound::{OutboundRequest, Turn};
+use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
+use holdfast_store::store::rows::Pending;
 use parking_lot::Mutex;
 
 use super::super::life::{accepted, auditor, center, customer, session};
 use super::{Fleet, Member, Node, fleet_with, node, play};
-use crate::api::outbound::{Answer, OutboundPort, Request};
-use crate::session::event::{Actor, Event, EventKind, StepState};
-use crate::session::input::{Act, BotAct};
-use crate::session::outbound::{OutboundRequest, Turn};
-use crate::store::rows::Pending;
-use crate::types::{Audience, PartyId, SessionId};
 
 /// The numbers of killed owners and of conversations.
 const KILLS: usize = 6;
@@ -55,7 +55,7 @@ queue = "support"
 struct Mock {
     received: Mutex<BTreeMap<String, (BTreeSet<String>, usize)>>,
     /// The turns that are answered a second time, through the API and with another text.
-    again: Mutex<Vec<(SessionId, PartyId, crate::types::Seq)>>,
+    again: Mutex<Vec<(SessionId, PartyId, holdfast_base::types::Seq)>>,
 }
 
 impl Mock {
@@ -131,7 +131,7 @@ async fn kill_owners(fleet: &Fleet, members: &Mutex<Vec<Member>>, kills: usize) 
 }
 
 async fn talk(node: &Node, id: SessionId, fails: bool) {
-    let birth = crate::session::event::SessionInit {
+    let birth = holdfast_conversation::session::event::SessionInit {
         service: "shop".into(),
         unit: "demo".into(),
         config: 1,
@@ -161,7 +161,10 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
 async fn ask_until_accepted(node: &Node, id: SessionId, name: &str, act: Act) {
     loop {
         match node.ask(&customer(), id, (name, None, act.clone())).await {
-            Err(crate::api::RequestError::Unknown | crate::api::RequestError::Busy { .. }) => {}
+            Err(
+                holdfast_shard_api::api::RequestError::Unknown
+                | holdfast_shard_api::api::RequestError::Busy { .. },
+            ) => {}
             answer => {
                 accepted(&answer);
                 return;
@@ -171,7 +174,7 @@ async fn ask_until_accepted(node: &Node, id: SessionId, name: &str, act: Act) {
 }
 
 fn is_bot(event: &Event) -> bool {
-    matches!(&event.what, EventKind::Joined(party) if party.role == crate::types::Role::Bot)
+    matches!(&event.what, EventKind::Joined(party) if party.role == holdfast_base::types::Role::Bot)
 }
 
 fn is_handed_over(events: &[Arc<Event>]) -> bool {

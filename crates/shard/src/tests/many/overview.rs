@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
+use holdfast_shard_api::api::overview::{Overview, SessionFilter};
+
 use super::super::life::{accepted, session};
 use super::fleet::Member;
 use super::{fleet, node, play};
-use crate::api::overview::{Overview, SessionFilter};
 
 /// Waits until a node's overview satisfies a condition.
 async fn shows(member: &Member, what: &str, so: impl Fn(&Overview) -> bool) {
@@ -29,7 +30,7 @@ fn every_node_lists_all_waiting_customers_also_after_a_takeover() {
         }
         let all = |overview: &Overview| {
             let waiting = overview.queues.values().map(|queue| queue.count).sum::<u32>();
-            let is_there = |id: &crate::types::SessionId| {
+            let is_there = |id: &holdfast_base::types::SessionId| {
                 overview.sessions.iter().any(|line| line.id == *id && line.waits.is_some())
             };
             overview.silent.is_empty() && waiting == 12 && ids.iter().all(is_there)

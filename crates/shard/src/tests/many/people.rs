@@ -1,11 +1,12 @@
 //! Tests that single sign-on accounts, revocations and identity bindings apply on all nodes, including those
 //! that join later.
 
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::Person;
+use holdfast_config::center::sign_in::{Binding, Revocation};
+
 use super::super::life::center;
 use super::{fleet, play};
-use crate::center::Person;
-use crate::center::sign_in::{Binding, Revocation};
-use crate::types::{AgentId, Time};
 
 #[test]
 fn a_single_sign_on_user_is_an_agent_on_every_node() {

@@ -5,15 +5,15 @@ use std::pin::pin;
 use std::time::Duration;
 
 use futures_util::future::{join, join_all, select};
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Audience, MessageId, Seq, SessionId};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::place::{shard_of_agent, shard_of_session};
+use holdfast_shard_api::api::{Delivery, Mailbox};
 
 use super::super::life::{Node, accepted, customer, session};
 use super::fleet::SHARDS;
 use super::{fleet, node, play};
-use crate::api::place::{shard_of_agent, shard_of_session};
-use crate::api::{Delivery, Mailbox};
-use crate::limits;
-use crate::session::input::{Act, ActRequest};
-use crate::types::{AgentId, Audience, MessageId, Seq, SessionId};
 
 const SESSIONS: u64 = 192;
 /// The number of recovery permits on a busy node with two processors.

@@ -7,15 +7,14 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering::SeqCst};
 use std::time::Duration;
 
 use bytes::Bytes;
-use parking_lot::Mutex;
-
-use crate::runtime::{Real, watch};
-use crate::store::rows::embedded::Embedded;
-use crate::store::rows::{
+use holdfast_base::types::SessionId;
+use holdfast_store::runtime::{Real, watch};
+use holdfast_store::store::rows::embedded::Embedded;
+use holdfast_store::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError,
 };
-use crate::types::SessionId;
+use parking_lot::Mutex;
 
 /// A node's view of the shared store.
 pub struct StoreLink {

@@ -4,21 +4,22 @@
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+use holdfast_base::codec::{Row, Store};
+use holdfast_base::types::{JournalId, SessionId};
+use holdfast_conversation::session::event::{Event, EventKind, MESSAGING_LEVEL, MessageRedacted};
+use holdfast_conversation::session::input::{Act, ActRequest, Input};
+use holdfast_conversation::session::redaction::{FIELD_LEVEL, Redactions};
+use holdfast_conversation::session::{Presence, Refusal, Session};
+use holdfast_shard_api::api::messages::{Reply, ToSession};
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::config::former::Wanted;
+use holdfast_shard_api::history::redaction::rewritten_part;
+use holdfast_store::store::changes::{self, Change, ChangeState};
+use holdfast_store::store::codec;
+use holdfast_store::store::journal::record::{RecordHead, rewrite_part};
+use holdfast_store::store::rows::Mutation;
+
 use super::store;
-use crate::api::messages::{Reply, ToSession};
-use crate::api::{Principal, Receipt, RequestError};
-use crate::codec::{Row, Store};
-use crate::config::former::Wanted;
-use crate::history::redaction::rewritten_part;
-use crate::session::event::{Event, EventKind, MESSAGING_LEVEL, MessageRedacted};
-use crate::session::input::{Act, ActRequest, Input};
-use crate::session::redaction::{FIELD_LEVEL, Redactions};
-use crate::session::{Presence, Refusal, Session};
-use crate::store::changes::{self, Change, ChangeState};
-use crate::store::codec;
-use crate::store::journal::record::{RecordHead, rewrite_part};
-use crate::store::rows::Mutation;
-use crate::types::{JournalId, SessionId};
 use crate::worker::append::record_metrics;
 use crate::worker::journal::{Journals, PendingInput};
 use crate::worker::read::in_units;

@@ -1,8 +1,9 @@
 //! Announces a journal's published events in the change feed. This never delays messages, but a journal
 //! leaves the active list only after a row covers its last event.
 
-use crate::store::changes::{self, Change, ChangeState, Subject};
-use crate::types::{JournalId, Seq, Time};
+use holdfast_base::types::{JournalId, Seq, Time};
+use holdfast_store::store::changes::{self, Change, ChangeState, Subject};
+
 use crate::worker::journal::{Journals, Machine, OpenJournal, Stage};
 use crate::worker::{Completion, Key, Worker};
 

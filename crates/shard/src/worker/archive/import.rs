@@ -4,20 +4,22 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::background::import::{
+    RecordEnd, RecordImport, RecordImported, ToImporter, add_to_checksum,
+};
+use holdfast_shard_api::history::reading::{self, Opened};
+use holdfast_shard_api::history::records::{index_names, month};
+use holdfast_shard_api::history::{threads, workbins};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::codec::decode_head;
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::journal::record::{self, RecordHead, part_key};
+use holdfast_store::store::reading::PartitionRows;
+use holdfast_store::store::rows::{Mutation, Rows, Table};
 
 use super::store;
-use crate::api::RequestError;
-use crate::api::background::import::{RecordEnd, RecordImport, RecordImported, ToImporter, add_to_checksum};
-use crate::history::reading::{self, Opened};
-use crate::history::records::{index_names, month};
-use crate::history::{threads, workbins};
-use crate::runtime::Runtime;
-use crate::store::codec::decode_head;
-use crate::store::journal::keys;
-use crate::store::journal::record::{self, RecordHead, part_key};
-use crate::store::reading::PartitionRows;
-use crate::store::rows::{Mutation, Rows, Table};
-use crate::types::{JournalId, Seq};
 use crate::worker::journal::Journals;
 use crate::worker::{BUSY, Completion, Key, Worker};
 

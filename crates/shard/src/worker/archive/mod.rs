@@ -14,28 +14,29 @@ pub(super) use erasure::{BackgroundWrites, ErasureStep};
 pub(super) use feed::FeedStatus;
 pub(super) use projection::Projection;
 
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, JournalId, MessageId, ReservationId, Seq, Time};
+use holdfast_conversation::agent::event::{AgentAct, AgentEventKind, AgentInput};
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::ReservationCommand;
+use holdfast_conversation::session::input::{FromAgent, ReservationReply};
+use holdfast_conversation::session::redaction::Redactions;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messages::{Reply, ToAgent};
+use holdfast_shard_api::history::redaction::recorded_body;
+use holdfast_store::runtime::{Runtime, oneshot};
+use holdfast_store::store::changes::{self, Change, ChangeState};
+use holdfast_store::store::codec;
+use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::store::journal::lists;
+use holdfast_store::store::journal::record::{Parts, RecordHead, delete_journal};
+use holdfast_store::store::journal::row::Stored;
+use holdfast_store::store::reading::{self, Proof};
+use holdfast_store::store::rows::{Batch, Mutation, Rows};
+use holdfast_store::store::status::StatusCell;
+
 use super::journal::{Follower, Journals, Machine, OpenJournal, PendingInput, Stage, Trigger};
 use super::{Completion, Key, Worker, backoff};
-use crate::agent::event::{AgentAct, AgentEventKind, AgentInput};
-use crate::api::RequestError;
-use crate::api::messages::{Reply, ToAgent};
-use crate::history::redaction::recorded_body;
-use crate::limits;
-use crate::runtime::{Runtime, oneshot};
-use crate::session::Session;
-use crate::session::event::ReservationCommand;
-use crate::session::input::{FromAgent, ReservationReply};
-use crate::session::redaction::Redactions;
-use crate::store::changes::{self, Change, ChangeState};
-use crate::store::codec;
-use crate::store::journal::epoch_start::Chain;
-use crate::store::journal::lists;
-use crate::store::journal::record::{Parts, RecordHead, delete_journal};
-use crate::store::journal::row::Stored;
-use crate::store::reading::{self, Proof};
-use crate::store::rows::{Batch, Mutation, Rows};
-use crate::store::status::StatusCell;
-use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq, Time};
 
 /// Where the record comes from.
 enum Record {

@@ -2,20 +2,20 @@
 //! written when their content changes. This never delays messages, and no decision depends on it.
 
 use futures_util::future::OptionFuture;
+use holdfast_base::types::{JournalId, Seq, WorkbinEntry};
+use holdfast_conversation::session::event::INBOX_LEVEL;
+use holdfast_conversation::session::{Head, Session, Undelivered};
+use holdfast_shard_api::history::list_rows::DAYS_LEVEL;
+use holdfast_shard_api::history::records::{index_names, month, undelivered_rows};
+use holdfast_shard_api::history::workbins::{self, Hint};
+use holdfast_store::store::codec::encode_head;
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::journal::adopt::Adopted;
+use holdfast_store::store::journal::row::Stored;
+use holdfast_store::store::journal::{lists, record};
+use holdfast_store::store::rows::{Batch, Mutation};
 use xxhash_rust::xxh3::xxh3_64;
 
-use crate::history::list_rows::DAYS_LEVEL;
-use crate::history::records::{index_names, month, undelivered_rows};
-use crate::history::workbins::{self, Hint};
-use crate::session::event::INBOX_LEVEL;
-use crate::session::{Head, Session, Undelivered};
-use crate::store::codec::encode_head;
-use crate::store::journal::Epoch;
-use crate::store::journal::adopt::Adopted;
-use crate::store::journal::row::Stored;
-use crate::store::journal::{lists, record};
-use crate::store::rows::{Batch, Mutation};
-use crate::types::{JournalId, Seq, WorkbinEntry};
 use crate::worker::journal::{Item, Journals, OpenJournal};
 use crate::worker::{Completion, Key, Worker};
 
@@ -140,7 +140,7 @@ impl Worker {
     }
 
     fn list_names(&self, head: &Head) -> Vec<String> {
-        let has_level_3 = self.shared.centers.current().level >= crate::contact::LEVEL;
+        let has_level_3 = self.shared.centers.current().level >= holdfast_conversation::contact::LEVEL;
         index_names(head, has_level_3.then_some(&self.shared.hasher))
     }
 
@@ -153,11 +153,11 @@ impl Worker {
         known: &[Undelivered],
     ) -> Vec<Mutation> {
         let id = JournalId::Session(head.id);
-        head.last_agent.take_if(|_| self.center.level < crate::contact::LEVEL);
+        head.last_agent.take_if(|_| self.center.level < holdfast_conversation::contact::LEVEL);
         let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
         let month = month(head.started);
         let level = self.shared.centers.current().level;
-        let has_level_3 = level >= crate::contact::LEVEL;
+        let has_level_3 = level >= holdfast_conversation::contact::LEVEL;
         rows.extend(lists.iter().map(|name| record::index(name, &month, head.started, &id, 1)));
         head.undelivered.retain(|failure| !known.contains(failure));
         rows.extend(undelivered_rows(&head));

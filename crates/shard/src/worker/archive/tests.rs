@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::{JournalId, Seq, SessionId};
+use holdfast_store::runtime::Real;
+use holdfast_store::store::journal::record::{RecordHead, delete_journal};
+use holdfast_store::store::journal::{Epoch, lists};
+use holdfast_store::store::rows::doubles::Faulty;
+use holdfast_store::store::rows::embedded::{Options, open};
+use holdfast_store::store::rows::{Batch, Mutation, Rows};
+
 use super::{Archiver, Listing, Record};
-use crate::runtime::Real;
-use crate::store::journal::record::{RecordHead, delete_journal};
-use crate::store::journal::{Epoch, lists};
-use crate::store::rows::doubles::Faulty;
-use crate::store::rows::embedded::{Options, open};
-use crate::store::rows::{Batch, Mutation, Rows};
-use crate::types::{JournalId, Seq, SessionId};
 
 const ID: JournalId = JournalId::Session(SessionId([7; 16]));
 

@@ -1,8 +1,9 @@
 //! Keeps absence timers running while a session is dormant. Presence is not stored, so each load would
 //! otherwise restart them, and one that is long enough for dormancy would never fire.
 
-use crate::session::{LastSeen, Presence};
-use crate::types::Time;
+use holdfast_base::types::Time;
+use holdfast_conversation::session::{LastSeen, Presence};
+
 use crate::worker::Worker;
 use crate::worker::journal::{Machine, OpenJournal};
 

@@ -4,9 +4,9 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::time::Duration;
 
+use holdfast_base::types::JournalId;
 use tokio::sync::OwnedSemaphorePermit;
 
-use crate::types::JournalId;
 use crate::worker::journal::{JournalState, Journals};
 use crate::worker::{Completion, Key, Worker};
 

@@ -9,13 +9,14 @@ pub(super) use absence::Absence;
 pub(super) use admission::Woken;
 pub(super) use wakeups::WakeupPage;
 
+use holdfast_base::limits;
+use holdfast_base::types::{Seq, Time};
+use holdfast_store::store::journal::window::Part;
+use holdfast_store::store::rows::{Batch, WriteError};
+
 use super::journal::{Journals, Machine, OpenJournal, Stage, Trigger};
 use super::publish::Replaced;
 use super::{Completion, Key, Worker, archive};
-use crate::limits;
-use crate::store::journal::window::Part;
-use crate::store::rows::{Batch, WriteError};
-use crate::types::{Seq, Time};
 
 /// A completed step of going dormant.
 pub(super) enum DormancyStep {

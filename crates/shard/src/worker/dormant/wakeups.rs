@@ -1,12 +1,13 @@
 //! The stored wake-up times of a shard's dormant journals: writes them, reads those that are due, and deletes
 //! them once another row records the journal (rule 20).
 
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Time};
+use holdfast_store::store::journal::{keys, lists};
+use holdfast_store::store::reading::{self, Due};
+use holdfast_store::store::rows::{Mutation, ReadError, Rows, Table};
+
 use crate::services::recovery::RecoveryQueue;
-use crate::store::journal::{keys, lists};
-use crate::store::reading::{self, Due};
-use crate::store::rows::{Mutation, ReadError, Rows, Table};
-use crate::types::{JournalId, Time};
 use crate::worker::journal::Journals;
 use crate::worker::{Completion, Key, Worker};
 
@@ -137,14 +138,15 @@ async fn read_marked(
 mod tests {
     use std::sync::Arc;
 
+    use holdfast_store::runtime::{Real, Runtime, mpsc};
+    use holdfast_store::store::journal::Epoch;
+    use holdfast_store::store::rows::FenceKey;
+    use holdfast_store::store::rows::embedded::{Options, open};
+
     use super::*;
     use crate::fence::{CheckPace, FenceChecks};
-    use crate::runtime::{Real, Runtime, mpsc};
     use crate::services::local::NoRemoteShards;
     use crate::start::services;
-    use crate::store::journal::Epoch;
-    use crate::store::rows::FenceKey;
-    use crate::store::rows::embedded::{Options, open};
     use crate::worker::WorkerServices;
 
     #[tokio::test]

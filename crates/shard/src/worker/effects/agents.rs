@@ -1,9 +1,10 @@
 //! A session's invitations and alerts, which go straight to one agent's journal. Their times are converted
 //! to the wall clock.
 
-use crate::agent::event::{AgentInput, WorkbinAlert};
-use crate::api::messages::ToAgent;
-use crate::types::{AgentId, Alert, Invitation, Role};
+use holdfast_base::types::{AgentId, Alert, Invitation, Role};
+use holdfast_conversation::agent::event::{AgentInput, WorkbinAlert};
+use holdfast_shard_api::api::messages::ToAgent;
+
 use crate::worker::Worker;
 use crate::worker::journal::{NoteContent, NoteTopic, OpenJournal};
 

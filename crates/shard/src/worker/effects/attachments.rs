@@ -3,10 +3,11 @@
 
 use std::time::Duration;
 
-use crate::api::outbound::Download;
-use crate::limits;
-use crate::session::email;
-use crate::types::Seq;
+use holdfast_base::limits;
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::email;
+use holdfast_shard_api::api::outbound::Download;
+
 use crate::worker::journal::{Journals, OpenJournal};
 use crate::worker::{Completion, Key, Worker};
 

@@ -3,15 +3,16 @@
 
 use std::time::Duration;
 
-use crate::api::RequestError;
-use crate::contact::Link;
-use crate::limits;
+use holdfast_base::limits;
+use holdfast_base::types::{MessageId, Seq, SessionId, Time};
+use holdfast_conversation::contact::Link;
+use holdfast_conversation::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{Head, Session};
+use holdfast_shard_api::api::RequestError;
+use holdfast_store::store::rows::ReadError;
+
 use crate::services::NodeServices;
-use crate::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
-use crate::session::input::{Act, ActRequest};
-use crate::session::{Head, Session};
-use crate::store::rows::ReadError;
-use crate::types::{MessageId, Seq, SessionId, Time};
 use crate::worker::Worker;
 
 /// The most conversations of a thread that one reply resolves.

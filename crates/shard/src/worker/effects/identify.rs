@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
-use crate::api::contacts::DirectoryError;
-use crate::contact::{self, ContactError};
-use crate::limits;
-use crate::session::Session;
-use crate::session::event::{Actor, Identified};
-use crate::session::input::Act;
-use crate::types::{MessageId, Seq};
+use holdfast_base::limits;
+use holdfast_base::types::{MessageId, Seq};
+use holdfast_conversation::contact::{self, ContactError};
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::{Actor, Identified};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::contacts::DirectoryError;
+
 use crate::worker::journal::{Journals, OpenJournal, PendingInput};
 use crate::worker::{Completion, Key, Worker};
 

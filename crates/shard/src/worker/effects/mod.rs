@@ -9,16 +9,17 @@ mod identify;
 mod outbound;
 pub(super) mod routing;
 
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Seq, Time};
+use holdfast_conversation::agent::event::AgentInput;
+use holdfast_conversation::agent::{AgentEffect, PendingAgentEffect};
+use holdfast_conversation::session::Effect;
+use holdfast_conversation::session::input::FromAgent;
+use holdfast_shard_api::api::messages::{ToAgent, ToMatchmaker, ToSession};
+use holdfast_store::store::journal::record::put_head;
+
 use super::Worker;
 use super::journal::{Journals, Machine, NoteContent, NoteTopic, OpenJournal};
-use crate::agent::event::AgentInput;
-use crate::agent::{AgentEffect, PendingAgentEffect};
-use crate::api::messages::{ToAgent, ToMatchmaker, ToSession};
-use crate::limits;
-use crate::session::Effect;
-use crate::session::input::FromAgent;
-use crate::store::journal::record::put_head;
-use crate::types::{JournalId, Seq, Time};
 
 impl Worker {
     /// Performs the pending effects whose events are published.

@@ -4,18 +4,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use crate::api::outbound::{Answer, Request};
-use crate::config::centers::Place;
-use crate::history::reading;
-use crate::limits;
-use crate::session::event::{Actor, Event, EventKind, Notice};
-use crate::session::input::Act;
-use crate::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry};
-use crate::session::redaction::Redactions;
-use crate::session::{OutboundId, Session};
-use crate::store::journal::epoch_start::Chain;
-use crate::store::rows::{ReadError, Rows};
-use crate::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_conversation::session::input::Act;
+use holdfast_conversation::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry};
+use holdfast_conversation::session::redaction::Redactions;
+use holdfast_conversation::session::{OutboundId, Session};
+use holdfast_shard_api::api::outbound::{Answer, Request};
+use holdfast_shard_api::config::centers::Place;
+use holdfast_shard_api::history::reading;
+use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::store::rows::{ReadError, Rows};
+
 use crate::worker::journal::{Journals, Machine, OpenJournal, PendingInput};
 use crate::worker::{Completion, Key, Worker};
 
@@ -225,7 +226,7 @@ impl TranscriptBuilder {
             | EventKind::FollowUpResolved(_)
             | EventKind::InboxChanged(_)
             | EventKind::Seen(_)
-            | crate::session::event::messaging_event!()
+            | holdfast_conversation::session::event::messaging_event!()
             | EventKind::Unknown(_) => return None,
         };
         let is_visible = match event.audience {
@@ -304,8 +305,9 @@ async fn read_transcript(
 
 #[cfg(test)]
 mod tests {
+    use holdfast_conversation::session::event::{MessageDeleted, MessageMeta};
+
     use super::*;
-    use crate::session::event::{MessageDeleted, MessageMeta};
 
     fn notice(attachment: u64) -> EventKind {
         let meta =

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::messages::ToMatchmaker;
-use crate::api::queues::QueueStats;
-use crate::limits;
-use crate::session::{Effect, Queues};
-use crate::types::routing::{Estimate, RequestId, RoutingRequest};
-use crate::types::{Seq, SessionId, Time};
+use holdfast_base::limits;
+use holdfast_base::types::routing::{Estimate, RequestId, RoutingRequest};
+use holdfast_base::types::{Seq, SessionId, Time};
+use holdfast_conversation::session::{Effect, Queues};
+use holdfast_shard_api::api::messages::ToMatchmaker;
+use holdfast_shard_api::api::queues::QueueStats;
+
 use crate::worker::journal::{Journals, Machine, NoteContent, NoteTopic, OpenJournal};
 use crate::worker::{Key, Worker, wait_metrics};
 

@@ -1,7 +1,7 @@
 //! Counts open and quarantined journals. A journal is removed from the counts when it is dropped, whether it
 //! was unloaded or its worker ended.
 
-use crate::metrics::{self, IntGauge};
+use holdfast_store::metrics::{self, IntGauge};
 
 /// Counts one open journal until it is dropped.
 #[derive(Debug)]

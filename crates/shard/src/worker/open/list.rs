@@ -4,16 +4,16 @@
 use std::time::Duration;
 
 use futures_util::future::{OptionFuture, select};
+use holdfast_base::limits;
+use holdfast_base::types::JournalId;
+use holdfast_shard_api::history::reading::{self as history, Opened};
+use holdfast_store::runtime::oneshot;
+use holdfast_store::store::journal::lists::{self, ListPosition};
+use holdfast_store::store::journal::window::Part;
+use holdfast_store::store::reading::{self, Active};
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Table, WriteError};
 
-use crate::history::reading::{self as history, Opened};
-use crate::limits;
-use crate::runtime::oneshot;
 use crate::services::recovery::{RecoveryPermit, RecoveryQueue};
-use crate::store::journal::lists::{self, ListPosition};
-use crate::store::journal::window::Part;
-use crate::store::reading::{self, Active};
-use crate::store::rows::{Batch, Mutation, ReadError, Rows, Table, WriteError};
-use crate::types::JournalId;
 use crate::worker::journal::{JournalState, Journals};
 use crate::worker::publish::Replaced;
 use crate::worker::{Completion, Key, Worker, archive, backoff};

@@ -7,18 +7,18 @@ mod replay;
 pub(super) use list::Relisting;
 
 use futures_util::future::Either;
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_shard_api::config::former::Wanted;
+use holdfast_shard_api::history::reading::{self, HeldBefore, Opened};
+use holdfast_store::store::journal::adopt::{Read, Verdict, adopt};
+use holdfast_store::store::journal::claim;
+use holdfast_store::store::journal::window::{Part, Window};
+use holdfast_store::store::rows::{Batch, ReadError, Rows};
 
 use super::journal::{JournalState, Journals, Machine, OpenJournal, PendingInput, WriteInFlight};
 use super::{BUSY, Completion, Key, Worker};
-use crate::config::former::Wanted;
-use crate::history::reading::{self, HeldBefore, Opened};
-use crate::limits;
 use crate::services::recovery::RecoveryPermit;
-use crate::store::journal::adopt::{Read, Verdict, adopt};
-use crate::store::journal::claim;
-use crate::store::journal::window::{Part, Window};
-use crate::store::rows::{Batch, ReadError, Rows};
-use crate::types::{JournalId, Seq};
 
 impl Worker {
     /// Passes an input to its journal, and loads the journal first if necessary.
@@ -69,7 +69,7 @@ impl Worker {
             return;
         }
         self.opening += 1;
-        crate::metrics::shard().opened_total.inc();
+        holdfast_store::metrics::shard().opened_total.inc();
         let (rows, recovery) = (self.shared.rows.clone(), self.shared.recovery.clone());
         self.wait(async move {
             let reading = match archived {

@@ -3,14 +3,15 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
-use crate::session::event::EventKind;
-use crate::store::codec;
-use crate::store::journal::adopt::{Adopted, Read};
-use crate::store::journal::checkpoint::Checkpoint;
-use crate::store::journal::ids::{Ids, hash};
-use crate::store::journal::row::Stored;
-use crate::store::journal::window::Window;
-use crate::types::{JournalId, Seq};
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_conversation::session::event::EventKind;
+use holdfast_store::store::codec;
+use holdfast_store::store::journal::adopt::{Adopted, Read};
+use holdfast_store::store::journal::checkpoint::Checkpoint;
+use holdfast_store::store::journal::ids::{Ids, hash};
+use holdfast_store::store::journal::row::Stored;
+use holdfast_store::store::journal::window::Window;
+
 use crate::worker::Worker;
 use crate::worker::archive::Projection;
 use crate::worker::journal::{Item, Machine, OpenJournal};
@@ -84,7 +85,9 @@ fn replay_one(journal: &mut OpenJournal, seq: Seq, stored: &Stored) -> Result<()
             #[cfg(test)]
             crate::tests::poison::panic_on(&event);
             session.apply(&event);
-            crate::metrics::shard().events_later.inc_by(matches!(event.what, EventKind::Unknown(_)).into());
+            holdfast_store::metrics::shard()
+                .events_later
+                .inc_by(matches!(event.what, EventKind::Unknown(_)).into());
             (Item::Session(Arc::new(event)), id_hash)
         }
         Machine::Agent(day, _) => {

@@ -4,15 +4,16 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::api::{EventPage, PartyInfo};
-use crate::history::reading;
-use crate::limits;
-use crate::session::event::{Actor, Event, EventKind, Notice, Party};
-use crate::session::redaction::Redactions;
-use crate::session::{Ephemeral, Level, Reader};
-use crate::store::journal::epoch_start::Chain;
-use crate::store::rows::{ReadError, Rows};
-use crate::types::{JournalId, PartyId, Seq, Time};
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, PartyId, Seq, Time};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, Party};
+use holdfast_conversation::session::redaction::Redactions;
+use holdfast_conversation::session::{Ephemeral, Level, Reader};
+use holdfast_shard_api::api::{EventPage, PartyInfo};
+use holdfast_shard_api::history::reading;
+use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::store::rows::{ReadError, Rows};
+
 use crate::worker::journal::{Item, Machine, OpenJournal};
 
 /// Adds the present parties and whether they are typing, and the past ones that events in memory name.

@@ -1,9 +1,10 @@
 //! Shows a summary with the address that staff corrected after the conversation had stopped.
 
+use holdfast_conversation::session::event::{Actor, FOLLOW_UP_LEVEL};
+use holdfast_shard_api::api::{RequestError, Summary};
+use holdfast_store::runtime::oneshot;
+
 use super::super::{Completion, Worker};
-use crate::api::{RequestError, Summary};
-use crate::runtime::oneshot;
-use crate::session::event::{Actor, FOLLOW_UP_LEVEL};
 
 impl Worker {
     /// Customers' links and the server's own decisions depend on the correction, which is in the link row. Staff

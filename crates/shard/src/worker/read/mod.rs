@@ -11,23 +11,26 @@ pub(super) use originals::Originals;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_config::center::Center;
+use holdfast_config::center::StaffRole;
+use holdfast_conversation::session::event::{Actor, Event, EventKind};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{Level, Phase, Reader, Refusal, Session};
+use holdfast_shard_api::api::messages::{Query, ToSession};
+use holdfast_shard_api::api::staffing::Staffing;
+use holdfast_shard_api::api::{
+    AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary,
+};
+use holdfast_store::runtime::oneshot;
+use holdfast_store::store::rows::ReadError;
+
 use self::authors::{Published, Storage};
 use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, PendingInput};
 use super::publish::CallerAhead;
 use super::requests::channel::Incoming;
 use super::{BUSY, Completion, Worker};
-use crate::api::messages::{Query, ToSession};
-use crate::api::staffing::Staffing;
-use crate::api::{AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary};
-use crate::center::Center;
-use crate::center::StaffRole;
-use crate::limits;
-use crate::runtime::oneshot;
-use crate::session::event::{Actor, Event, EventKind};
-use crate::session::input::{Act, ActRequest};
-use crate::session::{Level, Phase, Reader, Refusal, Session};
-use crate::store::rows::ReadError;
-use crate::types::{JournalId, Seq};
 
 impl Worker {
     pub(super) fn query(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {

@@ -4,11 +4,11 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use crate::api::{Delivery, Mailbox, Original, Principal};
-use crate::limits;
-use crate::session::event::{Actor, Event};
-use crate::session::{Reader, Session};
-use crate::types::{Role, Seq, Time};
+use holdfast_base::limits;
+use holdfast_base::types::{Role, Seq, Time};
+use holdfast_conversation::session::event::{Actor, Event};
+use holdfast_conversation::session::{Reader, Session};
+use holdfast_shard_api::api::{Delivery, Mailbox, Original, Principal};
 
 /// The most recent originals, oldest first.
 #[derive(Debug, Default)]

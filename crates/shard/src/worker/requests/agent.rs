@@ -2,13 +2,14 @@
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use crate::agent::event::{AgentAct, AgentEventKind, AgentInput, Pull};
-use crate::agent::{AgentDraft, AgentReceipt, AgentRefusal};
-use crate::api::messages::{Reply, ToAgent, ToMatchmaker};
-use crate::api::{Delivery, Receipt, RequestError};
-use crate::history::reading::HeldBefore;
-use crate::store::journal::ids::{IdLookup, hash};
-use crate::types::{Invitation, Seq, SessionId};
+use holdfast_base::types::{Invitation, Seq, SessionId};
+use holdfast_conversation::agent::event::{AgentAct, AgentEventKind, AgentInput, Pull};
+use holdfast_conversation::agent::{AgentDraft, AgentReceipt, AgentRefusal};
+use holdfast_shard_api::api::messages::{Reply, ToAgent, ToMatchmaker};
+use holdfast_shard_api::api::{Delivery, Receipt, RequestError};
+use holdfast_shard_api::history::reading::HeldBefore;
+use holdfast_store::store::journal::ids::{IdLookup, hash};
+
 use crate::worker::Worker;
 use crate::worker::journal::{AfterPublish, Machine, OpenJournal};
 

@@ -1,22 +1,23 @@
 //! The owner's part of receiving a channel event: recognizes a duplicate, and finds the message that the event
 //! refers to. Both are lookups of message ids (rule 9).
 
-use super::senders::channel_hash;
-use crate::api::messages::Reply;
-use crate::api::{Receipt, RequestError};
-use crate::history::channel_ids::ChannelIds;
-use crate::history::reading;
-use crate::session::event::{
+use holdfast_base::types::{JournalId, MessageId, Seq};
+use holdfast_conversation::session::event::{
     Actor, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, Correlation, Event, EventKind,
     Notice, Redirect, Referenced, following_id,
 };
-use crate::session::input::{Act, ActRequest};
-use crate::session::refusal::Refusal;
-use crate::session::{NextSend, Phase, Session};
-use crate::store::journal::Epoch;
-use crate::store::journal::ids::IdLookup;
-use crate::store::rows::ReadError;
-use crate::types::{JournalId, MessageId, Seq};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_conversation::session::{NextSend, Phase, Session};
+use holdfast_shard_api::api::messages::Reply;
+use holdfast_shard_api::api::{Receipt, RequestError};
+use holdfast_shard_api::history::channel_ids::ChannelIds;
+use holdfast_shard_api::history::reading;
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::journal::ids::IdLookup;
+use holdfast_store::store::rows::ReadError;
+
+use super::senders::channel_hash;
 use crate::worker::journal::{AfterPublish, Journals, OpenJournal};
 use crate::worker::{Completion, Key, Worker, WorkerServices};
 

@@ -3,22 +3,23 @@
 
 use std::sync::Arc;
 
+use holdfast_base::masking::Masks;
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::Event;
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_conversation::session::redaction::Redactions;
+use holdfast_shard_api::api::messages::Reply;
+use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::config::former::Wanted;
+use holdfast_shard_api::config::versions;
+use holdfast_shard_api::history::{idempotency, reading};
+use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::store::rows::Rows;
+
 use super::Request;
 use super::senders::authors;
-use crate::api::messages::Reply;
-use crate::api::{Principal, RequestError};
-use crate::config::former::Wanted;
-use crate::config::versions;
-use crate::history::{idempotency, reading};
-use crate::masking::Masks;
 use crate::services::NodeServices;
-use crate::session::Session;
-use crate::session::event::Event;
-use crate::session::input::ActRequest;
-use crate::session::redaction::Redactions;
-use crate::store::journal::epoch_start::Chain;
-use crate::store::rows::Rows;
-use crate::types::{JournalId, Seq};
 use crate::worker::journal::{Journals, Machine, OpenJournal};
 use crate::worker::{Completion, Key, Worker};
 

@@ -1,7 +1,8 @@
 //! Keeps events above the cluster's storage level out of the store, where an older release would misread
 //! them.
 
-use crate::codec::{Row, Store};
+use holdfast_base::codec::{Row, Store};
+
 use crate::worker::Worker;
 use crate::worker::journal::OpenJournal;
 

@@ -12,6 +12,18 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
 pub(super) use self::id_search::IdSearch;
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Seq, Time};
+use holdfast_conversation::agent::event::AgentInput;
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Pull};
+use holdfast_conversation::session::input::{Act, ActRequest, FromAgent, Input};
+use holdfast_conversation::session::{Decision, DecisionContext, Draft, Phase, Refusal, Session};
+use holdfast_shard_api::api::messages::{Reply, ToAgent, ToSession};
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::history::idempotency;
+use holdfast_store::store::journal::ids::{IdLookup, hash};
+use holdfast_store::store::rows::Refused;
+
 use self::id_search::Location;
 use self::senders::{authors, canonical, sender};
 use super::center::report_template_failures;
@@ -19,17 +31,6 @@ use super::effects::shift_deadline;
 use super::journal::{AfterPublish, Machine, OpenJournal, PendingInput, Trigger};
 use super::publish::CallerAhead;
 use super::{BUSY, Worker};
-use crate::agent::event::AgentInput;
-use crate::api::messages::{Reply, ToAgent, ToSession};
-use crate::api::{Principal, Receipt, RequestError};
-use crate::history::idempotency;
-use crate::limits;
-use crate::session::event::{Actor, Event, EventKind, Pull};
-use crate::session::input::{Act, ActRequest, FromAgent, Input};
-use crate::session::{Decision, DecisionContext, Draft, Phase, Refusal, Session};
-use crate::store::journal::ids::{IdLookup, hash};
-use crate::store::rows::Refused;
-use crate::types::{AgentId, Seq, Time};
 use crate::worker::effects::routing::SessionQueues;
 
 /// A request with its sender and reply channel.
@@ -246,8 +247,8 @@ impl Worker {
                 self.send_typing(journal, &decision);
                 self.send_channel_typing(journal, &decision);
                 let party = match decision.receipt {
-                    crate::session::Receipt::Joined { party } => Some(party),
-                    crate::session::Receipt::None => None,
+                    holdfast_conversation::session::Receipt::Joined { party } => Some(party),
+                    holdfast_conversation::session::Receipt::None => None,
                 };
                 if matches!(decision.drafts.first(), Some(draft) if matches!(draft.what, EventKind::Message { .. }))
                 {
@@ -343,7 +344,7 @@ impl Worker {
                     continue;
                 };
                 let preview = if reader.may_preview() { preview.clone() } else { None };
-                follower.to.put(crate::api::Delivery::Typing {
+                follower.to.put(holdfast_shard_api::api::Delivery::Typing {
                     session,
                     party: ephemeral.party,
                     agent: ephemeral.agent.clone().map(Box::new),
@@ -385,7 +386,7 @@ impl Worker {
                 self.report_overdue_bot(journal, now);
                 if let Ok(decision) = self.decide(journal, &Input::Clock, now) {
                     if !decision.drafts.is_empty() {
-                        crate::metrics::shard().timers_fired_total.inc();
+                        holdfast_store::metrics::shard().timers_fired_total.inc();
                     }
                     self.append_session(journal, decision.drafts, now);
                 }

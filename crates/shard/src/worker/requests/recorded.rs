@@ -1,14 +1,15 @@
 //! Requests to an archived conversation: a retry gets its original result, and anything new is rejected, unless
 //! it is an amendment.
 
+use holdfast_base::types::JournalId;
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_conversation::session::{Refusal, Session};
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_shard_api::history::{idempotency, reading};
+
 use super::Request;
 use super::id_search::masks_for_retry;
 use super::senders::authors;
-use crate::api::{Principal, Receipt, RequestError};
-use crate::history::{idempotency, reading};
-use crate::session::input::ActRequest;
-use crate::session::{Refusal, Session};
-use crate::types::JournalId;
 use crate::worker::read::in_units;
 use crate::worker::{Completion, Worker, WorkerServices};
 

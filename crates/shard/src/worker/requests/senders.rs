@@ -1,10 +1,10 @@
 //! Who counts as the same sender when a message id is looked up (rule 9).
 
-use crate::session::Session;
-use crate::session::event::{Actor, Event};
-use crate::store::addresses::is_channel_id;
-use crate::store::journal::ids::hash;
-use crate::types::MessageId;
+use holdfast_base::types::MessageId;
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::{Actor, Event};
+use holdfast_store::store::addresses::is_channel_id;
+use holdfast_store::store::journal::ids::hash;
 
 /// The hash under which a retry is looked up; 0 if the event has no id. Call it before the event is applied.
 pub fn event_hash(session: &Session, event: &Event) -> u64 {

@@ -5,17 +5,17 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
 
 use futures_util::future::{join, join_all};
+use holdfast_base::types::{ContactId, Time};
+use holdfast_conversation::contact::{Contact, Conversation, Identifier, Identify, matching};
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::api::contacts::DirectoryError;
+use holdfast_shard_api::api::place::shard_of_directory;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::super::fleet::SHARDS;
 use super::super::{fleet, play};
-use crate::api::StaffRouter;
-use crate::api::contacts::DirectoryError;
-use crate::api::place::shard_of_directory;
-use crate::contact::{Contact, Conversation, Identifier, Identify, matching};
 use crate::directory::tests::{email, identify, phone};
 use crate::tests::life::session;
-use crate::types::{ContactId, Time};
 
 const CONVERSATIONS: u64 = 240;
 const CALLERS: u64 = 24;

@@ -4,15 +4,15 @@
 use std::collections::BTreeSet;
 
 use futures_util::future::{join, join_all};
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::event::{DeliveryOutcome, DeliveryRecorded, TargetId, TargetKind};
+use holdfast_shard_api::api::RequestError;
 
 use super::super::super::delivery::{
     CHANNEL, Call, Receiver, WEBHOOK, configure, open_on_channel, records, until,
 };
 use super::super::super::life::{Node, auditor};
 use super::super::{fleet_with, node, play};
-use crate::api::RequestError;
-use crate::session::event::{DeliveryOutcome, DeliveryRecorded, TargetId, TargetKind};
-use crate::types::SessionId;
 
 const CONVERSATIONS: u64 = 24;
 const REPLIES: usize = 8;

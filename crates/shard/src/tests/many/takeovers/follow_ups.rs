@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use futures_util::future::{join, join_all};
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::event::{EventKind, FollowUpResolved};
+use holdfast_conversation::session::input::Act;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::parking::Paging;
 
 use super::super::super::delivery::until;
 use super::super::super::life::{Node, accepted, auditor, customer, session};
 use super::super::{fleet, node, play};
-use crate::api::RequestError;
-use crate::api::parking::Paging;
-use crate::session::event::{EventKind, FollowUpResolved};
-use crate::session::input::Act;
-use crate::types::SessionId;
 
 /// Waits until the node lists and counts exactly these conversations.
 async fn lists(node: &Node, expected: &BTreeSet<SessionId>) {

@@ -7,14 +7,15 @@ mod writes;
 
 use self::steps::{Erasure, Prepared};
 pub(in crate::worker) use self::writes::BackgroundWrites;
+use holdfast_base::types::{JournalId, Seq};
+use holdfast_conversation::session::{Refusal, Session};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messages::ErasureOrder;
+use holdfast_store::runtime::oneshot;
+use holdfast_store::store::changes;
+use holdfast_store::store::erasure::Marker;
+
 use super::store;
-use crate::api::RequestError;
-use crate::api::messages::ErasureOrder;
-use crate::runtime::oneshot;
-use crate::session::{Refusal, Session};
-use crate::store::changes;
-use crate::store::erasure::Marker;
-use crate::types::{JournalId, Seq};
 use crate::worker::journal::{JournalState, Journals, OpenJournal, PendingInput, Stage};
 use crate::worker::{BUSY, Completion, Key, Worker};
 

@@ -1,12 +1,15 @@
 //! Responds to the inputs of an erased conversation, from its stub.
 
-use crate::api::messages::ToSession;
-use crate::api::{Principal, RequestError};
-use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, Redirect, Reopened, SendHistory};
-use crate::session::input::Act;
-use crate::session::{Head, Refusal};
-use crate::store::erasure::Stub;
-use crate::types::SessionId;
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::event::{
+    Actor, ChannelEvent, ChannelEventKind, Redirect, Reopened, SendHistory,
+};
+use holdfast_conversation::session::input::Act;
+use holdfast_conversation::session::{Head, Refusal};
+use holdfast_shard_api::api::messages::ToSession;
+use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_store::store::erasure::Stub;
+
 use crate::worker::journal::PendingInput;
 use crate::worker::{Completion, Worker};
 

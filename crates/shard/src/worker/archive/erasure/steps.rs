@@ -1,20 +1,21 @@
 //! The reads and writes of one erasure, outside the worker's loop. Every step is idempotent, and deletes only what
 //! no later step needs.
 
+use holdfast_base::types::{AgentId, JournalId, Seq, SessionId, Time};
+use holdfast_conversation::session::{Head, Refusal};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::api::background::erasure::ErasureRequest;
+use holdfast_shard_api::history::journals::{self, Unarchived};
+use holdfast_shard_api::history::records::{erase_attribute_rows, index_names, month};
+use holdfast_shard_api::history::{threads, workbins};
+use holdfast_store::store::changes::{self, Change, ChangeState, Subject};
+use holdfast_store::store::erasure::{Inventory, Marker, Stub, message_ids};
+use holdfast_store::store::journal::record;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{Mutation, ReadError};
+
 use super::BackgroundWrites;
-use crate::api::RequestError;
-use crate::api::background::SourceError;
-use crate::api::background::erasure::ErasureRequest;
-use crate::history::journals::{self, Unarchived};
-use crate::history::records::{erase_attribute_rows, index_names, month};
-use crate::history::{threads, workbins};
-use crate::session::{Head, Refusal};
-use crate::store::changes::{self, Change, ChangeState, Subject};
-use crate::store::erasure::{Inventory, Marker, Stub, message_ids};
-use crate::store::journal::record;
-use crate::store::reading;
-use crate::store::rows::{Mutation, ReadError};
-use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 use crate::worker::WorkerServices;
 use crate::worker::archive::store;
 

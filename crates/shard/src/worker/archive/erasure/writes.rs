@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::runtime::watch;
-use crate::types::JournalId;
+use holdfast_base::types::JournalId;
+use holdfast_store::runtime::watch;
 
 /// The number of unfinished background writers, by journal.
 #[derive(Clone, Default)]

@@ -3,8 +3,8 @@
 
 use std::time::Duration;
 
-use crate::api::messaging::delivery::{Deferral, Outcome};
-use crate::types::Time;
+use holdfast_base::types::Time;
+use holdfast_shard_api::api::messaging::delivery::{Deferral, Outcome};
 
 /// The shortest backoff, in milliseconds.
 const BACKOFF_MIN: u64 = 1_000;
@@ -61,8 +61,9 @@ fn millis(duration: Duration) -> u64 {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_conversation::session::event::DeliveryReason;
+
     use super::*;
-    use crate::session::event::DeliveryReason;
 
     const DAY: u64 = 86_400_000;
 

@@ -3,25 +3,26 @@
 
 use std::sync::Arc;
 
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, Role, Seq, Time};
+use holdfast_config::center::messaging::{Channel, OnUnknown};
+use holdfast_conversation::session::event::{
+    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, EventKind, TargetKind,
+};
+use holdfast_conversation::session::input::Input;
+use holdfast_conversation::session::{Decision, NextSend, Reader, Session};
+use holdfast_shard_api::api::messaging::delivery::{
+    AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, SAMPLE_KEY, Sent,
+    TypingIndicator,
+};
+use holdfast_store::store::addresses;
+use holdfast_store::store::journal::Epoch;
+use holdfast_store::store::rows::{Pending, ReadError};
+
 use super::backoff::{BACKOFF_MAX, Backoff};
 use super::run::Run;
 use super::source::{EventSource, unreadable};
 use super::{AttemptResult, Plan, Sender, Situation, meter, record};
-use crate::api::messaging::delivery::{
-    AMBIGUOUS_ATTEMPTS, Cause, Deferral, LastInbound, Outcome, OutgoingMessage, Payload, SAMPLE_KEY, Sent,
-    TypingIndicator,
-};
-use crate::center::messaging::{Channel, OnUnknown};
-use crate::limits;
-use crate::session::event::{
-    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, EventKind, TargetKind,
-};
-use crate::session::input::Input;
-use crate::session::{Decision, NextSend, Reader, Session};
-use crate::store::addresses;
-use crate::store::journal::Epoch;
-use crate::store::rows::{Pending, ReadError};
-use crate::types::{Audience, Role, Seq, Time};
 use crate::worker::journal::{Machine, OpenJournal};
 use crate::worker::{Completion, Worker};
 

@@ -2,15 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use super::Situation;
-use super::run::{Deliveries, Run};
-use crate::center::Center;
-use crate::metrics::{self, BacklogEntry};
-use crate::session::event::{
+use holdfast_base::types::{SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::{
     DeliveryOutcome, DeliveryReason, DeliveryRecorded, DeliveryStatus, ReceiptStatus, TargetId, TargetKind,
 };
-use crate::session::{Session, TargetState};
-use crate::types::{SessionId, Time};
+use holdfast_conversation::session::{Session, TargetState};
+use holdfast_store::metrics::{self, BacklogEntry};
+
+use super::Situation;
+use super::run::{Deliveries, Run};
 use crate::worker::Worker;
 use crate::worker::journal::OpenJournal;
 

@@ -25,17 +25,20 @@ pub(crate) use self::meter::{
     PendingGauges, forget_removed_destinations, record_delivery_metrics, record_receipt_metrics,
 };
 pub(crate) use self::run::Deliveries;
+use holdfast_base::limits;
+use holdfast_base::types::{MessageId, SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::event::{
+    DeliveryRecorded, RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval,
+};
+use holdfast_conversation::session::input::{Act, ActRequest, Input};
+use holdfast_conversation::session::{NextSend, Phase, Session, TargetState};
+use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, Payload};
+use holdfast_shard_api::api::outbound::OutboundPort;
+use holdfast_store::store::rows::Pending;
+
 use self::run::{Run, Status};
-use crate::api::messaging::delivery::{Attempt, Outcome, Payload};
-use crate::api::outbound::OutboundPort;
-use crate::center::Center;
-use crate::limits;
-use crate::session::event::Actor;
-use crate::session::event::{DeliveryRecorded, RemoveDeliveryTarget, TargetId, TargetKind, TargetRemoval};
-use crate::session::input::{Act, ActRequest, Input};
-use crate::session::{NextSend, Phase, Session, TargetState};
-use crate::store::rows::Pending;
-use crate::types::{MessageId, SessionId, Time};
 use crate::worker::journal::{Journals, OpenJournal, Trigger};
 use crate::worker::{Completion, Key, Worker};
 

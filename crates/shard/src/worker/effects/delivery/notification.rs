@@ -3,18 +3,19 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::{Seq, Time};
+use holdfast_conversation::session::Reader;
+use holdfast_conversation::session::event::{
+    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, TargetKind, TargetRemoval,
+};
+use holdfast_conversation::session::input::Input;
+use holdfast_shard_api::api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
+use holdfast_store::store::rows::{Pending, ReadError};
+
 use super::backoff::{BACKOFF_MAX, Backoff};
 use super::run::Run;
 use super::source::{EventSource, unreadable};
 use super::{AttemptResult, Plan, Sender, Situation, meter, record, removal};
-use crate::api::messaging::delivery::{Cause, Deferral, Notification, Outcome, Payload};
-use crate::session::Reader;
-use crate::session::event::{
-    Actor, DeliveryOutcome, DeliveryReason, DeliveryRecorded, TargetKind, TargetRemoval,
-};
-use crate::session::input::Input;
-use crate::store::rows::{Pending, ReadError};
-use crate::types::{Seq, Time};
 use crate::worker::Worker;
 
 /// Milliseconds for which a notification is retried.

@@ -1,10 +1,11 @@
 //! What the worker keeps in memory about each target of an open session. All of it may be lost. Times are the
 //! worker's.
 
-use crate::session::Session;
-use crate::session::event::{TargetId, TargetKind};
-use crate::session::input::Input;
-use crate::types::{Seq, Time};
+use holdfast_base::types::{Seq, Time};
+use holdfast_conversation::session::Session;
+use holdfast_conversation::session::event::{TargetId, TargetKind};
+use holdfast_conversation::session::input::Input;
+
 use crate::worker::journal::OpenJournal;
 
 /// The targets of one session.

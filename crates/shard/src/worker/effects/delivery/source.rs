@@ -5,15 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::api::messaging::delivery::{Author, Deferral, Outcome};
-use crate::history::reading;
-use crate::limits;
-use crate::session::event::{Actor, Event, EventKind, Notice};
-use crate::session::redaction::Redactions;
-use crate::session::{Reader, Session};
-use crate::store::journal::epoch_start::Chain;
-use crate::store::rows::{ReadError, Rows};
-use crate::types::{JournalId, PartyId, Seq};
+use holdfast_base::limits;
+use holdfast_base::types::{JournalId, PartyId, Seq};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_conversation::session::redaction::Redactions;
+use holdfast_conversation::session::{Reader, Session};
+use holdfast_shard_api::api::messaging::delivery::{Author, Deferral, Outcome};
+use holdfast_shard_api::history::reading;
+use holdfast_store::store::journal::epoch_start::Chain;
+use holdfast_store::store::rows::{ReadError, Rows};
+
 use crate::worker::Worker;
 use crate::worker::journal::{Item, OpenJournal};
 

@@ -3,19 +3,20 @@
 
 use std::sync::Arc;
 
+use holdfast_base::limits;
+use holdfast_base::types::{Seq, Time};
+use holdfast_conversation::session::event::{
+    DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, TargetKind, TargetRemoval,
+};
+use holdfast_conversation::session::input::Input;
+use holdfast_conversation::session::{Phase, Reader};
+use holdfast_shard_api::api::messaging::delivery::{Cause, Outcome, Payload, WebhookEvent};
+use holdfast_store::store::rows::Pending;
+
 use super::backoff::{Backoff, WEBHOOK_BACKOFF_MAX};
 use super::run::Run;
 use super::source::{EventSource, unreadable};
 use super::{AttemptResult, Plan, Sender, Situation, meter, record, removal};
-use crate::api::messaging::delivery::{Cause, Outcome, Payload, WebhookEvent};
-use crate::limits;
-use crate::session::event::{
-    DeliveryOutcome, DeliveryReason, DeliveryRecorded, Event, TargetKind, TargetRemoval,
-};
-use crate::session::input::Input;
-use crate::session::{Phase, Reader};
-use crate::store::rows::Pending;
-use crate::types::{Seq, Time};
 use crate::worker::Worker;
 
 /// Accepted events after which progress is recorded.
