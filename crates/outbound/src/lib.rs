@@ -21,9 +21,5 @@ pub mod files;
 pub mod json;
 pub mod outbound;
 
-use holdfast_base::{codec, limits, masking, text, types};
-use holdfast_config::center;
-use holdfast_conversation::{agent, contact, session};
-use holdfast_routing as routing;
-use holdfast_shard_api as shard;
-use holdfast_store::{metrics, runtime, store};
+// The derive macros expand to `crate::codec`.
+use holdfast_base::codec;

@@ -4,14 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use holdfast_base::types::Time;
+use holdfast_store::store::journal::keys::number;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Swap, Table};
+use holdfast_store::store::status::{BackupPause, Phase, StoreStatus};
 
 use super::entry::{Decision, MARKER_PARTITION, Name, RowChange, fingerprint, receipts_partition};
 use super::{LogError, StoreLog};
-use crate::store::journal::keys::number;
-use crate::store::reading;
-use crate::store::rows::{Batch, Mutation, ReadError, Rows, Swap, Table};
-use crate::store::status::{BackupPause, Phase, StoreStatus};
-use crate::types::Time;
 
 /// Milliseconds by which the clocks of two nodes may differ, as for the change feed.
 const CLOCK_SKEW: u64 = 90_000;

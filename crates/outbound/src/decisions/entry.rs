@@ -3,12 +3,11 @@
 use std::fmt;
 
 use bytes::Bytes;
-
-use crate::codec::{Decoded, Fields, Row, Store, Writer};
-use crate::contact::EntryId;
-use crate::session::event::{CharRange, TargetId, TargetKind};
-use crate::store::rows::{Mutation, Table};
-use crate::types::{ContactId, MessageId, PartyId, Seq, SessionId, Time};
+use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
+use holdfast_base::types::{ContactId, MessageId, PartyId, Seq, SessionId, Time};
+use holdfast_conversation::contact::EntryId;
+use holdfast_conversation::session::event::{CharRange, TargetId, TargetKind};
+use holdfast_store::store::rows::{Mutation, Table};
 
 const VERSION: u8 = 1;
 

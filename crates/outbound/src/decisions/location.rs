@@ -6,12 +6,12 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
 use futures_util::TryStreamExt as _;
 use holdfast_encryption::cipher::SingleUseCipher;
+use holdfast_store::store::contacts::Hasher;
 use object_store::path::Path as Key;
 use object_store::{ObjectStore, ObjectStoreExt as _};
 
 use super::LogError;
 use super::entry::{Decision, Name};
-use crate::store::contacts::Hasher;
 
 /// The largest object that is read. It exceeds any row.
 const ENTRY_BYTES: u64 = 64 << 20;

@@ -22,7 +22,7 @@ pub use writer::DecisionLog;
 #[doc(hidden)]
 pub use writer::report_loss;
 
-use crate::store::rows::{ReadError, WriteError};
+use holdfast_store::store::rows::{ReadError, WriteError};
 
 /// Why the log was not written or replayed.
 #[derive(Debug, thiserror::Error)]

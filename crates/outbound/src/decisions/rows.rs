@@ -4,16 +4,16 @@
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_base::types::Time;
+use holdfast_store::runtime::oneshot;
+use holdfast_store::store::rows::{
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
+    WriteError,
+};
 
 use super::DecisionLog;
 use super::entry::{Decision, LoggedTable, RowChange, fingerprint};
 use super::writer::{RETRY, report_loss};
-use crate::runtime::oneshot;
-use crate::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
-    WriteError,
-};
-use crate::types::Time;
 
 /// The reads that try to resolve an unknown outcome: about an hour.
 const RESOLVE_ATTEMPTS: usize = 128;

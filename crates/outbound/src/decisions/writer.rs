@@ -5,16 +5,16 @@ use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
+use holdfast_base::types::Time;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_store::metrics;
+use holdfast_store::runtime::{Runtime, oneshot, watch};
+use holdfast_store::store::rows::{Batch, Rows};
+use holdfast_store::store::status::{self, StatusCell};
 use parking_lot::Mutex;
 
 use super::entry::{Decision, Name, marker};
 use super::{Location, LogError, StoreLog, last_served};
-use crate::metrics;
-use crate::runtime::{Runtime, oneshot, watch};
-use crate::shard::api::StaffRouter;
-use crate::store::rows::{Batch, Rows};
-use crate::store::status::{self, StatusCell};
-use crate::types::Time;
 
 /// How long a caller waits for its entry.
 const WAIT: Duration = Duration::from_secs(1);

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures_util::StreamExt as _;
 use futures_util::stream::{self, BoxStream};
+use holdfast_base::limits;
 use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey};
 use object_store::buffered::BufWriter;
 use object_store::local::LocalFileSystem;
@@ -20,7 +21,6 @@ use tokio::io::AsyncWriteExt as _;
 use super::parts::{PartWriter, Parts};
 use super::retrying_store::RetryingStore;
 use super::{FileCopy, FilesError};
-use crate::limits;
 
 /// Where file contents are stored.
 #[derive(Clone)]

@@ -3,14 +3,14 @@
 //! bucket. They contain no file names.
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_base::types::{SessionId, Time};
+use holdfast_store::store::journal::claim::CONSTANT;
+use holdfast_store::store::journal::record::index_partition;
+use holdfast_store::store::rows::{Mutation, Slice, Table};
 
 use super::retrying_store::RetryingStore;
 use super::{FileCopy, FilesError};
-use crate::limits;
-use crate::store::journal::claim::CONSTANT;
-use crate::store::journal::record::index_partition;
-use crate::store::rows::{Mutation, Slice, Table};
-use crate::types::{SessionId, Time};
 
 const DAY: u64 = 86_400_000;
 

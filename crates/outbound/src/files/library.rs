@@ -6,9 +6,9 @@ use std::fmt;
 
 use aws_lc_rs::digest::{SHA256, digest};
 use bytes::Bytes;
+use holdfast_base::types::SessionId;
 
 use super::{FileCopy, Files, FilesError};
-use crate::types::SessionId;
 
 /// Identifies a library file by its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -32,16 +32,15 @@ mod tests;
 use std::sync::Arc;
 use std::time::Duration;
 
-use bytes::Bytes;
-use futures_util::stream::BoxStream;
-use holdfast_encryption::files::FileCipher;
-
-use crate::limits;
-use crate::runtime::{Runtime, oneshot};
-use crate::shard::api::background::erasure::Holds;
-use crate::types::{SessionId, Time};
 use backend::FileBackend;
+use bytes::Bytes;
 use encrypted::FileWriter;
+use futures_util::stream::BoxStream;
+use holdfast_base::limits;
+use holdfast_base::types::{SessionId, Time};
+use holdfast_encryption::files::FileCipher;
+use holdfast_shard_api::api::background::erasure::Holds;
+use holdfast_store::runtime::{Runtime, oneshot};
 use ledger::Ledger;
 use scanner::Scanner;
 use slots::Slots;

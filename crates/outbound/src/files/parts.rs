@@ -7,13 +7,13 @@ use std::ops::Range;
 use bytes::{Buf as _, Bytes, BytesMut};
 use futures_util::StreamExt as _;
 use futures_util::stream::{self, BoxStream};
+use holdfast_base::limits;
+use holdfast_store::store::journal::claim::CONSTANT;
+use holdfast_store::store::journal::record::part_key;
+use holdfast_store::store::rows::{Mutation, Slice, Table};
 
 use super::retrying_store::RetryingStore;
 use super::{FileCopy, FilesError};
-use crate::limits;
-use crate::store::journal::claim::CONSTANT;
-use crate::store::journal::record::part_key;
-use crate::store::rows::{Mutation, Slice, Table};
 
 /// The format version, which is the first byte of every part.
 const VERSION: u8 = 1;
@@ -136,10 +136,11 @@ async fn read_part(rows: &RetryingStore, copy: FileCopy, part: u32) -> Result<Op
 
 #[cfg(test)]
 mod tests {
+    use holdfast_base::types::SessionId;
+    use holdfast_store::runtime::Real;
+    use holdfast_store::store::rows::embedded::{Options, open};
+
     use super::*;
-    use crate::runtime::Real;
-    use crate::store::rows::embedded::{Options, open};
-    use crate::types::SessionId;
 
     #[tokio::test]
     async fn any_byte_range_of_a_file_is_read_back() {

@@ -1,10 +1,10 @@
 //! Tells an export or import of records which files exist.
 
+use holdfast_base::types::SessionId;
 use holdfast_records::server::{FileStore, RecordsError};
+use holdfast_shard_api::api::Wait;
 
 use super::{FileCopy, Files};
-use crate::shard::api::Wait;
-use crate::types::SessionId;
 
 impl FileStore for Files {
     fn has(&self, session: SessionId, key: u128) -> Wait<Result<bool, RecordsError>> {

@@ -4,10 +4,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::{Batch, Mutation, Page, Refused, Rows, Slice, WriteError};
+
 use super::FilesError;
-use crate::limits;
-use crate::runtime::Runtime;
-use crate::store::rows::{Batch, Mutation, Page, Refused, Rows, Slice, WriteError};
 
 /// A store whose writes are retried.
 #[derive(Clone)]

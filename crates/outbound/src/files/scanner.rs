@@ -4,11 +4,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_store::runtime::Runtime;
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
 use tokio::net::{TcpStream, UnixStream};
-
-use crate::limits;
-use crate::runtime::Runtime;
 
 /// Where clamd listens.
 #[derive(Clone, Debug, PartialEq, Eq)]

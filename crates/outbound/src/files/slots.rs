@@ -3,9 +3,8 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use holdfast_base::types::SessionId;
 use parking_lot::Mutex;
-
-use crate::types::SessionId;
 
 /// A session that is already uploading gets another slot while fewer than this many are in use.
 const PARALLEL_LIMIT: usize = 20;

@@ -4,17 +4,18 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{MessageId, Seq, Time};
+use holdfast_conversation::session::event::{Actor, EventKind, Notice};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
+
 use super::ledger::{Noted, Why};
 use super::{FileCopy, Files, FilesError};
-use crate::limits;
-use crate::metrics;
-use crate::runtime::Runtime;
-use crate::session::event::{Actor, EventKind, Notice};
-use crate::session::input::{Act, ActRequest};
-use crate::session::refusal::Refusal;
-use crate::shard::api::{Principal, RequestError, StaffRouter};
-use crate::types::file::FileId;
-use crate::types::{MessageId, Seq, Time};
 
 const DAY: u64 = 86_400_000;
 

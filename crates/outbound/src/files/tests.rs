@@ -5,6 +5,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, MessageId, PartyId, Seq, SessionId};
+use holdfast_conversation::session::event::{Actor, EventKind, Notice, SessionInit};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::background::erasure::Holds;
+use holdfast_shard_api::api::{Principal, StaffRouter, Wait};
+use holdfast_store::runtime::Real;
+use holdfast_store::store::rows::ReadError;
+use holdfast_store::store::rows::embedded::{Options, open};
 use parking_lot::Mutex;
 
 use super::backend::FileBackend;
@@ -12,16 +22,6 @@ use super::ledger::Ledger;
 use super::retrying_store::RetryingStore;
 use super::sweep::Sweeper;
 use super::{Files, Upload};
-use crate::limits;
-use crate::runtime::Real;
-use crate::session::event::{Actor, EventKind, Notice, SessionInit};
-use crate::session::input::{Act, ActRequest};
-use crate::shard::api::background::erasure::Holds;
-use crate::shard::api::{Principal, StaffRouter, Wait};
-use crate::store::rows::ReadError;
-use crate::store::rows::embedded::{Options, open};
-use crate::types::file::FileId;
-use crate::types::{Audience, MessageId, PartyId, Seq, SessionId};
 
 const CENTER: &str = r#"
 [unit.main]
@@ -122,7 +122,7 @@ async fn only_orphaned_and_expired_files_are_swept() {
     let unfinished = written(&files).await.copy;
     router.eraser().stop(SESSION).await.expect("stopped");
     // This node has no access to its files, so the erasure ends after the marker.
-    assert!(router.eraser().erase(crate::types::JournalId::Session(SESSION)).await.is_err());
+    assert!(router.eraser().erase(holdfast_base::types::JournalId::Session(SESSION)).await.is_err());
     sweeper.sweep(now.plus(2 * DAY)).await.expect("swept");
     assert_eq!(files.has(unfinished).await, Ok(false), "an erased conversation references no file");
     shards.stop(Duration::from_secs(5)).await;

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_conversation::session::event::{TagChange, TagScope};
+use holdfast_conversation::session::input;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::Malformed;
 use super::content::{ContentJson, rich};
 use super::enums::TagScopeJson;
-use crate::session::event::{TagChange, TagScope};
-use crate::session::input;
 
 /// A bot's response to a turn.
 #[derive(Debug, Default, Deserialize, ToSchema)]

@@ -6,9 +6,10 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
+use holdfast_config::center::{
+    self, FormGroup, KeyInfo, Shape, TableInfo, VariantInfo, write_duration, write_size,
+};
 use serde_json::{Map, Value, json};
-
-use crate::center::{self, FormGroup, KeyInfo, Shape, TableInfo, VariantInfo, write_duration, write_size};
 
 /// The schema, in draft 7, which editors support best.
 #[must_use]

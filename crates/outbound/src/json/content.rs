@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::content::{Action, Answer, Content, FieldInput, Item, Rich};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::{PartialSchema, ToSchema};
@@ -9,8 +11,6 @@ use utoipa::{PartialSchema, ToSchema};
 use super::Malformed;
 use super::enums::{InputJson, KindJson};
 use super::time::{self, Moment};
-use crate::session::content::{Action, Answer, Content, FieldInput, Item, Rich};
-use crate::types::Seq;
 
 /// Structured content shown with the text of a message.
 #[derive(Debug, Deserialize, Serialize, ToSchema)]

@@ -1,17 +1,16 @@
 //! The JSON names of domain enums. A variant that is missing here does not compile.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
-use crate::center::StaffRole;
-use crate::session::content::{FieldInput, Kind};
-use crate::session::event::{
+use holdfast_base::types::{Audience, ConsultMode, InboxAlert, PartyId, Role, Via};
+use holdfast_config::center::StaffRole;
+use holdfast_conversation::session::content::{FieldInput, Kind};
+use holdfast_conversation::session::event::{
     AfterLeave, AttachmentFailure, CloseWhy, ConcludeWhy, ConsultEnd, DeadlineKind, DeliveryOutcome,
     DeliveryReason, GoneWhy, InboxWhy, LeaveReason, OfferEnd, OnDue, ReceiptStatus, StopWhy, TagScope,
     TargetKind, TargetRemoval, UnparkWhy,
 };
-use crate::session::{Phase, RecordState};
-use crate::types::{Audience, ConsultMode, InboxAlert, PartyId, Role, Via};
+use holdfast_conversation::session::{Phase, RecordState};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
 
 /// `Json(Domain) as Schema { Variant = "name", .. }` declares a string enum that mirrors a domain enum.
 macro_rules! json_enums {

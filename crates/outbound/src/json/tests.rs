@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit};
+
 use super::event::EventJson;
 use super::frames::{Frame, Op, Text};
 use super::time::{Moment, parse};
-use crate::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit};
-use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 
 fn event(by: Actor, audience: Audience, what: EventKind) -> Event {
     Event {

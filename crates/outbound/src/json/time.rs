@@ -1,11 +1,10 @@
 //! Timestamps in the API: RFC 3339 in UTC, with milliseconds. Formatting is handwritten for speed, because
 //! every event and response has one.
 
+use holdfast_base::types::Time;
 use jiff::tz::TimeZone;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
-
-use crate::types::Time;
 
 const DAY: u64 = 86_400_000;
 /// 9999-12-31T23:59:59.999Z, the latest time that the format can represent.

@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
+use holdfast_base::types::Time;
 use reqwest::Url;
 use reqwest::header::{CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue, RETRY_AFTER};
 use serde_json::Value;
 
 use super::http_client::describe;
 use super::{Failure, Shared};
-use crate::types::Time;
 
 /// The largest response body that is read, in bytes.
 const RESPONSE_BYTES: usize = 1024 * 1024;

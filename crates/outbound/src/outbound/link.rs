@@ -1,7 +1,7 @@
 //! The signed links that outbound messages contain. The API layer owns the token format, so the process
 //! supplies the function that signs them.
 
-use crate::types::{PartyId, SessionId, Time};
+use holdfast_base::types::{PartyId, SessionId, Time};
 
 /// What a link lets its holder do.
 #[derive(Clone, Copy)]

@@ -33,19 +33,20 @@ use parking_lot::Mutex;
 #[doc(hidden)]
 pub use self::email::ascii_address;
 pub use self::failure::Failure;
+use holdfast_base::types::{MessageId, SessionId, Time};
+use holdfast_conversation::session::event::{TargetId, TargetKind};
+use holdfast_conversation::session::outbound::OutboundRequest;
+use holdfast_shard_api::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
+use holdfast_shard_api::api::outbound::{Answer, Download, OutboundPort, Request};
+use holdfast_store::metrics;
+use holdfast_store::runtime::{Runtime, watch};
+use holdfast_store::store::rows::Pending;
+use holdfast_store::store::status::StatusCell;
+
 use self::health::{HealthLog, Kind};
 use self::http_client::LazyClient;
 use self::retry::Destination;
 use crate::decisions::{Decision, DecisionLog};
-use crate::metrics;
-use crate::runtime::{Runtime, watch};
-use crate::session::event::{TargetId, TargetKind};
-use crate::session::outbound::OutboundRequest;
-use crate::shard::api::messaging::delivery::{Attempt, Outcome, TypingIndicator};
-use crate::shard::api::outbound::{Answer, Download, OutboundPort, Request};
-use crate::store::rows::Pending;
-use crate::store::status::StatusCell;
-use crate::types::{MessageId, SessionId, Time};
 
 /// Concurrent requests to one bot or webhook. There is no limit across destinations, which stalled ones could
 /// exhaust.

@@ -3,11 +3,11 @@
 use aws_lc_rs::hmac;
 use base64::Engine as _;
 use base64::engine::general_purpose::{GeneralPurpose, PAD, STANDARD};
+use holdfast_base::types::Time;
+use holdfast_config::center::integrations::SigningSecrets;
 
 use super::http::Post;
 use super::{Context, Failure};
-use crate::center::integrations::SigningSecrets;
-use crate::types::Time;
 
 /// Ignores unused bits in the last digit, as the standard's own libraries do.
 const KEY_ENCODING: GeneralPurpose =

@@ -5,7 +5,7 @@ mod compound;
 mod media;
 mod text;
 
-use crate::limits::FILE_HEAD;
+use holdfast_base::limits::FILE_HEAD;
 
 /// Pictures that a browser may show in place: none of them can hold a script.
 const SHOWN: [&str; 4] = ["image/png", "image/jpeg", "image/gif", "image/webp"];

@@ -1,14 +1,14 @@
 //! The request bodies that start and end a consult.
 
+use holdfast_base::types::{AgentId, ConsultMode, Seq};
+use holdfast_conversation::session::event::{self, ConsultTarget};
+use holdfast_conversation::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{ActBody, Write};
 use crate::json::enums::ConsultModeJson;
 use crate::json::errors::Problem;
-use crate::session::event::{self, ConsultTarget};
-use crate::session::input::Act;
-use crate::types::{AgentId, ConsultMode, Seq};
 
 /// Invite a colleague, by name or from a queue.
 #[derive(Debug, Deserialize, ToSchema)]

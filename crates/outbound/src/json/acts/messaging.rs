@@ -1,14 +1,14 @@
 //! The request fields that name a template, and the socket operations on one message.
 
+use holdfast_base::text::email;
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::content::{Rich, Template};
+use holdfast_conversation::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{ActBody, Write};
 use crate::json::errors::Problem;
-use crate::session::content::{Rich, Template};
-use crate::session::input::Act;
-use crate::text::email;
-use crate::types::Seq;
 
 /// Parses `template` and `values`. `has_content` is whether the request also has a text or other content.
 pub fn template(
@@ -79,7 +79,7 @@ pub fn email_address<'a>(field: &'static str, typed: &'a str) -> Result<&'a str,
 /// Parses `cc` into the list that a conversation stores.
 #[doc(hidden)]
 pub fn cc_list(typed: &[String]) -> Result<String, Problem> {
-    if typed.len() > crate::session::email::CC_MAX {
+    if typed.len() > holdfast_conversation::session::email::CC_MAX {
         return Err(Problem::malformed("cc", "`cc` must have at most 10 addresses."));
     }
     Ok(typed.iter().map(|it| email_address("cc", it)).collect::<Result<Vec<_>, _>>()?.join(", "))

@@ -6,16 +6,16 @@ pub mod park;
 pub mod pull;
 pub mod tags;
 
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq};
+use holdfast_conversation::session::event::{AfterLeave, Notice, Target};
+use holdfast_conversation::session::input::Act;
 use serde::de::DeserializeOwned;
 use utoipa::ToSchema;
 
 use super::bodies;
 use super::content::rich;
 use super::errors::{Code, Problem};
-use crate::session::event::{AfterLeave, Notice, Target};
-use crate::session::input::Act;
-use crate::types::file::FileId;
-use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq};
 
 /// The request body of an act. One line in `edge::acts` gives it a route and a socket operation.
 pub trait ActBody: DeserializeOwned + ToSchema + Send + 'static {

@@ -1,5 +1,8 @@
 //! The request body that parks a conversation.
 
+use holdfast_base::types::WorkbinId;
+use holdfast_conversation::session::event::{self, OnDue};
+use holdfast_conversation::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -7,9 +10,6 @@ use super::{ActBody, Write};
 use crate::json::enums::OnDueJson;
 use crate::json::errors::Problem;
 use crate::json::time;
-use crate::session::event::{self, OnDue};
-use crate::session::input::Act;
-use crate::types::WorkbinId;
 
 /// Park a conversation until the customer writes or it is due.
 #[derive(Debug, Deserialize, ToSchema)]

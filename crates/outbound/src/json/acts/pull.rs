@@ -1,12 +1,12 @@
 //! The request body that takes a conversation without an offer.
 
+use holdfast_base::types::AgentId;
+use holdfast_conversation::session::event;
+use holdfast_conversation::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{ActBody, Write};
-use crate::session::event;
-use crate::session::input::Act;
-use crate::types::AgentId;
 
 /// Take a conversation from a queue, a workbin or another agent.
 #[derive(Debug, Deserialize, ToSchema)]

@@ -1,11 +1,11 @@
 //! The request body that changes the tags of a conversation.
 
+use holdfast_conversation::session::event::{TagChange, TagScope};
+use holdfast_conversation::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::{ActBody, Write};
-use crate::session::event::{TagChange, TagScope};
-use crate::session::input::Act;
 
 /// Add and remove tags.
 #[derive(Debug, Deserialize, ToSchema)]

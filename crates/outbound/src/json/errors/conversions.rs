@@ -1,10 +1,10 @@
 //! Maps the errors of files, contacts, privacy and records to API errors.
 
+use holdfast_conversation::contact::ContactError;
 use holdfast_privacy::PrivacyError;
 use holdfast_records::server::RecordsError;
 
 use super::{Code, Problem, field_messages};
-use crate::contact::ContactError;
 use crate::files::FilesError;
 
 /// The response when the store cannot be read or written.

@@ -2,8 +2,8 @@
 
 use std::borrow::Cow;
 
-use crate::center::FileRefusal;
-use crate::limits::{DEVICE_BYTES, NAME_CHARS};
+use holdfast_base::limits::{DEVICE_BYTES, NAME_CHARS};
+use holdfast_config::center::FileRefusal;
 
 /// Some fields limit both their entries and their bytes. Every limit on entries is below this number, and every
 /// such limit on bytes above it.
@@ -168,10 +168,10 @@ mod tests {
 
     #[test]
     fn each_limit_of_a_field_with_two_has_its_own_unit() {
-        use crate::contact::limits as contact;
-        use crate::limits::{
+        use holdfast_base::limits::{
             CONTACT_BYTES, CONTACT_KEYS, CONTENT_BYTES, CONTENT_ITEMS, DATA_BYTES, DATA_KEYS,
         };
+        use holdfast_conversation::contact::limits as contact;
         for (field, entries, bytes) in [
             ("data", DATA_KEYS, DATA_BYTES),
             ("contact", CONTACT_KEYS, CONTACT_BYTES),
@@ -185,6 +185,6 @@ mod tests {
         }
         assert!(contact_too_large("text", contact::NOTE_BYTES as u64).ends_with("bytes."));
         assert!(too_large("device", DEVICE_BYTES as u64).ends_with("bytes."));
-        assert!(too_large("device", crate::limits::NICK_CHARS as u64).ends_with("characters."));
+        assert!(too_large("device", holdfast_base::limits::NICK_CHARS as u64).ends_with("characters."));
     }
 }

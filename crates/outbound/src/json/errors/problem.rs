@@ -3,15 +3,15 @@
 
 use std::borrow::Cow;
 
+use holdfast_config::center::FileRefusal;
+use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_shard_api::api::RequestError;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 
 use super::{Code, field_messages};
-use crate::agent::AgentRefusal;
-use crate::center::FileRefusal;
 use crate::json::Malformed;
-use crate::session::refusal::Refusal;
-use crate::shard::api::RequestError;
 
 /// An error code with the details of one occurrence.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_conversation::session::refusal::Refusal;
+
 use super::{Code, Problem, SPECS, markdown};
-use crate::session::refusal::Refusal;
 
 #[test]
 fn codes_are_unique_and_have_a_title_and_advice() {

@@ -1,17 +1,17 @@
 //! The events of contacts, routing, consults, parking, tags and reply deadlines as JSON. All are for staff.
 
+use holdfast_base::types::routing::{Reasons, Requirements, Skills, Tier};
+use holdfast_base::types::{Previous, WorkbinId};
+use holdfast_conversation::session::event::{
+    ConsultAccepted, ConsultEnded, ConsultOfferEnded, ConsultOffered, ConsultRequested, ConsultTarget,
+    FollowUpResolved, Identified, InboxChanged, Parked, ReplyDeadlineMissed, TagChange, Unparked,
+};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::EventKindJson;
 use crate::json::responses::inbox::InboxState;
 use crate::json::time::Moment;
-use crate::session::event::{
-    ConsultAccepted, ConsultEnded, ConsultOfferEnded, ConsultOffered, ConsultRequested, ConsultTarget,
-    FollowUpResolved, Identified, InboxChanged, Parked, ReplyDeadlineMissed, TagChange, Unparked,
-};
-use crate::types::routing::{Reasons, Requirements, Skills, Tier};
-use crate::types::{Previous, WorkbinId};
 
 /// The contact's newest earlier conversation with a human agent in the same unit.
 #[derive(Serialize, ToSchema)]

@@ -1,13 +1,14 @@
 //! Maps each kind of event to its JSON.
 
+use holdfast_base::types::{AgentId, Via};
+use holdfast_conversation::session::content::Rich;
+use holdfast_conversation::session::event::{EventKind, SessionInit, StepState, Target};
+
 use super::center::{ReasonsJson, RequirementsJson};
 use super::messaging::MessageMetaJson;
 use super::notice::NoticeJson;
 use super::{EventKindJson, FlowStepState, PartyJson, TransferTarget};
 use crate::json::time::Moment;
-use crate::session::content::Rich;
-use crate::session::event::{EventKind, SessionInit, StepState, Target};
-use crate::types::{AgentId, Via};
 
 impl<'a> EventKindJson<'a> {
     pub(super) fn new(kind: &'a EventKind, staff: bool) -> Self {

@@ -10,6 +10,7 @@ mod notice;
 
 use std::collections::BTreeMap;
 
+use holdfast_conversation::session::event::{Actor, Event, Party};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -24,7 +25,6 @@ use super::enums::{
 };
 use super::responses::inbox::InboxState;
 use super::time::Moment;
-use crate::session::event::{Actor, Event, Party};
 
 /// An entry of a session's journal, identified by `type` and, for a notice, by `kind`. Later releases add
 /// types, kinds, fields and enum values: a client must ignore what it does not know, and still advance `seq`.

@@ -1,11 +1,11 @@
 //! The notices of a session as JSON.
 
+use holdfast_base::types::file::FileId;
+use holdfast_conversation::session::event::Notice;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::messaging::MessageMetaJson;
-use crate::session::event::Notice;
-use crate::types::file::FileId;
 
 #[derive(Serialize, ToSchema)]
 #[serde(tag = "kind", rename_all = "snake_case")]

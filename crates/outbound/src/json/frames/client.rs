@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_conversation::session::input::Act;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -10,7 +11,6 @@ use crate::json::acts::{ActBody as _, audience, required, reservation};
 use crate::json::bodies;
 use crate::json::content::{AnswerJson, ContentJson, rich};
 use crate::json::errors::Problem;
-use crate::session::input::Act;
 
 /// A string that is borrowed from the frame unless it has escapes. Serde borrows no `Cow` inside an `Option`.
 #[derive(Debug, Deserialize)]

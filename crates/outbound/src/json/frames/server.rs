@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::SessionId;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -12,7 +13,6 @@ use crate::json::event::center::ReasonsJson;
 use crate::json::responses::board::Board;
 use crate::json::responses::{Shown, Written};
 use crate::json::time::Moment;
-use crate::types::SessionId;
 
 /// A frame on the customer WebSocket, identified by its one required field. Later releases add frames and
 /// fields: a client must ignore what it does not know.

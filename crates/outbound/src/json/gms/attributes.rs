@@ -2,10 +2,10 @@
 
 use std::borrow::Cow;
 
+use holdfast_conversation::session::content::Rich;
 use serde_json::{Value, json};
 
 use super::position;
-use crate::session::content::Rich;
 
 /// The field with a message's type.
 pub const TYPE: &str = "messageType";

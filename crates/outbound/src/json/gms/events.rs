@@ -4,14 +4,14 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{PartyId, Role, Seq, Time};
+use holdfast_conversation::session::content::{Content, Item, Kind, Rich};
+use holdfast_conversation::session::event::{Actor, CloseWhy, Event, EventKind, Notice};
+use holdfast_shard_api::api::{EventPage, PartyInfo};
 use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{attributes, position};
-use crate::session::content::{Content, Item, Kind, Rich};
-use crate::session::event::{Actor, CloseWhy, Event, EventKind, Notice};
-use crate::shard::api::{EventPage, PartyInfo};
-use crate::types::{PartyId, Role, Seq, Time};
 
 /// The name of a custom notice that was sent through the GMS API. Its data is JSON with `message` and
 /// `eventAttributes`.
@@ -228,7 +228,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         | EventKind::FollowUpResolved(_)
         | EventKind::InboxChanged(_)
         | EventKind::Seen(_)
-        | crate::session::event::messaging_event!()
+        | holdfast_conversation::session::event::messaging_event!()
         | EventKind::Unknown(_) => return None,
     })
 }

@@ -5,8 +5,8 @@ pub mod attributes;
 pub mod events;
 pub mod position;
 
-use crate::shard::api::place;
-use crate::types::{PartyId, SessionId};
+use holdfast_base::types::{PartyId, SessionId};
+use holdfast_shard_api::api::place;
 
 /// The default number of shards, from which `alias` is computed.
 const SHARDS: u16 = 256;

@@ -2,7 +2,7 @@
 //! the start and end of typing after it. Every node therefore computes the same positions, and a client's
 //! position tells what it has seen, without any state on the server.
 
-use crate::types::Seq;
+use holdfast_base::types::Seq;
 
 /// The position of an event.
 pub const fn index(seq: Seq) -> u64 {

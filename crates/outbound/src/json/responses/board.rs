@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::SessionId;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::Shown;
 use crate::json::enums::{DeadlineKindJson, SessionState};
 use crate::json::time::Moment;
-use crate::types::SessionId;
 
 /// A snapshot of queues, agents and active conversations.
 #[derive(Debug, Serialize, ToSchema)]

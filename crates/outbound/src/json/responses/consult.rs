@@ -1,11 +1,11 @@
 //! A consult or conference in a session's status.
 
+use holdfast_conversation::session::OpenConsult;
+use holdfast_conversation::session::event::{ConsultTarget, Party};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::json::enums::ConsultModeJson;
-use crate::session::OpenConsult;
-use crate::session::event::{ConsultTarget, Party};
 
 /// A consult or conference that has not ended.
 #[derive(Serialize, ToSchema)]

@@ -1,11 +1,11 @@
 //! The state of a conversation in the team inbox.
 
+use holdfast_conversation::session::Inbox;
+use holdfast_conversation::session::event::InboxChanged;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::json::time::Moment;
-use crate::session::Inbox;
-use crate::session::event::InboxChanged;
 
 /// The state of a conversation in the team inbox.
 #[derive(Serialize, ToSchema)]

@@ -9,13 +9,13 @@ pub mod routing;
 pub mod search;
 pub mod session;
 
+use holdfast_base::types::{MessageId, SessionId};
+use holdfast_shard_api::api::Receipt;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 
 use super::enums::StaffRoleJson;
 use super::time::Moment;
-use crate::shard::api::Receipt;
-use crate::types::{MessageId, SessionId};
 
 /// The acknowledgement of a write.
 #[derive(Debug, Serialize, ToSchema)]

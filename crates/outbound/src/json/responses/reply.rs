@@ -1,11 +1,11 @@
 //! How and when the customer of an open chat gets a reply.
 
+use holdfast_base::types::Time;
+use holdfast_conversation::session::{Deferral, ReplyOutlook};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::json::time::Moment;
-use crate::session::{Deferral, ReplyOutlook};
-use crate::types::Time;
 
 /// How and when the customer gets a reply.
 #[derive(Serialize, ToSchema)]

@@ -1,14 +1,14 @@
 //! How a session was routed, and why it is still waiting.
 
+use holdfast_base::types::AgentId;
+use holdfast_base::types::routing::Cause;
+use holdfast_conversation::session::event::{Event, EventKind, OfferEnd};
+use holdfast_routing::WaitReport;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::json::event::center::{ReasonsJson, TierJson};
 use crate::json::time::Moment;
-use crate::routing::WaitReport;
-use crate::session::event::{Event, EventKind, OfferEnd};
-use crate::types::AgentId;
-use crate::types::routing::Cause;
 
 /// The routing of a session. The names of other agents are null unless the caller is a supervisor.
 #[derive(Serialize, ToSchema)]

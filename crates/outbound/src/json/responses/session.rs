@@ -2,6 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{Role, SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::{Head, ParkStage};
+use holdfast_shard_api::api::{EventPage, Summary};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -9,14 +13,10 @@ use super::consult::ConsultStatus;
 use super::inbox::InboxState;
 use super::reply::ReplyStatus;
 use super::search::Snippet;
-use crate::center::Center;
 use crate::json::enums::{OnDueJson, RecordStateJson, SessionState, session_state};
 use crate::json::event::{EventJson, PartyJson};
 use crate::json::frames::Resume;
 use crate::json::time::Moment;
-use crate::session::{Head, ParkStage};
-use crate::shard::api::{EventPage, Summary};
-use crate::types::{Role, SessionId, Time};
 
 /// A page of events.
 #[derive(Serialize, ToSchema)]
@@ -271,7 +271,7 @@ pub struct RecordHead<'a> {
 impl<'a> RecordHead<'a> {
     /// Adds the number of the record's last known event.
     #[must_use]
-    pub fn with_seq(self, seq: crate::types::Seq) -> Self {
+    pub fn with_seq(self, seq: holdfast_base::types::Seq) -> Self {
         Self { seq: Some(seq.0), ..self }
     }
 

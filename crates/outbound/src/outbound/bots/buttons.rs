@@ -1,10 +1,9 @@
 //! Converts other vendors' buttons to quick replies. The text always lists them too, for clients that cannot
 //! show them.
 
+use holdfast_conversation::session::content::{Content, Rich};
+use holdfast_conversation::session::input::BotAct;
 use serde_json::Value;
-
-use crate::session::content::{Content, Rich};
-use crate::session::input::BotAct;
 
 /// The items of an array; none for any other value.
 pub(super) fn items(array: &Value) -> impl Iterator<Item = &Value> {

@@ -1,18 +1,18 @@
 //! Dialogflow CX `detectIntent`. The service account signs its own token, so no token endpoint is called.
 
+use holdfast_base::types::Time;
 use holdfast_channels::push::Invalid;
 use holdfast_channels::push::google::Signer;
+use holdfast_config::center::integrations::Dialogflow;
+use holdfast_conversation::session::input::BotAct;
+use holdfast_conversation::session::outbound::{TranscriptEntry, Turn};
+use holdfast_shard_api::api::outbound::Answer;
 use serde_json::{Value, json};
 
 use super::buttons::{self, items};
 use super::{BotAdapter, attachments, non_empty, utterance};
-use crate::center::integrations::Dialogflow;
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure};
-use crate::session::input::BotAct;
-use crate::session::outbound::{TranscriptEntry, Turn};
-use crate::shard::api::outbound::Answer;
-use crate::types::Time;
 
 /// The longest input that every agent accepts, in characters.
 const TEXT_CHARS: usize = 256;

@@ -4,23 +4,23 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use holdfast_base::text::courtesy::{is_courtesy, is_greeting};
+use holdfast_base::text::matching::{Match, contains_phrase, match_choice, search_key};
+use holdfast_base::types::Role;
+use holdfast_config::center::integrations::KnowledgeBot;
+use holdfast_config::center::{Center, Label};
+use holdfast_conversation::session::content::{Content, Question, Rich};
+use holdfast_conversation::session::input::BotAct;
+use holdfast_conversation::session::lookup::{self, Lookup, Outcome};
+use holdfast_conversation::session::outbound::{EntryKind, TranscriptEntry, Turn};
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::Scope;
 use holdfast_knowledge::texts::{self, Texts};
+use holdfast_shard_api::api::outbound::Answer;
 
-use crate::center::integrations::KnowledgeBot;
-use crate::center::{Center, Label};
 use crate::outbound::knowledge::search::{Found, Library, Search, generate};
 use crate::outbound::model::{Feature, chat};
 use crate::outbound::{Context, Failure};
-use crate::session::content::{Content, Question, Rich};
-use crate::session::input::BotAct;
-use crate::session::lookup::{self, Lookup, Outcome};
-use crate::session::outbound::{EntryKind, TranscriptEntry, Turn};
-use crate::shard::api::outbound::Answer;
-use crate::text::courtesy::{is_courtesy, is_greeting};
-use crate::text::matching::{Match, contains_phrase, match_choice, search_key};
-use crate::types::Role;
 
 // The ids of choices. That of an article is its handle and the position of a passage, joined by a dot.
 const PERSON: &str = "person";

@@ -3,6 +3,10 @@
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
+use holdfast_config::center::integrations::Lex;
+use holdfast_conversation::session::input::BotAct;
+use holdfast_conversation::session::outbound::{TranscriptEntry, Turn};
+use holdfast_shard_api::api::outbound::Answer;
 use object_store::RetryConfig;
 use object_store::aws::{AmazonS3Builder, AwsAuthorizer, AwsCredential, AwsCredentialProvider};
 use object_store::client::HttpRequest;
@@ -11,12 +15,8 @@ use serde_json::{Value, json};
 
 use super::buttons::{self, items};
 use super::{BotAdapter, attachments, non_empty, utterance};
-use crate::center::integrations::Lex;
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure};
-use crate::session::input::BotAct;
-use crate::session::outbound::{TranscriptEntry, Turn};
-use crate::shard::api::outbound::Answer;
 
 /// The longest input that Lex accepts, in characters.
 const TEXT_CHARS: usize = 1_024;

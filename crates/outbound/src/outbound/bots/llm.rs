@@ -1,18 +1,18 @@
 //! A language model behind an OpenAI-compatible chat completions API. It receives the prompt, the recent
 //! conversation and the configured userdata keys, and has no tools.
 
+use holdfast_base::text::matching::contains_phrase;
+use holdfast_base::types::Role;
+use holdfast_config::center::integrations::Llm;
+use holdfast_conversation::session::input::BotAct;
+use holdfast_conversation::session::outbound::{TranscriptEntry, Turn};
+use holdfast_shard_api::api::outbound::Answer;
 use serde_json::{Value, json};
 
 use super::{BotAdapter, non_empty};
-use crate::center::integrations::Llm;
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::model::{chat, markers};
 use crate::outbound::{Context, Failure};
-use crate::session::input::BotAct;
-use crate::session::outbound::{TranscriptEntry, Turn};
-use crate::shard::api::outbound::Answer;
-use crate::text::matching::contains_phrase;
-use crate::types::Role;
 
 /// Appended to the configured prompt.
 const INSTRUCTIONS: &str = "You talk with a customer in a chat. Answer in the customer's language, in a few \

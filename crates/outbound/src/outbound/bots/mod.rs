@@ -10,16 +10,16 @@ pub mod llm;
 pub mod rasa;
 pub mod webhook;
 
+use holdfast_base::text::normalize::is_invisible;
+use holdfast_base::types::Role;
+use holdfast_config::center::integrations::BotProtocol;
+use holdfast_conversation::session::input::BotAct;
+use holdfast_conversation::session::outbound::{EntryKind, TranscriptEntry, Turn};
+use holdfast_shard_api::api::outbound::Answer;
 use serde_json::{Value, json};
 
 use super::http::{self, Post, Response};
 use super::{Context, Failure, transcript};
-use crate::center::integrations::BotProtocol;
-use crate::session::input::BotAct;
-use crate::session::outbound::{EntryKind, TranscriptEntry, Turn};
-use crate::shard::api::outbound::Answer;
-use crate::text::normalize::is_invisible;
-use crate::types::Role;
 
 /// One turn in the terms of one bot API.
 trait BotAdapter: Sync {

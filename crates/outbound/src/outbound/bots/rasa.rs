@@ -1,12 +1,12 @@
 //! Rasa's REST channel. Rasa keeps the conversation's state; `custom.done` ends the step.
 
+use holdfast_conversation::session::outbound::{TranscriptEntry, Turn};
+use holdfast_shard_api::api::outbound::Answer;
 use serde_json::{Value, json};
 
 use super::{BotAdapter, attachments, buttons, non_empty, utterance};
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure};
-use crate::session::outbound::{TranscriptEntry, Turn};
-use crate::shard::api::outbound::Answer;
 
 pub(super) struct Adapter<'a> {
     pub(super) turn: &'a Turn,

@@ -1,17 +1,17 @@
 //! Holdfast's own bot protocol: a signed POST per turn.
 
+use holdfast_config::center::integrations::SigningSecrets;
+use holdfast_conversation::session::content::Rich;
+use holdfast_conversation::session::outbound::{EntryKind, Turn};
+use holdfast_shard_api::api::outbound::{Answer, Request};
 use serde_json::{Value, json};
 
 use super::{BotAdapter, entry_json};
-use crate::center::integrations::SigningSecrets;
 use crate::json::bot_turn::BotTurn;
 use crate::json::content::{AnswerJson, ContentJson};
 use crate::json::time::Moment;
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure, signature};
-use crate::session::content::Rich;
-use crate::session::outbound::{EntryKind, Turn};
-use crate::shard::api::outbound::{Answer, Request};
 
 pub(super) struct Adapter<'a> {
     pub(super) secrets: &'a SigningSecrets,

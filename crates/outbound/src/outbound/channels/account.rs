@@ -4,12 +4,12 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use holdfast_channels::{AddressRate, ChannelAdapter, Provider, Secret};
+use holdfast_config::center::messaging::Channel;
 use parking_lot::Mutex;
 
 use super::adapters::{self, Built};
 use super::hosts::AllowedHosts;
 use super::mailbox::Downloads;
-use crate::center::messaging::Channel;
 
 /// Addresses whose rate is tracked. Further ones are limited only by the provider.
 const TRACKED_ADDRESSES: usize = 50_000;

@@ -6,18 +6,18 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_base::types::{SessionId, Time};
 use holdfast_channels::{ErrorClass, Reason};
+use holdfast_config::center::messaging::Channel;
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::journal::record::index_partition;
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
 use super::Channels;
-use crate::center::messaging::Channel;
-use crate::metrics;
 use crate::outbound::delivery::RECEIPT_ERROR_HOLD;
-use crate::runtime::Runtime;
-use crate::store::journal::record::index_partition;
-use crate::store::rows::{Batch, Mutation, ReadError, Rows, Slice, Table};
-use crate::types::{SessionId, Time};
 
 /// A node writes each row of a channel at most once in this time, in milliseconds.
 const WRITE_INTERVAL: u64 = 1_000;
@@ -244,7 +244,7 @@ impl Channels {
             from: Bytes::new(),
             to: None,
             limit: 100,
-            bytes: crate::limits::STORE_PAGE_BYTES,
+            bytes: holdfast_base::limits::STORE_PAGE_BYTES,
             reverse: false,
         };
         let rows = self.activity.rows.read(slice).await?.rows.into_iter();

@@ -3,9 +3,8 @@
 use holdfast_channels::messenger::{Messenger, Network};
 use holdfast_channels::{Address, ChannelAdapter, Scheme, Secret};
 use holdfast_channels::{apple, open, telegram, twilio, wechat, whatsapp, x};
-
-use crate::center;
-use crate::center::messaging::{self as config, Channel, ChannelKind, MetaApp, Provider};
+use holdfast_config::center;
+use holdfast_config::center::messaging::{self as config, Channel, ChannelKind, MetaApp, Provider};
 
 /// An adapter, and the URL whose origin its requests go to.
 pub(super) struct Built {

@@ -4,21 +4,21 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::types::{MessageId, Time};
 use holdfast_channels as adapter;
 use holdfast_channels::{Job, MediaKind};
+use holdfast_conversation::session::email;
+use holdfast_conversation::session::event::{Actor, AttachmentFailed, AttachmentFailure, MediaRef};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::outbound::Download;
+use holdfast_store::runtime::oneshot;
 
 use super::jobs::Finished;
 use super::transport::Chunks;
 use super::{Channels, JobError, NoAccount, system};
 use crate::files::FileCopy;
 use crate::outbound::Shared;
-use crate::runtime::oneshot;
-use crate::session::email;
-use crate::session::event::{Actor, AttachmentFailed, AttachmentFailure, MediaRef};
-use crate::session::input::{Act, ActRequest};
-use crate::shard::api::Wait;
-use crate::shard::api::outbound::Download;
-use crate::types::{MessageId, Time};
 
 /// Downloads that a node runs at once.
 pub(super) const NODE_DOWNLOADS: usize = 16;

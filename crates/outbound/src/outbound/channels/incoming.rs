@@ -3,23 +3,23 @@
 use std::collections::BTreeMap;
 use std::sync::Weak;
 
+use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_channels as adapter;
 use holdfast_channels::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
+use holdfast_conversation::session::content::Answer;
+use holdfast_conversation::session::event::ReceiptStatus;
 use holdfast_mail::credentials;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::delivery::{self, AMBIGUOUS_ATTEMPTS, Sent};
+use holdfast_shard_api::api::messaging::inbound::{
+    Acknowledged, CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
+};
+use holdfast_store::metrics;
 
 use super::activity::{ErrorSource, Topic, is_test_phrase};
 use super::send::{delivery_reason, outcome};
 use super::{Account, Channels, attachments, profiles};
-use crate::metrics;
 use crate::outbound::delivery::observe_receipt;
-use crate::session::content::Answer;
-use crate::session::event::ReceiptStatus;
-use crate::shard::api::RequestError;
-use crate::shard::api::messaging::delivery::{self, AMBIGUOUS_ATTEMPTS, Sent};
-use crate::shard::api::messaging::inbound::{
-    Acknowledged, CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
-};
-use crate::types::{Seq, SessionId, Time};
 
 /// The fact that holds what the customer's device can display.
 pub(super) const DEVICE_FACT: &str = "device";

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use futures_util::stream::{self, StreamExt as _};
 use holdfast_channels::{Context, Download, ErrorClass, Job, Outcome, Reason, Response, Secret, Step, Time};
+use holdfast_config::center::messaging::ChannelKind;
 use reqwest::Url;
 use reqwest::header::{CONTENT_TYPE, LOCATION};
 
@@ -11,7 +12,6 @@ use super::account::Token;
 use super::hosts::{Forbidden, Trust};
 use super::transport::{Chunks, interrupted, may_have_delivered, with_cipher};
 use super::{Account, Channels};
-use crate::center::messaging::ChannelKind;
 
 /// Requests of one attempt.
 const STEPS_MAX: usize = 256;

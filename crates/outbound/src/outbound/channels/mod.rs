@@ -49,12 +49,13 @@ pub use self::incoming::has_our_correlation;
 pub use self::jobs::JobError;
 #[doc(hidden)]
 pub use self::mailbox::Unread;
-use crate::center::Center;
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::Actor;
+use holdfast_shard_api::api::{Principal, StaffRouter};
+use holdfast_store::runtime::{Runtime, watch};
+use holdfast_store::store::rows::Rows;
+
 use crate::files::Files;
-use crate::runtime::{Runtime, watch};
-use crate::session::event::Actor;
-use crate::shard::api::{Principal, StaffRouter};
-use crate::store::rows::Rows;
 
 /// The channels of a node.
 pub struct Channels {

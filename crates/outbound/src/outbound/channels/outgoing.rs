@@ -2,22 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, Seq, SessionId, Time};
 use holdfast_channels as adapter;
 use holdfast_channels::render::markdown;
 use holdfast_channels::{ContentKind, ConversationInfo, Outgoing, OutgoingFile};
+use holdfast_config::center::messaging::Header;
+use holdfast_conversation::session::content::{Content, FieldInput, Item, Kind, Rich, Template};
+use holdfast_conversation::session::event::{DeliveryReason, Event, EventKind, Notice};
+use holdfast_conversation::session::{Session, forward};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage};
 
 use super::incoming::DEVICE_FACT;
 use super::{Account, Channels, system};
-use crate::center::messaging::Header;
 use crate::files::FileCopy;
 use crate::files::kind::served_as;
-use crate::session::content::{Content, FieldInput, Item, Kind, Rich, Template};
-use crate::session::event::{DeliveryReason, Event, EventKind, Notice};
-use crate::session::{Session, forward};
-use crate::shard::api::RequestError;
-use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage};
-use crate::types::file::FileId;
-use crate::types::{Audience, Seq, SessionId, Time};
 
 /// How long the link to a file is valid, in milliseconds.
 const FILE_LINK: u64 = 7 * 24 * 3_600_000;

@@ -4,12 +4,12 @@
 use std::collections::{BTreeMap, HashSet};
 use std::time::Duration;
 
+use holdfast_base::types::SessionId;
 use holdfast_channels::{EntryPoint, InboundEvent, Job, Outcome};
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
 use super::{Account, Channels, incoming};
-use crate::types::SessionId;
 
 /// Lookups that a node runs at once.
 const RUNNING_MAX: usize = 8;

@@ -2,16 +2,16 @@
 
 use holdfast_channels as adapter;
 use holdfast_channels::{Delivery, ErrorClass, Job, PartBody, render, sms};
+use holdfast_conversation::session::event::DeliveryReason;
+use holdfast_shard_api::api::messaging::delivery::{
+    Attempt, Cause, Deferral, Outcome, OutgoingMessage, Sent, TypingIndicator,
+};
 use holdfast_smpp::Segment;
+use holdfast_store::metrics;
 
 use super::activity::{ErrorSource, Topic};
 use super::outgoing::conversation_info;
 use super::{Account, Channels, JobError, NoAccount, adapters, smpp};
-use crate::metrics;
-use crate::session::event::DeliveryReason;
-use crate::shard::api::messaging::delivery::{
-    Attempt, Cause, Deferral, Outcome, OutgoingMessage, Sent, TypingIndicator,
-};
 
 impl Channels {
     /// Sends the part of the message that the attempt names.

@@ -2,16 +2,16 @@
 
 use std::time::Duration;
 
+use holdfast_conversation::session::event::{DeliveryReason, TargetKind};
+use holdfast_shard_api::api::messaging::delivery::{Deferral, Outcome};
+use holdfast_store::metrics;
 use parking_lot::Mutex;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::RECEIPT_ERROR_HOLD;
 use super::token_bucket::TokenBucket;
-use crate::metrics;
 use crate::outbound::circuit_breaker::{COOLDOWN, CircuitBreaker};
 use crate::outbound::health::{HealthLog, Kind};
-use crate::session::event::{DeliveryReason, TargetKind};
-use crate::shard::api::messaging::delivery::{Deferral, Outcome};
 
 /// Attempts that may wait for a permit. Further ones are deferred at once, so that a destination that hangs
 /// keeps a bounded number of sessions in memory.

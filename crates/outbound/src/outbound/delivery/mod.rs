@@ -9,13 +9,13 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::{DeliveryReason, TargetKind};
+use holdfast_shard_api::api::messaging::delivery::{Attempt, Deferral, Outcome, Payload, TypingIndicator};
 use parking_lot::Mutex;
 
 use self::destination::Destination;
 use super::Shared;
-use crate::center::Center;
-use crate::session::event::{DeliveryReason, TargetKind};
-use crate::shard::api::messaging::delivery::{Attempt, Deferral, Outcome, Payload, TypingIndicator};
 
 /// Concurrent requests to one channel, webhook or push service.
 const CONCURRENCY: usize = 256;

@@ -3,14 +3,14 @@
 
 use std::time::Duration;
 
+use holdfast_conversation::session::event::DeliveryReason;
+use holdfast_shard_api::api::messaging::delivery::{Attempt, Cause, Outcome, Sent, WebhookEvent};
 use serde::Serialize;
 
 use crate::json::event::EventJson;
 use crate::json::time::Moment;
 use crate::outbound::http::{self, Post};
 use crate::outbound::{Failure, Shared, signature};
-use crate::session::event::DeliveryReason;
-use crate::shard::api::messaging::delivery::{Attempt, Cause, Outcome, Sent, WebhookEvent};
 
 /// How long a consumer may take to respond.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(15);

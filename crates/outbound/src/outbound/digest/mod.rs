@@ -12,21 +12,22 @@ use futures_util::future::join_all;
 
 use self::pending::AGE_MAX;
 pub use self::pending::{Digest, Pending, Reason, Recipient, Topic};
+use holdfast_base::types::{AgentId, JournalId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::outbound::Email;
+use holdfast_shard_api::account_security;
+use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::api::{StaffRouter, Wait};
+use holdfast_store::store::changes::{Change, FeedCursor, FeedReader, SETTLED_AFTER, Subject};
+use holdfast_store::store::journal::record::index_partition;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Table};
+
 use self::text::Text;
 use super::health::Kind;
 use super::http::{self, Post};
 use super::retry::{Call, Destination};
 use super::{Failure, Outbound};
-use crate::center::Center;
-use crate::session::outbound::Email;
-use crate::shard::account_security;
-use crate::shard::api::background::{Lease, MaintenanceJob};
-use crate::shard::api::{StaffRouter, Wait};
-use crate::store::changes::{Change, FeedCursor, FeedReader, SETTLED_AFTER, Subject};
-use crate::store::journal::record::index_partition;
-use crate::store::reading;
-use crate::store::rows::{Batch, Mutation, ReadError, Rows, Table};
-use crate::types::{AgentId, JournalId, Time};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 /// The time for one round of digests, including retries.

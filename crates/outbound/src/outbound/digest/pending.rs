@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::center::{Agent, Center, StaffRole};
-use crate::session::{Head, RecordState};
-use crate::types::{AgentId, SessionId, Time};
+use holdfast_base::types::{AgentId, SessionId, Time};
+use holdfast_config::center::{Agent, Center, StaffRole};
+use holdfast_conversation::session::{Head, RecordState};
 
 const MINUTE: u64 = 60_000;
 /// How long staff who are signed in have to notice work by themselves.

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::AgentId;
+use holdfast_config::center::Center;
 use serde_json::{Value, json};
 
 use super::{Digest, Reason, Recipient};
-use crate::center::Center;
-use crate::types::AgentId;
 
 /// The most lines of counts. Teams rejects a message above 28 KB.
 const LINES: usize = 30;

@@ -2,17 +2,17 @@
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_channels::{ErrorClass, OutgoingFile, Reason};
+use holdfast_config::center::messaging::Mailbox;
+use holdfast_conversation::session::content::Rich;
 use holdfast_mail::{REMOVED_ID, ReplyToken, ServiceHash, Thread};
 use lettre::message::header::{ContentTransferEncoding, ContentType};
 use lettre::message::{Attachment, Body, Message, MultiPart, SinglePart};
 
 use super::server::{Auth, Server};
 use super::{ATTEMPT_MAX, AUTH, exchange, message, sender, smtp};
-use crate::center::messaging::Mailbox;
 use crate::outbound::{Failure, Shared};
-use crate::session::content::Rich;
-use crate::types::{Seq, SessionId, Time};
 
 /// A longer subject without spaces could exceed the length of a line.
 const SUBJECT_CHARS: usize = 500;

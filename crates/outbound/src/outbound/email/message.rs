@@ -3,7 +3,9 @@
 
 use std::fmt::Write as _;
 
+use holdfast_base::types::Role;
 use holdfast_channels::render::html;
+use holdfast_conversation::session::outbound::Email;
 use jiff::Timestamp;
 use lettre::Address;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
@@ -11,8 +13,6 @@ use lettre::message::{Mailbox, Message, MessageBuilder, MultiPart};
 
 use super::server::ascii_domain;
 use crate::outbound::{Failure, transcript};
-use crate::session::outbound::Email;
-use crate::types::Role;
 
 /// The paragraphs of an email, as text and as HTML.
 #[derive(Default)]

@@ -21,10 +21,11 @@ use self::server::Server;
 pub use self::server::ascii_address;
 use self::smtp::Login;
 pub(super) use self::smtp::{AUTH, is_bad_address};
+use holdfast_config::center::integrations::Mail;
+use holdfast_conversation::session::outbound::Email;
+use holdfast_shard_api::api::outbound::Answer;
+
 use super::{Context, Failure, Shared};
-use crate::center::integrations::Mail;
-use crate::session::outbound::Email;
-use crate::shard::api::outbound::Answer;
 
 /// Time for one whole SMTP exchange.
 const ATTEMPT_MAX: Duration = Duration::from_secs(120);

@@ -1,26 +1,26 @@
 //! One attempt to send a resume email: the unread messages, a link to the conversation and an unsubscribe link.
 //! The links need a configured public URL, because a customer could forge the host of a request.
 
+use holdfast_base::types::{Role, Seq, Time};
 use holdfast_channels::Markup;
 use holdfast_channels::render::{html, markdown};
+use holdfast_config::center::flow::survey;
+use holdfast_config::center::integrations::Mail;
+use holdfast_config::center::{Center, Service, ServiceText, messaging};
+use holdfast_conversation::session::event::{DeliveryReason, EventKind, StepState};
+use holdfast_conversation::session::outbound::{Email, EntryKind, TranscriptEntry};
 use holdfast_mail::Thread;
+use holdfast_shard_api::api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message};
 
 use super::message::Paragraphs;
 use super::server::Server;
 use super::{ATTEMPT_MAX, ascii_address, channel, message};
-use crate::center::flow::survey;
-use crate::center::integrations::Mail;
-use crate::center::{Center, Service, ServiceText, messaging};
 use crate::outbound::channels::Channels;
 use crate::outbound::link::Link;
 use crate::outbound::push::{link_recipient, page_path, resume_path, unread};
 use crate::outbound::{Failure, Shared, transcript};
-use crate::session::event::{DeliveryReason, EventKind, StepState};
-use crate::session::outbound::{Email, EntryKind, TranscriptEntry};
-use crate::shard::api::messaging::delivery::{Attempt, Cause, Notification, Outcome, Sent};
-use crate::types::{Role, Seq, Time};
 
 /// How long an unsubscribe link works, in milliseconds.
 const UNSUBSCRIBE_LINK: u64 = 365 * 24 * 3_600_000;
@@ -131,7 +131,7 @@ fn reply_path<'a>(
     notification: &Notification,
     written: Time,
 ) -> Option<(&'a messaging::Mailbox, String)> {
-    let sender = crate::text::email::unwrapped(&center.mail.as_ref()?.from);
+    let sender = holdfast_base::text::email::unwrapped(&center.mail.as_ref()?.from);
     let default = center.configured_channels().find(|(_, channel)| {
         channel.mailbox().is_some_and(|mailbox| mailbox.address().eq_ignore_ascii_case(sender))
     });

@@ -1,12 +1,12 @@
 //! Interprets the `[mail]` settings: where to connect, how to encrypt and how to authenticate.
 
+use holdfast_config::center::integrations::Mail;
 use lettre::Address;
 use lettre::transport::smtp::extension::ClientId;
 use percent_encoding::percent_decode_str;
 use reqwest::Url;
 
 use super::oauth::Grant;
-use crate::center::integrations::Mail;
 use crate::outbound::Failure;
 
 pub(super) struct Server {

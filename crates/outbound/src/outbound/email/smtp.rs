@@ -20,7 +20,7 @@ pub(in crate::outbound) const AUTH: &str = "AUTH";
 /// The stage from `MAIL FROM` to the end of the data.
 const MESSAGE: &str = "the message";
 /// The stages of the further recipients. Errors are logged, so they have a position instead of an address.
-pub(super) const CC_STAGES: [&str; crate::session::email::CC_MAX] =
+pub(super) const CC_STAGES: [&str; holdfast_conversation::session::email::CC_MAX] =
     ["Cc 1", "Cc 2", "Cc 3", "Cc 4", "Cc 5", "Cc 6", "Cc 7", "Cc 8", "Cc 9", "Cc 10"];
 /// The stage of a rejection that applies to every email of the account.
 pub(super) const QUOTA: &str = "the message, because of a limit of the sending account";

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::outbound::{Email, OutboundRequest};
 use holdfast_mail::credentials::ACCOUNT_EMAIL_PREFIX;
+use holdfast_shard_api::api::outbound::Request;
 
 use crate::outbound::{Context, Failure, Outbound};
-use crate::session::outbound::{Email, OutboundRequest};
-use crate::shard::api::outbound::Request;
-use crate::types::SessionId;
 
 impl Outbound {
     /// Sends an email that belongs to no conversation, and retries for up to `within`.

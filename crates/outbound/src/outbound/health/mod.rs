@@ -6,13 +6,13 @@ mod probe;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_conversation::session::event::TargetKind;
+use holdfast_store::runtime::Runtime;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::circuit_breaker::COOLDOWN;
-use crate::runtime::Runtime;
-use crate::session::event::TargetKind;
 pub use probe::{Stage, TestFailure};
 
 /// The name of the only mail server.

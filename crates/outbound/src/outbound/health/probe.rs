@@ -4,20 +4,20 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use holdfast_base::types::{PartyId, Role, Seq, SessionId};
+use holdfast_config::center::integrations::{Bot, BotProtocol, Mail, Webhook};
+use holdfast_config::center::messaging::Push;
+use holdfast_conversation::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry, Turn};
+use holdfast_shard_api::api::outbound::Request;
 use serde::Serialize;
 use serde_json::json;
 use utoipa::ToSchema;
 
 use super::Kind;
-use crate::center::integrations::{Bot, BotProtocol, Mail, Webhook};
-use crate::center::messaging::Push;
 use crate::json::time::Moment;
 use crate::outbound::http::{self, Post};
 use crate::outbound::retry::Destination;
 use crate::outbound::{Context, Failure, Outbound, bots, email, push, signature};
-use crate::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry, Turn};
-use crate::shard::api::outbound::Request;
-use crate::types::{PartyId, Role, Seq, SessionId};
 
 /// How long a bot may take to respond.
 const BOT_TIMEOUT: Duration = Duration::from_secs(15);

@@ -2,20 +2,20 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use holdfast_base::masking::{Masks, is_json};
+use holdfast_base::types::{Audience, Role};
+use holdfast_config::center::{Center, Service};
+use holdfast_conversation::session::event::{Actor, EventKind};
+use holdfast_conversation::session::outbound::{EntryKind, TranscriptEntry};
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::Scope;
 use holdfast_knowledge::placeholders::Protected;
+use holdfast_shard_api::api::background::{Scan, SourceError};
 
 use super::Error;
 use super::search::{Library, Search, generate};
-use crate::center::{Center, Service};
-use crate::masking::{Masks, is_json};
 use crate::outbound::model::{Client, Feature, chat};
 use crate::outbound::{Failure, bots};
-use crate::session::event::{Actor, EventKind};
-use crate::session::outbound::{EntryKind, TranscriptEntry};
-use crate::shard::api::background::{Scan, SourceError};
-use crate::types::{Audience, Role};
 
 /// A service's `masks` and `bot_masks`.
 pub struct ModelMasks {

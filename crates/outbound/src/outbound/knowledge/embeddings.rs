@@ -4,17 +4,17 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 use std::sync::{Arc, Weak};
 
+use holdfast_config::center::Center;
 use holdfast_knowledge::Hash;
 use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::vectors::{self, Input, Vector, Vectors};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
 use serde::{Deserialize, Serialize};
 
 use super::{Error, Knowledge, blocking, pause_after, store};
-use crate::center::Center;
 use crate::outbound::model::{Client, Feature};
 use crate::outbound::{Failure, Outbound};
-use crate::shard::api::Wait;
-use crate::shard::api::background::{Lease, MaintenanceJob};
 
 /// Texts in one request. With 4,096 dimensions, the response stays below the HTTP client's limit.
 pub const BATCH: usize = 8;

@@ -16,15 +16,16 @@ use parking_lot::Mutex;
 use self::embeddings::Embedded;
 use self::search::Library;
 pub use self::store::drop_lost_articles;
+use holdfast_config::center::Center;
+use holdfast_config::center::integrations::BotProtocol;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::background::JournalSource;
+use holdfast_shard_api::{Documents, off_thread};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::revisions::Watch;
+use holdfast_store::store::rows::{ReadError, Table, WriteError};
+
 use super::{Failure, Outbound};
-use crate::center::Center;
-use crate::center::integrations::BotProtocol;
-use crate::runtime::Runtime;
-use crate::shard::api::RequestError;
-use crate::shard::api::background::JournalSource;
-use crate::shard::{Documents, off_thread};
-use crate::store::revisions::Watch;
-use crate::store::rows::{ReadError, Table, WriteError};
 
 /// The storage level of articles.
 pub const LEVEL: u32 = 4;

@@ -3,17 +3,17 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_config::center::Center;
+use holdfast_config::center::integrations::KnowledgeSettings;
 use holdfast_knowledge::answer::{Evidence, Rejection};
 use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::{self, Hit, Index, Query, Scope};
 use holdfast_knowledge::vectors::{Vector, Vectors};
+use holdfast_store::metrics;
 
 use super::embeddings::{is_configured, prefixed};
 use super::{Error, blocking};
-use crate::center::Center;
-use crate::center::integrations::KnowledgeSettings;
-use crate::metrics;
 use crate::outbound::model::chat::History;
 use crate::outbound::model::{Client, Feature, markers};
 use crate::outbound::{Failure, Outbound};

@@ -8,13 +8,13 @@ use futures_util::future::try_join_all;
 use holdfast_knowledge::Hash;
 use holdfast_knowledge::catalog::{Catalog, Entry, Manifest};
 use holdfast_knowledge::vectors::Vector;
+use holdfast_shard_api::Documents;
+use holdfast_shard_api::api::Document;
+use holdfast_store::store::reading::PartitionRows;
+use holdfast_store::store::rows::{Batch, Mutation, Rows, Slice, Table};
 use serde::de::DeserializeOwned;
 
 use super::Error;
-use crate::shard::Documents;
-use crate::shard::api::Document;
-use crate::store::reading::PartitionRows;
-use crate::store::rows::{Batch, Mutation, Rows, Slice, Table};
 
 /// Each version is a [`Manifest`].
 pub const VERSIONS: Documents = Documents("knowledge");

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::Role;
+use holdfast_conversation::session::outbound::TranscriptEntry;
 use reqwest::Url;
 use serde_json::{Value, json};
 
 use super::reasoning;
 use crate::outbound::http::{self, Post};
 use crate::outbound::{Failure, transcript};
-use crate::session::outbound::TranscriptEntry;
-use crate::types::Role;
 
 /// The endpoint, below a model's `url`.
 pub const PATH: &str = "/chat/completions";

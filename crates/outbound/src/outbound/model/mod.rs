@@ -8,16 +8,16 @@ mod reasoning;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_config::center::Center;
+use holdfast_config::center::integrations::Model;
 use holdfast_knowledge::vectors::Vector;
+use holdfast_store::metrics;
 use serde_json::{Value, json};
 
 use self::chat::History;
 use super::health::Kind;
 use super::retry::{Call, Destination};
 use super::{Failure, HTTP_CONCURRENCY, Outbound, http};
-use crate::center::Center;
-use crate::center::integrations::Model;
-use crate::metrics;
 
 /// Concurrent requests of one assist feature to one model.
 const ASSIST_CONCURRENCY: usize = 16;

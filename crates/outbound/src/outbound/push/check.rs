@@ -2,10 +2,10 @@
 
 use holdfast_channels::push::web::VapidKey;
 use holdfast_channels::push::{self, Invalid, Notification, apns, custom, fcm};
+use holdfast_config::center::messaging::{Apns, CustomPush, Fcm, Push};
 
 use super::exchange::{self, Response};
 use super::services::{apns_app, sign_custom};
-use crate::center::messaging::{Apns, CustomPush, Fcm, Push};
 use crate::outbound::Shared;
 use crate::outbound::health::{Stage, TestFailure};
 

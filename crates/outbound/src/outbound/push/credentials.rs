@@ -4,9 +4,8 @@ use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher as _};
 
 use holdfast_channels::push::Credential;
+use holdfast_shard_api::api::messaging::delivery::Outcome;
 use tokio::sync::Mutex;
-
-use crate::shard::api::messaging::delivery::Outcome;
 
 /// Web Push has one token per origin, and customers choose among the subdomains of an allowed host.
 const ENTRIES_MAX: usize = 1_024;

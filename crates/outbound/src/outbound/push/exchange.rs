@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use holdfast_channels::push::{self, Invalid};
+use holdfast_conversation::session::event::DeliveryReason;
+use holdfast_shard_api::api::messaging::delivery::{Cause, Outcome, Sent};
 
 use crate::outbound::{Shared, http};
-use crate::session::event::DeliveryReason;
-use crate::shard::api::messaging::delivery::{Cause, Outcome, Sent};
 
 /// A response with any status.
 pub(super) struct Response {

@@ -1,17 +1,17 @@
 //! `payload = true`: posts each chat event to a custom gateway, as the GMS chat API would show it.
 
 use holdfast_channels::push::custom;
+use holdfast_config::center::messaging::CustomPush;
+use holdfast_conversation::session::Phase;
+use holdfast_conversation::session::event::DeliveryReason;
+use holdfast_shard_api::api::PartyInfo;
+use holdfast_shard_api::api::messaging::delivery::{Notification, Outcome, Sent};
 use serde_json::json;
 
 use super::exchange::misconfigured;
 use super::{Delivery, unread};
-use crate::center::messaging::CustomPush;
 use crate::json::gms::events::Cast;
 use crate::json::gms::{self, position};
-use crate::session::Phase;
-use crate::session::event::DeliveryReason;
-use crate::shard::api::PartyInfo;
-use crate::shard::api::messaging::delivery::{Notification, Outcome, Sent};
 
 impl Delivery<'_> {
     /// Posts the first event that has not been sent. The worker asks again for the next one.

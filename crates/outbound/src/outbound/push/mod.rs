@@ -14,11 +14,12 @@ use holdfast_channels::push::{self, web::VapidKey};
 
 pub(super) use self::check::check;
 pub(super) use self::credentials::Credentials;
+use holdfast_config::center::messaging::{Push, PushContent};
+use holdfast_conversation::session::event::{DeliveryReason, FOLLOW_UP_LEVEL};
+use holdfast_shard_api::api::messaging::delivery::{Attempt, Notification, Outcome};
+
 use super::Shared;
 use super::link::Link;
-use crate::center::messaging::{Push, PushContent};
-use crate::session::event::{DeliveryReason, FOLLOW_UP_LEVEL};
-use crate::shard::api::messaging::delivery::{Attempt, Notification, Outcome};
 
 /// Time for one attempt, including a request for an access token.
 const ATTEMPT_MAX: Duration = Duration::from_secs(15);

@@ -1,16 +1,16 @@
 //! The steps of a notification through each push service.
 
+use holdfast_base::types::Seq;
 use holdfast_channels::push::web::{Subscription, VapidKey};
 use holdfast_channels::push::{self, Credential, Invalid, apns, custom, fcm, web};
+use holdfast_config::center::messaging::{Apns, CustomPush, Fcm, WebPush};
+use holdfast_conversation::session::event::DeliveryReason;
+use holdfast_shard_api::api::messaging::delivery::Outcome;
 use reqwest::header::HeaderValue;
 
 use super::exchange::{self, misconfigured};
 use super::{Delivery, resume_path};
-use crate::center::messaging::{Apns, CustomPush, Fcm, WebPush};
 use crate::outbound::signature;
-use crate::session::event::DeliveryReason;
-use crate::shard::api::messaging::delivery::Outcome;
-use crate::types::Seq;
 
 const FCM_URL: &str = "https://fcm.googleapis.com";
 const APNS_URL: &str = "https://api.push.apple.com";

@@ -1,10 +1,10 @@
 //! The messages that a push notification or a resume email is about.
 
-use crate::session::WRONG_ADDRESS;
-use crate::session::event::{Actor, Event, EventKind, Notice, TargetKind};
-use crate::session::outbound::{EntryKind, TranscriptEntry};
-use crate::shard::api::messaging::delivery::Notification;
-use crate::types::{PartyId, Role, Seq};
+use holdfast_base::types::{PartyId, Role, Seq};
+use holdfast_conversation::session::WRONG_ADDRESS;
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, TargetKind};
+use holdfast_conversation::session::outbound::{EntryKind, TranscriptEntry};
+use holdfast_shard_api::api::messaging::delivery::Notification;
 
 /// The customer who is notified. The session gives every push and email target a party.
 pub(in crate::outbound) fn customer(notification: &Notification) -> PartyId {

@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use futures_util::future::join;
 use holdfast_channels::{CheckReport, Finding, Reason};
+use holdfast_config::center::messaging::Mailbox;
 use holdfast_mail::{AuthenticationResults, Email, TrustedServer};
 
 use super::imap::{Connection, timed_out};
 use super::trusted_server;
-use crate::center::messaging::Mailbox;
 use crate::outbound::Failure;
 use crate::outbound::channels::Channels;
 use crate::outbound::email::channel;

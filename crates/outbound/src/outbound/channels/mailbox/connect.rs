@@ -7,13 +7,13 @@ use std::sync::Arc;
 use async_imap::error::Error;
 use async_imap::{Authenticator, Client, Session};
 use holdfast_channels::{ErrorClass, Reason};
+use holdfast_config::center::messaging::Mailbox;
 use reqwest::Url;
 use rustls::pki_types::ServerName;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 
-use crate::center::messaging::Mailbox;
 use crate::outbound::Shared;
 use crate::outbound::channels::smpp::tls_config;
 use crate::outbound::email::{Auth, channel};

@@ -4,15 +4,15 @@
 use bytes::Bytes;
 use futures_util::{StreamExt as _, stream};
 use holdfast_channels::Reason;
+use holdfast_config::center::messaging::Mailbox;
+use holdfast_conversation::session::email;
+use holdfast_conversation::session::event::MediaRef;
 use holdfast_mail::{Attachment, Body, DecodedFiles, EMAIL_BYTES, FileLocation, Headers};
+use holdfast_shard_api::api::outbound::Download;
 
 use super::imap::Connection;
 use super::receive::{Arrival, present};
-use crate::center::messaging::Mailbox;
 use crate::outbound::channels::{Channels, ImportError, IncomingFile};
-use crate::session::email;
-use crate::session::event::MediaRef;
-use crate::shard::api::outbound::Download;
 
 /// Emails with the same `Message-ID` or size that are searched in one folder.
 const CANDIDATES_MAX: usize = 100;

@@ -8,13 +8,13 @@ use std::time::Duration;
 
 use async_imap::Session;
 use async_imap::imap_proto::{AttributeValue, Capability, MailboxDatum, Response, ResponseCode, Status};
+use holdfast_base::types::Time;
 use holdfast_channels::{ErrorClass, Reason};
+use holdfast_config::center::messaging::Mailbox;
 use jiff::Timestamp;
 
 use super::connect::{Stream, lost, rejected, sign_in, unavailable};
-use crate::center::messaging::Mailbox;
 use crate::outbound::Shared;
-use crate::types::Time;
 
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(30);
 /// Enough for the largest email at 3 Mbit/s.

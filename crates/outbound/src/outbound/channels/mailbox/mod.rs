@@ -43,15 +43,16 @@ pub(super) use self::download::Downloads;
 use self::reader::Reader;
 #[doc(hidden)]
 pub use self::review::Unread;
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::Mailbox;
+use holdfast_conversation::session::email::CONTENT_BYTES;
+use holdfast_conversation::session::event::CHANNEL_TEXT_BYTES;
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_store::runtime::oneshot;
+
 use super::Channels;
-use crate::center::Center;
-use crate::center::messaging::Mailbox;
 use crate::outbound::Shared;
-use crate::runtime::oneshot;
-use crate::session::email::CONTENT_BYTES;
-use crate::session::event::CHANNEL_TEXT_BYTES;
-use crate::shard::api::Wait;
-use crate::shard::api::background::{Lease, MaintenanceJob};
 
 /// How often the readers are compared with the configuration, whose secret files change without a new version.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(5);

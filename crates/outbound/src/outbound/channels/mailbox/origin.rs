@@ -1,6 +1,8 @@
 //! Decides who wrote an email. Behind a group, a contact form or a forward, that is not the address in `From`,
 //! under which strangers would share a conversation. No I/O.
 
+use holdfast_base::text::email::unwrapped;
+use holdfast_conversation::session::email as keys;
 use holdfast_mail::{
     Body, Dmarc, Email, Forward, Headers, Kind, ReplyToken, Sender, Thread, TokenKey, is_at_public_provider,
     is_no_reply,
@@ -9,8 +11,6 @@ use holdfast_mail::{
 use super::receive::{Arrival, is_same};
 use super::trusted_server;
 use crate::outbound::email::ascii_address;
-use crate::session::email as keys;
-use crate::text::email::unwrapped;
 
 /// The accounts of web servers, which often send from their host's domain.
 const SERVER_ACCOUNTS: &str = "wordpress www-data wwwrun";

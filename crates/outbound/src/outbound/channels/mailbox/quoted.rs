@@ -2,21 +2,21 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{Audience, Role, Seq, SessionId};
 use holdfast_channels::render::{self, markdown};
 use holdfast_channels::{Markup, Outgoing, PartBody};
+use holdfast_config::center::messaging::Mailbox;
+use holdfast_conversation::session::content::Rich;
+use holdfast_conversation::session::event::{Actor, EventKind, Notice};
+use holdfast_conversation::session::forward;
 use holdfast_mail::{Email, Thread};
+use holdfast_shard_api::api::{EventPage, RequestError};
 
 use super::capabilities;
-use crate::center::messaging::Mailbox;
-use crate::limits::PAGE_EVENTS;
 use crate::outbound::channels::outgoing::content;
 use crate::outbound::channels::{Channels, system};
 use crate::outbound::email::{channel, resume};
-use crate::session::content::Rich;
-use crate::session::event::{Actor, EventKind, Notice};
-use crate::session::forward;
-use crate::shard::api::{EventPage, RequestError};
-use crate::types::{Audience, Role, Seq, SessionId};
 
 /// Events before the answered email that are read.
 const EARLIER_EVENTS: u64 = 300;

@@ -4,22 +4,22 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use holdfast_base::types::{MessageId, SessionId, Time};
 use holdfast_channels::{ErrorClass, Reason};
+use holdfast_config::center::messaging::Mailbox;
+use holdfast_conversation::session::event::{Actor, CHANNEL_FILES, Redirect};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{Refusal, email};
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::inbound::{Acknowledged, DropReason, InboundEvent, InboundKind};
+use holdfast_store::metrics;
 use jiff::Timestamp;
 
 use super::imap::{Connection, Listed, is_rejection};
 use super::receive::{Arrival, Intake, Review};
-use crate::center::messaging::Mailbox;
-use crate::metrics;
 use crate::outbound::channels::activity::report_disconnected;
 use crate::outbound::channels::{Channels, Topic, system};
-use crate::session::event::{Actor, CHANNEL_FILES, Redirect};
-use crate::session::input::{Act, ActRequest};
-use crate::session::{Refusal, email};
-use crate::shard::api::RequestError;
-use crate::shard::api::messaging::inbound::{Acknowledged, DropReason, InboundEvent, InboundKind};
-use crate::types::{MessageId, SessionId, Time};
 
 /// Emails that are listed or moved with one command.
 const BATCH: usize = 100;

@@ -2,24 +2,24 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::Mailbox;
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::email as keys;
+use holdfast_conversation::session::event::{CHANNEL_FILES, DeliveryReason, ReceiptStatus};
 use holdfast_mail::{
     Body, Email, Kind, REMOVED_ID, ReplyToken, ServiceHash, Thread, TokenKey, Unreadable, lines_below_headers,
+};
+use holdfast_shard_api::api::messaging::inbound::{
+    CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
 };
 
 use super::download;
 use super::imap::Listed;
 use super::origin::Origin;
-use crate::center::Center;
-use crate::center::messaging::Mailbox;
-use crate::contact::ChannelAddress;
 use crate::outbound::channels::is_test_phrase;
 use crate::outbound::email::{ascii_address, is_bad_address};
-use crate::session::email as keys;
-use crate::session::event::{CHANNEL_FILES, DeliveryReason, ReceiptStatus};
-use crate::shard::api::messaging::inbound::{
-    CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
-};
-use crate::types::{Seq, SessionId};
 
 /// Seconds for which a reply to a resume email continues its web conversation.
 const RESUME_WITHIN: u64 = 7 * 24 * 3_600;

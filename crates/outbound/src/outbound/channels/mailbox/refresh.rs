@@ -4,10 +4,10 @@
 use aws_lc_rs::hmac;
 use bytes::Bytes;
 use holdfast_encryption::cipher::NonceCipher;
+use holdfast_store::store::journal::record::index_partition;
+use holdfast_store::store::rows::{Batch, Mutation, Slice, Table};
 
 use crate::outbound::channels::Channels;
-use crate::store::journal::record::index_partition;
-use crate::store::rows::{Batch, Mutation, Slice, Table};
 
 const REFRESH_TOKEN_LEVEL: u32 = 5;
 
@@ -21,7 +21,7 @@ impl Channels {
             from: Bytes::new(),
             to: None,
             limit: 1,
-            bytes: crate::limits::STORE_PAGE_BYTES,
+            bytes: holdfast_base::limits::STORE_PAGE_BYTES,
             reverse: false,
         };
         let stored = self.activity.rows.read(slice).await.ok()?.rows.into_iter().next()?;

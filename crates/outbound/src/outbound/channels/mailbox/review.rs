@@ -4,17 +4,17 @@
 
 use std::time::Duration;
 
+use holdfast_base::types::Time;
 use holdfast_channels::{ErrorClass, Reason};
+use holdfast_config::center::messaging::Mailbox;
+use holdfast_conversation::session::email as keys;
 use holdfast_mail::{EMAIL_BYTES, Email, HEADER_BYTES, Kind, REMOVED_ID};
+use holdfast_shard_api::api::messaging::inbound::InboundKind;
 
 use super::imap::{Connection, timed_out};
 use super::reader::since;
 use super::receive::{Arrival, Intake, Review, is_same};
-use crate::center::messaging::Mailbox;
 use crate::outbound::channels::Channels;
-use crate::session::email as keys;
-use crate::shard::api::messaging::inbound::InboundKind;
-use crate::types::Time;
 
 const PAGE: usize = 20;
 const TIMEOUT: Duration = Duration::from_secs(25);

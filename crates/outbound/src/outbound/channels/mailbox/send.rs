@@ -4,28 +4,28 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::TryStreamExt as _;
+use holdfast_base::text::email::is_recipient;
+use holdfast_base::types::{MessageId, Seq, SessionId};
 use holdfast_channels::{Fallback, Markup, Outgoing, OutgoingFile, PartBody, render};
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::{ChannelKind, Mailbox};
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::email;
+use holdfast_conversation::session::event::{Actor, DeliveryReason, Event, EventKind};
+use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_mail::{Thread, TokenKey};
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage, Sent};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::capabilities;
 use super::receive::is_same;
-use crate::center::Center;
-use crate::center::messaging::{ChannelKind, Mailbox};
-use crate::contact::ChannelAddress;
 use crate::outbound::channels::activity::ErrorSource;
 use crate::outbound::channels::outgoing::{file_copy, own_and_quoted};
 use crate::outbound::channels::send::outcome;
 use crate::outbound::channels::{Account, Channels, Topic, system};
 use crate::outbound::email::ascii_address;
 use crate::outbound::email::channel::{self, Parent, Reply};
-use crate::session::email;
-use crate::session::event::{Actor, DeliveryReason, Event, EventKind};
-use crate::session::input::{Act, ActRequest};
-use crate::shard::api::RequestError;
-use crate::shard::api::messaging::delivery::{Outcome, OutgoingMessage, Sent};
-use crate::text::email::is_recipient;
-use crate::types::{MessageId, Seq, SessionId};
 
 /// Earlier conversations that are searched for the customer's latest email.
 const EARLIER_MAX: usize = 8;

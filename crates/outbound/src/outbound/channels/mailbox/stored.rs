@@ -3,18 +3,19 @@
 
 use std::collections::BTreeMap;
 
-use crate::center::messaging::ChannelKind;
-use crate::contact::ChannelAddress;
-use crate::limits::PAGE_EVENTS;
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_config::center::messaging::ChannelKind;
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::email as keys;
+use holdfast_conversation::session::event::EventKind;
+use holdfast_shard_api::api::RequestError;
+use holdfast_shard_api::api::messaging::inbound::InboundEvent;
+use holdfast_shard_api::history::threads::successor;
+use holdfast_store::store::addresses::AddressBook;
+use holdfast_store::store::contacts::Hasher;
+
 use crate::outbound::channels::{Channels, system};
-use crate::session::email as keys;
-use crate::session::event::EventKind;
-use crate::shard::api::RequestError;
-use crate::shard::api::messaging::inbound::InboundEvent;
-use crate::shard::history::threads::successor;
-use crate::store::addresses::AddressBook;
-use crate::store::contacts::Hasher;
-use crate::types::{Seq, SessionId};
 
 /// The latest conversations of a thread that are searched, and the pages of events in each.
 const CONVERSATIONS_MAX: usize = 16;

@@ -1,16 +1,16 @@
 //! What a service with `inbox` adds to a received email: its topic, the Cc addresses of the reply, and whether
 //! it may belong in another person's thread. No I/O.
 
+use holdfast_base::types::SessionId;
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::email as keys;
 use holdfast_mail::{Dmarc, Email, Headers, Kind, REMOVED_ID, Thread, TokenKey, Topic};
+use holdfast_shard_api::api::messaging::inbound::{InboundEvent, InboundKind, InboundMessage};
 
 use super::origin::Origin;
 use super::receive::{Arrival, Intake, Review, is_same, present};
 use super::trusted_server;
-use crate::contact::ChannelAddress;
 use crate::outbound::email::ascii_address;
-use crate::session::email as keys;
-use crate::shard::api::messaging::inbound::{InboundEvent, InboundKind, InboundMessage};
-use crate::types::SessionId;
 
 impl Arrival<'_> {
     /// Adds the facts and userdata of threads to the event of an email.

@@ -1,16 +1,18 @@
 //! Replies to an admin's test message, and reports what became of the reply.
 
+use holdfast_base::limits;
+use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
 use holdfast_channels::Finding;
+use holdfast_conversation::session::event::{
+    Actor, DeliveryOutcome, DeliveryReason, EventKind, ReceiptStatus,
+};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::RequestError;
 use serde::{Deserialize, Serialize};
 
 use super::Checked;
 use crate::json::enums::{DeliveryReasonJson, ReceiptStatusJson};
-use crate::limits;
 use crate::outbound::channels::{Channels, Topic, system};
-use crate::session::event::{Actor, DeliveryOutcome, DeliveryReason, EventKind, ReceiptStatus};
-use crate::session::input::{Act, ActRequest};
-use crate::shard::api::RequestError;
-use crate::types::{Audience, MessageId, Seq, SessionId};
 
 const REPLY: &str = "Holdfast received your test message.";
 

@@ -10,8 +10,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 pub use self::exchange::{TestProgress, TestRequest, test_phrase};
+use holdfast_config::center::messaging::ChannelKind;
+
 use super::{Account, Channels};
-use crate::center::messaging::ChannelKind;
 use crate::json::errors::Code;
 use crate::outbound::http_client::{self, LazyClient};
 

@@ -10,7 +10,11 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use holdfast_channels::{CheckReport, ErrorClass, Finding, Outcome, Part, PartBody, Reason, Secret};
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::{Channel, Provider, ReceiptIds, Smpp, SmsAlphabet};
+use holdfast_shard_api::api::messaging::delivery::OutgoingMessage;
 use holdfast_smpp::{Alphabet, Bind, Segment, Settings, Timing};
+use holdfast_store::store::rows::Rows;
 use parking_lot::Mutex;
 use rustls::{ClientConfig, RootCertStore};
 use rustls_platform_verifier::ConfigVerifierExt as _;
@@ -18,10 +22,6 @@ use tokio_util::sync::CancellationToken;
 
 use self::receive::Receiver;
 use super::{Account, Channels, JobError};
-use crate::center::Center;
-use crate::center::messaging::{Channel, Provider, ReceiptIds, Smpp, SmsAlphabet};
-use crate::shard::api::messaging::delivery::OutgoingMessage;
-use crate::store::rows::Rows;
 
 /// How often the binds are compared with the configuration, whose secret files change without a new version.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(5);

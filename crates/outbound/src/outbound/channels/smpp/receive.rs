@@ -4,12 +4,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_channels::Reason;
+use holdfast_config::center::Center;
 use holdfast_smpp::{Inbox, Incoming, Listener, Unavailable};
+use holdfast_store::metrics;
 
 use super::rows::ChannelRows;
 use super::{adapter, configured, keys};
-use crate::center::Center;
-use crate::metrics;
 use crate::outbound::channels::Channels;
 use crate::outbound::channels::activity::report_disconnected;
 

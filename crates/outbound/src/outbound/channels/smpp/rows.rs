@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use holdfast_base::limits;
 use holdfast_channels::{InboundEvent, Time};
 use holdfast_smpp::{Change, Host, StoredRow, Unavailable};
+use holdfast_store::store::contacts::Hasher;
+use holdfast_store::store::rows::{Batch, Mutation, Slice, Table};
 
 use super::cipher::part_cipher;
-use crate::limits;
 use crate::outbound::channels::{Account, Channels};
-use crate::store::contacts::Hasher;
-use crate::store::rows::{Batch, Mutation, Slice, Table};
 
 const TABLE: Table = Table::SmsParts;
 /// The partition and the key of the scan's cursor.
