@@ -46,17 +46,9 @@ pub mod transcript;
 use std::sync::Arc;
 
 use axum::{Extension, Router, middleware};
-use holdfast_base::{limits, masking, text, types};
-use holdfast_config::center;
-use holdfast_conversation::{agent, contact, session};
-use holdfast_outbound::{decisions, json, outbound};
-use holdfast_routing as routing;
-use holdfast_shard_api as shard;
-use holdfast_store::{metrics, runtime, store};
-
-use crate::json::errors::{Code, Problem};
-use crate::shard::api::StaffRouter;
 pub use gms::{Relay, answer_relayed, fuzzed as gms_fuzzed};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::StaffRouter;
 use http::layers::{Surface, around};
 pub use shared::{ApiState, Audit, AuditLine};
 

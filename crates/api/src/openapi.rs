@@ -6,6 +6,8 @@ use std::sync::{Arc, LazyLock};
 use axum::http::{StatusCode, header};
 use axum::routing::{MethodRouter, get};
 use axum::{Extension, Router, middleware};
+use holdfast_outbound::json::content;
+use holdfast_outbound::json::errors::ProblemJson;
 use utoipa::openapi::path::{Operation, Parameter, ParameterBuilder, ParameterIn, PathItem};
 use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityRequirement, SecurityScheme};
 use utoipa::openapi::{Content, InfoBuilder, OpenApi, Paths, Ref, RefOr, Response};
@@ -15,8 +17,6 @@ use utoipa_axum::router::OpenApiRouter;
 use super::http::layers::Surface;
 use super::http::params::{Known, report_ignored};
 use super::{ApiState, acts, api, staff};
-use crate::json::content;
-use crate::json::errors::ProblemJson;
 
 /// The name of this API's error schema in the ops listener's document, which has another `Problem`.
 const OPS_PROBLEM: &str = "AdminProblem";

@@ -9,11 +9,11 @@ use std::sync::Arc;
 
 use axum::Extension;
 use axum::extract::State;
+use holdfast_shard_api::api::StaffRouter;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 
 use super::ApiState;
-use crate::shard::api::StaffRouter;
 
 /// Routes together with their OpenAPI description.
 pub type Routes = OpenApiRouter<Arc<ApiState>>;

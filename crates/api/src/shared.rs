@@ -5,7 +5,19 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use holdfast_audit::AuditLog;
+use holdfast_base::limits::{
+    CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER,
+};
+use holdfast_base::types::{MessageId, PartyId, SessionId, Time};
+use holdfast_outbound::decisions::DecisionLog;
+use holdfast_outbound::files::Files;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::Outbound;
+use holdfast_outbound::outbound::channels::Channels;
+use holdfast_outbound::outbound::knowledge::Knowledge;
 use holdfast_privacy::HoldCache;
+use holdfast_shard_api::api::SessionRouter;
+use holdfast_store::runtime::{Runtime, oneshot, watch};
 use tokio_util::sync::CancellationToken;
 
 use super::auth::attempts::Attempts;
@@ -25,16 +37,6 @@ use super::staff::agents::colleagues::Directory;
 use super::staff::knowledge::AssistLimit;
 use super::staff::search::Indexes;
 use super::staff::statistics::Reporting;
-use crate::decisions::DecisionLog;
-use crate::json::errors::{Code, Problem};
-use crate::limits::{CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER};
-use crate::outbound::Outbound;
-use crate::outbound::channels::Channels;
-use crate::outbound::knowledge::Knowledge;
-use crate::runtime::{Runtime, oneshot, watch};
-use crate::shard::api::SessionRouter;
-use crate::types::{MessageId, PartyId, SessionId, Time};
-use holdfast_outbound::files::Files;
 
 /// The lifetime of a customer's token in an asynchronous service, in milliseconds.
 const ASYNC_CUSTOMER_TOKEN: u64 = 30 * 24 * 3_600_000;

@@ -6,24 +6,24 @@ use axum::extract::{FromRequestParts, Path, RawPathParams, State};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::types::{MessageId, PartyId, Seq, SessionId};
+use holdfast_conversation::session::event::MESSAGING_LEVEL;
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_outbound::decisions::Decision;
+use holdfast_outbound::json::acts::{self, ActBody, Write};
+use holdfast_outbound::json::bodies;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::Written;
+use holdfast_shard_api::api::{Principal, RequestError};
 
 use crate::ApiState;
 use crate::api::ops;
 use crate::auth::{Customer, Party, Session};
-use crate::decisions::Decision;
 use crate::http::{Body, Key};
-use crate::json::acts::{self, ActBody, Write};
-use crate::json::bodies;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::Written;
 use crate::policy::{Caller, Permission};
 use crate::resource::SharedState;
-use crate::session::event::MESSAGING_LEVEL;
-use crate::session::input::{Act, ActRequest};
-use crate::session::refusal::Refusal;
-use crate::shard::api::{Principal, RequestError};
 use crate::staff::lookup::resolve_target;
-use crate::types::{MessageId, PartyId, Seq, SessionId};
 
 type Result<T = Response> = std::result::Result<T, Problem>;
 

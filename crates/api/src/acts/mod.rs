@@ -9,6 +9,11 @@ mod tests;
 use std::sync::Arc;
 
 use axum::routing::{MethodRouter, post};
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::acts::{ActBody, consult, messaging, park, pull, tags};
+use holdfast_outbound::json::bodies;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::schema::{self, Schemas};
 use utoipa::Path as _;
 use utoipa::openapi::request_body::RequestBodyBuilder;
 use utoipa::openapi::{Content, HttpMethod, Paths, Ref, Required};
@@ -20,11 +25,6 @@ use super::http::body;
 use super::http::boxed::boxed;
 use super::http::layers::Surface;
 use super::resource::Routes;
-use crate::json::acts::{ActBody, consult, messaging, park, pull, tags};
-use crate::json::bodies;
-use crate::json::errors::Problem;
-use crate::json::schema::{self, Schemas};
-use crate::session::input::Act;
 pub use socket::{describe_sockets, parse_frame};
 
 /// Each line has the operation ID, which is also the socket's `op`; the path below `/v1/sessions/{session}/`;

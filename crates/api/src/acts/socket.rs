@@ -2,6 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::bodies;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::frames::{
+    CustomerServerFrame, Frame, Op, StaffOp, StaffServerFrame, StreamPayload, Text,
+};
+use holdfast_outbound::json::schema::{self, Schemas};
 use serde::Deserialize;
 use serde_json::json;
 use serde_json::value::RawValue;
@@ -13,11 +20,6 @@ use utoipa::openapi::{
 
 use super::{ACTS, ActRoute, SOCKET_ACTS};
 use crate::http::layers::Surface;
-use crate::json::bodies;
-use crate::json::errors::Problem;
-use crate::json::frames::{CustomerServerFrame, Frame, Op, StaffOp, StaffServerFrame, StreamPayload, Text};
-use crate::json::schema::{self, Schemas};
-use crate::session::input::Act;
 
 /// The fields that every act's frame has, beside those of its body.
 #[derive(Deserialize)]

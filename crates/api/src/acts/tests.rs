@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::bodies;
+use holdfast_outbound::json::errors::Code;
+
 use super::{ACTS, ActRoute, for_staff, parse_frame};
 use crate::http::layers::Surface;
-use crate::json::bodies;
-use crate::json::errors::Code;
-use crate::session::input::Act;
 
 const TABLE: &[ActRoute] = &[for_staff::<bodies::Note>("remark", "remarks", "Write a remark")];
 

@@ -3,16 +3,16 @@
 use axum::extract::Request;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_config::center::meant;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::Entered;
+use holdfast_shard_api::api::Receipt;
 
 use super::sessions::{entered, no_service, stays_open};
 use crate::auth::identity;
-use crate::center::meant;
 use crate::files::relay;
 use crate::http::{Address, Body};
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::Entered;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::api::Receipt;
 
 /// A signed-in customer of a service.
 #[derive(serde::Deserialize, serde::Serialize, utoipa::ToSchema)]

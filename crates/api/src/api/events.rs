@@ -2,13 +2,13 @@
 
 use axum::http::HeaderMap;
 use axum::response::Response;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::frames::StreamPayload;
+use holdfast_outbound::json::responses::session::{PageJson, Transcript};
 
 use super::stream::{self, Reader};
 use crate::auth::Customer;
 use crate::http::Params;
-use crate::json::errors::Problem;
-use crate::json::frames::StreamPayload;
-use crate::json::responses::session::{PageJson, Transcript};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::transcript;
 

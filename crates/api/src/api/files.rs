@@ -7,17 +7,17 @@ use axum::body::Body;
 use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_base::types::SessionId;
+use holdfast_outbound::json::acts;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::Written;
+use holdfast_shard_api::api::Principal;
 
 use crate::ApiState;
 use crate::auth::{Customer, Event};
 use crate::files::{self, FileLimits, Link, NewFile};
 use crate::http::{Key, Params};
-use crate::json::acts;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::Written;
 use crate::resource::{Binary, Routes, SharedState, handlers};
-use crate::shard::api::Principal;
-use crate::types::SessionId;
 
 pub(crate) fn routes() -> Routes {
     handlers![limits, upload, link, remove].merge(download_route())

@@ -5,22 +5,24 @@ use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Redirect, Response};
+use holdfast_base::types::{PartyId, SessionId};
+use holdfast_conversation::session::event::{
+    Actor, DeliveryTarget, RemoveDeliveryTarget, TargetKind, TargetRemoval,
+};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{PUSH_RECIPIENT, Refusal};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::push::{PushRegistration, ResumeLink};
+use holdfast_outbound::json::responses::Entered;
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::{Principal, RequestError};
 
 use crate::ApiState;
 use crate::auth::links::{Recipient, check_recipient};
 use crate::auth::token::{Claim, Purpose};
 use crate::auth::{Customer, Session};
 use crate::http::{Body, Params};
-use crate::json::errors::{Code, Problem};
-use crate::json::push::{PushRegistration, ResumeLink};
-use crate::json::responses::Entered;
-use crate::json::time::Moment;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::event::{Actor, DeliveryTarget, RemoveDeliveryTarget, TargetKind, TargetRemoval};
-use crate::session::input::{Act, ActRequest};
-use crate::session::{PUSH_RECIPIENT, Refusal};
-use crate::shard::api::{Principal, RequestError};
-use crate::types::{PartyId, SessionId};
 
 /// The lifetime of the token that a resume link gives, in milliseconds.
 const RESUMED_TOKEN: u64 = 7 * 24 * 3_600_000;

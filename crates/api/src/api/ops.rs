@@ -4,16 +4,16 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_conversation::session::content::Rich;
+use holdfast_conversation::session::event::MESSAGING_LEVEL;
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::Written;
+use holdfast_shard_api::api::Principal;
 
 use crate::ApiState;
 use crate::http::meter::Sent;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::Written;
-use crate::session::content::Rich;
-use crate::session::event::MESSAGING_LEVEL;
-use crate::session::input::{Act, ActRequest};
-use crate::shard::api::Principal;
-use crate::types::{MessageId, Seq, SessionId};
 
 /// Submits an act, and responds with its receipt once it is published.
 pub async fn write(

@@ -4,16 +4,16 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_config::center::{Appearance, FIELD_KINDS, FormField};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::time::Moment;
+use holdfast_outbound::outbound::push::vapid_key;
 use serde::Serialize;
 use utoipa::ToSchema;
 use utoipa::openapi::{ObjectBuilder, Type};
 
 use super::sessions::no_service;
-use crate::center::{Appearance, FIELD_KINDS, FormField};
 use crate::http::Params;
-use crate::json::errors::Problem;
-use crate::json::time::Moment;
-use crate::outbound::push::vapid_key;
 use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {

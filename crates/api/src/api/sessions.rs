@@ -6,27 +6,27 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::text::normalize::{line, lines};
+use holdfast_base::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
+use holdfast_config::center::{Center, Service, meant};
+use holdfast_conversation::contact::signed;
+use holdfast_conversation::session::event::{Actor, SessionInit};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_outbound::json::bodies;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::Entered;
+use holdfast_outbound::json::responses::session::SessionStatus;
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::request::FirstMessage;
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 
 use crate::ApiState;
 use crate::auth::token::Claim;
 use crate::auth::{Customer, Session, identity};
-use crate::center::{Center, Service, meant};
-use crate::contact::signed;
 use crate::http::ids::{self, Caller};
 use crate::http::{Address, Body, Key};
-use crate::json::bodies;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::Entered;
-use crate::json::responses::session::SessionStatus;
-use crate::json::time::Moment;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::event::{Actor, SessionInit};
-use crate::session::input::{Act, ActRequest};
-use crate::session::refusal::Refusal;
-use crate::shard::api::request::FirstMessage;
-use crate::shard::api::{Principal, Receipt, RequestError};
-use crate::text::normalize::{line, lines};
-use crate::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
 
 pub(super) fn routes() -> Routes {
     handlers![create, join, show, renew, reopen, continue_closed, follow_up]

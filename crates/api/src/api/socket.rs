@@ -3,10 +3,10 @@
 use axum::extract::ws::WebSocketUpgrade;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::response::Response;
+use holdfast_outbound::json::errors::{Code, Problem};
 
 use crate::auth::Customer;
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
 use crate::live::connection::{Peer, serve};
 use crate::live::socket::accept;
 use crate::resource::{Routes, SharedState, handlers};

@@ -8,23 +8,23 @@ use axum::http::{HeaderMap, header};
 use axum::response::sse::{Event as SseEvent, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, Stream};
+use holdfast_base::limits::{GOODBYE_WITHIN, PAGE_EVENTS, POLL_SECONDS};
+use holdfast_base::types::{Seq, SessionId, Time};
+use holdfast_conversation::session::Phase;
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::event::EventJson;
+use holdfast_outbound::json::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
+use holdfast_outbound::json::responses::session::PageJson;
+use holdfast_shard_api::api::{EventPage, Principal, RequestError, Wait};
 
 use crate::ApiState;
 use crate::auth::access::expiry;
 use crate::auth::links::Recipient;
 use crate::http::unread::{self, Charge};
 use crate::http::{Params, wants_stream};
-use crate::json::errors::{Code, Problem};
-use crate::json::event::EventJson;
-use crate::json::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
-use crate::json::responses::session::PageJson;
-use crate::limits::{GOODBYE_WITHIN, PAGE_EVENTS, POLL_SECONDS};
 use crate::live::follow::{Follower, News};
 use crate::live::paging;
-use crate::session::Phase;
-use crate::session::event::{Event, EventKind};
-use crate::shard::api::{EventPage, Principal, RequestError, Wait};
-use crate::types::{Seq, SessionId, Time};
 
 /// A caller who reads a session's events.
 #[derive(Clone, Debug)]

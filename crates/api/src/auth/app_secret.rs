@@ -6,13 +6,13 @@ use std::sync::Arc;
 use aws_lc_rs::hmac;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::Center;
 use holdfast_encryption::cipher::NonceCipher;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_store::runtime::Runtime;
 
 use crate::ApiState;
-use crate::center::Center;
-use crate::json::errors::{Code, Problem};
-use crate::runtime::Runtime;
-use crate::types::AgentId;
 
 /// Precedes the Base64 of the nonce and the ciphertext. An unencrypted secret has no colon.
 const PREFIX: &str = "aes:";

@@ -5,11 +5,13 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
+use holdfast_base::limits::{
+    ATTEMPT_KEYS, FAILURES_OF_ADDRESS, FAILURES_OF_AGENT, FAILURES_OF_SOURCE, Failures,
+};
+use holdfast_outbound::json::errors::{Code, Problem};
 use parking_lot::Mutex;
 
 use crate::http::address::network;
-use crate::json::errors::{Code, Problem};
-use crate::limits::{ATTEMPT_KEYS, FAILURES_OF_ADDRESS, FAILURES_OF_AGENT, FAILURES_OF_SOURCE, Failures};
 
 /// What is known about a sign-in before its password is verified.
 #[derive(Clone, Copy, Debug)]

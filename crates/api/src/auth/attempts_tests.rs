@@ -1,8 +1,9 @@
 //! The sign-in limits slow down password guessing without blocking legitimate users.
 
+use holdfast_base::limits::{ATTEMPT_KEYS, FAILURES_OF_AGENT};
+use holdfast_outbound::json::errors::Code;
+
 use super::attempts::{Attempts, Who};
-use crate::json::errors::Code;
-use crate::limits::{ATTEMPT_KEYS, FAILURES_OF_AGENT};
 
 const SECOND: u64 = 1_000_000_000;
 

@@ -6,22 +6,23 @@ use std::sync::Arc;
 
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
+use holdfast_config::center::{Agent, Center, StaffRole};
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Principal;
 
 use super::access::{Grant, Holder};
 use super::links::Recipient;
 use super::token::Claim;
 use super::{bearer, keys};
 use crate::ApiState;
-use crate::center::{Agent, Center, StaffRole};
 use crate::http::Address;
 use crate::http::layers::REQUEST_ID;
-use crate::json::errors::{Code, Problem};
 use crate::policy::Backend;
-use crate::session::event::Actor;
-use crate::shard::api::Principal;
-pub use crate::shard::password_mark;
+use holdfast_base::types::{AgentId, PartyId, Seq, SessionId, Time};
+pub use holdfast_shard_api::password_mark;
+
 use crate::staff::admin;
-use crate::types::{AgentId, PartyId, Seq, SessionId, Time};
 
 /// The lifetime of a single sign-on token, in milliseconds. It is then renewed if the account is still valid.
 const PROVIDER_TOKEN: u64 = 3_600_000;

@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use governor::clock::{Clock as _, DefaultClock};
 use governor::{DefaultDirectRateLimiter, DefaultKeyedRateLimiter, Quota, RateLimiter};
+use holdfast_base::limits::ATTEMPT_KEYS;
+use holdfast_outbound::json::errors::{Code, Problem};
 
 use crate::http::address::network;
-use crate::json::errors::{Code, Problem};
-use crate::limits::ATTEMPT_KEYS;
 
 /// Session creations per minute; 0 means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

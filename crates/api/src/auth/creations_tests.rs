@@ -2,8 +2,9 @@
 
 use std::net::IpAddr;
 
+use holdfast_outbound::json::errors::{Code, Problem};
+
 use super::creations::{Bounds, Creations};
-use crate::json::errors::{Code, Problem};
 
 fn from(creations: &Creations, address: &str) -> Result<(), Code> {
     let address: IpAddr = address.parse().unwrap();

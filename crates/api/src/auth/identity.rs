@@ -3,16 +3,15 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits::IDENTITY_LEEWAY;
+use holdfast_base::types::Time;
+use holdfast_config::center::Service;
+use holdfast_conversation::contact::{limits, signed};
+use holdfast_outbound::json::errors::Code;
+use holdfast_outbound::json::errors::Problem;
 use jsonwebtoken::{Algorithm, DecodingKey, Validation, decode};
 use serde::Deserialize;
 use serde_json::Value;
-
-use crate::center::Service;
-use crate::contact::{limits, signed};
-use crate::json::errors::Code;
-use crate::json::errors::Problem;
-use crate::limits::IDENTITY_LEEWAY;
-use crate::types::Time;
 
 /// Times are seconds and may have fractions (RFC 7519, NumericDate).
 #[derive(Deserialize)]

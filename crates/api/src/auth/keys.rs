@@ -1,8 +1,7 @@
 //! API keys of integrations. Only their SHA-256 hashes are stored, and they are compared in constant time.
 
 use aws_lc_rs::{constant_time, digest};
-
-use crate::center::{ApiKey, Center};
+use holdfast_config::center::{ApiKey, Center};
 
 /// The prefix of every API key.
 pub const PREFIX: &str = holdfast_mail::credentials::API_KEY_PREFIX;

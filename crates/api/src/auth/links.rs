@@ -1,14 +1,15 @@
 //! Signs and checks the tokens of links in outbound messages.
 
+use holdfast_base::types::{PartyId, SessionId, Time};
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::link::Link;
+use holdfast_shard_api::api::{Principal, Summary};
+
 use super::token::{Claim, Purpose, Signer};
 use crate::ApiState;
-use crate::json::errors::{Code, Problem};
-use crate::outbound::link::Link;
-use crate::session::event::Actor;
-use crate::shard::api::{Principal, Summary};
-use crate::types::{PartyId, SessionId, Time};
 
-/// See [`SealLink`](crate::outbound::link::SealLink).
+/// See [`SealLink`](holdfast_outbound::outbound::link::SealLink).
 #[must_use]
 pub fn seal(secret: &[u8; 32], link: Link, expires: Time) -> String {
     let claim = match link {

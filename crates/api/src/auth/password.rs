@@ -5,11 +5,10 @@ use argon2::password_hash::phc::PasswordHash;
 use argon2::password_hash::{Error as HashError, PasswordHasher as _, PasswordVerifier};
 use argon2::{Argon2, Params};
 use aws_lc_rs::digest::{SHA256, digest};
+use holdfast_base::limits::{PASSWORDS_AT_ONCE, PASSWORDS_WAITING};
+use holdfast_base::text::normalize::composed;
+use holdfast_outbound::json::errors::{Code, Problem};
 use tokio::sync::Semaphore;
-
-use crate::json::errors::{Code, Problem};
-use crate::limits::{PASSWORDS_AT_ONCE, PASSWORDS_WAITING};
-use crate::text::normalize::composed;
 
 /// A hash that matches no password, with the parameters of `holdfast hash-password`.
 const DUMMY_HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$\

@@ -2,16 +2,16 @@
 //! changed row before it acts on a result.
 
 use aws_lc_rs::constant_time::verify_slices_are_equal;
+use holdfast_base::limits::Failures;
+use holdfast_base::types::Time;
+use holdfast_config::center::version::text_hash;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::account_security::AccountSecurity;
+use holdfast_store::runtime::Runtime;
 use totp_rs::{Builder, Secret};
 
 use super::app_secret::SecretCipher;
 use super::password::readable;
-use crate::center::version::text_hash;
-use crate::json::errors::{Code, Problem};
-use crate::limits::Failures;
-use crate::runtime::Runtime;
-use crate::shard::account_security::AccountSecurity;
-use crate::types::Time;
 
 /// Wrong codes for one account, on all nodes together.
 const WRONG_CODES: Failures = Failures { at_once: 5, each_ms: 300_000 };

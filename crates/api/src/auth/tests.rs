@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{AgentId, PartyId, SessionId, Time};
+use holdfast_config::center::{ApiKey, Center, Service, StaffRole, Texts, Timers};
+use holdfast_outbound::json::errors::Code;
+
 use super::password::Passwords;
 use super::token::{Claim, Signer, customers_key};
 use super::{bearer, identity, keys};
-use crate::center::{ApiKey, Center, Service, StaffRole, Texts, Timers};
-use crate::json::errors::Code;
-use crate::types::{AgentId, PartyId, SessionId, Time};
 
 const LATER: Time = Time(2_000);
 
@@ -99,12 +100,12 @@ fn service(identity_key: Option<&str>) -> Service {
         queue: "q".into(),
         greeting: None,
         hours: None,
-        at_closing: crate::center::AtClosing::default(),
+        at_closing: holdfast_config::center::AtClosing::default(),
         dispositions: vec![],
         anonymous: false,
         timers: Timers::default(),
         texts: Texts::default(),
-        rate: crate::center::Rate::default(),
+        rate: holdfast_config::center::Rate::default(),
         identity_key: identity_key.map(Into::into),
         ..Service::default()
     }

@@ -12,15 +12,15 @@ use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::{digest, hmac, rand};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use holdfast_base::limits::TOKEN_BYTES;
+use holdfast_base::types::{AgentId, PartyId, SessionId, Time};
 use holdfast_mail::credentials::Credential;
+use holdfast_outbound::json::errors::Code;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::status::{KeyRing, RETIRED_KEYS_KEPT, StatusCell, StoreStatus};
 
 use super::access::{Grant, Holder};
 use super::callers::Renewal;
-use crate::json::errors::Code;
-use crate::limits::TOKEN_BYTES;
-use crate::runtime::Runtime;
-use crate::store::status::{KeyRing, RETIRED_KEYS_KEPT, StatusCell, StoreStatus};
-use crate::types::{AgentId, PartyId, SessionId, Time};
 
 const TAG_BYTES: usize = 32;
 

@@ -6,10 +6,9 @@ use std::sync::Arc;
 
 use futures_util::stream::{self, StreamExt as _};
 use holdfast_channels::{Address, Context, InboundEvent, RawRequest, Response};
-
-use crate::json::errors::{Code, Problem};
-use crate::metrics;
-use crate::outbound::channels::{Account, Channels, NoAccount};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};
+use holdfast_store::metrics;
 
 /// Customers of one request whose events are submitted at once.
 pub(super) const CONCURRENCY: usize = 32;

@@ -16,12 +16,12 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::routing::{get, post};
+use holdfast_outbound::outbound::channels::Channels;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_store::store::rows::Rows;
 
 use super::ApiState;
 use super::files::import::ChannelFiles;
-use crate::outbound::channels::Channels;
-use crate::shard::api::StaffRouter;
-use crate::store::rows::Rows;
 
 /// The routes that providers call. Their bodies are the providers' own, so OpenAPI does not describe them.
 pub(super) fn webhook_routes() -> Router<Arc<ApiState>> {

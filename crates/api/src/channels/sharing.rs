@@ -4,11 +4,11 @@
 use futures_util::future::join;
 use futures_util::stream::{self, StreamExt as _, TryStreamExt as _};
 use holdfast_channels::{Address, Forward, InboundEvent, Job, Outcome, Response};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::channels::has_our_correlation;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::batch::{CONCURRENCY, Post, Thread, count};
-use crate::json::errors::{Code, Problem};
-use crate::outbound::channels::has_our_correlation;
 
 impl Post<'_> {
     /// Stores the events that are served here and forwards the rest. `unassigned` events, such as notices and

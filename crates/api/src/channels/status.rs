@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::extract::Path;
 use futures_util::future::try_join_all;
+use holdfast_base::types::Time;
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::Channel;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
+use holdfast_outbound::outbound::channels::{Channels, Fault, LatestActivity, Topic, is_expiring};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::center::Center;
-use crate::center::messaging::Channel;
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
-use crate::outbound::channels::{Channels, Fault, LatestActivity, Topic, is_expiring};
 use crate::policy::{Caller, Permission};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::types::Time;
 
 pub(crate) fn routes() -> Routes {
     handlers![list_channels, list_review_emails]

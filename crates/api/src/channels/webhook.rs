@@ -8,7 +8,12 @@ use std::time::Duration;
 use axum::body::Body;
 use axum::extract::{Path, Request, State};
 use axum::response::{IntoResponse, Response};
+use holdfast_base::limits::REPEAT_AFTER;
 use holdfast_channels::{BodyError, RawRequest};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::channels::setup::PROBE_BODY;
+use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount};
+use holdfast_store::metrics;
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
@@ -18,11 +23,6 @@ use crate::files::relay;
 use crate::http::buffer::Reader;
 use crate::http::forward::without_own;
 use crate::http::json_limits::JsonLimits;
-use crate::json::errors::{Code, Problem};
-use crate::limits::REPEAT_AFTER;
-use crate::metrics;
-use crate::outbound::channels::setup::PROBE_BODY;
-use crate::outbound::channels::{Account, Channels, NoAccount};
 
 /// Time to read a body.
 const READ_TIMEOUT: Duration = Duration::from_secs(10);

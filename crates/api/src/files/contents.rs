@@ -2,15 +2,15 @@
 //! a file that would be rejected on its own.
 
 use futures_util::TryStreamExt as _;
+use holdfast_config::center::{FileRefusal, Files as FileRules};
 use holdfast_mail::{Contents, EMAIL_BYTES};
 use holdfast_outbound::files::kind::{Detector, UNKNOWN};
 use holdfast_outbound::files::{FileCopy, Files};
+use holdfast_outbound::json::errors::{Code, Problem};
 use tokio::sync::Semaphore;
 
 use super::upload::{Received, Scanned};
 use crate::ApiState;
-use crate::center::{FileRefusal, Files as FileRules};
-use crate::json::errors::{Code, Problem};
 
 /// Containers that a node holds in memory at once.
 static UNPACKING: Semaphore = Semaphore::const_new(2);

@@ -3,15 +3,15 @@
 use std::sync::Arc;
 
 use axum::body::Body;
+use holdfast_base::types::{Audience, MessageId};
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::files::Upload;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::api::Principal;
 
 use super::upload::{self, NewFile};
 use super::{Ground, store};
 use crate::ApiState;
-use crate::json::errors::Problem;
-use crate::session::event::Actor;
-use crate::shard::api::Principal;
-use crate::types::{Audience, MessageId};
-use holdfast_outbound::files::Upload;
 
 /// Returns the SHA-256 of the bytes. After an error, the caller discards the copy.
 pub(crate) async fn receive(

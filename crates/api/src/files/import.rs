@@ -3,26 +3,26 @@
 use std::sync::{Arc, Weak};
 
 use axum::body::Body;
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, MessageId, Seq, Time};
+use holdfast_conversation::session::email;
+use holdfast_conversation::session::event::{Actor, AttachmentFailure, AttachmentStored, EventKind};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_outbound::files::kind::served_as;
+use holdfast_outbound::files::{FileCopy, Upload};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::channels::{FileHost, ImportError, IncomingFile};
+use holdfast_shard_api::api::outbound::Download;
+use holdfast_shard_api::api::{Principal, RequestError, Wait};
+use holdfast_store::metrics;
 
 use super::serve::short;
 use super::upload::{NewFile, Received, count, receive, say, uploaded};
 use super::{Ground, store};
 use crate::ApiState;
 use crate::auth::token::{Claim, SharedFile};
-use crate::json::errors::{Code, Problem};
-use crate::limits;
-use crate::metrics;
-use crate::outbound::channels::{FileHost, ImportError, IncomingFile};
-use crate::session::email;
-use crate::session::event::{Actor, AttachmentFailure, AttachmentStored, EventKind};
-use crate::session::input::{Act, ActRequest};
-use crate::session::refusal::Refusal;
-use crate::shard::api::outbound::Download;
-use crate::shard::api::{Principal, RequestError, Wait};
-use crate::types::file::FileId;
-use crate::types::{Audience, MessageId, Seq, Time};
-use holdfast_outbound::files::kind::served_as;
-use holdfast_outbound::files::{FileCopy, Upload};
 
 /// Gives channels the file handling of this node.
 pub struct ChannelFiles(pub Weak<ApiState>);

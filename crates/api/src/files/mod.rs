@@ -20,13 +20,14 @@ pub use serve::{Link, download, link, remove};
 pub(crate) use upload::upload_as_asked;
 pub use upload::{NewFile, upload, upload_at_least};
 
-use crate::ApiState;
-use crate::center::{Files as FileRules, FilesSent};
-use crate::json::errors::{Code, Problem};
-use crate::session::RecordState;
-use crate::shard::api::{Principal, Summary};
-use crate::types::{Role, SessionId};
+use holdfast_base::types::{Role, SessionId};
+use holdfast_config::center::{Files as FileRules, FilesSent};
+use holdfast_conversation::session::RecordState;
 use holdfast_outbound::files::Files;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, Summary};
+
+use crate::ApiState;
 
 /// File limits of a conversation, and its customers' usage so far.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]

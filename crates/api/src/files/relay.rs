@@ -9,18 +9,18 @@ use axum::http::{HeaderMap, Method, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt as _, stream};
+use holdfast_base::limits::{FILE_LINK, WIRE_BYTES};
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, Wait};
+use holdfast_store::runtime::mpsc;
 
 use super::FileLimits;
 use super::upload::listen_on;
 use crate::ApiState;
 use crate::auth::token::Claim;
 use crate::http::forward::without_own;
-use crate::json::errors::{Code, Problem};
-use crate::limits::{FILE_LINK, WIRE_BYTES};
-use crate::runtime::mpsc;
-use crate::session::event::Actor;
-use crate::shard::api::{Principal, Wait};
-use crate::types::SessionId;
 
 /// Sends file requests to a node.
 pub trait FileRelay: Send + Sync + 'static {

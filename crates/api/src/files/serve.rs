@@ -7,6 +7,18 @@ use axum::body::Body;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_conversation::session::event::{EventKind, Notice};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_outbound::decisions::Decision;
+use holdfast_outbound::files::kind::{is_playable, is_shown, served_as};
+use holdfast_outbound::files::{FileCopy, Files, FilesError};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::{Principal, RequestError};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -16,21 +28,9 @@ use crate::ApiState;
 use crate::auth::access::Grant;
 use crate::auth::access::guard::guard_response;
 use crate::auth::token::{Claim, SharedFile};
-use crate::decisions::Decision;
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
-use crate::limits;
 use crate::policy::through::still_holds;
 use crate::policy::{Permission, Rights};
-use crate::session::event::{EventKind, Notice};
-use crate::session::input::{Act, ActRequest};
-use crate::session::refusal::Refusal;
-use crate::shard::api::{Principal, RequestError};
-use crate::types::file::FileId;
-use crate::types::{MessageId, Seq, SessionId};
-use holdfast_outbound::files::kind::{is_playable, is_shown, served_as};
-use holdfast_outbound::files::{FileCopy, Files, FilesError};
 
 /// A short-lived download link.
 #[derive(Clone, Debug, Serialize, ToSchema)]

@@ -7,27 +7,27 @@ use std::time::Duration;
 use aws_lc_rs::digest::{Context, SHA256};
 use axum::body::{Body, BodyDataStream, Bytes};
 use futures_util::StreamExt as _;
-
-use super::{Ground, contents, store};
-use crate::ApiState;
-use crate::center::{FileRefusal, Scan as Wanted};
-use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::limits;
-use crate::metrics;
-use crate::runtime::oneshot;
-use crate::session::RecordState;
-use crate::session::event::{Actor, Event, EventKind, INBOX_LEVEL, Notice};
-use crate::session::input::{Act, ActRequest};
-use crate::session::refusal::Refusal;
-use crate::shard::api::{Principal, Receipt, RequestError};
-use crate::types::file::FileId;
-use crate::types::{Audience, MessageId, Seq, SessionId};
+use holdfast_base::limits;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
+use holdfast_config::center::{FileRefusal, Scan as Wanted};
+use holdfast_conversation::session::RecordState;
+use holdfast_conversation::session::event::{Actor, Event, EventKind, INBOX_LEVEL, Notice};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
 use holdfast_mail::Contents;
 use holdfast_outbound::files::kind::Detector;
 use holdfast_outbound::files::scanner::{Scan, ScannerAway, Verdict};
 use holdfast_outbound::files::slots::Slot;
 use holdfast_outbound::files::{Files, Upload};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
+use holdfast_store::metrics;
+use holdfast_store::runtime::oneshot;
+
+use super::{Ground, contents, store};
+use crate::ApiState;
+use crate::http::Params;
 
 /// A file that somebody wants to send.
 #[derive(Clone, Debug)]

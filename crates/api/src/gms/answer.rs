@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde::Serialize;
 
 use super::events::Message;
-use crate::json::errors::{Code, Problem};
 
 /// The response to an operation.
 #[derive(Clone, Debug, Default, Serialize)]

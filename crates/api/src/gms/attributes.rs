@@ -3,17 +3,17 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_conversation::session::content::{Answer, Rich};
+use holdfast_conversation::session::event::EventKind;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::gms::attributes::{ATTRIBUTES, TEXT, TYPE, relating_to};
+use holdfast_shard_api::api::RequestError;
 use serde_json::Value;
 
 use super::chat::Chat;
 use super::form::Form;
 use super::position;
 use crate::ApiState;
-use crate::json::errors::Problem;
-use crate::json::gms::attributes::{ATTRIBUTES, TEXT, TYPE, relating_to};
-use crate::session::content::{Answer, Rich};
-use crate::session::event::EventKind;
-use crate::shard::api::RequestError;
 
 /// The structured part to store with a message; `None` for plain text.
 pub async fn kept(shared: &ApiState, chat: &Chat, form: &Form, text: &str) -> Result<Option<Rich>, Problem> {

@@ -3,20 +3,21 @@
 
 use std::sync::Arc;
 
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{PartyId, Seq, SessionId};
+use holdfast_conversation::session::Phase;
+use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::gms;
+use holdfast_shard_api::api::{EventPage, PartyInfo, Principal, RequestError};
+
 use super::answer::Answer;
 use super::events::{self, Cast};
 use super::position;
 use crate::ApiState;
 use crate::auth::token::Claim;
-use crate::json::errors::{Code, Problem};
-use crate::json::gms;
-use crate::limits::PAGE_EVENTS;
 use crate::live::paging;
-use crate::session::Phase;
-use crate::session::event::Actor;
-use crate::session::refusal::Refusal;
-use crate::shard::api::{EventPage, PartyInfo, Principal, RequestError};
-use crate::types::{PartyId, Seq, SessionId};
 
 /// The lifetime of a key, in milliseconds. It is 30 days, because some clients keep their first key for the
 /// whole chat.

@@ -7,6 +7,9 @@ use std::sync::Arc;
 use axum::body::Body;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_base::limits::WIRE_BYTES;
+use holdfast_base::types::{Audience, Seq};
+use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::answer::Answer;
 use super::chat::Chat;
@@ -16,9 +19,6 @@ use super::position;
 use crate::ApiState;
 use crate::files::{self, FileLimits, NewFile};
 use crate::http::{Key, Params};
-use crate::json::errors::{Code, Problem};
-use crate::limits::WIRE_BYTES;
-use crate::types::{Audience, Seq};
 
 /// A file operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -23,11 +23,11 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
+use holdfast_config::center::Center;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::gms::{events, position};
 
 use crate::ApiState;
-use crate::center::Center;
-use crate::json::errors::{Code, Problem};
-use crate::json::gms::{events, position};
 
 /// The rest of a path after the configured GMS prefix; `None` for any other path.
 fn below<'a>(center: &Center, path: &'a str) -> Option<&'a str> {

@@ -4,6 +4,14 @@ use std::borrow::Cow;
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use holdfast_base::types::{Audience, MessageId, PartyId};
+use holdfast_config::center::flow::survey;
+use holdfast_config::center::{Center, Repeats, Service, meant};
+use holdfast_conversation::session::event::{Actor, AfterLeave, Notice, SessionInit};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use serde_json::{Value, json};
 
 use super::answer::Answer;
@@ -15,17 +23,9 @@ use super::form::Form;
 use super::position;
 use crate::ApiState;
 use crate::api::sessions::{begin as begin_session, no_service};
-use crate::center::flow::survey;
-use crate::center::{Center, Repeats, Service, meant};
 use crate::http::Key;
 use crate::http::ids::{self, Caller};
 use crate::http::meter::Sent;
-use crate::json::errors::{Code, Problem};
-use crate::session::event::{Actor, AfterLeave, Notice, SessionInit};
-use crate::session::input::{Act, ActRequest};
-use crate::session::refusal::Refusal;
-use crate::shard::api::{Principal, Receipt, RequestError};
-use crate::types::{Audience, MessageId, PartyId};
 
 /// Milliseconds in which the same text from the same transcript position counts as a duplicate.
 const REPEATED_WITHIN: u64 = 120_000;

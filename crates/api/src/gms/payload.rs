@@ -7,16 +7,16 @@
 
 use axum::body::{Body, Bytes};
 use axum::http::HeaderMap;
+use holdfast_base::limits::WIRE_BYTES;
+use holdfast_config::center::FileRefusal;
+use holdfast_outbound::json::errors::{Code, Problem};
 use tokio::sync::Semaphore;
 
 use super::chat::Chat;
 use super::form::{Form, multipart};
 use super::rest::Route;
 use crate::ApiState;
-use crate::center::FileRefusal;
 use crate::http::buffer::{self, Reader};
-use crate::json::errors::{Code, Problem};
-use crate::limits::WIRE_BYTES;
 
 /// Bytes of the largest upload that is buffered.
 const BUFFERED_UPLOAD_BYTES: usize = 16 << 20;

@@ -1,14 +1,15 @@
 //! Turns the push keys in a GMS client's userdata into a delivery target.
 
+use holdfast_conversation::session::PUSH_WHILE_PRESENT;
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::push::{PushKind, PushRegistration};
+use holdfast_shard_api::api::RequestError;
+
 use super::chat::Chat;
 use super::form::Form;
 use crate::ApiState;
 use crate::api::notifications;
-use crate::json::errors::Problem;
-use crate::json::push::{PushKind, PushRegistration};
-use crate::session::PUSH_WHILE_PRESENT;
-use crate::session::input::Act;
-use crate::shard::api::RequestError;
 
 /// A GMS chat has one device, which a new registration replaces.
 const DEVICE: &str = "gms";

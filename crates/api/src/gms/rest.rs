@@ -8,6 +8,8 @@ use axum::extract::{FromRequestParts as _, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method};
 use axum::response::{IntoResponse, Response};
+use holdfast_config::center::{Center, Upstream};
+use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::answer::Answer;
 use super::chat::Chat;
@@ -17,10 +19,8 @@ use super::operations::{self, Operation};
 use super::payload::{self, Payload};
 use super::upstream;
 use crate::ApiState;
-use crate::center::{Center, Upstream};
 use crate::files::relay;
 use crate::http::{Address, Key};
-use crate::json::errors::{Code, Problem};
 
 /// The response deadline in milliseconds. Web clients time out after three seconds, and may then treat the
 /// chat as ended.

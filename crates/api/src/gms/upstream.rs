@@ -8,14 +8,14 @@ use axum::body::{Body, Bytes};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_config::center::{Center, Upstream};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::http_client::{LazyClient, describe};
 use serde_json::Value;
 
 use crate::ApiState;
-use crate::center::{Center, Upstream};
 use crate::http::buffer;
 use crate::http::forward::without_own;
-use crate::json::errors::{Code, Problem};
-use crate::outbound::http_client::{LazyClient, describe};
 
 /// Deadline of a request. GMS holds long polls for 30 seconds.
 const TIMEOUT: Duration = Duration::from_secs(60);

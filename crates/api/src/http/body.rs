@@ -2,14 +2,14 @@
 
 use axum::extract::{FromRequest, Request};
 use axum::http::{HeaderMap, header};
+use holdfast_base::limits::WIRE_BYTES;
+use holdfast_base::text::encoding;
+use holdfast_base::text::normalize::hint;
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde::de::DeserializeOwned;
 
 use super::buffer;
 use super::json_limits::JsonLimits;
-use crate::json::errors::{Code, Problem};
-use crate::limits::WIRE_BYTES;
-use crate::text::encoding;
-use crate::text::normalize::hint;
 
 /// The body of a request. An absent body is an empty object.
 #[derive(Debug)]

@@ -3,11 +3,11 @@
 
 use axum::body::{Body, BodyDataStream, Bytes, HttpBody as _};
 use futures_util::{StreamExt as _, stream};
+use holdfast_base::limits::REPEAT_AFTER;
+use holdfast_outbound::json::errors::{Code, Problem};
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::meter;
-use crate::json::errors::{Code, Problem};
-use crate::limits::REPEAT_AFTER;
 
 /// Bytes of each body that no budget counts, so that ordinary requests work while the budgets are exhausted.
 pub const UNMETERED_BYTES: usize = 16 * 1024;

@@ -9,12 +9,12 @@ use axum::body::{Body, HttpBody as _};
 use axum::http::header;
 use axum::response::{IntoResponse as _, Response};
 use futures_util::stream;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_store::runtime::Runtime;
 use tokio::sync::mpsc;
 
 use super::layers::StreamError;
 use super::limiter::Turn;
-use crate::json::errors::{Code, Problem};
-use crate::runtime::Runtime;
 
 /// A download is aborted if the client takes longer than this for one piece.
 const STALLED_AFTER: Duration = Duration::from_secs(60);
@@ -175,8 +175,9 @@ impl Write for BodyWriter {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_store::runtime::Real;
+
     use super::*;
-    use crate::runtime::Real;
 
     #[tokio::test]
     async fn a_body_that_is_not_finished_is_an_error() {

@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
+use holdfast_base::limits::{CREATION_KEY_MAX, CREATION_KEY_MIN};
+use holdfast_base::types::{MessageId, SessionId};
+use holdfast_outbound::json::acts;
+use holdfast_outbound::json::errors::{Code, Problem};
 
 use crate::ApiState;
-use crate::json::acts;
-use crate::json::errors::{Code, Problem};
-use crate::limits::{CREATION_KEY_MAX, CREATION_KEY_MIN};
-use crate::types::{MessageId, SessionId};
 
 /// The `Idempotency-Key` of a request.
 #[derive(Clone, Debug)]

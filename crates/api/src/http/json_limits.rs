@@ -1,7 +1,7 @@
 //! Counts the values of a JSON text before it is parsed. Two bytes of text can become a value of 32 bytes, and
 //! seven an object of 600, so a limit in bytes does not bound the memory that a large body takes.
 
-use crate::json::errors::{Code, Problem};
+use holdfast_outbound::json::errors::{Code, Problem};
 
 /// The most that a JSON text may contain.
 #[derive(Clone, Copy, Debug)]

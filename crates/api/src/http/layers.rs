@@ -9,13 +9,13 @@ use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::{BoxError, Router};
+use holdfast_base::limits::WIRE_BYTES;
+use holdfast_outbound::json::errors::{Code, Problem};
 use tower_http::catch_panic::CatchPanicLayer;
 use tower_http::cors::{Any as AnyOrigin, CorsLayer};
 
 use super::meter;
 use crate::ApiState;
-use crate::json::errors::{Code, Problem};
-use crate::limits::WIRE_BYTES;
 use crate::shared::Streams;
 
 /// The header that carries a request's id, in and out.

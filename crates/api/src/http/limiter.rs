@@ -8,11 +8,11 @@ use std::time::Duration;
 use axum::extract::{MatchedPath, Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_store::runtime::Runtime;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::meter;
-use crate::json::errors::{Code, Problem};
-use crate::runtime::Runtime;
 
 /// Requests that may wait in one queue. Further ones are rejected at once.
 const WAITING_MAX: usize = 256;
@@ -120,9 +120,9 @@ impl Limiter {
 #[cfg(test)]
 mod tests {
     use futures_util::FutureExt as _;
+    use holdfast_store::runtime::Real;
 
     use super::*;
-    use crate::runtime::Real;
 
     #[tokio::test]
     async fn requests_over_the_limit_wait_for_a_turn_and_a_full_queue_is_rejected() {

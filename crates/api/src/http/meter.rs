@@ -3,12 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::runtime::Runtime;
-use crate::types::MessageId;
+use holdfast_base::types::MessageId;
+use holdfast_store::runtime::Runtime;
 
 /// Records the duration and outcome of a request.
 pub fn request(surface: &'static str, outcome: &'static str, seconds: f64) {
-    crate::metrics::edge(surface, outcome, seconds);
+    holdfast_store::metrics::edge(surface, outcome, seconds);
 }
 
 /// Measures a client's write until it is dropped. If it has no response by then, because the client
@@ -47,7 +47,8 @@ impl Sent {
 impl Drop for Sent {
     fn drop(&mut self) {
         let took = Duration::from_nanos(self.runtime.monotonic().saturating_sub(self.began));
-        let record = if self.is_canary { crate::metrics::drill_sent } else { crate::metrics::sent };
+        let record =
+            if self.is_canary { holdfast_store::metrics::drill_sent } else { holdfast_store::metrics::sent };
         record(self.outcome, took.as_secs_f64());
     }
 }
@@ -60,12 +61,12 @@ impl std::fmt::Debug for Sent {
 
 /// Counts a request or connection that was shed for this reason.
 pub fn shed(reason: &'static str) {
-    crate::metrics::shed(reason);
+    holdfast_store::metrics::shed(reason);
 }
 
 /// Adjusts the number of open sockets.
 pub fn sockets(surface: &'static str, delta: i64) {
-    crate::metrics::sockets(surface, delta);
+    holdfast_store::metrics::sockets(surface, delta);
 }
 
 /// The outcome label of a status. Statuses are grouped to keep the number of labels small.

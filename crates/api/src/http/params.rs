@@ -10,13 +10,12 @@ use axum::http::request::Parts;
 use axum::http::{HeaderName, HeaderValue};
 use axum::middleware::Next;
 use axum::response::Response;
+use holdfast_base::text::normalize::{distance, fold, hint};
+use holdfast_base::types::{Seq, Time};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time;
 use jiff::tz::TimeZone;
 use parking_lot::Mutex;
-
-use crate::json::errors::{Code, Problem};
-use crate::json::time;
-use crate::text::normalize::{distance, fold, hint};
-use crate::types::{Seq, Time};
 
 /// The response header that lists the ignored parameters.
 pub const IGNORED: HeaderName = HeaderName::from_static("x-ignored-parameters");

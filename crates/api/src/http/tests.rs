@@ -1,14 +1,14 @@
 //! Tests of body and parameter parsing, request ids and trusted proxies.
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
+use holdfast_base::types::Time;
+use holdfast_outbound::json::bodies::{Create, Send};
+use holdfast_outbound::json::errors::{Code, Problem};
 
 use super::address::Proxies;
 use super::body::parse;
 use super::ids;
 use super::params::Params;
-use crate::json::bodies::{Create, Send};
-use crate::json::errors::{Code, Problem};
-use crate::types::Time;
 
 #[test]
 fn a_missing_field_is_named() {

@@ -4,14 +4,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::agent::event::{AgentEvent, AgentEventKind, Held, Stage, WorkbinAlert};
-use crate::json::frames::{
+use holdfast_base::types::{AgentId, ConsultMode, Purpose, ReservationId, Role, Seq, SessionId, Time};
+use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind, Held, Stage, WorkbinAlert};
+use holdfast_conversation::session::event::{Actor, Event, EventKind};
+use holdfast_outbound::json::frames::{
     AgentState, Availability, ExternalWorkJson, OfferDetails, OfferOutcome, WorkbinAlertJson,
 };
-use crate::json::time::Moment;
-use crate::session::event::{Actor, Event, EventKind};
-use crate::shard::api::{AgentSummary, EventPage, Summary};
-use crate::types::{AgentId, ConsultMode, Purpose, ReservationId, Role, Seq, SessionId, Time};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::{AgentSummary, EventPage, Summary};
 
 /// The most alerts that a socket remembers, to show each only once.
 const ALERTS_MAX: usize = 256;

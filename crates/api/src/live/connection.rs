@@ -9,6 +9,14 @@ use std::time::Duration;
 
 use axum::extract::ws::{Message, Utf8Bytes, WebSocket};
 use futures_util::StreamExt as _;
+use holdfast_base::limits::{
+    CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, PING_EVERY, SILENT_AFTER,
+};
+use holdfast_base::types::{AgentId, MessageId, Seq, SessionId, Time};
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_outbound::json::errors::Code;
+use holdfast_outbound::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
+use holdfast_shard_api::api::{Delivery, Mailbox, Principal, StaffRouter, Wait};
 
 use super::agent_side::AgentSide;
 use super::follows::{Follows, all_joined};
@@ -24,16 +32,8 @@ use crate::auth::callers::Renewal;
 use crate::auth::callers::actor_name;
 use crate::auth::links::Recipient;
 use crate::http::meter::{Sent, Socket as Counted};
-use crate::json::errors::Code;
-use crate::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
-use crate::limits::{
-    CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, PING_EVERY, SILENT_AFTER,
-};
-use crate::session::input::ActRequest;
-use crate::shard::api::{Delivery, Mailbox, Principal, StaffRouter, Wait};
 use crate::staff::admin::audit::{EVENTS_READ, Event, Outcome};
 use crate::staff::sign_in::issue_token;
-use crate::types::{AgentId, MessageId, Seq, SessionId, Time};
 
 /// How long before its expiry a token is renewed, in milliseconds.
 const RENEWED_BEFORE: u64 = 900_000;

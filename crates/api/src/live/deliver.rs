@@ -3,18 +3,17 @@
 use std::time::Duration;
 
 use futures_util::FutureExt as _;
-
-use crate::json::errors::{Code, Problem};
-use crate::json::event::EventJson;
-use crate::json::frames::{
+use holdfast_base::types::{MessageId, ReservationId, Seq, SessionId};
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::event::EventJson;
+use holdfast_outbound::json::frames::{
     CustomerServerFrame, EndedOffer, EndedSession, OriginalText, Rejection, StaffServerFrame, TypingIndicator,
 };
-use crate::json::responses::{Shown, Written};
-use crate::json::time::Moment;
-use crate::session::event::{Event, EventKind};
-use crate::session::refusal::Refusal;
-use crate::shard::api::{AgentSummary, Delivery, EventPage, Receipt, RequestError};
-use crate::types::{MessageId, ReservationId, Seq, SessionId};
+use holdfast_outbound::json::responses::{Shown, Written};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::{AgentSummary, Delivery, EventPage, Receipt, RequestError};
 
 use super::agent_side::{About, Follows, offer};
 use super::connection::{Connection, Leaving};
@@ -317,7 +316,9 @@ impl Connection {
 
     fn offer(&mut self, reservation: ReservationId, about: Option<&About>) {
         let held = self.peer.agent.as_ref().and_then(|at| at.side.held(reservation));
-        if let Some(held) = held.filter(|held| held.stage == crate::agent::event::Stage::Offered) {
+        if let Some(held) =
+            held.filter(|held| held.stage == holdfast_conversation::agent::event::Stage::Offered)
+        {
             self.out.push_staff(&StaffServerFrame::Offer { offer: offer(reservation, held, about) });
         }
     }

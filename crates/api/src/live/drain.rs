@@ -4,12 +4,11 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use holdfast_base::limits::{GOODBYE_APART, GOODBYE_SPREAD_MAX};
+use holdfast_store::runtime::Runtime;
 use tokio_util::sync::{CancellationToken, WaitForCancellationFuture};
 use tokio_util::task::TaskTracker;
 use tokio_util::task::task_tracker::TaskTrackerToken;
-
-use crate::limits::{GOODBYE_APART, GOODBYE_SPREAD_MAX};
-use crate::runtime::Runtime;
 
 /// Tracks the open connections of one kind and staggers their shutdown notices.
 #[derive(Debug, Default)]

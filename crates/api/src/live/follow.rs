@@ -3,16 +3,16 @@
 
 use std::sync::Arc;
 
+use holdfast_base::limits::{FLUSH_EVERY, PAGE_EVENTS};
+use holdfast_base::types::{PartyId, Seq, SessionId};
+use holdfast_conversation::session::event::Event;
+use holdfast_conversation::session::refusal::Refusal;
+use holdfast_shard_api::api::{Delivery, Mailbox, Principal, RequestError};
 use tokio_util::task::task_tracker::TaskTrackerToken;
 
 use super::inbox::Inbox;
 use super::paging;
 use crate::ApiState;
-use crate::limits::{FLUSH_EVERY, PAGE_EVENTS};
-use crate::session::event::Event;
-use crate::session::refusal::Refusal;
-use crate::shard::api::{Delivery, Mailbox, Principal, RequestError};
-use crate::types::{PartyId, Seq, SessionId};
 
 /// An update from a followed session.
 #[derive(Debug)]

@@ -5,24 +5,23 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use axum::extract::ws::Message;
-
-use crate::agent::event::Stage;
-use crate::auth::callers::actor_name;
-use crate::json::errors::{Code, Problem};
-use crate::json::frames::{BoardPart, FollowedSession, Frame, StaffServerFrame};
-use crate::policy::{Permission, Rights, board_frame};
-use crate::runtime::watch;
-use crate::session::event::AfterLeave;
-use crate::session::input::{Act, ActRequest};
-use crate::shard::api::AgentSummary;
-use crate::shard::api::overview::Seen;
-use crate::staff;
-use crate::staff::admin::audit::{Event, Outcome};
-use crate::text::normalize::fold;
-use crate::types::{AgentId, Seq, SessionId};
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{AgentId, Seq, SessionId};
+use holdfast_conversation::agent::event::Stage;
+use holdfast_conversation::session::event::AfterLeave;
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::frames::{BoardPart, FollowedSession, Frame, StaffServerFrame};
+use holdfast_shard_api::api::AgentSummary;
+use holdfast_shard_api::api::overview::Seen;
+use holdfast_store::runtime::watch;
 
 use super::connection::{AtWork, Connection};
 use super::jobs;
+use crate::auth::callers::actor_name;
+use crate::policy::{Permission, Rights, board_frame};
+use crate::staff;
+use crate::staff::admin::audit::{Event, Outcome};
 
 /// Agents whom one socket may follow.
 const AGENTS: usize = 16;

@@ -1,26 +1,25 @@
 //! Handles the frames that a client sends: parses them and calls the router.
 
 use axum::extract::ws::{Message, Utf8Bytes};
-
-use crate::acts::{ACTS, parse_frame};
-use crate::agent::event::AgentAct;
-use crate::auth::callers::actor_name;
-use crate::http::body;
-use crate::http::layers::Surface;
-use crate::http::meter::Sent;
-use crate::json::acts;
-use crate::json::errors::{Code, Problem};
-use crate::json::frames::{CustomerServerFrame, Frame, Op};
-use crate::limits::{MALFORMED_FRAMES, WATCHES};
-use crate::session::input::{Act, ActRequest};
-use crate::staff::admin::audit::Event;
-use crate::staff::{join_act, lookup, require_writer};
-use crate::text::normalize::line;
-use crate::types::{AgentId, MessageId, Seq, SessionId};
+use holdfast_base::limits::{MALFORMED_FRAMES, WATCHES};
+use holdfast_base::text::normalize::line;
+use holdfast_base::types::{AgentId, MessageId, Seq, SessionId};
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::acts;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::frames::{CustomerServerFrame, Frame, Op};
 
 use super::connection::{Asked, Connection};
 use super::jobs;
 use super::socket::End;
+use crate::acts::{ACTS, parse_frame};
+use crate::auth::callers::actor_name;
+use crate::http::body;
+use crate::http::layers::Surface;
+use crate::http::meter::Sent;
+use crate::staff::admin::audit::Event;
+use crate::staff::{join_act, lookup, require_writer};
 
 /// The tag of requests whose response is discarded.
 const UNANSWERED: u64 = 0;

@@ -2,11 +2,12 @@
 
 use std::sync::Arc;
 
+use holdfast_base::limits::MAILBOX_PLACES;
+use holdfast_shard_api::api::{Delivery, Mailbox, MailboxMeter};
+use holdfast_store::runtime::mpsc;
+
 use super::paging::event_bytes;
 use crate::http::unread::{self, Charge};
-use crate::limits::MAILBOX_PLACES;
-use crate::runtime::mpsc;
-use crate::shard::api::{Delivery, Mailbox, MailboxMeter};
 
 #[derive(Debug)]
 pub(super) struct Inbox {

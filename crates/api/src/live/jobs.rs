@@ -7,22 +7,24 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::stream::FuturesUnordered;
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{AgentId, MessageId, Purpose, ReservationId, Seq, SessionId, Time};
+use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_conversation::session::event::Demand;
+use holdfast_conversation::session::input::ActRequest;
+use holdfast_shard_api::api::overview::Seen;
+use holdfast_shard_api::api::{
+    AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter,
+};
+use holdfast_store::runtime::{oneshot, watch};
 
 use super::agent_side::About;
 use super::connection::AtWork;
 use super::paging;
 use crate::ApiState;
-use crate::agent::AgentRefusal;
-use crate::agent::event::AgentAct;
 use crate::http::unread::Account;
-use crate::limits::PAGE_EVENTS;
 use crate::policy::admit_reader;
-use crate::runtime::{oneshot, watch};
-use crate::session::event::Demand;
-use crate::session::input::ActRequest;
-use crate::shard::api::overview::Seen;
-use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter};
-use crate::types::{AgentId, MessageId, Purpose, ReservationId, Seq, SessionId, Time};
 
 /// The interval at which a followed agent's state is polled.
 const FOLLOW_EVERY: Duration = Duration::from_secs(1);

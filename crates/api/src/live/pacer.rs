@@ -3,9 +3,8 @@
 
 use std::time::Duration;
 
+use holdfast_base::limits::{QUIET_EACH_US, QUIET_LONGEST};
 use parking_lot::Mutex;
-
-use crate::limits::{QUIET_EACH_US, QUIET_LONGEST};
 
 /// Subscriptions that resume without a delay. One shard's handover seldom has more.
 const BURST: u64 = 32;

@@ -1,10 +1,11 @@
 //! Limits the bytes of the event pages that go to clients, on every transport.
 
+use holdfast_base::limits::PAGE_BYTES;
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_shard_api::api::EventPage;
+use holdfast_store::store::codec::encode_event;
+
 use crate::http::unread;
-use crate::limits::PAGE_BYTES;
-use crate::session::event::{Event, EventKind};
-use crate::shard::api::EventPage;
-use crate::store::codec::encode_event;
 
 /// The bytes of a page while much output is unread.
 pub const SMALL_PAGE_BYTES: usize = 64 * 1024;

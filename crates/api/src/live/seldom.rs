@@ -51,8 +51,9 @@ impl Seldom {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_store::runtime::mpsc;
+
     use super::*;
-    use crate::runtime::mpsc;
 
     #[test]
     fn a_future_is_polled_only_after_a_wake_up_or_a_result() {

@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::limits::WATCHES;
+use holdfast_base::types::{AgentId, ReservationId, Seq, SessionId, Time};
+use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
+use holdfast_outbound::json::frames::{CustomerServerFrame, OfferOutcome, Resume};
+use holdfast_shard_api::api::AgentSummary;
+
 use super::agent_side::{AgentSide, Follows};
 use super::render::Out;
 use super::watches::Subscriptions;
-use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
-use crate::json::frames::{CustomerServerFrame, OfferOutcome, Resume};
-use crate::limits::WATCHES;
-use crate::shard::api::AgentSummary;
-use crate::types::{AgentId, ReservationId, Seq, SessionId, Time};
 
 const SESSION: SessionId = SessionId([5; 16]);
 const RESERVATION: ReservationId = ReservationId(9);
@@ -172,7 +173,7 @@ fn an_idle_socket_stays_small() {
         size_of::<F>()
     }
     // A mailbox has room for 32 deliveries from its start.
-    let delivery = size_of::<crate::shard::api::Delivery>();
+    let delivery = size_of::<holdfast_shard_api::api::Delivery>();
     assert!(delivery <= 56, "{delivery} bytes for a delivery");
     let task = future(super::connection::serve);
     assert!(task <= 1_536, "{task} bytes for the task");

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::limits::WATCHES;
-use crate::types::{Seq, SessionId};
+use holdfast_base::limits::WATCHES;
+use holdfast_base::types::{Seq, SessionId};
 
 /// The watches of a reconnected client that always resume at once.
 const FEW_WATCHES: usize = 16;

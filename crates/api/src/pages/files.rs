@@ -109,7 +109,7 @@ impl File {
     /// A copy of a text file with one part replaced.
     pub(super) fn replacing(&self, from: &str, to: &str) -> Self {
         let text = String::from_utf8_lossy(&self.plain).replace(from, to);
-        let tag = format!("\"{:.32}\"", crate::center::version::text_hash(&text));
+        let tag = format!("\"{:.32}\"", holdfast_config::center::version::text_hash(&text));
         Self {
             path: self.path.clone(),
             kind: self.kind,

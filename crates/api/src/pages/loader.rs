@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use holdfast_config::center::{Center, Side};
+
 use super::files::File;
-use crate::center::{Center, Side};
 
 /// The text in the built script that the styles replace.
 const PLACEHOLDER: &str = "window.holdfastButtonStyles";

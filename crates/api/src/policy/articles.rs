@@ -4,10 +4,10 @@
 use std::sync::Arc;
 
 use holdfast_knowledge::Article;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::knowledge::Knowledge;
 
 use super::{Caller, Permission, Reach};
-use crate::json::errors::{Code, Problem};
-use crate::outbound::knowledge::Knowledge;
 
 /// The articles that a caller may read and change in the editor.
 #[derive(Clone)]

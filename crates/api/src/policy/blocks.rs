@@ -1,18 +1,19 @@
 //! Reads and changes the block of a conversation's customer.
 
+use holdfast_base::types::{MessageId, Seq, SessionId, Time};
+use holdfast_conversation::contact::Change;
+use holdfast_conversation::session::event::{Actor, ChannelOrigin, EventKind};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{Head, Refusal};
+use holdfast_outbound::decisions::Decision;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_store::store::addresses::Block;
+
 use super::contacts::require_level;
 use super::conversation::own_summary;
 use super::{Caller, Permission};
-use crate::contact::Change;
-use crate::decisions::Decision;
-use crate::json::errors::{Code, Problem};
-use crate::session::event::{Actor, ChannelOrigin, EventKind};
-use crate::session::input::{Act, ActRequest};
-use crate::session::{Head, Refusal};
-use crate::shard::api::{Principal, RequestError};
 use crate::staff::contacts::errors::unavailable;
-use crate::store::addresses::Block;
-use crate::types::{MessageId, Seq, SessionId, Time};
 
 impl Caller {
     /// The first checks of a conversation's blocks and CRM links, which bots may use too.

@@ -5,19 +5,19 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use axum::extract::ws::Utf8Bytes;
+use holdfast_config::center::{Center, StaffRole};
+use holdfast_outbound::json::frames::{BoardPart, StaffServerFrame};
+use holdfast_outbound::json::responses::board::Board;
+use holdfast_shard_api::api::overview::Seen;
+use holdfast_shard_api::api::queues::QueueStatus;
+use holdfast_shard_api::api::{Principal, StaffRouter};
 use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::follow_ups::latest_follow_up_count;
 use super::inbox_counts::Unattended;
 use crate::ApiState;
-use crate::center::{Center, StaffRole};
-use crate::json::frames::{BoardPart, StaffServerFrame};
-use crate::json::responses::board::Board;
 use crate::live::render::serialize;
-use crate::shard::api::overview::Seen;
-use crate::shard::api::queues::QueueStatus;
-use crate::shard::api::{Principal, StaffRouter};
 use crate::staff::board::{Index, View};
 use crate::staff::statistics::today::{self, DayFigures};
 

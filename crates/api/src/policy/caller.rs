@@ -5,14 +5,14 @@ use std::sync::Arc;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::messaging::inbound::ChannelInbox;
+use holdfast_shard_api::api::{Principal, StaffRouter};
 
 use super::{Permission, Rights};
 use crate::ApiState;
 use crate::auth::Staff;
 use crate::auth::callers::authenticate;
-use crate::json::errors::{Code, Problem};
-use crate::shard::api::messaging::inbound::ChannelInbox;
-use crate::shard::api::{Principal, StaffRouter};
 
 /// The staff router, as a request extension that only the policy can open.
 #[derive(Clone)]

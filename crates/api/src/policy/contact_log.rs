@@ -1,21 +1,22 @@
 //! Logs the changes to contacts that remove data, block a visitor or decide whose history a conversation is in,
 //! and repeats them after a restore. They were authorized, and checked against holds, when they were made.
 
-use super::contacts::notify_session;
-use crate::ApiState;
-use crate::contact::{
+use holdfast_base::types::{ContactId, SessionId};
+use holdfast_conversation::contact::{
     Change, ChangeRequest, Contact, ContactError, Conversation, Edit, Identifier, Written, limits,
 };
-use crate::decisions::{ContactChange, Decision, report_loss};
-use crate::json::errors::{Code, Problem};
-use crate::session::RecordState;
-use crate::shard::api::StaffRouter;
-use crate::shard::api::background::supplied::supplied_by;
-use crate::shard::api::contacts::DirectoryError;
+use holdfast_conversation::session::RecordState;
+use holdfast_outbound::decisions::{ContactChange, Decision, report_loss};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::api::background::supplied::supplied_by;
+use holdfast_shard_api::api::contacts::DirectoryError;
+use holdfast_store::store::contacts::{Hasher, HistoryEntry, HistoryQuery};
+use holdfast_store::store::rows::ReadError;
+
+use super::contacts::notify_session;
+use crate::ApiState;
 use crate::staff::contacts::errors::{problem, unavailable};
-use crate::store::contacts::{Hasher, HistoryEntry, HistoryQuery};
-use crate::store::rows::ReadError;
-use crate::types::{ContactId, SessionId};
 
 /// The changes of one author.
 pub struct ContactLog<'a> {

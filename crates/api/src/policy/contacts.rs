@@ -7,31 +7,31 @@ use std::sync::Arc;
 use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::request::Parts;
 use holdfast_audit::{Class, Outcome};
+use holdfast_base::types::{ContactId, MessageId, Seq, SessionId};
+use holdfast_config::center::{Center, meant};
+use holdfast_conversation::contact::scope::readable_units;
+use holdfast_conversation::contact::{
+    Change, ChangeRequest, Contact, EntryId, Identification, Identifier, Item, LEVEL, Note, Written,
+};
+use holdfast_conversation::session::event::{Actor, Identified};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{RecordState, Refusal};
 use holdfast_indexer::{Kind, Search};
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::Request;
+use holdfast_shard_api::api::background::supplied::supplied_by;
+use holdfast_shard_api::api::{Principal, RequestError, StaffRouter, Summary};
+use holdfast_store::store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};
 
 use super::contact_log::ContactLog;
 use super::conversation::own_summary;
 use super::through::{held_summary, through_session};
 use super::{Caller, Permission, ScopedSearch};
 use crate::ApiState;
-use crate::center::{Center, meant};
-use crate::contact::scope::readable_units;
-use crate::contact::{
-    Change, ChangeRequest, Contact, EntryId, Identification, Identifier, Item, LEVEL, Note, Written,
-};
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::session::event::{Actor, Identified};
-use crate::session::input::{Act, ActRequest};
-use crate::session::{RecordState, Refusal};
-use crate::shard::api::background::supplied::supplied_by;
-use crate::shard::api::{Principal, RequestError, StaffRouter, Summary};
 use crate::staff::contacts::errors::{problem, unavailable};
 use crate::staff::contacts::{ContactSummary, find_contacts};
 use crate::staff::search::contact_entries;
-use crate::store::contacts::{HistoryCursor, HistoryPage, HistoryQuery};
-use crate::types::{ContactId, MessageId, Seq, SessionId};
 
 /// An agent, supervisor or integration, in a cluster whose level has contacts.
 pub struct ContactUser {

@@ -4,15 +4,16 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::types::{PartyId, Role, Seq, SessionId};
+use holdfast_config::center::Service;
+use holdfast_conversation::contact::Policy;
+use holdfast_conversation::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
+
 use crate::ApiState;
-use crate::center::Service;
-use crate::contact::Policy;
-use crate::json::errors::{Code, Problem};
-use crate::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
-use crate::shard::api::{Principal, RequestError};
 use crate::staff::contacts::errors::unavailable;
-use crate::store::contacts::{HistoryEntry, HistoryQuery};
-use crate::types::{PartyId, Role, Seq, SessionId};
 
 /// How many of a contact's newest conversations are checked.
 const CHECKED: usize = 10;

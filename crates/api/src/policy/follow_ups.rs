@@ -3,22 +3,23 @@
 
 use std::time::Duration;
 
+use holdfast_base::types::{AgentId, MessageId, SessionId};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::parking::{Paging, UnitList};
+use holdfast_shard_api::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
+use holdfast_shard_api::thread_following;
+use holdfast_store::store::addresses::AddressFlags;
+use holdfast_store::store::contacts::Hasher;
+
 use super::initiator::Initiator;
 use super::{Caller, Permission, Rights};
 use crate::ApiState;
 use crate::auth::Staff;
-use crate::json::errors::{Code, Problem};
-use crate::session::Refusal;
-use crate::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
-use crate::session::input::{Act, ActRequest};
-use crate::shard::api::parking::{Paging, UnitList};
-use crate::shard::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
-use crate::shard::thread_following;
 use crate::staff::admin::audit::outcome;
 use crate::staff::contacts::errors::unavailable;
-use crate::store::addresses::AddressFlags;
-use crate::store::contacts::Hasher;
-use crate::types::{AgentId, MessageId, SessionId};
 
 /// The most later conversations of a thread that one request skips.
 const LATER_MAX: usize = 256;

@@ -3,23 +3,23 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{Audience, MessageId, Seq, SessionId};
+use holdfast_config::center::{Files, Service};
+use holdfast_conversation::session::amendments::Amendments;
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{email, forward};
 use holdfast_mail::{TokenKey, credentials};
+use holdfast_outbound::files::FileCopy;
+use holdfast_outbound::json::bodies::Forward;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::Principal;
 
 use super::{Caller, Permission, Read};
-use crate::center::{Files, Service};
 use crate::files::{self, NewFile};
-use crate::json::bodies::Forward;
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
-use crate::limits::PAGE_EVENTS;
-use crate::session::amendments::Amendments;
-use crate::session::event::{Actor, Event, EventKind, Notice};
-use crate::session::input::{Act, ActRequest};
-use crate::session::{email, forward};
-use crate::shard::api::Principal;
-use crate::types::file::FileId;
-use crate::types::{Audience, MessageId, Seq, SessionId};
-use holdfast_outbound::files::FileCopy;
 
 const MESSAGES_MAX: usize = 100;
 

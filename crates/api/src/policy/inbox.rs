@@ -2,20 +2,20 @@
 //! record list show to the same caller.
 
 use futures_util::future::{join_all, try_join_all};
+use holdfast_base::types::{AgentId, Role, SessionId, Time, WorkbinId};
+use holdfast_conversation::agent::event::Stage;
+use holdfast_conversation::session::event::INBOX_LEVEL;
+use holdfast_conversation::session::{Head, RecordState};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::overview::{SessionFilter, SessionOverview};
+use holdfast_shard_api::api::parking::{Paging, Selection, UnitList};
+use holdfast_shard_api::api::{RecordPage, RecordQuery};
+use holdfast_store::store::contacts::Hasher;
 
 use super::conversation::own_summary;
 use super::inbox_counts::team_queues;
 use super::{Caller, Permission, cursors};
-use crate::agent::event::Stage;
-use crate::json::errors::{Code, Problem};
-use crate::session::event::INBOX_LEVEL;
-use crate::session::{Head, RecordState};
-use crate::shard::api::overview::{SessionFilter, SessionOverview};
-use crate::shard::api::parking::{Paging, Selection, UnitList};
-use crate::shard::api::{RecordPage, RecordQuery};
 use crate::staff::contacts::errors::unavailable;
-use crate::store::contacts::Hasher;
-use crate::types::{AgentId, Role, SessionId, Time, WorkbinId};
 
 /// The most workbins that one page merges.
 const WORKBINS_MAX: usize = 256;

@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use futures_util::future::try_join_all;
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::INBOX_LEVEL;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::api::parking::{ListCounts, UnitList};
+use holdfast_shard_api::api::{Principal, RequestError, StaffRouter};
 
 use super::{Caller, Permission, Rights};
-use crate::center::Center;
-use crate::json::errors::Problem;
-use crate::session::event::INBOX_LEVEL;
-use crate::shard::api::parking::{ListCounts, UnitList};
-use crate::shard::api::{Principal, RequestError, StaffRouter};
 use crate::staff::inbox::{AgentBacklog, ChannelBacklog, InboxCounts};
 
 /// The highest count on the board.

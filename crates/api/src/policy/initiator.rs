@@ -2,15 +2,16 @@
 //! customer, so a thread that they started opens no history to them until that customer writes in it. The rule
 //! reads only the journals, so it also covers the conversations of earlier releases.
 
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{AgentId, Role, Seq, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::{ChannelAddress, Policy};
+use holdfast_conversation::session::email;
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, SessionInit};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::api::{EventPage, Principal, RequestError};
+
 use crate::ApiState;
-use crate::center::Center;
-use crate::contact::{ChannelAddress, Policy};
-use crate::json::errors::Problem;
-use crate::limits::PAGE_EVENTS;
-use crate::session::email;
-use crate::session::event::{Actor, Event, EventKind, Notice, SessionInit};
-use crate::shard::api::{EventPage, Principal, RequestError};
-use crate::types::{AgentId, Role, Seq, SessionId};
 
 /// The most conversations of a thread that one check reads.
 const CONVERSATIONS_MAX: usize = 32;

@@ -4,22 +4,22 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::response::{IntoResponse as _, Response};
+use holdfast_base::types::{AgentId, WorkbinId};
+use holdfast_config::center::{Agent, StaffRole};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::board::Board;
+use holdfast_shard_api::api::RecordPage;
+use holdfast_shard_api::api::parking::Paging;
 
 use super::inbox_counts::Unattended;
 use super::initiator::Initiator;
 use super::{Caller, Conversation, Permission, latest_follow_up_count, orphans};
-use crate::center::{Agent, StaffRole};
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::board::Board;
 use crate::live::agent_side::AgentSide;
 use crate::live::connection::{AtWork, Peer};
 use crate::live::follows::Follows;
-use crate::shard::api::RecordPage;
-use crate::shard::api::parking::Paging;
 use crate::staff::admin::audit::Outcome;
 use crate::staff::board::{View, recent_overview};
 use crate::staff::statistics::today;
-use crate::types::{AgentId, WorkbinId};
 
 impl Caller {
     /// Records the read of a list that clients poll.

@@ -1,10 +1,10 @@
 //! The emails that a channel could not read.
 
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::channels::Unread;
 use tokio::sync::Semaphore;
 
 use super::{Caller, Permission};
-use crate::json::errors::{Code, Problem};
-use crate::outbound::channels::Unread;
 
 /// Each listing has its own IMAP connection, of which providers allow few.
 static LISTINGS: Semaphore = Semaphore::const_new(4);

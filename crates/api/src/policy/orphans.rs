@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use holdfast_base::types::WorkbinId;
+use holdfast_config::center::Center;
+use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::api::{RequestError, StaffRouter};
 
 use crate::ApiState;
-use crate::center::Center;
-use crate::shard::api::parking::Paging;
-use crate::shard::api::{RequestError, StaffRouter};
-use crate::types::WorkbinId;
 
 /// Nanoseconds for which a scan is used if the configuration does not change. Nothing can be parked in these
 /// workbins, so the result only lists too much.

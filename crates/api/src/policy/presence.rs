@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use axum::http::Method;
 use axum::http::request::Parts;
+use holdfast_base::limits;
+use holdfast_base::types::AgentId;
+use holdfast_shard_api::api::Mailbox;
 use parking_lot::Mutex;
 
 use super::Caller;
-use crate::limits;
-use crate::shard::api::Mailbox;
-use crate::types::AgentId;
 
 /// Milliseconds in which a node reports each device at most once.
 const PERIOD: u64 = limits::AGENT_ABSENT_AFTER / 6;

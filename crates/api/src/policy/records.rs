@@ -4,20 +4,21 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::response::Response;
 use holdfast_audit::Class;
+use holdfast_base::types::{AgentId, ContactId, SessionId};
+use holdfast_conversation::contact::LEVEL;
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::event::DeadlineKind;
 use holdfast_indexer::{Key, Kind, Search};
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_search::{Excerpts, Query, Request};
+use holdfast_shard_api::api::background::Scan;
+use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
+use holdfast_shard_api::record_matches;
 
 use super::contacts::find_contact;
 use super::through::{access_through, through_session};
 use super::{Caller, Permission, Rights};
-use crate::contact::LEVEL;
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::session::Head;
-use crate::session::event::DeadlineKind;
-use crate::shard::api::background::Scan;
-use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
-use crate::shard::record_matches;
 use crate::staff::admin::audit::outcome;
 use crate::staff::contacts::errors::unavailable;
 use crate::staff::records::by_contact::{TextQuery, linked_conversations};
@@ -25,7 +26,6 @@ use crate::staff::records::changed;
 use crate::staff::records::contact_links::{add_late_identifiers, link_page, listed_contact, records_of};
 use crate::staff::records::search::{excerpts, has_missed, readable};
 use crate::staff::search::contact_entries;
-use crate::types::{AgentId, ContactId, SessionId};
 
 /// What a list is read for, which selects the audit entry.
 #[derive(Clone, Copy, Debug)]

@@ -2,21 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_base::limits::RECORDS_PAGE;
+use holdfast_base::text::email::is_typo_of;
+use holdfast_base::types::{MessageId, SessionId};
+use holdfast_conversation::contact::provenance::{Source, Value};
+use holdfast_conversation::contact::{Change, Contact, Edit, Identifier, IdentifierKind, Policy, limits};
+use holdfast_conversation::session::event::{Actor, FOLLOW_UP_LEVEL};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{RecordState, Refusal, Session, WRONG_ADDRESS};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::api::{Principal, RequestError, Summary};
+use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
+
 use super::conversation::own_summary;
 use super::{Caller, Permission};
-use crate::contact::provenance::{Source, Value};
-use crate::contact::{Change, Contact, Edit, Identifier, IdentifierKind, Policy, limits};
-use crate::json::errors::Problem;
-use crate::limits::RECORDS_PAGE;
-use crate::session::event::{Actor, FOLLOW_UP_LEVEL};
-use crate::session::input::{Act, ActRequest};
-use crate::session::{RecordState, Refusal, Session, WRONG_ADDRESS};
-use crate::shard::api::parking::Paging;
-use crate::shard::api::{Principal, RequestError, Summary};
 use crate::staff::contacts::errors::unavailable;
-use crate::store::contacts::{HistoryEntry, HistoryQuery};
-use crate::text::email::is_typo_of;
-use crate::types::{MessageId, SessionId};
 
 const ADDRESS_KEY: &str = "customer.email";
 

@@ -3,22 +3,22 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use holdfast_base::types::{AgentId, SessionId};
+use holdfast_config::center::flow::survey::COMMENT_KEY;
+use holdfast_conversation::session::Head;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_reports::Dimension;
 use holdfast_reports::local::{Period, Step};
 use holdfast_statistics::export::{Dataset, DatasetReader};
 use holdfast_statistics::progress::{self, Status};
 use holdfast_statistics::query::{self, ContributionPage, Cursor, DrillDown, Report, Selection};
+use holdfast_store::store::rows::Rows;
 
 use super::conversation::own_summary;
 use super::{Caller, Permission};
-use crate::center::flow::survey::COMMENT_KEY;
-use crate::json::errors::{Code, Problem};
-use crate::session::Head;
 use crate::staff::admin::audit::Outcome;
 use crate::staff::records::contact_links::link_head;
 use crate::staff::statistics::{query_problem, unavailable};
-use crate::store::rows::Rows;
-use crate::types::{AgentId, SessionId};
 
 /// The figures that a caller may read.
 pub struct Reports {

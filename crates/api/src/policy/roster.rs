@@ -5,22 +5,22 @@ use std::sync::Arc;
 
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
+use holdfast_base::types::{AgentId, MessageId};
+use holdfast_config::center::{Center, Person};
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::account_security::{self, AccountSecurity};
+use holdfast_shard_api::api::access::{Access, Accounts};
+use holdfast_shard_api::api::{
+    AgentSummary, ApplyError, Document, Mailbox, Receipt, RequestError, StaffRouter, Wait,
+};
 
 use super::Backend;
 use super::sessions::{Reply, forward};
 use crate::ApiState;
-use crate::agent::event::AgentAct;
-use crate::center::{Center, Person};
-use crate::json::errors::Problem;
 use crate::live::jobs;
-use crate::shard::account_security::{self, AccountSecurity};
-use crate::shard::api::access::{Access, Accounts};
-use crate::shard::api::{
-    AgentSummary, ApplyError, Document, Mailbox, Receipt, RequestError, StaffRouter, Wait,
-};
 use crate::staff::admin::sign_out_devices;
 use crate::staff::board::{Index, recent_overview};
-use crate::types::{AgentId, MessageId};
 
 /// See [`StaffRouter`] for the methods. It needs no caller, because signing in uses it.
 #[derive(Clone)]

@@ -3,19 +3,19 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::{Actor, Demand};
+use holdfast_conversation::session::input::ActRequest;
 use holdfast_mail::credentials;
+use holdfast_shard_api::api::access::Access;
+use holdfast_shard_api::api::request::{FirstMessage, Request};
+use holdfast_shard_api::api::{
+    EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter, Summary, Wait, capacity,
+};
 
 use crate::ApiState;
 use crate::auth::Customer;
-use crate::center::Center;
-use crate::session::event::{Actor, Demand};
-use crate::session::input::ActRequest;
-use crate::shard::api::access::Access;
-use crate::shard::api::request::{FirstMessage, Request};
-use crate::shard::api::{
-    EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter, Summary, Wait, capacity,
-};
-use crate::types::{Seq, SessionId};
 
 pub(super) type Reply<T> = Wait<Result<T, RequestError>>;
 

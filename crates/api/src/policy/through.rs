@@ -4,26 +4,27 @@
 //! identifies a customer. Access is checked and audited at every request. `initiator` decides for a thread that
 //! an agent started.
 
+use holdfast_base::types::{ContactId, Purpose, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::agent::event::Stage;
+use holdfast_conversation::contact::LEVEL;
+use holdfast_conversation::contact::scope::readable_units;
+use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::{Head, RecordState};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::api::{Principal, StaffRouter, Summary};
+
 use super::contacts::contact_id_of;
 use super::conversation::own_summary;
 use super::initiator::Initiator;
 use super::rules::identifying_attribute;
 use super::{Permission, Rights};
 use crate::ApiState;
-use crate::agent::event::Stage;
 use crate::auth::Staff;
-use crate::center::Center;
-use crate::contact::LEVEL;
-use crate::contact::scope::readable_units;
 use crate::http::Params;
 use crate::http::params::Given;
-use crate::json::errors::{Code, Problem};
-use crate::session::event::Actor;
-use crate::session::{Head, RecordState};
-use crate::shard::api::request::Request;
-use crate::shard::api::{Principal, StaffRouter, Summary};
 use crate::staff::contacts::errors::unavailable;
-use crate::types::{ContactId, Purpose, SessionId};
 
 /// Permission to read one customer's other conversations.
 #[derive(Clone, Debug)]

@@ -1,8 +1,8 @@
 //! The variables of standard responses. Customer input is only ever a value, never template source.
 
-use crate::center::flow::templates::{Budget, Context, TemplateError};
-use crate::shard::api::Summary;
-use crate::types::Role;
+use holdfast_base::types::Role;
+use holdfast_config::center::flow::templates::{Budget, Context, TemplateError};
+use holdfast_shard_api::api::Summary;
 
 /// What a response may know about a session.
 #[derive(Clone, Debug, Default)]

@@ -1,13 +1,13 @@
 //! Searches responses and renders the matches: by shortcut first, then by name, category and text.
 
+use holdfast_base::text::matching::search_key;
+use holdfast_base::text::normalize::fold;
+use holdfast_config::center::flow::templates::{Budget, TemplateError};
+use holdfast_outbound::json::content::ContentJson;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{Known, Response, Responses};
-use crate::center::flow::templates::{Budget, TemplateError};
-use crate::json::content::ContentJson;
-use crate::text::matching::search_key;
-use crate::text::normalize::fold;
 
 /// A listing ends once its texts have this many bytes.
 const LISTING_BYTES_MAX: usize = 2 * 1024 * 1024;

@@ -19,13 +19,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use arc_swap::ArcSwap;
-use parking_lot::Mutex;
-
-use crate::center::Label;
-use crate::center::flow::templates::TemplateError;
-use crate::session::content::Content;
-use crate::shard::api::Document;
+use holdfast_config::center::Label;
+use holdfast_config::center::flow::templates::TemplateError;
+use holdfast_conversation::session::content::Content;
 use holdfast_outbound::files::library::LibraryId;
+use holdfast_shard_api::api::Document;
+use parking_lot::Mutex;
 
 /// All standard responses, by name.
 pub type Responses = BTreeMap<String, Response>;
@@ -99,7 +98,7 @@ impl Latest {
 
     /// Counts a response that failed to render, and logs it once for each version.
     pub fn report_failure(&self, name: &str, error: &TemplateError) {
-        crate::metrics::shard().template_failures.with_label_values(&["response"]).inc();
+        holdfast_store::metrics::shard().template_failures.with_label_values(&["response"]).inc();
         if self.logged.lock().insert(name.to_owned()) {
             tracing::warn!(template = format!("response.{name}"), %error, "a template failed");
         }

@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_config::center::flow::templates::{Budget, Variables, check_text};
+use holdfast_config::center::{Label, explain};
+use holdfast_conversation::session::content::{Content, Rich};
+use holdfast_outbound::files::library::LibraryId;
+use holdfast_outbound::json::content::ContentJson;
 use serde::Deserialize;
 use toml::Spanned;
 
 use super::{Response, Responses};
-use crate::center::flow::templates::{Budget, Variables, check_text};
-use crate::center::{Label, explain};
-use crate::json::content::ContentJson;
-use crate::limits;
-use crate::session::content::{Content, Rich};
-use holdfast_outbound::files::library::LibraryId;
 
 /// The whole text.
 #[derive(Deserialize)]
@@ -149,7 +149,8 @@ fn parse(name: &str, text: &str) -> Result<File, Vec<String>> {
     if text.len() > limits::RESPONSES_BYTES {
         return Err(vec![format!("{name}: is larger than {} bytes", limits::RESPONSES_BYTES)]);
     }
-    crate::center::check_nesting(text).map_err(|(line, why)| vec![format!("{name}:{line}: {why}")])?;
+    holdfast_config::center::check_nesting(text)
+        .map_err(|(line, why)| vec![format!("{name}:{line}: {why}")])?;
     let (_, mut errors) = toml::de::DeTable::parse_recoverable(text);
     if !errors.is_empty() {
         errors.truncate(limits::PROBLEMS_MAX);

@@ -1,7 +1,8 @@
 //! Tests of parsing, searching, rendering and editing standard responses.
 
+use holdfast_shard_api::api::Summary;
+
 use super::*;
-use crate::shard::api::Summary;
 
 const DEMO: &str = include_str!("../../../../config/demo-responses.toml");
 
@@ -55,8 +56,8 @@ fn customer_input_is_never_evaluated_as_a_template() {
 }
 
 fn summary() -> Summary {
-    use crate::session::event::Party;
-    use crate::types::{Audience, PartyId, Role, Seq, SessionId};
+    use holdfast_base::types::{Audience, PartyId, Role, Seq, SessionId};
+    use holdfast_conversation::session::event::Party;
     let party = Party {
         id: PartyId(1),
         role: Role::Customer,
@@ -66,14 +67,14 @@ fn summary() -> Summary {
         holder: None,
     };
     Summary {
-        head: crate::session::Session::new(SessionId([1; 16])).head(),
+        head: holdfast_conversation::session::Session::new(SessionId([1; 16])).head(),
         parties: vec![party],
         seq: Seq(2),
         staffing: Default::default(),
         position: None,
         wait_s: None,
         data: BTreeMap::from([("customer.order".to_owned(), "4711".to_owned())]),
-        files: crate::center::FilesSent::default(),
+        files: holdfast_config::center::FilesSent::default(),
         asks: false,
         reply: None,
         recipient: None,

@@ -5,22 +5,24 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::response::Response;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{Agent, Center};
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::json::enums::SessionState;
+use holdfast_outbound::json::frames::BoardPart;
+use holdfast_outbound::json::responses::Shown;
+use holdfast_outbound::json::responses::board::{
+    AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow,
+};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::overview::{AgentOverview, Overview, Seen, SessionOverview, Totals};
+use holdfast_shard_api::api::queues::QueueStatus;
+use holdfast_shard_api::api::{Principal, StaffRouter};
 
 use super::statistics::today::DayFigures;
 use crate::ApiState;
-use crate::center::{Agent, Center};
-use crate::json::enums::SessionState;
-use crate::json::frames::BoardPart;
-use crate::json::responses::Shown;
-use crate::json::responses::board::{AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow};
-use crate::json::time::Moment;
 use crate::policy::{Caller, Permission, Rights};
 use crate::resource::{Routes, handlers};
-use crate::session::event::Actor;
-use crate::shard::api::overview::{AgentOverview, Overview, Seen, SessionOverview, Totals};
-use crate::shard::api::queues::QueueStatus;
-use crate::shard::api::{Principal, StaffRouter};
-use crate::types::AgentId;
 
 /// Maximum number of agents on a board. Those who are signed in come first.
 const AGENTS_MAX: usize = 1_000;

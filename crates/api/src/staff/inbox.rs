@@ -2,19 +2,19 @@
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{AgentId, Time};
+use holdfast_conversation::session::{FollowUpReason, RecordState};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::parking::Paging;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::auth::Session;
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
 use crate::policy::{Caller, InboxRow, InboxView};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::{FollowUpReason, RecordState};
-use crate::shard::api::parking::Paging;
-use crate::text::normalize::fold;
-use crate::types::{AgentId, Time};
 
 const PAGE_DEFAULT: usize = 25;
 const PAGE_MAX: usize = 50;

@@ -1,12 +1,12 @@
 //! Resolves the target of a transfer, ignoring case and surrounding spaces. An unknown name is rejected with
 //! the nearest name in the caller's own units.
 
-use crate::center::{Center, INBOX_LEVEL, meant};
-use crate::json::errors::{Code, Problem};
-use crate::session::event::{Consult, ConsultTarget, Pull, Target};
-use crate::session::input::Act;
-use crate::shard::api::Principal;
-use crate::text::normalize::hint;
+use holdfast_base::text::normalize::hint;
+use holdfast_config::center::{Center, INBOX_LEVEL, meant};
+use holdfast_conversation::session::event::{Consult, ConsultTarget, Pull, Target};
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Principal;
 
 /// Replaces the target of a transfer, consult or mention by its configured name. Rejects an act to which an
 /// owner of an older release would not respond.

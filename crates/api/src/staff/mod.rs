@@ -19,16 +19,17 @@ mod threads;
 mod webhooks;
 mod workbins;
 
+use holdfast_base::types::{Audience, Role};
+use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::acts;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Principal;
+
 use super::ApiState;
 use super::http::layers::Surface;
 use super::resource::Routes;
-use crate::json::acts;
-use crate::json::errors::{Code, Problem};
 use crate::policy::{Permission, Rights};
-use crate::session::event::Actor;
-use crate::session::input::Act;
-use crate::shard::api::Principal;
-use crate::types::{Audience, Role};
 #[doc(hidden)]
 pub use sessions::redact::repeat_redaction;
 

@@ -3,17 +3,17 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::types::SessionId;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::session::RecordHead;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::workbins::{check_access, paging};
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::session::RecordHead;
 use crate::policy::Caller;
 use crate::policy::through::through_session;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::types::SessionId;
 
 pub(super) fn routes() -> Routes {
     handlers![show_thread]

@@ -2,20 +2,20 @@
 
 use axum::Json;
 use axum::extract::Path;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::MESSAGING_LEVEL;
+use holdfast_outbound::json::enums::DeliveryReasonJson;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Summary;
+use holdfast_shard_api::api::messaging::replay::Replayed;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::center::Center;
 use crate::http::Body;
-use crate::json::enums::DeliveryReasonJson;
-use crate::json::errors::{Code, Problem};
 use crate::policy::{Caller, Permission};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::Refusal;
-use crate::session::event::MESSAGING_LEVEL;
-use crate::shard::api::Summary;
-use crate::shard::api::messaging::replay::Replayed;
-use crate::types::{Seq, SessionId};
 
 pub(super) fn routes() -> Routes {
     handlers![replay_webhook]

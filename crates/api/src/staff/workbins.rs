@@ -5,20 +5,20 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::limits::PAGE_RECORDS;
+use holdfast_base::types::{SessionId, WorkbinId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::{Head, Refusal};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::responses::session::RecordHead;
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::parking::Paging;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::center::Center;
 use crate::http::Params;
-use crate::json::errors::Problem;
-use crate::json::responses::session::RecordHead;
-use crate::json::time::Moment;
-use crate::limits::PAGE_RECORDS;
 use crate::policy::{Caller, Permission};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::{Head, Refusal};
-use crate::shard::api::parking::Paging;
-use crate::types::{SessionId, WorkbinId};
 
 pub(super) fn routes() -> Routes {
     handlers![list_workbins, show_workbin]

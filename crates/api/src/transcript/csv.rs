@@ -1,13 +1,12 @@
 //! Record lists as CSV. Cells can contain customer input, so any that a spreadsheet could evaluate as a
 //! formula gets a leading apostrophe, whichever separator the spreadsheet uses.
 
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::Head;
+use holdfast_outbound::json::enums::RecordStateJson;
+use holdfast_outbound::json::time::Moment;
 pub use holdfast_reports::table::csv::{MARK, SEPARATORS};
 use holdfast_reports::table::csv::{formulas, guard};
-
-use crate::json::enums::RecordStateJson;
-use crate::json::time::Moment;
-use crate::session::Head;
-use crate::types::SessionId;
 
 const COLUMNS: [&str; 13] = [
     "session",

@@ -14,6 +14,14 @@ use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream;
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::session::amendments::Amendments;
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_outbound::json::enums::SessionState;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::event::EventJson;
+use holdfast_shard_api::api::{EventPage, RequestError};
 
 use super::ApiState;
 use super::api::stream::Reader;
@@ -21,14 +29,6 @@ use super::http::Params;
 use super::http::layers::StreamError;
 use super::http::unread::{self, Charge};
 use super::live::paging;
-use crate::json::enums::SessionState;
-use crate::json::errors::Problem;
-use crate::json::event::EventJson;
-use crate::limits::PAGE_EVENTS;
-use crate::session::amendments::Amendments;
-use crate::session::event::{Event, EventKind};
-use crate::shard::api::{EventPage, RequestError};
-use crate::types::{Seq, SessionId};
 
 /// Retries of a page after the response has begun, and the pause before each.
 const PAGE_RETRIES: usize = 5;

@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
+use holdfast_conversation::session::event::{
+    Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party,
+};
+use holdfast_conversation::session::{Head, Phase, RecordState};
+use holdfast_shard_api::api::EventPage;
 use quick_xml::events::Event as XmlEvent;
 
 use super::{Format, Writer, csv};
-use crate::session::event::{Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party};
-use crate::session::{Head, Phase, RecordState};
-use crate::shard::api::EventPage;
-use crate::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
 
 const TEXTS: [&str; 6] = [
     "plain <b>&amp;</b> ]]> \"quotes\" 'too'",

@@ -8,14 +8,15 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io;
 
+use holdfast_base::types::{Audience, PartyId, Role, SessionId, Time};
+use holdfast_conversation::session::content::Rich;
+use holdfast_conversation::session::event::{
+    Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party, SessionInit,
+};
+use holdfast_outbound::json::content::{AnswerJson, ContentJson};
+use holdfast_outbound::json::time::Moment;
 use quick_xml::events::BytesText;
 use quick_xml::{ElementWriter, Writer};
-
-use crate::json::content::{AnswerJson, ContentJson};
-use crate::json::time::Moment;
-use crate::session::content::Rich;
-use crate::session::event::{Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party, SessionInit};
-use crate::types::{Audience, PartyId, Role, SessionId, Time};
 
 type Out<'a> = Writer<&'a mut Vec<u8>>;
 
@@ -120,7 +121,7 @@ impl Xml {
             | EventKind::FollowUpResolved(_)
             | EventKind::InboxChanged(_)
             | EventKind::Seen(_)
-            | crate::session::event::messaging_event!()
+            | holdfast_conversation::session::event::messaging_event!()
             | EventKind::Unknown(_) => Ok(()),
         }
     }

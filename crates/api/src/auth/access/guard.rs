@@ -13,12 +13,12 @@ use axum::http::{Method, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt as _, stream};
+use holdfast_outbound::json::errors::{Code, Problem};
 use http_body::{Frame, SizeHint};
 
 use super::{Grant, Lapse};
 use crate::ApiState;
 use crate::auth::callers::authenticate;
-use crate::json::errors::{Code, Problem};
 
 /// The staff WebSocket checks its own grant, because it renews tokens and has close codes.
 const SOCKET: &str = "/v1/agents/me/ws";

@@ -6,13 +6,14 @@ pub mod guard;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::StaffRole;
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::json::enums;
+use holdfast_shard_api::api::Principal;
+
 use super::callers::{Renewal, password_mark};
 use crate::ApiState;
-use crate::center::StaffRole;
-use crate::json::enums;
-use crate::session::event::Actor;
-use crate::shard::api::Principal;
-use crate::types::{AgentId, Time};
 
 /// The credential that a staff request presented.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,14 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::SignIn;
+use holdfast_config::center::sign_in::{EmailVerified, is_sign_in_name};
 use jsonwebtoken::jwk::{AlgorithmParameters, JwkSet};
 use jsonwebtoken::{Algorithm, DecodingKey, Validation, decode, decode_header};
 use serde::Deserialize;
 use serde_json::Value;
-
-use crate::center::SignIn;
-use crate::center::sign_in::{EmailVerified, is_sign_in_name};
-use crate::types::{AgentId, Time};
 
 /// The allowed clock skew, in seconds.
 const LEEWAY: u64 = 60;

@@ -2,12 +2,11 @@
 
 use std::time::Duration;
 
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::health::{Stage, TestFailure};
+use holdfast_outbound::outbound::http_client::{LazyClient, describe};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
-
-use crate::json::errors::{Code, Problem};
-use crate::outbound::health::{Stage, TestFailure};
-use crate::outbound::http_client::{LazyClient, describe};
 
 /// Deadline of one request.
 const DEADLINE: Duration = Duration::from_secs(8);

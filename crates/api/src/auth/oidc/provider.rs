@@ -4,6 +4,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_config::center::SignIn;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::health::{Stage, TestFailure};
+use holdfast_store::runtime::Runtime;
 use jsonwebtoken::jwk::{Jwk, JwkSet, PublicKeyUse};
 use parking_lot::Mutex;
 use serde::Deserialize;
@@ -13,10 +17,6 @@ use tokio::sync::Semaphore;
 use super::claims::{Claims, Groups, InvalidToken, verify};
 use super::http::{Failure, Http, encoded, quoted};
 use super::{Identity, Return};
-use crate::center::SignIn;
-use crate::json::errors::{Code, Problem};
-use crate::outbound::health::{Stage, TestFailure};
-use crate::runtime::Runtime;
 
 /// Concurrent code exchanges with one provider. Anonymous clients can send codes.
 const EXCHANGES: usize = 16;

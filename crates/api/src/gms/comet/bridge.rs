@@ -10,6 +10,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
+use holdfast_base::limits::REPEAT_AFTER;
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde_json::{Value, json};
 use tokio::sync::{Mutex, Semaphore, SemaphorePermit};
 
@@ -19,8 +21,6 @@ use super::protocol::CHAT_CHANNEL;
 use crate::ApiState;
 use crate::gms::{operations, upstream};
 use crate::http::forward::without_own;
-use crate::json::errors::{Code, Problem};
-use crate::limits::REPEAT_AFTER;
 
 /// Upstream sessions of this process. Each holds one outbound connection.
 static SESSIONS: Semaphore = Semaphore::const_new(10_000);

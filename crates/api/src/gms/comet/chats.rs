@@ -5,6 +5,9 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::types::Seq;
+use holdfast_conversation::session::event::{Event, EventKind, LeaveReason};
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde_json::{Value, json};
 
 use super::clients::Client;
@@ -16,11 +19,8 @@ use crate::gms::form::Form;
 use crate::gms::operations::{self, Operation};
 use crate::gms::position;
 use crate::http::Key;
-use crate::json::errors::{Code, Problem};
 use crate::live::follow::{Follower, News};
 use crate::live::paging::{self, SMALL_PAGE_BYTES};
-use crate::session::event::{Event, EventKind, LeaveReason};
-use crate::types::Seq;
 
 /// How long an operation with an unknown outcome is retried, in nanoseconds. CometD clients do not retry.
 const RETRY_FOR_NANOS: u64 = 8_000_000_000;

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
+use holdfast_base::types::SessionId;
+use holdfast_store::runtime::{Runtime, watch};
 use parking_lot::Mutex;
 use tokio::sync::SemaphorePermit;
 use tokio_util::sync::CancellationToken;
@@ -14,8 +16,6 @@ use super::relay::Relay;
 use crate::ApiState;
 use crate::http::buffer;
 use crate::http::unread::{Account, Charge};
-use crate::runtime::{Runtime, watch};
-use crate::types::SessionId;
 
 /// How long a client may have no open poll or socket before it expires, in nanoseconds.
 const EXPIRY_NANOS: u64 = 15_000_000_000;
@@ -371,8 +371,9 @@ impl Client {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_store::runtime::Real;
+
     use super::*;
-    use crate::runtime::Real;
 
     #[tokio::test]
     async fn unacknowledged_messages_are_resent() {

@@ -20,15 +20,15 @@ use axum::extract::ws::WebSocketUpgrade;
 use axum::http::request::Parts;
 use axum::http::{HeaderValue, header};
 use axum::response::Response;
+use holdfast_base::limits::{POLL_SECONDS, WIRE_BYTES};
+use holdfast_config::center::Center;
+use holdfast_outbound::json::errors::{Code, Problem};
 
 use self::clients::Client;
 use self::protocol::{Caller, Messages, Poll, Reply};
 use super::upstream;
 use crate::ApiState;
-use crate::center::Center;
 use crate::http::{Address, buffer};
-use crate::json::errors::{Code, Problem};
-use crate::limits::{POLL_SECONDS, WIRE_BYTES};
 use crate::live::socket::accept;
 
 pub use clients::Clients;

@@ -5,6 +5,8 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use axum::http::HeaderMap;
+use holdfast_base::limits::POLL_SECONDS;
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde_json::{Map, Value, json};
 use tokio::sync::SemaphorePermit;
 
@@ -14,8 +16,6 @@ use super::clients::Client;
 use crate::ApiState;
 use crate::gms::form::json;
 use crate::http::buffer;
-use crate::json::errors::{Code, Problem};
-use crate::limits::POLL_SECONDS;
 
 /// The most messages in one request.
 const MAX_MESSAGES: usize = 64;

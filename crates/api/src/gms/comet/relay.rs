@@ -6,13 +6,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_base::limits::POLL_SECONDS;
+use holdfast_shard_api::api::Wait;
 use serde_json::Value;
 
 use super::clients::prefix_of;
 use super::protocol::{self, Caller, Messages};
 use crate::ApiState;
-use crate::limits::POLL_SECONDS;
-use crate::shard::api::Wait;
 
 /// The timeout of a relayed request: longer than a poll, and shorter than the clients' own timeout.
 const TIMEOUT: Duration = Duration::from_secs(POLL_SECONDS + 5);

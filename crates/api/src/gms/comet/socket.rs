@@ -8,15 +8,15 @@ use std::time::Duration;
 
 use axum::extract::ws::{Message, WebSocket};
 use futures_util::StreamExt as _;
+use holdfast_base::limits::{POLL_SECONDS, SILENT_AFTER};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_store::runtime::watch;
 
 use super::clients::Client;
 use super::protocol::{self, Caller, Poll, Reply};
 use crate::ApiState;
-use crate::json::errors::{Code, Problem};
-use crate::limits::{POLL_SECONDS, SILENT_AFTER};
 use crate::live::paging::SMALL_PAGE_BYTES;
 use crate::live::socket::{self, End};
-use crate::runtime::watch;
 
 /// A socket's state: its most recent client, and the pending poll.
 #[derive(Default)]

@@ -8,9 +8,8 @@ use std::collections::BTreeMap;
 
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde_json::Value;
-
-use crate::json::errors::{Code, Problem};
 
 /// Fields of one request: several times what a conversation can store as userdata.
 const MAX_FIELDS: usize = 500;

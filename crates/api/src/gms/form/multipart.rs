@@ -9,12 +9,12 @@ use std::task::Poll;
 use axum::body::{Body, BodyDataStream, Bytes};
 use axum::http::{HeaderMap, header};
 use futures_util::{FutureExt as _, StreamExt as _, stream};
+use holdfast_base::limits::WIRE_BYTES;
+use holdfast_outbound::json::errors::{Code, Problem};
 use multer::{Field, Multipart};
 use parking_lot::Mutex;
 
 use super::{MAX_FIELDS, too_many_fields};
-use crate::json::errors::{Code, Problem};
-use crate::limits::WIRE_BYTES;
 
 /// Bytes that the parser is given at a time.
 const CHUNK_BYTES: usize = 64 * 1024;

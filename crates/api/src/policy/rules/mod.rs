@@ -5,13 +5,13 @@ mod table;
 
 use self::table::Column;
 pub use self::table::{Permission, Reach};
-use crate::center::{Center, StaffRole};
-use crate::contact::Policy;
-use crate::json::errors::{Code, Problem};
-use crate::session::event::Actor;
-use crate::session::{Head, RecordState};
-use crate::shard::api::Principal;
-use crate::types::AgentId;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{Center, StaffRole};
+use holdfast_conversation::contact::Policy;
+use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::{Head, RecordState};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Principal;
 
 /// The attributes that can identify a customer, strongest first.
 const IDENTIFYING_KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];

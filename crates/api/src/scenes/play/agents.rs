@@ -1,13 +1,14 @@
 //! The lines of a scene in which an agent acts. Agents always have free capacity.
 
-use super::super::scene::{pairs, time};
-use super::Play;
-use crate::session::Refusal;
-use crate::session::event::{
+use holdfast_base::types::{AgentId, ConsultMode, Invitation, Purpose, ReservationId, Terms, WorkbinId};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{
     Actor, Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, TagChange, Target,
 };
-use crate::session::input::{Act, FromAgent, Input};
-use crate::types::{AgentId, ConsultMode, Invitation, Purpose, ReservationId, Terms, WorkbinId};
+use holdfast_conversation::session::input::{Act, FromAgent, Input};
+
+use super::super::scene::{pairs, time};
+use super::Play;
 
 /// Milliseconds for which an offer or a reservation lasts.
 const OFFER_TIMEOUT: u64 = 30_000;
@@ -44,7 +45,7 @@ impl Play<'_> {
     /// Reserves capacity if the session asks for it.
     fn with_capacity(&mut self, by: &Actor, act: Act) -> Act {
         let request = self.request(by.clone(), act.clone());
-        let mut presence = crate::session::Presence::opened(self.now);
+        let mut presence = holdfast_conversation::session::Presence::opened(self.now);
         let decided = self.session.decide(&mut presence, &request, &self.rules(), self.now);
         if !matches!(decided, Err(Refusal::NeedsCapacity(_))) {
             return act;

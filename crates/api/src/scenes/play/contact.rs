@@ -1,11 +1,12 @@
 //! The contact directory of a scene, which responds at once with what the scene says about the customer.
 
+use holdfast_base::types::{AgentId, ContactId, Previous, Seq, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::{Actor, Identified};
+use holdfast_conversation::session::input::Act;
+
 use super::super::scene::{Scene, pairs};
 use super::Play;
-use crate::center::Center;
-use crate::session::event::{Actor, Identified};
-use crate::session::input::Act;
-use crate::types::{AgentId, ContactId, Previous, Seq, SessionId};
 
 /// Milliseconds from the previous conversation to the start of the scene.
 const PREVIOUS_AGE: u64 = 24 * 3_600_000;
@@ -71,7 +72,7 @@ impl Play<'_> {
 
     fn send_link(&mut self, covers: Seq) -> Result<(), String> {
         let Contact { stamp, verified, previous, tags } = &self.contact;
-        let at = crate::types::Time(self.began.0.saturating_sub(PREVIOUS_AGE));
+        let at = holdfast_base::types::Time(self.began.0.saturating_sub(PREVIOUS_AGE));
         let previous = previous.clone().map(|agent| Previous { session: SessionId([6; 16]), agent, at });
         let contact_id = ContactId::from(self.session.id());
         let link = Identified {

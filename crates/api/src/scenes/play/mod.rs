@@ -7,21 +7,21 @@ pub mod trial;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_base::masking::Masks;
+use holdfast_base::types::{Audience, MessageId, PartyId, Role, SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::{
+    Actor, CloseWhy, Event, EventKind, LeaveReason, Notice, SessionInit, StepState, TagScope,
+};
+use holdfast_conversation::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
+use holdfast_conversation::session::outbound::OutboundRequest;
+use holdfast_conversation::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
+use holdfast_outbound::json::enums::{ConsultEndJson, DeadlineKindJson, UnparkReasonJson};
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 
 use self::contact::Contact;
 use super::scene::{Line, Scene, What as Written, flat, stamp, unfold};
-use crate::center::Center;
-use crate::json::enums::{ConsultEndJson, DeadlineKindJson, UnparkReasonJson};
-use crate::masking::Masks;
-use crate::session::event::{
-    Actor, CloseWhy, Event, EventKind, LeaveReason, Notice, SessionInit, StepState, TagScope,
-};
-use crate::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
-use crate::session::outbound::OutboundRequest;
-use crate::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
-use crate::types::{Audience, MessageId, PartyId, Role, SessionId, Time};
 
 /// The most timer wake-ups between two lines, which stops a flow that loops.
 const WAKES_MAX: usize = 10_000;
@@ -347,7 +347,8 @@ impl<'a> Play<'a> {
             return self.link_contact(rest);
         }
         if let (Some(by), "leaves") = (self.party(who), verb) {
-            return self.ask(by, Act::Leave { then: crate::session::event::AfterLeave::Keep });
+            return self
+                .ask(by, Act::Leave { then: holdfast_conversation::session::event::AfterLeave::Keep });
         }
         let (agent, _) = self.center.agent(who).ok_or_else(|| format!("unknown participant `{who}`"))?;
         self.agent(agent.clone(), verb, rest)

@@ -3,18 +3,18 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{AgentId, Audience, PartyId, Role, Time};
+use holdfast_config::center::{Agent, Center, StaffRole, level};
+use holdfast_conversation::session::content::Rich;
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice, StepState};
+use holdfast_conversation::session::input::{Act, BotAct};
+use holdfast_conversation::session::outbound::OutboundRequest;
+use holdfast_conversation::session::{OutboundId, Phase};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::super::scene::Scene;
 use super::Play;
-use crate::center::{Agent, Center, StaffRole, level};
-use crate::session::content::Rich;
-use crate::session::event::{Actor, Event, EventKind, Notice, StepState};
-use crate::session::input::{Act, BotAct};
-use crate::session::outbound::OutboundRequest;
-use crate::session::{OutboundId, Phase};
-use crate::types::{AgentId, Audience, PartyId, Role, Time};
 
 /// A trial accepts no further action once its conversation has this many events.
 const EVENTS_MAX: usize = 1_000;
@@ -294,7 +294,9 @@ impl Trial<'_> {
             EventKind::Joined(party) if matches!(party.role, Role::Agent | Role::Bot) => {
                 entry(Kind::Joined, &party.nick, "")
             }
-            EventKind::Data { set, .. } if set.keys().any(|key| key != crate::session::DEFERRED) => {
+            EventKind::Data { set, .. }
+                if set.keys().any(|key| key != holdfast_conversation::session::DEFERRED) =>
+            {
                 entry(Kind::Saved, "", &set.values().map(String::as_str).collect::<Vec<_>>().join(", "))
             }
             EventKind::TagsChanged(change) if !change.add.is_empty() => {

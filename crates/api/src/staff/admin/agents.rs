@@ -2,17 +2,17 @@
 
 use axum::extract::Path;
 use axum::http::StatusCode;
+use holdfast_base::types::AgentId;
+use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::api::{RequestError, StaffRouter};
 
 use crate::ApiState;
-use crate::agent::AgentRefusal;
-use crate::agent::event::AgentAct;
 use crate::auth::Staff;
-use crate::json::errors::Problem;
 use crate::policy::{AdminAccess, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::api::{RequestError, StaffRouter};
 use crate::staff::sign_in::{admin_routes, find_agent, revoke};
-use crate::types::AgentId;
 
 pub(super) fn routes() -> Routes {
     admin_routes().merge(handlers![sign_out_everywhere])

@@ -1,15 +1,15 @@
 //! Finds the contact of a privacy request.
 
 use axum::Json;
+use holdfast_base::types::ContactId;
+use holdfast_outbound::json::errors::Problem;
 
 use super::{require_level, unavailable};
 use crate::auth::Staff;
 use crate::http::Params;
-use crate::json::errors::Problem;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::contacts::{ContactList, ContactSummary, find_contacts};
-use crate::types::ContactId;
 
 pub(super) fn routes() -> Routes {
     handlers![search_all_contacts]

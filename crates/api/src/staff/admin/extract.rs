@@ -5,6 +5,7 @@ use std::sync::Arc;
 use axum::body::Bytes;
 use axum::extract::{FromRequest, FromRequestParts, Request};
 use axum::http::request::Parts;
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde::de::DeserializeOwned;
 use utoipa::openapi::Required;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
@@ -13,7 +14,6 @@ use utoipa::{IntoParams, PartialSchema as _};
 use crate::ApiState;
 use crate::http::params::FLAG;
 use crate::http::{Key, Params, body, buffer};
-use crate::json::errors::{Code, Problem};
 
 /// The `Idempotency-Key` header: 1 to 128 visible ASCII characters. Without the header it is random, so a retry
 /// is a new request. `params(IdempotencyKey)` documents it.

@@ -3,10 +3,10 @@
 use axum::extract::{MatchedPath, Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
+use holdfast_outbound::json::errors::{Code, Problem};
 
 use crate::auth::Staff;
 use crate::auth::callers::Origin;
-use crate::json::errors::{Code, Problem};
 use crate::policy::{Permission, permits};
 use crate::resource::SharedState;
 

@@ -16,11 +16,11 @@ mod records;
 #[doc(hidden)]
 pub mod store;
 
+use holdfast_config::center::Center;
+pub use holdfast_outbound::json::errors::conversions::unavailable;
+use holdfast_outbound::json::errors::{Code, Problem};
 use utoipa_axum::router::OpenApiRouter;
 
-use crate::center::Center;
-pub use crate::json::errors::conversions::unavailable;
-use crate::json::errors::{Code, Problem};
 use crate::resource::Routes;
 pub use agents::sign_out_devices;
 pub use extract::{DryRun, IdempotencyKey, LargeBody, RawBody};

@@ -5,15 +5,15 @@ use std::collections::BTreeSet;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use holdfast_config::center::messaging::Channel;
+use holdfast_config::center::{Center, Service};
+use holdfast_outbound::json::errors::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::colleagues::AgentChoice;
-use crate::center::messaging::Channel;
-use crate::center::{Center, Service};
 use crate::http::Params;
-use crate::json::errors::Problem;
 use crate::policy::{Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 
@@ -219,8 +219,8 @@ fn choices<'a>(center: &'a Center, units: &[String]) -> Choices<'a> {
         version: center.version,
         revision: None,
         tags: tags(center, units),
-        contacts: center.level >= crate::contact::LEVEL,
-        redact_fields: center.level >= crate::session::redaction::FIELD_LEVEL,
+        contacts: center.level >= holdfast_conversation::contact::LEVEL,
+        redact_fields: center.level >= holdfast_conversation::session::redaction::FIELD_LEVEL,
         units: of_units().map(|(unit, known)| UnitChoice { unit, title: &known.title }).collect(),
         queues: queues
             .map(|(queue, known)| QueueChoice {

@@ -5,20 +5,20 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::response::{IntoResponse as _, Response};
+use holdfast_base::text::normalize::{fold, searchable};
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{Agent, Center};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::responses::board::AgentRowState;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::ApiState;
-use crate::center::{Agent, Center};
 use crate::http::Params;
 use crate::http::params::FLAG;
-use crate::json::errors::Problem;
-use crate::json::responses::board::AgentRowState;
 use crate::policy::{Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::board::Index;
-use crate::text::normalize::{fold, searchable};
-use crate::types::AgentId;
 
 const PAGE_DEFAULT: usize = 100;
 const PAGE_MAX: usize = 500;

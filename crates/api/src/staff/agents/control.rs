@@ -4,22 +4,22 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::text::normalize::line;
+use holdfast_base::types::{AgentId, MessageId};
+use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::Written;
+use holdfast_outbound::json::{acts, bodies};
+use holdfast_shard_api::api::{Receipt, RequestError};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::agent::AgentRefusal;
-use crate::agent::event::AgentAct;
 use crate::http::ids::hashed;
 use crate::http::{Body, Key};
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::Written;
-use crate::json::{acts, bodies};
 use crate::policy::{Caller, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::api::{Receipt, RequestError};
 use crate::staff::lookup::unknown_agent;
-use crate::text::normalize::line;
-use crate::types::{AgentId, MessageId};
 
 /// The storage level of external work, and of a state's author.
 const LEVEL: u32 = 3;
@@ -63,7 +63,7 @@ async fn set_agent_state(
         ask(&roster, agent, scoped(&caller, "state", &id), act).await
     }
     .await;
-    let whom: String = name.chars().take(crate::limits::AGENT_NAME_MAX).collect();
+    let whom: String = name.chars().take(holdfast_base::limits::AGENT_NAME_MAX).collect();
     shared.audit_access(&caller.event("agent_state").object(whom).detail(&body.state), result.is_ok());
     Ok(Json(Written::new(&id, None, &result?)).into_response())
 }

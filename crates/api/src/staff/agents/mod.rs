@@ -10,24 +10,24 @@ use std::time::Duration;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::limits::{MAILBOX_PLACES, POLL_SECONDS};
+use holdfast_base::text::normalize::line;
+use holdfast_base::types::AgentId;
+use holdfast_conversation::agent::event::{AgentAct, Stage};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::frames::{AgentState, OfferDetails};
+use holdfast_outbound::json::responses::Written;
+use holdfast_outbound::json::{acts, bodies};
+use holdfast_shard_api::api::{AgentSummary, Delivery, Mailbox, Principal};
+use holdfast_store::runtime::mpsc;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::ApiState;
-use crate::agent::event::{AgentAct, Stage};
 use crate::http::{Body, Key, Params};
-use crate::json::errors::Problem;
-use crate::json::frames::{AgentState, OfferDetails};
-use crate::json::responses::Written;
-use crate::json::{acts, bodies};
-use crate::limits::{MAILBOX_PLACES, POLL_SECONDS};
 use crate::live::{agent_side, jobs};
 use crate::policy::{Caller, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::runtime::mpsc;
-use crate::shard::api::{AgentSummary, Delivery, Mailbox, Principal};
-use crate::text::normalize::line;
-use crate::types::AgentId;
 
 pub(super) fn routes() -> Routes {
     handlers![show, state, events]

@@ -3,14 +3,14 @@
 use axum::extract::ws::WebSocketUpgrade;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::response::Response;
+use holdfast_base::types::Seq;
+use holdfast_outbound::json::errors::{Code, Problem};
 
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
 use crate::live::connection::serve;
 use crate::live::socket::accept;
 use crate::policy::Caller;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::types::Seq;
 
 pub(super) fn routes() -> Routes {
     handlers![socket]

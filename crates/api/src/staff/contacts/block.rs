@@ -1,17 +1,17 @@
 //! Blocks the customer of a conversation: a channel's sender by address, and a web visitor by contact.
 
 use axum::Json;
+use holdfast_config::center::read_duration;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::time::Moment;
+use holdfast_store::store::addresses::Block;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::auth::Session;
-use crate::center::read_duration;
 use crate::http::Body;
-use crate::json::errors::Problem;
-use crate::json::time::Moment;
 use crate::policy::Caller;
 use crate::resource::{Routes, handlers};
-use crate::store::addresses::Block;
 
 const DAY: u64 = 24 * 3_600_000;
 /// How long a block lasts unless the request says otherwise, in milliseconds.

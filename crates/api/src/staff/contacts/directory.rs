@@ -1,15 +1,15 @@
 //! The list of all contacts.
 
 use axum::Json;
+use holdfast_base::types::ContactId;
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::ContactSummary;
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
 use crate::policy::contacts::ContactUser;
 use crate::resource::{Routes, handlers};
-use crate::types::ContactId;
 
 const PAGE_DEFAULT: usize = 50;
 const PAGE_MAX: usize = 250;

@@ -1,9 +1,9 @@
 //! Maps the errors of the contact directory and its readers to API errors.
 
-pub(super) use crate::json::errors::conversions::too_large;
-use crate::json::errors::{Code, Problem};
-use crate::shard::api::contacts::DirectoryError;
-use crate::store::rows::ReadError;
+pub(super) use holdfast_outbound::json::errors::conversions::too_large;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::contacts::DirectoryError;
+use holdfast_store::store::rows::ReadError;
 
 /// The error for a failed read, which the client may retry.
 pub fn unavailable(_: ReadError) -> Problem {

@@ -4,20 +4,20 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_conversation::contact::{Change, limits};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::session::RecordHead;
+use holdfast_outbound::json::time::Moment;
+use holdfast_store::store::contacts::{HistoryCursor, HistoryEntry};
 
 use super::bodies::AddItem;
 use super::input::Sanitizer;
 use super::responses::{self, ContactHistory, ItemWritten};
-use crate::contact::{Change, limits};
 use crate::http::{Body, Key, Params};
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::session::RecordHead;
-use crate::json::time::Moment;
 use crate::policy::Permission;
 use crate::policy::contacts::{ContactPath, ContactUser, OpenContact};
 use crate::resource::{Routes, handlers};
 use crate::staff::records::contact_links::fill_last_agent;
-use crate::store::contacts::{HistoryCursor, HistoryEntry};
 
 /// Entries in a page of history, unless `limit` is given.
 const PAGE_DEFAULT: usize = 20;

@@ -3,17 +3,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::bodies::{AddItem, EditContact, IdentifierInput, IdentifierKind};
-use super::errors::too_large;
-use crate::center::{Center, Service, meant};
-use crate::contact::{
+use holdfast_base::masking::Masks;
+use holdfast_base::text::normalize::{fold, hint, line, lines};
+use holdfast_base::types::ContactId;
+use holdfast_config::center::{Center, Service, meant};
+use holdfast_conversation::contact::{
     self, ContactError, Edit, Identifier, InvalidIdentifier, NewItem, Policy, Reading, limits,
 };
-use crate::json::errors::{Code, Problem};
-use crate::json::time;
-use crate::masking::Masks;
-use crate::text::normalize::{fold, hint, line, lines};
-use crate::types::ContactId;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time;
+
+use super::bodies::{AddItem, EditContact, IdentifierInput, IdentifierKind};
+use super::errors::too_large;
 
 /// How many times its limit an input may be and still be masked, which can shorten it.
 const MASKED_UP_TO: usize = 2;

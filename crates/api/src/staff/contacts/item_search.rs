@@ -1,17 +1,17 @@
 //! Searches the items that other systems have added to contacts, under the rules for contact history.
 
 use axum::Json;
+use holdfast_conversation::contact::EntryId;
 use holdfast_indexer::item_excerpts;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::search::Snippet;
+use holdfast_outbound::json::time::Moment;
 use holdfast_search::{Hit, Query, Request};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::responses::ContactItem;
-use crate::contact::EntryId;
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::search::Snippet;
-use crate::json::time::Moment;
 use crate::policy::contacts::ContactUser;
 use crate::resource::{Routes, handlers};
 use crate::staff::search::params::{is_bounded, period, require_order, text_query};

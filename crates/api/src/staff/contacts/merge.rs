@@ -1,13 +1,13 @@
 //! Merging two contacts, and undoing a merge.
 
 use axum::Json;
+use holdfast_conversation::contact::Change;
+use holdfast_outbound::json::errors::Problem;
 
 use super::bodies::{MergeContact, SplitContact};
 use super::input::{Sanitizer, contact_id};
 use super::responses::ContactWritten;
-use crate::contact::Change;
 use crate::http::{Body, Key, Params};
-use crate::json::errors::Problem;
 use crate::policy::contacts::{ContactPath, ContactUser};
 use crate::resource::{Routes, handlers};
 

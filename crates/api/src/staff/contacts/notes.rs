@@ -3,17 +3,17 @@
 use axum::Json;
 use axum::extract::RawPathParams;
 use axum::http::StatusCode;
+use holdfast_base::types::SessionId;
+use holdfast_conversation::contact::{Change, EntryId, provenance};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
 
 use super::bodies::AddNote;
 use super::input::Sanitizer;
 use super::responses::{ContactNote, ContactNotes, NoteWritten};
-use crate::contact::{Change, EntryId, provenance};
 use crate::http::{Body, Key, Params};
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
 use crate::policy::contacts::{ContactPath, ContactUser};
 use crate::resource::{Routes, handlers};
-use crate::types::SessionId;
 
 pub(super) fn routes() -> Routes {
     handlers![list_contact_notes, add_contact_note, delete_contact_note]

@@ -5,22 +5,24 @@ use std::collections::BTreeSet;
 use axum::Json;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_base::types::SessionId;
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::{
+    Change, Identifier, IdentifierKind, SearchTerm, limits, search_identifiers,
+};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_store::store::contacts::ContactReader;
 
 use super::bodies::{CreateContact, EditContact};
 use super::errors::unavailable;
 use super::history::newest_attributes;
 use super::input::Sanitizer;
 use super::responses::{Contact, ContactList, ContactWritten};
-use crate::center::Center;
-use crate::contact::{Change, Identifier, IdentifierKind, SearchTerm, limits, search_identifiers};
 use crate::http::params::Given;
 use crate::http::{Body, Key, Params};
-use crate::json::errors::{Code, Problem};
 use crate::policy::contacts::{ContactPath, ContactUser};
 use crate::resource::{Routes, handlers};
 use crate::staff::records::by_contact::contact_terms;
-use crate::store::contacts::ContactReader;
-use crate::types::SessionId;
 
 /// The search parameters, and the kind of identifier that each one finds.
 const TERMS: [(&str, Option<IdentifierKind>); 4] = [
@@ -51,7 +53,7 @@ pub async fn find_contacts(
     center: &Center,
     params: &Params,
     units: &[String],
-) -> Result<Vec<crate::contact::Contact>, Problem> {
+) -> Result<Vec<holdfast_conversation::contact::Contact>, Problem> {
     let (kind, term) = search_term(params)?;
     let mut identifiers = typed_identifiers(center, kind, term);
     if kind.is_none() {

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_conversation::contact::{self, Identifier, Item, Profile, Written};
+use holdfast_outbound::json::responses::session::RecordHead;
+use holdfast_outbound::json::time::Moment;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::bodies::IdentifierKind;
-use crate::contact::{self, Identifier, Item, Profile, Written};
-use crate::json::responses::session::RecordHead;
-use crate::json::time::Moment;
 
 /// A normalized identifier of a contact.
 #[derive(Serialize, ToSchema)]

@@ -3,21 +3,21 @@
 use std::collections::BTreeMap;
 
 use axum::Json;
+use holdfast_base::types::{MessageId, SessionId};
+use holdfast_config::center::flow::templates::Context;
+use holdfast_conversation::contact::{Contact, Written};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_shard_api::api::Summary;
 
 use super::bodies::IdentifySession;
 use super::input::{Sanitizer, contact_id};
 use super::responses::{ContactWritten, CrmLinkJson, CrmLinks};
 use crate::auth::Session;
-use crate::center::flow::templates::Context;
-use crate::contact::{Contact, Written};
 use crate::http::{Body, Key};
-use crate::json::errors::Problem;
 use crate::policy::Caller;
 use crate::policy::contacts::ContactUser;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::responses::Known;
-use crate::shard::api::Summary;
-use crate::types::{MessageId, SessionId};
 
 pub(super) fn routes() -> Routes {
     handlers![identify_session, list_crm_links]

@@ -14,16 +14,17 @@ use utoipa::ToSchema;
 
 use self::reach::FollowUpReach;
 pub(super) use self::service::config_warnings;
+use holdfast_conversation::session::{FollowUpReason, Head};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::session::RecordHead;
+use holdfast_outbound::json::time::Moment;
+
 use super::sessions::start::located;
 use super::workbins::paging;
 use crate::auth::Session;
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::session::RecordHead;
-use crate::json::time::Moment;
 use crate::policy::Caller;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::{FollowUpReason, Head};
 
 pub(super) fn routes() -> Routes {
     handlers![list_follow_ups, show_follow_up, show_reach, dismiss_follow_up].merge(reply::routes())
@@ -69,7 +70,7 @@ struct FollowUpDetail<'a> {
     entry: FollowUpItem<'a>,
     reach: FollowUpReach<'a>,
     /// The userdata in the namespace `customer`, such as the answers to the pre-chat form.
-    #[serde(serialize_with = "crate::json::event::stored_texts")]
+    #[serde(serialize_with = "holdfast_outbound::json::event::stored_texts")]
     data: BTreeMap<&'a str, &'a str>,
 }
 

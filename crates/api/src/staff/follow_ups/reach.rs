@@ -1,17 +1,17 @@
 //! How a reply would reach the customer of a listed conversation, or why it would not.
 
+use holdfast_base::types::Time;
+use holdfast_config::center::Center;
+use holdfast_conversation::session::Recipient;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::responses::channel::OfferedTemplate;
+use holdfast_shard_api::api::Summary;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::service;
-use crate::center::Center;
-use crate::json::errors::Problem;
-use crate::json::responses::channel::OfferedTemplate;
 use crate::policy::{Caller, ListedConversation, ThreadEnd};
-use crate::session::Recipient;
-use crate::shard::api::Summary;
 use crate::staff::sessions::channel::templates;
-use crate::types::Time;
 
 /// How a reply reaches the customer.
 #[derive(Serialize, ToSchema)]

@@ -7,6 +7,14 @@ use std::sync::Arc;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::signed;
+use holdfast_conversation::session::email::STARTED_BY;
+use holdfast_conversation::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::acts::messaging;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Summary;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -14,17 +22,9 @@ use super::reach::{self, Via};
 use super::{resolved, service};
 use crate::ApiState;
 use crate::auth::Session;
-use crate::center::Center;
-use crate::contact::signed;
 use crate::http::{Body, Key};
-use crate::json::acts::messaging;
-use crate::json::errors::{Code, Problem};
 use crate::policy::{Caller, ListedConversation, Permission, ThreadEnd};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::email::STARTED_BY;
-use crate::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
-use crate::session::input::Act;
-use crate::shard::api::Summary;
 use crate::staff::sessions::compose::EmailThread;
 use crate::staff::sessions::start::{Request, Started, located};
 
@@ -216,7 +216,7 @@ fn first_message(
         let is_inherited = |key: &str| {
             key.starts_with(prefix)
                 && !signed::is_key(key)
-                && key != crate::session::WRONG_ADDRESS
+                && key != holdfast_conversation::session::WRONG_ADDRESS
                 && (customer.has_email || !EMAIL_KEYS.contains(&key))
         };
         values.clone().into_iter().filter(|(key, _)| is_inherited(key)).collect()

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits;
+use holdfast_config::center::Center;
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::event::FOLLOW_UP_LEVEL;
 use holdfast_editor::Finding;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::api::parking::Paging;
 
-use crate::center::Center;
-use crate::limits;
 use crate::policy::Caller;
-use crate::session::Head;
-use crate::session::event::FOLLOW_UP_LEVEL;
-use crate::shard::api::StaffRouter;
-use crate::shard::api::parking::Paging;
 
 /// The service in which the caller's reply starts.
 pub(super) fn for_reply<'a>(center: &'a Center, caller: &Caller, head: &'a Head) -> Option<&'a str> {

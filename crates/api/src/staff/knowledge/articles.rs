@@ -7,20 +7,20 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::header;
 use axum::response::{IntoResponse as _, Response};
+use holdfast_base::types::Time;
 use holdfast_knowledge::Article;
 use holdfast_knowledge::catalog::Catalog;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
+use holdfast_outbound::outbound::health::Kind;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::problem;
 use crate::http::Params;
 use crate::http::limiter::EXPORTS;
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
-use crate::outbound::health::Kind;
 use crate::policy::{ArticleEditor, Caller};
 use crate::resource::{Binary, Routes, SharedState, handlers};
-use crate::types::Time;
 
 /// Versions in one page.
 const VERSIONS_PAGE: usize = 20;

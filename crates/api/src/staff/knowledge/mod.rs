@@ -5,11 +5,12 @@ mod assist;
 mod changes;
 
 pub use self::assist::AssistLimit;
-use crate::json::errors::{Code, Problem};
-use crate::outbound::knowledge::Error;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::knowledge::Error;
+use holdfast_shard_api::api::RequestError;
+use holdfast_store::store::rows::{Refused, WriteError};
+
 use crate::resource::Routes;
-use crate::shard::api::RequestError;
-use crate::store::rows::{Refused, WriteError};
 
 pub(super) fn routes() -> Routes {
     articles::routes().merge(changes::routes()).merge(assist::routes())

@@ -5,20 +5,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::try_join_all;
+use holdfast_base::types::{SessionId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::{IdentifierKind, LEVEL, Policy, SearchTerm, search_identifiers};
 use holdfast_indexer::query_parts;
+use holdfast_outbound::json::errors::Problem;
 use holdfast_search::{Id, Query};
+use holdfast_store::store::contacts::ContactReader;
 
-use crate::center::Center;
-use crate::contact::{IdentifierKind, LEVEL, Policy, SearchTerm, search_identifiers};
 use crate::http::Params;
 use crate::http::params::Given;
-use crate::json::errors::Problem;
 use crate::policy::{Permission, Rights};
 use crate::staff::contacts::errors::unavailable;
 use crate::staff::contacts::typed_identifiers;
 use crate::staff::search::params::text_query;
-use crate::store::contacts::ContactReader;
-use crate::types::{SessionId, Time};
 
 /// The first parts of a query that are looked up among the contacts.
 const PARTS_MAX: usize = 6;

@@ -8,23 +8,23 @@ use axum::response::{IntoResponse, Response};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use futures_util::future::try_join_all;
+use holdfast_base::limits::PAGE_RECORDS;
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::session::RecordHead;
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
+use holdfast_shard_api::record_matches;
+use holdfast_store::store::changes::{self, Change, ChangeState, FeedCursor, FeedScan, Subject};
+use holdfast_store::store::rows::Rows;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::RecordList;
 use super::contact_links::link_page;
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::session::RecordHead;
-use crate::json::time::Moment;
-use crate::limits::PAGE_RECORDS;
-use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
-use crate::shard::record_matches;
 use crate::staff::contacts::errors::unavailable;
 use crate::staff::statistics::require_level;
-use crate::store::changes::{self, Change, ChangeState, FeedCursor, FeedScan, Subject};
-use crate::store::rows::Rows;
-use crate::types::{JournalId, SessionId, Time};
 
 const NAME: &str = "changed_since";
 

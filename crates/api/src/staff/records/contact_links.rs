@@ -4,20 +4,20 @@
 use std::collections::BTreeMap;
 
 use futures_util::future::try_join_all;
+use holdfast_base::types::{AgentId, ContactId, SessionId};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::{LEVEL, Policy, limits};
+use holdfast_conversation::session::Head;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
+use holdfast_shard_api::record_matches;
+use holdfast_store::store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
 
 use super::search::readable;
-use crate::center::Center;
-use crate::contact::{LEVEL, Policy, limits};
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
 use crate::policy::contacts::{find_contact, require_level};
 use crate::policy::through::RelatedAccess;
-use crate::session::Head;
-use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
-use crate::shard::record_matches;
 use crate::staff::contacts::errors::unavailable;
-use crate::store::contacts::{HistoryCursor, HistoryEntry, HistoryQuery};
-use crate::types::{AgentId, ContactId, SessionId};
 
 /// Links that are read at the same time.
 const CONCURRENT_READS: usize = 64;

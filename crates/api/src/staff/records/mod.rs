@@ -14,6 +14,12 @@ use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, StreamExt as _};
+use holdfast_base::limits::PAGE_RECORDS;
+use holdfast_config::center::Center;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::responses::search::Snippet;
+use holdfast_outbound::json::responses::session::{RecordHead, Transcript};
+use holdfast_outbound::json::time::Moment;
 use holdfast_search::Hit;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -23,26 +29,21 @@ use super::search::params::{period, require_order};
 use super::search::{Coverage, PAGE as SEARCH_PAGE};
 use crate::ApiState;
 use crate::auth::Session;
-use crate::center::Center;
 use crate::http::Params;
 use crate::http::layers::StreamError;
 use crate::http::params::{FLAG, Given, choice};
-use crate::json::errors::Problem;
-use crate::json::responses::search::Snippet;
-use crate::json::responses::session::{RecordHead, Transcript};
-use crate::json::time::Moment;
-use crate::limits::PAGE_RECORDS;
 pub use crate::policy::through as related_sessions;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{AgentId, SessionId};
+use holdfast_conversation::session::RecordState;
+use holdfast_shard_api::api::{RecordPage, RecordQuery};
+use holdfast_shard_api::is_cursor;
+use holdfast_store::store::contacts::HistoryCursor;
+
 use crate::policy::through::through_session;
 use crate::policy::{Caller, ListUse, Read, Records};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::RecordState;
-use crate::shard::api::{RecordPage, RecordQuery};
-use crate::shard::is_cursor;
-use crate::store::contacts::HistoryCursor;
-use crate::text::normalize::fold;
 use crate::transcript::{self as transcripts, csv};
-use crate::types::{AgentId, SessionId};
 
 /// Values of the `state` filter. Session states are accepted too.
 const STATES: [(&str, &[RecordState]); 6] = [

@@ -1,31 +1,31 @@
 //! Record lists with a text query, or with a filter that the store's lists do not have.
 
 use axum::Json;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::SessionId;
+use holdfast_config::center::Center;
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::event::{DeadlineKind, Event, EventKind};
 use holdfast_indexer::{Key, scan_excerpts, state_filter};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::search::Snippet;
 use holdfast_search::{Excerpts, Filter, Hit, Query, Request};
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::by_contact::TextQuery;
 use super::{List, Listed};
 use crate::auth::Session;
-use crate::center::Center;
 use crate::http::Params;
 use crate::http::params::Given;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::search::Snippet;
 use crate::policy::through::through_session;
 use crate::policy::{Caller, Permission, Read, Rights};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::Head;
-use crate::session::event::{DeadlineKind, Event, EventKind};
-use crate::shard::api::background::SourceError;
-use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use crate::staff::search::params::{TAGS_MAX, is_bounded};
 use crate::staff::search::run;
 use crate::staff::statistics::require_level;
-use crate::text::normalize::fold;
-use crate::types::SessionId;
 
 /// The channel of a conversation that has none.
 const WEB: &str = "web";

@@ -2,15 +2,15 @@
 
 use axum::Json;
 use axum::http::HeaderMap;
+use holdfast_base::limits::NAME_CHARS;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::NewVersion;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{apply, base, edits_all, malformed, may_read, not_own};
 use crate::ApiState;
 use crate::http::{Body, Params};
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::NewVersion;
-use crate::limits::NAME_CHARS;
 use crate::policy::{Caller, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::responses::{Wording, edit, read_change};

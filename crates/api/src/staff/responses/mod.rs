@@ -9,6 +9,13 @@ use axum::Json;
 use axum::body::Body;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_base::limits;
+use holdfast_base::text::encoding;
+use holdfast_base::types::{Audience, SessionId};
+use holdfast_conversation::session::event::Actor;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::{NewVersion, Written};
+use holdfast_shard_api::api::{ApplyError, Document};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -16,19 +23,12 @@ use crate::ApiState;
 use crate::auth::Session;
 use crate::files::{self, NewFile};
 use crate::http::{Key, Params};
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::{NewVersion, Written};
-use crate::limits;
 use crate::policy::{Caller, Permission, Reach, Roster};
 use crate::resource::{Binary, Routes, SharedState, handlers};
 use crate::responses::{
     Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
 };
-use crate::session::event::Actor;
-use crate::shard::api::{ApplyError, Document};
 use crate::staff::admin::audit::outcome;
-use crate::text::encoding;
-use crate::types::{Audience, SessionId};
 
 pub(super) fn routes() -> Routes {
     handlers![list, change, send_file].merge(entries::routes())

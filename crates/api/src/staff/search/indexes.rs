@@ -7,12 +7,12 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::stream::{FuturesUnordered, StreamExt as _};
 use holdfast_indexer::{Found, Indexer, Search, SearchError, Status};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Wait;
+use holdfast_store::runtime::Runtime;
 use serde::{Deserialize, Serialize};
 
 use crate::http::limiter::{Limiter, Turn};
-use crate::json::errors::{Code, Problem};
-use crate::runtime::Runtime;
-use crate::shard::api::Wait;
 
 /// Searches that one node runs at the same time, including those of its peers.
 static SEARCHES: Limiter = Limiter::new("searches", 8, Duration::from_secs(5));

@@ -9,15 +9,16 @@ use holdfast_indexer::Kind;
 use holdfast_search::{Hit, Id};
 
 pub use self::indexes::{Indexes, SearchPeers};
+use holdfast_base::types::Time;
+use holdfast_conversation::contact::{Contact, limits};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
+
 use super::contacts::errors::unavailable;
 use crate::ApiState;
-use crate::contact::{Contact, limits};
-use crate::json::errors::Problem;
-use crate::json::time::Moment;
 use crate::policy::ScopedSearch;
-use crate::shard::api::StaffRouter;
-use crate::store::contacts::{HistoryEntry, HistoryQuery};
-use crate::types::Time;
 
 /// The largest and the default page of a text search, which reads the text of every hit.
 pub(super) const PAGE: (usize, usize) = (100, 20);

@@ -1,15 +1,15 @@
 //! The query parameters that the search routes have in common.
 
+use holdfast_base::types::Time;
+use holdfast_config::center::Center;
 use holdfast_indexer::parse_query;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_reports::local::Zone;
 use holdfast_search::Query;
 use jiff::tz::TimeZone;
 
-use crate::center::Center;
 use crate::http::Params;
 use crate::http::params::FLAG;
-use crate::json::errors::{Code, Problem};
-use crate::types::Time;
 
 /// Tags that must all match, in a search or a report.
 pub const TAGS_MAX: usize = 8;

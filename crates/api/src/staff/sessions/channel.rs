@@ -2,20 +2,22 @@
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::Channel;
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::content::Template;
+use holdfast_conversation::session::event::{Actor, MESSAGING_LEVEL};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::channel::{
+    OfferedTemplate, ReplyQuota, ReplyWindowState, SessionChannel,
+};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::Summary;
 
 use crate::auth::Session;
-use crate::center::Center;
-use crate::center::messaging::Channel;
-use crate::contact::ChannelAddress;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::channel::{OfferedTemplate, ReplyQuota, ReplyWindowState, SessionChannel};
-use crate::json::time::Moment;
 use crate::policy::Caller;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::responses::Known;
-use crate::session::content::Template;
-use crate::session::event::{Actor, MESSAGING_LEVEL};
-use crate::shard::api::Summary;
 
 pub(super) fn routes() -> Routes {
     handlers![session_channel]

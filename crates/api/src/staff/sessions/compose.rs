@@ -1,15 +1,16 @@
 //! The subject, Cc addresses and forwarded messages of a new email.
 
-use crate::center::Center;
-use crate::center::messaging::Channel;
-use crate::contact::ChannelAddress;
-use crate::json::acts::messaging::{cc_list, email_address};
-use crate::json::bodies::StaffCreate;
-use crate::json::errors::{Code, Problem};
-use crate::outbound::ascii_address;
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::Channel;
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::email;
+use holdfast_conversation::session::event::INBOX_LEVEL;
+use holdfast_outbound::json::acts::messaging::{cc_list, email_address};
+use holdfast_outbound::json::bodies::StaffCreate;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::ascii_address;
+
 use crate::policy::{Caller, Forwarded};
-use crate::session::email;
-use crate::session::event::INBOX_LEVEL;
 
 const SUBJECT_CHARS: usize = 500;
 
@@ -51,7 +52,7 @@ pub(super) async fn prepare(
     // The token of an email with Cc verifies nobody, so only DMARC could take the answer to a verified thread.
     let can_verify = mailbox.authenticates_senders() || body.cc.as_ref().is_none_or(Vec::is_empty);
     *address = ChannelAddress::of_email(&to, is_verified && can_verify);
-    body.nick.get_or_insert_with(|| to.chars().take(crate::limits::NICK_CHARS).collect());
+    body.nick.get_or_insert_with(|| to.chars().take(holdfast_base::limits::NICK_CHARS).collect());
     let forward = match &body.forward {
         Some(asked) => Some(caller.forwarded(asked, service).await?),
         None => None,

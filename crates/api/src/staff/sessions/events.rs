@@ -2,12 +2,12 @@
 
 use axum::http::HeaderMap;
 use axum::response::Response;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::frames::StreamPayload;
+use holdfast_outbound::json::responses::session::{PageJson, Transcript};
 
 use crate::auth::Session;
 use crate::http::Params;
-use crate::json::errors::Problem;
-use crate::json::frames::StreamPayload;
-use crate::json::responses::session::{PageJson, Transcript};
 use crate::policy::{Caller, Read};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::transcript as transcripts;

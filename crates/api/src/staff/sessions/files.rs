@@ -4,13 +4,13 @@ use axum::Json;
 use axum::body::Body;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::responses::Written;
 
 use crate::api::files::{download_route, receive_upload};
 use crate::auth::{Event, Session};
 use crate::files::{self, FileLimits, Link};
 use crate::http::{Key, Params};
-use crate::json::errors::Problem;
-use crate::json::responses::Written;
 use crate::policy::through::through_session;
 use crate::policy::{Caller, Permission};
 use crate::resource::{Binary, Routes, SharedState, handlers};

@@ -11,29 +11,28 @@ pub(super) mod start;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::text::normalize::line;
+use holdfast_base::types::SessionId;
+use holdfast_config::center::meant;
+use holdfast_conversation::session::Phase;
+use holdfast_conversation::session::event::SessionInit;
+use holdfast_conversation::session::input::Act;
+use holdfast_outbound::json::bodies;
+use holdfast_outbound::json::enums::session_state;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::session::SessionStatus;
+use holdfast_outbound::json::responses::{Invited, Written};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::Receipt;
 
 use super::join_act;
 use crate::ApiState;
 use crate::api::ops;
 use crate::api::sessions::{begin, no_service, normalized};
 use crate::auth::Session;
-use crate::center::meant;
-use crate::policy::{Caller, Permission};
-
 use crate::http::{Body, Key, ids};
-use crate::json::bodies;
-use crate::json::enums::session_state;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::session::SessionStatus;
-use crate::json::responses::{Invited, Written};
-use crate::json::time::Moment;
+use crate::policy::{Caller, Permission};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::Phase;
-use crate::session::event::SessionInit;
-use crate::session::input::Act;
-use crate::shard::api::Receipt;
-use crate::text::normalize::line;
-use crate::types::SessionId;
 
 pub(super) fn routes() -> Routes {
     handlers![create, invite, join, show]

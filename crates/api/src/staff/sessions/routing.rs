@@ -4,17 +4,17 @@ use std::collections::VecDeque;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::limits::PAGE_EVENTS;
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_conversation::session::event::{Event, EventKind};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::routing::{SessionRouting, VisibleNames};
+use holdfast_shard_api::api::Principal;
 
 use crate::ApiState;
 use crate::auth::Session;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::routing::{SessionRouting, VisibleNames};
-use crate::limits::PAGE_EVENTS;
 use crate::policy::{Caller, Permission};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::event::{Event, EventKind};
-use crate::shard::api::Principal;
-use crate::types::{Seq, SessionId};
 
 /// The events that are kept, two for each of the last 50 offers.
 const EVENTS_MAX: usize = 100;

@@ -4,26 +4,28 @@ use std::sync::Arc;
 
 use axum::http::header::LOCATION;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::text::normalize::fold;
+use holdfast_base::text::phone;
+use holdfast_base::types::{MessageId, SessionId};
+use holdfast_config::center::Center;
+use holdfast_config::center::messaging::{Channel, ChannelKind};
+use holdfast_conversation::contact::{ChannelAddress, InvalidIdentifier, Policy};
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{
+    ChannelOrigin, MESSAGING_LEVEL, Reopened, SessionInit, StartOnChannel,
+};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::acts::{messaging, required};
+use holdfast_outbound::json::bodies::StaffCreate;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::messaging::inbound::{ChannelInbox, ThreadState};
+use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 
 use super::compose::{self, EmailThread};
 use super::invited;
 use crate::ApiState;
-use crate::center::Center;
-use crate::center::messaging::{Channel, ChannelKind};
-use crate::contact::{ChannelAddress, InvalidIdentifier, Policy};
 use crate::http::Key;
-use crate::json::acts::{messaging, required};
-use crate::json::bodies::StaffCreate;
-use crate::json::errors::{Code, Problem};
 use crate::policy::{Caller, Permission};
-use crate::session::Refusal;
-use crate::session::event::{ChannelOrigin, MESSAGING_LEVEL, Reopened, SessionInit, StartOnChannel};
-use crate::session::input::{Act, ActRequest};
-use crate::shard::api::messaging::inbound::{ChannelInbox, ThreadState};
-use crate::shard::api::{Principal, Receipt, RequestError};
-use crate::text::normalize::fold;
-use crate::text::phone;
-use crate::types::{MessageId, SessionId};
 
 /// Whether the request has any field of a conversation on a channel.
 pub(super) const fn is_requested(body: &StaffCreate) -> bool {

@@ -1,12 +1,13 @@
 //! Which account a provider's user gets. An account belongs to the issuer and subject that first signed in to
 //! it, because an email address can be changed, reused or forged.
 
+use holdfast_base::types::AgentId;
+use holdfast_config::center::sign_in::Binding;
+use holdfast_config::center::{Person, SignIn};
+use holdfast_outbound::json::errors::{Code, Problem};
+
 use crate::auth::oidc::{Groups, Identity};
-use crate::center::sign_in::Binding;
-use crate::center::{Person, SignIn};
-use crate::json::errors::{Code, Problem};
 use crate::policy::Roster;
-use crate::types::AgentId;
 
 /// Groups that an error lists, and characters of each.
 const LISTED_GROUPS: usize = 10;

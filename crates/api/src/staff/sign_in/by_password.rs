@@ -2,18 +2,19 @@
 
 use std::sync::Arc;
 
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{AgentId, Time};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::SignedIn;
+use holdfast_shard_api::account_security::AccountSecurity;
+
 use super::{CREDENTIAL_BYTES, device, issue_token, record_sign_in, sign_in_end, verify_password};
 use crate::ApiState;
 use crate::auth::app_secret::SecretCipher;
 use crate::auth::attempts::{Attempt, Who};
 use crate::auth::callers::{Origin, Renewal, password_mark};
 use crate::auth::second_factor;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::SignedIn;
 use crate::policy::Roster;
-use crate::shard::account_security::AccountSecurity;
-use crate::text::normalize::fold;
-use crate::types::{AgentId, Time};
 
 /// What the client sent.
 pub(super) struct Credentials {

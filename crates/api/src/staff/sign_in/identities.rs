@@ -4,20 +4,19 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::sign_in::{Binding, is_sign_in_name};
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::ApiState;
-use crate::auth::oidc::SUBJECT_BYTES;
-use crate::center::sign_in::{Binding, is_sign_in_name};
-use crate::http::Body;
-use crate::policy::{Caller, Permission, Roster};
-
 use super::providers::find_provider;
 use super::revoke;
-use crate::json::errors::{Code, Problem};
+use crate::ApiState;
+use crate::auth::oidc::SUBJECT_BYTES;
+use crate::http::Body;
+use crate::policy::{Caller, Permission, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::types::AgentId;
 
 pub(super) fn routes() -> Routes {
     handlers![show_identity, bind_identity, unbind_identity]

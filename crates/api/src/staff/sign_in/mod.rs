@@ -19,23 +19,24 @@ use holdfast_audit::{Class, Outcome};
 
 use self::by_password::Credentials;
 pub(super) use self::profile::find_agent;
+use holdfast_base::limits::{DEVICE_BYTES, STAFF_TOKEN};
+use holdfast_base::text::normalize::line;
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::sign_in::Revocation;
+use holdfast_conversation::agent::AgentRefusal;
+use holdfast_conversation::agent::event::AgentAct;
+use holdfast_outbound::json::bodies;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::SignedIn;
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::RequestError;
+
 use crate::ApiState;
-use crate::agent::AgentRefusal;
-use crate::agent::event::AgentAct;
 use crate::auth::attempts::{Attempt, Who};
 use crate::auth::callers::{Origin, Renewal};
-use crate::center::sign_in::Revocation;
 use crate::http::Body;
-use crate::json::bodies;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::SignedIn;
-use crate::json::time::Moment;
-use crate::limits::{DEVICE_BYTES, STAFF_TOKEN};
 use crate::policy::{Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::api::RequestError;
-use crate::text::normalize::line;
-use crate::types::{AgentId, Time};
 
 /// Maximum length of a name or password; thousands of attempts may be waiting for verification.
 const CREDENTIAL_BYTES: usize = 4_096;

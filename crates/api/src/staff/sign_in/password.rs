@@ -1,6 +1,10 @@
 //! Changing one's own password.
 
 use axum::Json;
+use holdfast_base::text::normalize::composed;
+use holdfast_base::types::AgentId;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::SignedIn;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -10,13 +14,9 @@ use crate::auth::attempts::Who;
 use crate::auth::callers::{Renewal, password_mark};
 use crate::auth::password::MIN_CHARS;
 use crate::http::Body;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::SignedIn;
 use crate::policy::{Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::admin::require_level;
-use crate::text::normalize::composed;
-use crate::types::AgentId;
 
 const ACTION: &str = "password_change";
 

@@ -3,17 +3,17 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{Agent, Center};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::account_security::{AccountSecurity, LEVEL};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::links::can_request_reset;
-use crate::center::{Agent, Center};
 use crate::http::Body;
-use crate::json::errors::{Code, Problem};
 use crate::policy::{Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::account_security::{AccountSecurity, LEVEL};
-use crate::types::AgentId;
 
 pub(super) fn routes() -> Routes {
     handlers![show_own_account, set_language]

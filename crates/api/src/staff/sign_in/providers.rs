@@ -4,6 +4,11 @@
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use futures_util::future::join_all;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{Center, Passwords, SignIn};
+use holdfast_outbound::json::bodies;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::health::Kind;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -11,13 +16,8 @@ use super::{accounts, links, sign_in_end};
 use crate::ApiState;
 use crate::auth::callers::Renewal;
 use crate::auth::oidc::Return;
-use crate::center::{Center, Passwords, SignIn};
-use crate::json::bodies;
-use crate::json::errors::{Code, Problem};
-use crate::outbound::health::Kind;
 use crate::policy::Roster;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::types::AgentId;
 
 /// Longest parameter that is passed on to a provider. The codes of Entra ID have about 2 KiB.
 const PARAMETER_BYTES: usize = 16 * 1024;

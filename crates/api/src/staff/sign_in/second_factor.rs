@@ -3,6 +3,9 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::SignedIn;
+use holdfast_shard_api::account_security::AccountSecurity;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -14,11 +17,8 @@ use crate::auth::app_secret::SecretCipher;
 use crate::auth::callers::Origin;
 use crate::auth::second_factor as rules;
 use crate::http::Body;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::SignedIn;
 use crate::policy::{Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::account_security::AccountSecurity;
 
 const ACTION: &str = "second_factor_change";
 

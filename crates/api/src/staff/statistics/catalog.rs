@@ -2,12 +2,12 @@
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_outbound::json::errors::Problem;
 use holdfast_reports::metric::{BREAKDOWNS, Description, METRICS, Unit};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::require_level;
-use crate::json::errors::Problem;
 use crate::policy::Caller;
 use crate::resource::{Routes, SharedState, handlers};
 

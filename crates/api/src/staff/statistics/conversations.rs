@@ -3,6 +3,11 @@
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use futures_util::future::try_join_all;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::Time;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::responses::session::RecordHead;
+use holdfast_outbound::json::time::Moment;
 use holdfast_reports::metric::{Breakdown, Metric, Subject};
 use holdfast_statistics::query::{ContributionPage, Cursor, DrillDown};
 use serde::Serialize;
@@ -13,13 +18,8 @@ use super::require_level;
 use crate::http::Params;
 use crate::http::limiter::REPORTS;
 use crate::http::params::FLAG;
-use crate::json::errors::Problem;
-use crate::json::responses::session::RecordHead;
-use crate::json::time::Moment;
 use crate::policy::{Caller, Contributor};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::text::normalize::fold;
-use crate::types::Time;
 
 const PAGE_DEFAULT: usize = 50;
 /// Each conversation of a page takes several reads.

@@ -1,6 +1,7 @@
 //! `GET /v1/statistics/export`: one dataset for a period, streamed as CSV or Parquet.
 
 use axum::response::Response;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_reports::table::{Format, TableWriter};
 use holdfast_statistics::export::{Dataset, DatasetReader, ExportError};
 use holdfast_statistics::query::QueryError;
@@ -9,7 +10,6 @@ use super::{params, query_problem, require_level, unavailable};
 use crate::http::Params;
 use crate::http::download::BodySender;
 use crate::http::limiter::{EXPORTS, Turn};
-use crate::json::errors::{Code, Problem};
 use crate::policy::{Caller, Permission};
 use crate::resource::{Binary, Routes, SharedState, handlers};
 

@@ -9,14 +9,14 @@ mod report;
 pub mod today;
 mod unanswered;
 
+use holdfast_config::center::Center;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_statistics::query::QueryError;
+use holdfast_store::store::changes::LEVEL;
+use holdfast_store::store::rows::ReadError;
 
 use self::today::TodayCache;
-use crate::center::Center;
-use crate::json::errors::{Code, Problem};
 use crate::resource::Routes;
-use crate::store::changes::LEVEL;
-use crate::store::rows::ReadError;
 
 pub(super) fn routes() -> Routes {
     report::routes()

@@ -5,6 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use axum::body::Body;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::text::normalize::{fold, hint};
+use holdfast_config::center::Center;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_reports::local::{Period, PeriodError, Zone};
 use holdfast_reports::metric::{BREAKDOWNS, METRICS, Options, Threshold};
 use holdfast_reports::table::Format;
@@ -12,12 +15,9 @@ use holdfast_reports::table::csv::{CsvOptions, SEPARATORS};
 use holdfast_reports::{Basis, Dimension, WAIT_CLASSES};
 use holdfast_statistics::query::Selection;
 
-use crate::center::Center;
 use crate::http::Params;
 use crate::http::params::{FLAG, choice};
-use crate::json::errors::{Code, Problem};
 use crate::staff::search::params::TAGS_MAX;
-use crate::text::normalize::{fold, hint};
 
 /// Values of one filter.
 const VALUES_MAX: usize = 200;

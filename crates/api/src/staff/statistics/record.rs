@@ -4,11 +4,18 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::types::{Seq, SessionId};
+use holdfast_outbound::json::enums::{AudienceJson, RoleJson};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
 use holdfast_reports::Basis;
 use holdfast_reports::metric::{METRICS, Options};
+use holdfast_shard_api::api::background::SourceError;
+use holdfast_shard_api::api::{Principal, StaffRouter};
 use holdfast_statistics::aggregate::{
     Breakdown, DEFINITION_VERSION, Engagement, PartyTotals, QueueEntry, Versions,
 };
+use holdfast_store::store::rows::ReadError;
 use serde::Serialize;
 use serde_json::Number;
 use utoipa::ToSchema;
@@ -17,16 +24,9 @@ use super::{require_level, unavailable};
 use crate::auth::Session;
 use crate::http::Params;
 use crate::http::limiter::REPORTS;
-use crate::json::enums::{AudienceJson, RoleJson};
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
 use crate::policy::through::through_session;
 use crate::policy::{Caller, Permission, Read, Rights};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::api::background::SourceError;
-use crate::shard::api::{Principal, StaffRouter};
-use crate::store::rows::ReadError;
-use crate::types::{Seq, SessionId};
 
 pub(super) fn routes() -> Routes {
     handlers![statistics]

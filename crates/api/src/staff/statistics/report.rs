@@ -5,6 +5,9 @@ use std::io;
 use std::sync::Arc;
 
 use axum::response::Response;
+use holdfast_config::center::Center;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::time::Moment;
 use holdfast_reports::local::{Interval, Step};
 use holdfast_reports::metric::{Breakdown, Columns, Metric, Threshold};
 use holdfast_reports::table::Format;
@@ -17,12 +20,9 @@ use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 
 use super::{params, query_problem, require_level};
-use crate::center::Center;
 use crate::http::Params;
 use crate::http::download::{BodyWriter, json_response};
 use crate::http::limiter::{LARGE_REPORTS, REPORTS};
-use crate::json::errors::Problem;
-use crate::json::time::Moment;
 use crate::policy::Caller;
 use crate::resource::{Binary, Routes, SharedState, handlers};
 

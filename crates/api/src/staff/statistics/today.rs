@@ -5,23 +5,23 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::types::Time;
+use holdfast_config::center::Center;
+use holdfast_outbound::json::responses::board::{Today, TodayInboxRow, TodayRow};
+use holdfast_outbound::json::time::Moment;
 use holdfast_reports::local::{Period, Zone};
 use holdfast_reports::metric::QueueFigures;
 use holdfast_reports::{Basis, Dimension, Measure, Quarter, Vector};
+use holdfast_shard_api::api::{Principal, StaffRouter};
 use holdfast_statistics::progress;
 use holdfast_statistics::query::{self, QueryError};
+use holdfast_store::runtime::watch;
+use holdfast_store::store::changes::LEVEL;
+use holdfast_store::store::rows::Rows;
 use parking_lot::Mutex;
 
 use crate::ApiState;
-use crate::center::Center;
-use crate::json::responses::board::{Today, TodayInboxRow, TodayRow};
-use crate::json::time::Moment;
 use crate::policy::{Permission, Rights};
-use crate::runtime::watch;
-use crate::shard::api::{Principal, StaffRouter};
-use crate::store::changes::LEVEL;
-use crate::store::rows::Rows;
-use crate::types::Time;
 
 /// The time from the end of one read to the start of the next.
 const REFRESH_AFTER_NANOS: u64 = 10_000_000_000;

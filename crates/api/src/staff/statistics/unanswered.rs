@@ -5,24 +5,24 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use axum::Json;
+use holdfast_base::types::{Audience, Seq, SessionId};
+use holdfast_conversation::session::lookup::Lookup;
 use holdfast_indexer::{Key, unanswered_filter};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
 use holdfast_search::{Filter, Request};
+use holdfast_shard_api::api::RecordQuery;
+use holdfast_shard_api::api::background::{Scan, SourceError};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::params::{names, period};
 use super::require_level;
 use crate::http::Params;
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
 use crate::policy::{Caller, ListUse, Permission, Records};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::lookup::Lookup;
-use crate::shard::api::RecordQuery;
-use crate::shard::api::background::{Scan, SourceError};
 use crate::staff::knowledge::problem;
 use crate::staff::search::run;
-use crate::types::{Audience, Seq, SessionId};
 
 const QUESTIONS_MAX: usize = 200;
 const QUESTION_CHARS: usize = 500;

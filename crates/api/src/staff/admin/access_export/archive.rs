@@ -4,6 +4,8 @@ use std::io::{self, Write};
 use std::sync::Arc;
 
 use bytes::Bytes;
+use holdfast_base::types::Time;
+use holdfast_outbound::json::errors::{Code, Problem};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use parking_lot::Mutex;
@@ -13,8 +15,6 @@ use zip::{CompressionMethod, DateTime, ZipWriter};
 
 use crate::ApiState;
 use crate::http::download::BodySender;
-use crate::json::errors::{Code, Problem};
-use crate::types::Time;
 
 /// Bytes of an uploaded file's name that are kept, so that paths stay within the limit of Windows.
 const NAME_BYTES: usize = 80;

@@ -3,16 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use holdfast_base::types::file::FileId;
+use holdfast_base::types::{PartyId, Role, Seq};
+use holdfast_conversation::session::amendments::Amendments;
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Identified, Notice};
+use holdfast_conversation::session::{Reader, Session};
+use holdfast_outbound::json::event::EventJson;
+use holdfast_outbound::json::time::Moment;
 use serde::Serialize;
 
 use super::archive::safe_name;
-use crate::json::event::EventJson;
-use crate::json::time::Moment;
-use crate::session::amendments::Amendments;
-use crate::session::event::{Actor, Event, EventKind, Identified, Notice};
-use crate::session::{Reader, Session};
-use crate::types::file::FileId;
-use crate::types::{PartyId, Role, Seq};
 
 pub(super) const JSON_END: &str = "\n  ]\n}";
 
@@ -129,7 +129,8 @@ impl Transcript {
     pub(super) fn userdata(&self) -> BTreeMap<&str, &str> {
         let all = self.session.data().iter().map(|(key, value)| (key.as_str(), value.as_str()));
         all.filter(|(key, _)| {
-            let is_shared = key.starts_with("customer.") || *key == crate::session::email::REPLY_CC;
+            let is_shared =
+                key.starts_with("customer.") || *key == holdfast_conversation::session::email::REPLY_CC;
             (is_shared && self.views.customer.is_some()) != self.is_internal
         })
         .collect()

@@ -4,25 +4,25 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use futures_util::TryStreamExt as _;
+use holdfast_base::types::SessionId;
+use holdfast_conversation::contact::{Contact, Item, limits};
+use holdfast_conversation::session::event::Event;
+use holdfast_outbound::files::FileCopy;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::api::background::{Scan, SourceError};
+use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
 use serde_json::{Value, json};
 
 use super::archive::{Archive, internal};
 use super::conversation::{JSON_END, Outline, Transcript, UploadedFile};
 use super::html;
 use crate::ApiState;
-use crate::contact::{Contact, Item, limits};
 use crate::files::text_for_staff;
 use crate::http::download::BodySender;
-use crate::json::errors::Problem;
-use crate::json::time::Moment;
-use crate::session::event::Event;
-use crate::shard::api::StaffRouter;
-use crate::shard::api::background::{Scan, SourceError};
 use crate::staff::admin::unavailable;
 use crate::staff::contacts::ContactSummary;
-use crate::store::contacts::{HistoryEntry, HistoryQuery};
-use crate::types::SessionId;
-use holdfast_outbound::files::FileCopy;
 
 type Result<T = ()> = std::result::Result<T, Problem>;
 

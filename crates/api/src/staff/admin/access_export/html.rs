@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{PartyId, Role, Time};
+use holdfast_conversation::contact::{Contact, Item};
+use holdfast_conversation::session::content::Rich;
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
+use holdfast_outbound::json::enums::RoleJson;
+use holdfast_outbound::json::time::Moment;
 use quick_xml::escape::escape;
 
 use super::conversation::Transcript;
-use crate::contact::{Contact, Item};
-use crate::json::enums::RoleJson;
-use crate::json::time::Moment;
-use crate::session::content::Rich;
-use crate::session::event::{Actor, Event, EventKind, Notice};
 use crate::staff::contacts::ContactIdentifier;
-use crate::types::{PartyId, Role, Time};
 
 const STYLE: &str = "body{font:1rem/1.5 system-ui,sans-serif;max-width:48rem;margin:2rem auto;padding:0 1rem}\
     p,dd{margin:0 0 .75rem;white-space:pre-wrap;overflow-wrap:anywhere}dt,h3{font-size:1rem;font-weight:600;margin:0}\

@@ -16,7 +16,13 @@ use axum::body::Body;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use holdfast_audit::Event;
+use holdfast_base::types::{ContactId, SessionId};
+use holdfast_conversation::contact::Contact;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::api::NewErasure;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_shard_api::api::background::supplied::supplied_by;
+use holdfast_store::runtime::oneshot;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -25,16 +31,10 @@ use super::audit::outcome;
 use super::privacy::privacy;
 use super::{LargeBody, unavailable};
 use crate::auth::Staff;
-use crate::contact::Contact;
 use crate::http::download::BodySender;
 use crate::http::limiter::{EXPORTS, Turn};
-use crate::json::errors::{Code, Problem};
 use crate::policy::AdminAccess;
 use crate::resource::{Binary, Routes, SharedState, handlers};
-use crate::runtime::oneshot;
-use crate::shard::api::StaffRouter;
-use crate::shard::api::background::supplied::supplied_by;
-use crate::types::{ContactId, SessionId};
 
 /// Enough for 25,000 excluded conversations.
 const BODY_BYTES: usize = 1 << 20;

@@ -8,7 +8,10 @@ use axum::http::{HeaderName, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt as _, stream};
 use holdfast_audit::{Cursor, Entry, Filter, Outcome, Page, query};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
 use holdfast_reports::table::csv::{MARK, SEPARATORS, guard};
+use holdfast_store::store::rows::{ReadError, Rows};
 use jiff::tz::TimeZone;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -16,12 +19,9 @@ use utoipa::ToSchema;
 use crate::auth::Staff;
 use crate::http::Params;
 use crate::http::params::FLAG;
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::admin::{require_level, unavailable};
-use crate::store::rows::{ReadError, Rows};
 
 /// The default and the largest size of a page.
 const DEFAULT_ENTRIES: usize = 100;

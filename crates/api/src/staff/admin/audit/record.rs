@@ -2,9 +2,9 @@
 //! A handler describes the action with [`crate::auth::Staff::event`].
 
 use holdfast_audit::{Change, Class, Event, Outcome};
+use holdfast_outbound::json::errors::Problem;
 
 use crate::ApiState;
-use crate::json::errors::Problem;
 use crate::staff::admin::unavailable;
 
 impl ApiState {

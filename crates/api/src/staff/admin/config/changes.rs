@@ -5,7 +5,11 @@ use axum::Json;
 use axum::extract::FromRequestParts;
 use axum::http::header;
 use axum::http::request::Parts;
+use holdfast_base::limits::CENTER_BYTES;
+use holdfast_base::text::encoding;
+use holdfast_config::center::version::{VersionSource, text_hash};
 use holdfast_editor::{Edit, Proposal, Snapshot};
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::api::RetentionEstimate;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, json};
@@ -13,14 +17,10 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::{ConfigError, Outcome, Submission, Versions, no_version, submit};
 use crate::auth::{Staff, password};
-use crate::center::version::{VersionSource, text_hash};
-use crate::json::errors::{Code, Problem};
-use crate::limits::CENTER_BYTES;
 use crate::policy::AdminAccess;
 use crate::resource::{Binary, Routes, SharedState, handlers};
 use crate::staff::admin::{DryRun, IdempotencyKey, LargeBody, RawBody, require_level};
 use crate::staff::follow_ups;
-use crate::text::encoding;
 
 /// Edits, or agents whose passwords are reset, in one request.
 const EDITS_MAX: usize = 20_000;

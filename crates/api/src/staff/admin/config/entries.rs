@@ -7,13 +7,13 @@ use axum::extract::Path;
 use axum::http::{HeaderMap, Uri, header};
 use axum::response::IntoResponse;
 use holdfast_editor::{ConfigTable, EntryDetail, EntryPage, SectionSummary};
+use holdfast_outbound::json::center_schema::center_schema;
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{ConsoleMode, Versions, public_url};
 use crate::http::Params;
-use crate::json::center_schema::center_schema;
-use crate::json::errors::{Code, Problem};
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 

@@ -2,7 +2,9 @@
 
 use axum::Json;
 use axum::extract::Path;
+use holdfast_base::limits::CENTER_BYTES;
 use holdfast_editor::{Caller, ConfigTable, Edit, FlowText, Proposal};
+use holdfast_outbound::json::errors::{Code, Problem};
 use serde::Deserialize;
 use serde_json::Value;
 use utoipa::ToSchema;
@@ -10,8 +12,6 @@ use utoipa::ToSchema;
 use super::changes::check_count;
 use super::submit::hash_passwords;
 use super::{ConfigError, Versions};
-use crate::json::errors::{Code, Problem};
-use crate::limits::CENTER_BYTES;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::scenes::play::trial::{self, FlowTrial, FlowTrialScript, TrialError};

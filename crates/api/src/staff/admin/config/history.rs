@@ -2,15 +2,15 @@
 
 use axum::Json;
 use axum::extract::Path;
+use holdfast_config::center::version::{VersionInfo, VersionSource};
 use holdfast_editor::{Changes, Diff, Overwrite};
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::time::Moment;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{Versions, no_version};
-use crate::center::version::{VersionInfo, VersionSource};
 use crate::http::Params;
-use crate::json::errors::Problem;
-use crate::json::time::Moment;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 

@@ -23,10 +23,11 @@ use utoipa::ToSchema;
 pub use self::changes::{BaseVersion, RetentionEstimates, ops_routes};
 pub use self::public_url::{Listeners, public_url};
 pub use self::submit::{ConfigError, Outcome, Submission, submit};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::StaffRouter;
+
 use crate::ApiState;
-use crate::json::errors::{Code, Problem};
 use crate::resource::{Routes, SharedState};
-use crate::shard::api::StaffRouter;
 
 /// Parsed versions that are kept. One with 5,000 agents takes tens of megabytes.
 const CACHED_VERSIONS: usize = 4;

@@ -5,8 +5,14 @@ use std::sync::Arc;
 
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::text::normalize::line;
+use holdfast_config::center::Center;
+use holdfast_config::center::version::{Provenance, VersionSource, text_hash};
+use holdfast_conversation::session::event::Actor;
 use holdfast_editor::{Caller, Change, Changes, Edit, Finding, Proposal, Report, Review, Snapshot};
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::api::RetentionEstimate;
+use holdfast_shard_api::api::{ApplyError, StaffRouter};
 use serde::Serialize;
 use serde_json::json;
 use utoipa::ToSchema;
@@ -14,15 +20,9 @@ use utoipa::ToSchema;
 use super::{ConsoleMode, Versions};
 use crate::ApiState;
 use crate::auth::{Staff, password};
-use crate::center::Center;
-use crate::center::version::{Provenance, VersionSource, text_hash};
-use crate::json::errors::{Code, Problem};
-use crate::session::event::Actor;
-use crate::shard::api::{ApplyError, StaffRouter};
 use crate::staff::admin::privacy::privacy;
 use crate::staff::admin::{LEVEL, audit};
 use crate::staff::follow_ups;
-use crate::text::normalize::line;
 
 const NOTE_BYTES: usize = 400;
 /// Passwords in one request. Each takes about 50 ms to hash.
@@ -257,7 +257,7 @@ impl Versions<'_> {
             review
                 .report
                 .warnings
-                .retain(|warning| warning.message != crate::center::Problem::LITERAL_SECRET);
+                .retain(|warning| warning.message != holdfast_config::center::Problem::LITERAL_SECRET);
         }
         let level = self.router.center().level;
         review.report.warnings.extend(review.result.as_ref().and_then(|new| new.level_warning(level)));

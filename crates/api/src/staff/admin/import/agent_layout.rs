@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::limits::AGENT_QUEUES_MAX;
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{AGENT_NAME, Center};
 use holdfast_spreadsheet::{Options, Row, Sheet, SheetColumn, header_key, shorten};
 
 use super::plan::{Planned, Warnings};
-use crate::center::{AGENT_NAME, Center};
-use crate::limits::AGENT_QUEUES_MAX;
-use crate::text::normalize::fold;
-use crate::types::AgentId;
 
 /// The mapping in which agents sign in with their email address, if the column "Name" holds people's names.
 pub(super) fn by_email(center: &Center, sheet: &Sheet, mut options: Options) -> Option<Options> {

@@ -3,16 +3,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use holdfast_base::limits::{AGENT_CAPACITY_MAX, RESUME_ALLOWANCE_MAX, TITLE_MAX};
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::AgentId;
+use holdfast_config::center::{AGENT_NAME, Agent, Center, SKILL_LEVEL_MAX, StaffRole};
 use holdfast_editor::Edit;
 use holdfast_spreadsheet::{Cause, Row, RowProblem};
 use serde_json::{Map, Value, json};
 
 use super::json::ImportPasswords;
 use super::plan::{Planned, References, reject_duplicate_names};
-use crate::center::{AGENT_NAME, Agent, Center, SKILL_LEVEL_MAX, StaffRole};
-use crate::limits::{AGENT_CAPACITY_MAX, RESUME_ALLOWANCE_MAX, TITLE_MAX};
-use crate::text::normalize::fold;
-use crate::types::AgentId;
 
 const ROLES: [&str; 4] = ["agent", "supervisor", "admin", "bot"];
 

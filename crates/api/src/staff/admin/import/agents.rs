@@ -6,7 +6,11 @@
 
 use std::sync::Arc;
 
+use holdfast_base::types::AgentId;
+use holdfast_config::center::Center;
+use holdfast_config::center::version::VersionSource;
 use holdfast_editor::{Edit, Finding, Proposal};
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_spreadsheet::Row;
 
 use super::agent_layout::fill_defaults;
@@ -15,11 +19,7 @@ use super::json::{ImportPassword, ImportPasswords, ImportResult};
 use super::plan::{Plan, Planned};
 use super::{Import, outdated};
 use crate::auth::password::temporary;
-use crate::center::Center;
-use crate::center::version::VersionSource;
-use crate::json::errors::{Code, Problem};
 use crate::staff::admin::config::{ConfigError, ConsoleMode, Outcome, Submission, submit};
-use crate::types::AgentId;
 
 /// What one request asks for.
 pub(super) struct Request {

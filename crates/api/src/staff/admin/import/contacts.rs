@@ -4,24 +4,24 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
 use futures_util::stream::{self, StreamExt as _, TryStreamExt as _};
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{ContactId, MessageId};
+use holdfast_config::center::Center;
+use holdfast_conversation::contact::{
+    Change, ChangeRequest, Contact, ContactError, ContactRow, Identifier, IdentifierKind, NAME_ATTRIBUTE,
+    is_placeholder, limits,
+};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::contacts::DirectoryError;
 use holdfast_spreadsheet::{Cause, Row, RowProblem, addresses};
 
 use super::json::ImportResult;
 use super::plan::{Plan, Planned, References, Warnings, reject_pair};
 use super::{Import, identifiers};
-use crate::center::Center;
-use crate::contact::{
-    Change, ChangeRequest, Contact, ContactError, ContactRow, Identifier, IdentifierKind, NAME_ATTRIBUTE,
-    is_placeholder, limits,
-};
 use crate::http::json_limits::JsonLimits;
-use crate::json::errors::{Code, Problem};
-use crate::shard::api::contacts::DirectoryError;
 use crate::staff::admin::privacy::privacy;
 use crate::staff::admin::{audit, unavailable};
 use crate::staff::contacts::input::Sanitizer;
-use crate::text::normalize::fold;
-use crate::types::{ContactId, MessageId};
 
 /// The most rows of one request.
 pub(super) const BATCH_ROWS: usize = 500;

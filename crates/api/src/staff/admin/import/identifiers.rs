@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use holdfast_conversation::contact::{
+    ContactRow, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading, SharedNumbers, limits,
+};
 use holdfast_spreadsheet::{ADDRESS_SEPARATOR, Cause, Kind, Row, RowProblem, addresses, shorten};
 
 use super::plan::{Planned, Warnings};
-use crate::contact::{
-    ContactRow, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, Reading, SharedNumbers, limits,
-};
 use crate::staff::contacts::input::Sanitizer;
 
 /// Values that are read in one row; some may be duplicates or placeholders.

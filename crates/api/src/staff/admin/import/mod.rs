@@ -17,6 +17,9 @@ use axum::extract::{FromRequestParts, RawPathParams};
 use axum::http::HeaderMap;
 use axum::http::request::Parts;
 use axum::response::Response;
+use holdfast_config::center::{Center, meant};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::StaffRouter;
 use holdfast_spreadsheet::{BYTES_MAX, Encoding, Kind, Options, ROWS_MAX, Row, Sheet, SheetError};
 
 use self::json::{ImportPasswords, ImportPreview, ImportRequest, ImportResult};
@@ -24,15 +27,12 @@ use self::plan::{Plan, Planned};
 use super::{IdempotencyKey, RawBody, require_level};
 use crate::ApiState;
 use crate::auth::Staff;
-use crate::center::{Center, meant};
 use crate::http::download::json_response;
 use crate::http::json_limits::JsonLimits;
 use crate::http::limiter::{IMPORTS, LARGE_IMPORTS, Turn};
 use crate::http::{Params, body};
-use crate::json::errors::{Code, Problem};
 use crate::policy::AdminAccess;
 use crate::resource::{Binary, Routes, handlers};
-use crate::shard::api::StaffRouter;
 use crate::staff::contacts::profile::if_match;
 
 /// The largest body of rows. It leaves room for the largest configuration as JSON.

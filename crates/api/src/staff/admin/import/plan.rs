@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use holdfast_base::text::normalize::nearest;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_spreadsheet::{Cause, Row, RowProblem, SheetColumn};
 
 use super::json::{ImportCounts, ImportRow, ImportStatus};
-use crate::json::errors::{Code, Problem};
-use crate::text::normalize::nearest;
 
 /// Rows with unknown names that get a suggestion. Each compares the name with all defined ones.
 const HINTS_MAX: usize = 200;
@@ -142,7 +142,9 @@ pub(super) fn reject_pair(rows: &mut [Planned], field: Option<&str>, pair: [usiz
 pub(super) fn reject_duplicate_names(rows: &mut [Planned]) {
     let mut first = HashMap::new();
     for index in 0..rows.len() {
-        let Some(name) = rows[index].row.get("name").map(crate::text::normalize::fold) else { continue };
+        let Some(name) = rows[index].row.get("name").map(holdfast_base::text::normalize::fold) else {
+            continue;
+        };
         let earlier = *first.entry(name).or_insert(index);
         if earlier != index {
             reject_pair(rows, Some("name"), [earlier, index]);

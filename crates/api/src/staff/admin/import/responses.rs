@@ -4,20 +4,20 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::http::HeaderMap;
+use holdfast_base::limits::{NAME_CHARS, RESPONSES_BYTES};
+use holdfast_base::text::normalize::{fold, lines};
+use holdfast_config::center::Center;
+use holdfast_config::center::flow::templates::{Budget, Variables, check_text};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{ApplyError, Document};
 use holdfast_spreadsheet::{Cause, Row, RowProblem};
 
 use super::json::ImportResult;
 use super::plan::{Plan, Planned, References, reject_duplicate_names};
 use super::{Import, outdated};
-use crate::center::Center;
-use crate::center::flow::templates::{Budget, Variables, check_text};
-use crate::json::errors::{Code, Problem};
-use crate::limits::{NAME_CHARS, RESPONSES_BYTES};
 use crate::policy::Roster;
 use crate::responses::{Responses, Wording, edit_all, read_change};
-use crate::shard::api::{ApplyError, Document};
 use crate::staff::responses::base;
-use crate::text::normalize::{fold, lines};
 
 /// The plan, and the new document if it differs.
 fn plan(

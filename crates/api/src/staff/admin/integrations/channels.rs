@@ -4,15 +4,15 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::Path;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::channels::setup::{self, TemplateTable, TestRequest, WebhookSetup};
+use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount, is_test_phrase};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::test::{IntegrationFinding, RUNNING};
 use crate::ApiState;
 use crate::auth::Staff;
-use crate::json::errors::{Code, Problem};
-use crate::outbound::channels::setup::{self, TemplateTable, TestRequest, WebhookSetup};
-use crate::outbound::channels::{Account, Channels, NoAccount, is_test_phrase};
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::admin::LargeBody;
 

@@ -7,22 +7,22 @@ use std::time::Duration;
 
 use axum::Json;
 use bytes::Bytes;
+use holdfast_base::types::Time;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
+use holdfast_outbound::outbound::Outbound;
+use holdfast_outbound::outbound::health::{Health, Kind, Snapshot};
+use holdfast_shard_api::api::background::JournalSource;
+use holdfast_store::store::journal::record::index_partition;
+use holdfast_store::store::reading;
+use holdfast_store::store::rows::{Batch, Mutation, ReadError, Rows, Table};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::configured;
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
-use crate::outbound::Outbound;
-use crate::outbound::health::{Health, Kind, Snapshot};
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::api::background::JournalSource;
 use crate::staff::admin::{LEVEL, unavailable};
-use crate::store::journal::record::index_partition;
-use crate::store::reading;
-use crate::store::rows::{Batch, Mutation, ReadError, Rows, Table};
-use crate::types::Time;
 
 /// A node writes its row at most once in this time.
 const PUBLISH_INTERVAL: Duration = Duration::from_secs(5);

@@ -4,8 +4,9 @@ mod channels;
 mod health;
 mod test;
 
-use crate::center::Center;
-use crate::outbound::health::{Kind, MAIL};
+use holdfast_config::center::Center;
+use holdfast_outbound::outbound::health::{Kind, MAIL};
+
 use crate::resource::Routes;
 pub use health::publish;
 

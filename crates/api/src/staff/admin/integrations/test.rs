@@ -5,6 +5,10 @@ use std::time::Duration;
 use axum::Json;
 use axum::extract::Path;
 use holdfast_channels::{ErrorClass, Finding};
+use holdfast_config::center::Center;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::Outbound;
+use holdfast_outbound::outbound::health::{Kind, Stage, TestFailure};
 use serde::Serialize;
 use tokio::sync::Semaphore;
 use utoipa::ToSchema;
@@ -12,10 +16,6 @@ use utoipa::ToSchema;
 use super::configured;
 use crate::ApiState;
 use crate::auth::Staff;
-use crate::center::Center;
-use crate::json::errors::{Code, Problem};
-use crate::outbound::Outbound;
-use crate::outbound::health::{Kind, Stage, TestFailure};
 use crate::resource::{Routes, SharedState, handlers};
 
 /// The longest test.

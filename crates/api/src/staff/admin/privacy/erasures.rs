@@ -4,6 +4,7 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use holdfast_outbound::json::errors::Problem;
 use holdfast_privacy::api::{
     Erasure, ErasureCertificate, ErasureKey, ErasurePage, ErasurePreview, NewErasure, PrivacyRecord,
     PrivacyRecords, Replayed,
@@ -13,7 +14,6 @@ use holdfast_privacy::{Requester, Restore};
 use super::{audited_id, privacy};
 use crate::auth::Staff;
 use crate::http::Params;
-use crate::json::errors::Problem;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::admin::audit::outcome;

@@ -3,13 +3,13 @@
 use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_privacy::Requester;
 use holdfast_privacy::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
 
 use super::audited_id;
 use crate::auth::Staff;
 use crate::http::Body;
-use crate::json::errors::{Code, Problem};
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::admin::audit::outcome;

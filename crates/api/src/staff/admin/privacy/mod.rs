@@ -5,10 +5,10 @@ mod holds;
 mod retention;
 
 use holdfast_privacy::Privacy;
+use holdfast_shard_api::api::StaffRouter;
 
 use crate::ApiState;
 use crate::resource::Routes;
-use crate::shard::api::StaffRouter;
 pub(super) use erasures::ops_routes;
 
 pub(super) fn routes() -> Routes {
@@ -30,6 +30,7 @@ impl ApiState {
 
 /// The first of these values that is a session or contact id. The audit log must not get what a client typed.
 fn audited_id<const N: usize>(values: [&Option<String>; N]) -> Option<String> {
-    let id = values.into_iter().flatten().find_map(|value| crate::types::SessionId::parse(value.trim()));
+    let id =
+        values.into_iter().flatten().find_map(|value| holdfast_base::types::SessionId::parse(value.trim()));
     id.map(|id| id.to_string())
 }

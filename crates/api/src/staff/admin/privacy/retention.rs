@@ -2,12 +2,12 @@
 
 use axum::Json;
 use axum::http::StatusCode;
+use holdfast_outbound::json::errors::Problem;
 use holdfast_privacy::api::{DateConfirmation, RetentionStatus};
 
 use super::privacy;
 use crate::auth::Staff;
 use crate::http::Body;
-use crate::json::errors::Problem;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
 use crate::staff::admin::require_level;

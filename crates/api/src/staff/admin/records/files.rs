@@ -6,6 +6,10 @@ use axum::extract::Path;
 use axum::http::{StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt as _;
+use holdfast_base::types::SessionId;
+use holdfast_base::types::file::FileId;
+use holdfast_outbound::files::{FileCopy, Upload};
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_records::api::Action;
 use holdfast_records::server::{NamedFile, Records};
 
@@ -14,12 +18,8 @@ use crate::auth::Staff;
 use crate::files::converted;
 use crate::http::Params;
 use crate::http::params::FLAG;
-use crate::json::errors::{Code, Problem};
 use crate::policy::AdminAccess;
 use crate::resource::{Binary, Routes, SharedState, handlers};
-use crate::types::SessionId;
-use crate::types::file::FileId;
-use holdfast_outbound::files::{FileCopy, Upload};
 
 pub(super) fn routes() -> Routes {
     handlers![export_record_file, import_record_file]

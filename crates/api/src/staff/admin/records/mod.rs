@@ -8,6 +8,7 @@ use axum::Json;
 use axum::extract::Path;
 use axum::http::StatusCode;
 use holdfast_audit::{Class, Event, Outcome};
+use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_records::api::{
     Action, BATCH_BODY_BYTES, BATCH_ENTRIES, Batch, BatchResults, ExportPage, NewRecordsRun, RecordsRun,
     RecordsRunEnd,
@@ -15,16 +16,15 @@ use holdfast_records::api::{
 use holdfast_records::archive::Filter;
 use holdfast_records::entry::Section;
 use holdfast_records::server::{FileStore, Options, Records};
+use holdfast_shard_api::api::StaffRouter;
 
 use super::{LargeBody, require_level};
 use crate::ApiState;
 use crate::auth::Staff;
 use crate::http::params::{FLAG, choice};
 use crate::http::{Body, Params};
-use crate::json::errors::{Code, Problem};
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::api::StaffRouter;
 
 pub(super) fn routes() -> Routes {
     handlers![start_records_run, finish_records_run, export_records, import_records].merge(files::routes())

@@ -4,6 +4,12 @@
 pub mod verify;
 
 use axum::Json;
+use holdfast_config::center::{read_duration, write_duration};
+use holdfast_conversation::session::Refusal;
+use holdfast_outbound::json::errors::Problem;
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::api::RequestError;
+use holdfast_store::store::status::{self, Phase, StoreStatus};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -11,15 +17,9 @@ use super::unavailable;
 use crate::ApiState;
 use crate::auth::Staff;
 use crate::auth::token::random_secret;
-use crate::center::{read_duration, write_duration};
 use crate::http::Body;
-use crate::json::errors::Problem;
-use crate::json::time::Moment;
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::Refusal;
-use crate::shard::api::RequestError;
-use crate::store::status::{self, Phase, StoreStatus};
 
 const DAY: u64 = 86_400_000;
 /// It exceeds the lifetime of every token.

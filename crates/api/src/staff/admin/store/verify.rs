@@ -8,22 +8,22 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use holdfast_base::types::{JournalId, SessionId, Time};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::background::erasure::Eraser;
+use holdfast_shard_api::api::background::{JournalSource, SourceError};
+use holdfast_store::store::changes::{List, ListWalk, Subject};
+use holdfast_store::store::journal::keys;
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::{erasure, reading};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::auth::Staff;
 use crate::http::Body;
-use crate::json::errors::{Code, Problem};
 use crate::policy::AdminAccess;
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::api::background::erasure::Eraser;
-use crate::shard::api::background::{JournalSource, SourceError};
 use crate::staff::admin::{require_level, unavailable};
-use crate::store::changes::{List, ListWalk, Subject};
-use crate::store::journal::keys;
-use crate::store::rows::Table;
-use crate::store::{erasure, reading};
-use crate::types::{JournalId, SessionId, Time};
 
 /// Conversations per request, and how many of them are read at once.
 const PAGE: usize = 128;

@@ -1,10 +1,11 @@
 //! Finds a redacted text in the forwards of its conversation, and in the answers that quote it there.
 
+use holdfast_conversation::session::email::SUBJECT;
+use holdfast_conversation::session::redaction::{QuoteFinder, RANGES_MAX, TEXT};
+use holdfast_outbound::json::errors::Problem;
+
 use super::thread::{MATCHES_MAX, Match};
 use super::{Redactor, Selection};
-use crate::json::errors::Problem;
-use crate::session::email::SUBJECT;
-use crate::session::redaction::{QuoteFinder, RANGES_MAX, TEXT};
 use crate::staff::admin::unavailable;
 
 /// The other fields describe the recipient.

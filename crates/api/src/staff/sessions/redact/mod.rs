@@ -9,26 +9,28 @@ use std::time::Duration;
 use axum::Json;
 use axum::extract::RawPathParams;
 use axum::response::{IntoResponse, Response};
+use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_conversation::contact::Conversation;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{CharRange, Event, EventKind, MessageRedacted};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::redaction::{
+    CopyFinder, FIELD_LEVEL, Inheritable, Planned, RANGES_MAX, TEXT,
+};
+use holdfast_outbound::decisions::{self, Decision};
+use holdfast_outbound::json::bodies::TextRange;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::responses::Written;
+use holdfast_shard_api::api::{Principal, Receipt, RequestError, StaffRouter};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use crate::ApiState;
 use crate::auth::Session;
-use crate::contact::Conversation;
-use crate::decisions::{self, Decision};
 use crate::http::{Body, Key};
-use crate::json::bodies::TextRange;
-use crate::json::errors::{Code, Problem};
-use crate::json::responses::Written;
 use crate::policy::{Caller, Redactable};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::session::Refusal;
-use crate::session::event::{CharRange, Event, EventKind, MessageRedacted};
-use crate::session::input::{Act, ActRequest};
-use crate::session::redaction::{CopyFinder, FIELD_LEVEL, Inheritable, Planned, RANGES_MAX, TEXT};
-use crate::shard::api::{Principal, Receipt, RequestError, StaffRouter};
 use crate::staff::admin::unavailable;
-use crate::types::{MessageId, Seq, SessionId};
 
 /// The pauses, in milliseconds, while a conversation that has just stopped waits to be archived.
 const ARCHIVING_PAUSES: [u64; 4] = [10, 50, 250, 1_000];

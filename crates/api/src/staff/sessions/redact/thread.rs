@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_conversation::session::event::{CharRange, EventKind};
+use holdfast_conversation::session::redaction::Inheritable;
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::Receipt;
+
 use super::{Redactor, Selection, find_event};
-use crate::json::errors::{Code, Problem};
-use crate::session::event::{CharRange, EventKind};
-use crate::session::redaction::Inheritable;
-use crate::shard::api::Receipt;
 use crate::staff::admin::unavailable;
-use crate::types::{MessageId, Seq, SessionId};
 
 /// The fields of one other conversation that a request redacts, apart from their copies.
 pub(super) const MATCHES_MAX: usize = 400;

@@ -1,14 +1,14 @@
 //! The link with which an agent chooses a password, and its email. A link is not stored: its key is derived from
 //! the account's password hash, so it ends when the password changes.
 
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::Agent;
+use holdfast_config::center::integrations::Mail;
+use holdfast_conversation::session::outbound::Email;
 use holdfast_mail::credentials::Credential;
 
 use super::super::profile::StaffLanguage;
 use crate::ApiState;
-use crate::center::Agent;
-use crate::center::integrations::Mail;
-use crate::session::outbound::Email;
-use crate::types::{AgentId, Time};
 
 const HOUR: u64 = 3_600_000;
 

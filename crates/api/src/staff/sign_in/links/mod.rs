@@ -9,6 +9,14 @@ use std::time::Duration;
 use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::{StatusCode, Uri};
+use holdfast_base::limits::{Failures, URL_BYTES};
+use holdfast_base::text::normalize::fold;
+use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::sign_in::is_sign_in_name;
+use holdfast_config::center::{Agent, Center};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::json::time::Moment;
+use holdfast_shard_api::account_security::AccountSecurity;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -20,17 +28,9 @@ use crate::ApiState;
 use crate::auth::attempts::Who;
 use crate::auth::callers::Origin;
 use crate::auth::second_factor::count;
-use crate::center::sign_in::is_sign_in_name;
-use crate::center::{Agent, Center};
 use crate::http::Body;
-use crate::json::errors::{Code, Problem};
-use crate::json::time::Moment;
-use crate::limits::{Failures, URL_BYTES};
 use crate::policy::{Caller, Roster};
 use crate::resource::{Routes, SharedState, handlers};
-use crate::shard::account_security::AccountSecurity;
-use crate::text::normalize::fold;
-use crate::types::{AgentId, Time};
 
 const ACTION: &str = "account_link";
 /// Emails that anonymous clients can cause for one account, on all nodes together.
