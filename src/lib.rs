@@ -22,7 +22,6 @@ pub mod cassandra;
 pub mod node;
 
 pub use holdfast_api as edge;
-use holdfast_api::scenes;
 pub use holdfast_core::{
     agent, center, codec, contact, flow, limits, masking, metrics, routing, runtime, session, shard, store,
     text, types,

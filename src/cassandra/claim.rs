@@ -1,6 +1,7 @@
 //! Compare-and-set as a lightweight transaction. A node sends one at a time, and never retries it.
 
 use bytes::Bytes;
+use holdfast_store::store::rows::{Swap, Table, WriteError};
 use scylla::errors::ExecutionError;
 use scylla::response::query_result::QueryResult;
 use scylla::value::{CqlValue, Row};
@@ -8,7 +9,6 @@ use scylla::value::{CqlValue, Row};
 use super::connect::fault;
 use super::stats::Kind;
 use super::{Link, Shared};
-use crate::store::rows::{Swap, Table, WriteError};
 
 /// The arguments of a compare-and-set.
 pub(super) struct CompareAndSet {

@@ -21,6 +21,12 @@ use std::time::Duration;
 
 use arc_swap::ArcSwapOption;
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_store::runtime::{Runtime, watch};
+use holdfast_store::store::rows::{
+    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
+    fences,
+};
 use parking_lot::Mutex;
 use scylla::client::session::Session;
 use scylla::observability::history::HistoryListener;
@@ -31,12 +37,6 @@ use self::options::Options;
 use self::statements::Prepared;
 use self::stats::{Fault, Kind, Stats};
 use self::write::queues::{Bounds, WriteQueues};
-use crate::limits;
-use crate::runtime::{Runtime, watch};
-use crate::store::rows::{
-    Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
-    fences,
-};
 
 mod claim;
 pub mod connect;

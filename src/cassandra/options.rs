@@ -3,9 +3,8 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use holdfast_base::limits;
 use secrecy::SecretString;
-
-use crate::limits;
 
 /// How to reach a Cassandra cluster.
 #[derive(Clone, Debug)]

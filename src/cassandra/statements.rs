@@ -4,6 +4,8 @@ use std::sync::Arc;
 
 use futures_util::StreamExt as _;
 use futures_util::stream;
+use holdfast_base::limits;
+use holdfast_store::store::rows::Table;
 use scylla::client::session::Session;
 use scylla::observability::history::HistoryListener;
 use scylla::statement::Consistency;
@@ -12,8 +14,6 @@ use scylla::statement::unprepared::Statement;
 
 use super::connect::{ConnectError, balancing};
 use super::options::Options;
-use crate::limits;
-use crate::store::rows::Table;
 
 /// The names of a table, its partition key and its clustering key. The value column is always `body`.
 #[must_use]

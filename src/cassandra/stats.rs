@@ -4,7 +4,7 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64};
 use std::time::Duration;
 
-use crate::limits;
+use holdfast_base::limits;
 
 /// Upper bounds of the latency histogram, in microseconds. One extra bucket counts slower requests.
 pub const LATENCY_BUCKETS_MICROS: [u64; 14] = [

@@ -6,6 +6,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
+use holdfast_base::limits;
+use holdfast_shard_api::api::Wait;
+use holdfast_store::runtime::Runtime;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
@@ -15,9 +18,6 @@ use super::exit::Exit;
 use super::lifecycle::{Lifecycle, Phase, Signals, reload};
 use super::listeners::{App, Closing, ListenError, Listener, Mutual, Renew};
 use super::ops::{Check, Inside, Ops, drill};
-use crate::limits;
-use crate::runtime::Runtime;
-use crate::shard::api::Wait;
 
 /// The backend's routes, readiness check and shutdown steps.
 pub struct Built {
@@ -149,7 +149,7 @@ pub async fn run(
         Role::Node => tracing::info!(version, node, "starting the node"),
         Role::Edge => tracing::info!(version, node, "starting the edge"),
     }
-    runtime.beside(Box::new(crate::outbound::http_client::check_root_certificates));
+    runtime.beside(Box::new(holdfast_outbound::outbound::http_client::check_root_certificates));
     let serving = Serving::new(Arc::clone(&runtime));
     let ops = Ops::new(serving.life.clone(), Arc::clone(&runtime));
     let Listeners { public, staff, ops: ops_listener, peer, mutual } = listeners;

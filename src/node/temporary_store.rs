@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::store::rows::Rows;
-use crate::store::rows::embedded::{Options, open};
+use holdfast_store::store::rows::Rows;
+use holdfast_store::store::rows::embedded::{Options, open};
 
 /// A store in a temporary directory. The store's fatal error handler owns the directory, so it is deleted
 /// when the store is dropped.

@@ -1,7 +1,7 @@
 //! The circuit breaker. It opens when, for a while, every request has failed with an error that suggests a
 //! missing quorum. It has no I/O or clock.
 
-use crate::limits;
+use holdfast_base::limits;
 
 /// The breaker's state. Times are monotonic milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -5,6 +5,8 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering::{Acquire, Relaxed};
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_store::store::rows::FenceKey;
 use scylla::observability::history::HistoryListener;
 
 use super::super::statements::Prepared;
@@ -12,8 +14,6 @@ use super::super::stats::Kind;
 use super::super::{Link, Shared, read};
 use super::listener::Listener;
 use super::{ConnectError, working};
-use crate::limits;
-use crate::store::rows::FenceKey;
 
 /// The fence that the liveness probe reads. It never exists, because generations start at 1.
 const PROBE_KEY: FenceKey = FenceKey { generation: 0, number: 0 };

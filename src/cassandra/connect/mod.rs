@@ -4,6 +4,7 @@ use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
 use scylla::client::execution_profile::ExecutionProfile;
 use scylla::client::session::Session;
 use scylla::client::session_builder::SessionBuilder;
@@ -15,7 +16,6 @@ use secrecy::ExposeSecret;
 
 use super::options::Options;
 use super::stats::Stats;
-use crate::limits;
 
 pub(super) mod circuit;
 pub(super) mod fault;

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
+use holdfast_base::limits;
 use scylla::errors::{DbError, RequestAttemptError};
 use scylla::policies::retry::{RequestInfo, RetryDecision, RetryPolicy, RetrySession};
 use scylla::policies::speculative_execution::{Context, SpeculativeExecutionPolicy};
 
 use super::super::stats::Stats;
-use crate::limits;
 
 /// Retries at the next server after an error that may be specific to the coordinator.
 #[derive(Debug)]

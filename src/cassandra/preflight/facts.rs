@@ -3,9 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_store::store::codec::cluster::Cluster;
+
 use crate::cassandra::schema::SchemaStatus;
 use crate::cassandra::schema::keyspace::Keyspace;
-use crate::store::codec::cluster::Cluster;
 
 /// The cluster that this node is configured to use.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -13,10 +13,10 @@ mod tests;
 use std::sync::Arc;
 
 use holdfast_encryption::rows::RowCipher;
+use holdfast_store::runtime::Runtime;
 use scylla::client::session::Session;
 
 use crate::cassandra::schema::SchemaError;
-use crate::runtime::Runtime;
 
 pub use facts::{ClusterConfig, Facts};
 pub use finding::{Finding, Severity, worst};

@@ -10,13 +10,13 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_store::runtime::oneshot;
+use holdfast_store::store::rows::{Page, Row, Slice, Table};
 
 use super::{Collector, fault};
 use crate::cassandra::stats::Kind;
 use crate::cassandra::{Link, Shared};
-use crate::limits;
-use crate::runtime::oneshot;
-use crate::store::rows::{Page, Row, Slice, Table};
 
 /// The table and key range, which must be equal for reads to be combined.
 #[derive(Clone, Debug, PartialEq, Eq)]

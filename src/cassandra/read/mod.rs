@@ -7,6 +7,8 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use bytes::Bytes;
+use holdfast_base::limits;
+use holdfast_store::store::rows::{FenceKey, FenceState, Page, ReadError, Row, Slice, Table, fences};
 use scylla::errors::ExecutionError;
 use scylla::response::{PagingState, PagingStateResponse};
 use scylla::statement::Consistency;
@@ -16,8 +18,6 @@ use self::combined::ReadPlan;
 use super::connect::fault;
 use super::stats::{Fault, Kind};
 use super::{Link, Shared};
-use crate::limits;
-use crate::store::rows::{FenceKey, FenceState, Page, ReadError, Row, Slice, Table, fences};
 
 pub(super) mod combined;
 pub(super) mod smaller;

@@ -4,6 +4,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_store::runtime::{Real, Runtime};
 use scylla::client::session::Session;
 use scylla::errors::ExecutionError;
 use scylla::response::query_result::QueryResult;
@@ -14,8 +16,6 @@ use uuid::Uuid;
 
 use super::status::{Note, Notes};
 use super::{SchemaError, steps, with_context};
-use crate::limits;
-use crate::runtime::{Real, Runtime};
 
 /// The exclusive right to run migrations, which expires unless it is renewed.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,6 +4,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
+use holdfast_store::runtime::Runtime;
 use scylla::client::session::Session;
 use scylla::statement::Statement;
 use uuid::Uuid;
@@ -12,8 +14,6 @@ use super::notes::{Book, Lease};
 use super::status::{self, Note, SchemaStatus};
 use super::steps::{STEPS, Step, headline};
 use super::{Replication, SchemaError, keyspace, steps, with_context};
-use crate::limits;
-use crate::runtime::Runtime;
 
 /// The parameters of a migration run.
 #[derive(Clone, Debug)]

@@ -1,7 +1,8 @@
 //! The circuit breaker, on a simulated clock.
 
+use holdfast_base::limits::{CASSANDRA_CIRCUIT_FAULTS, CASSANDRA_CIRCUIT_MS};
+
 use super::super::connect::circuit::Circuit;
-use crate::limits::{CASSANDRA_CIRCUIT_FAULTS, CASSANDRA_CIRCUIT_MS};
 
 /// Many simultaneous failures suggest one dead server, not a lost quorum.
 #[test]

@@ -1,11 +1,11 @@
 //! Tests of `Collector`: how it applies a slice's limits, and where it resumes after a range is rejected.
 
 use bytes::Bytes;
+use holdfast_base::limits::{CASSANDRA_PAGE_BYTES, CASSANDRA_PAGE_ROWS};
+use holdfast_store::store::rows::contract::{row, whole};
+use holdfast_store::store::rows::{Slice, Table};
 
 use super::super::read::Collector;
-use crate::limits::{CASSANDRA_PAGE_BYTES, CASSANDRA_PAGE_ROWS};
-use crate::store::rows::contract::{row, whole};
-use crate::store::rows::{Slice, Table};
 
 fn slice() -> Slice {
     whole(Table::Journal, &Bytes::from_static(b"p"))

@@ -1,11 +1,11 @@
 //! Splitting batches into groups.
 
 use bytes::Bytes;
+use holdfast_base::limits::{CASSANDRA_BATCH_BYTES, CASSANDRA_BATCH_ROWS};
+use holdfast_store::store::rows::contract::{delete_at, put};
+use holdfast_store::store::rows::{Mutation, Table};
 
 use super::super::write::group::{split, weigh};
-use crate::limits::{CASSANDRA_BATCH_BYTES, CASSANDRA_BATCH_ROWS};
-use crate::store::rows::contract::{delete_at, put};
-use crate::store::rows::{Mutation, Table};
 
 #[test]
 fn mutations_are_grouped_by_table_and_partition() {

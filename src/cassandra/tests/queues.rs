@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
+use holdfast_base::limits::{CASSANDRA_BATCH_ROWS, CASSANDRA_TOGETHER_BYTES, CASSANDRA_TOGETHER_LANES};
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::rows::contract::put;
 use proptest::prelude::*;
 
 use super::super::write::Item;
 use super::super::write::group::split;
 use super::super::write::queues::{Bounds, Completion, WriteQueues, WriteRequest};
-use crate::limits::{CASSANDRA_BATCH_ROWS, CASSANDRA_TOGETHER_BYTES, CASSANDRA_TOGETHER_LANES};
-use crate::store::rows::Table;
-use crate::store::rows::contract::put;
 
 const STORED: Completion = Completion { was_late: false, is_stored: true };
 

@@ -1,11 +1,11 @@
 //! Tests of which reads are combined into one request.
 
 use bytes::Bytes;
+use holdfast_base::limits::{CASSANDRA_COMPANY, CASSANDRA_OPENING_REQUESTS};
+use holdfast_store::store::rows::contract::whole;
+use holdfast_store::store::rows::{Slice, Table};
 
 use super::super::read::combined::{Shape, Waiting};
-use crate::limits::{CASSANDRA_COMPANY, CASSANDRA_OPENING_REQUESTS};
-use crate::store::rows::contract::whole;
-use crate::store::rows::{Slice, Table};
 
 fn partition(number: usize) -> Bytes {
     Bytes::from(number.to_string())

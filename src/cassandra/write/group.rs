@@ -1,9 +1,8 @@
 //! Groups a batch's mutations by partition.
 
 use bytes::Bytes;
-
-use crate::limits;
-use crate::store::rows::{Mutation, Table};
+use holdfast_base::limits;
+use holdfast_store::store::rows::{Mutation, Table};
 
 /// A partition of a table.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

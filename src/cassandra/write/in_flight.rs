@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering::Relaxed;
 
+use holdfast_store::store::rows::WriteError;
 use scylla::errors::ExecutionError;
 use scylla::serialize::SerializationError;
 use scylla::serialize::row::{RowSerializationContext, SerializeRow};
@@ -17,7 +18,6 @@ use super::{Item, with_queues};
 use crate::cassandra::connect::fault;
 use crate::cassandra::stats::Kind;
 use crate::cassandra::{Link, Shared};
-use crate::store::rows::WriteError;
 
 /// A request that has left its queue.
 pub(in super::super) struct InFlight {

@@ -7,13 +7,13 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::AcqRel;
 use std::time::Duration;
 
+use holdfast_store::runtime::oneshot;
+use holdfast_store::store::rows::{Mutation, WriteError};
 use parking_lot::Mutex;
 
 use self::group::PartitionWrites;
 use self::in_flight::InFlight;
 use super::Shared;
-use crate::runtime::oneshot;
-use crate::store::rows::{Mutation, WriteError};
 
 pub(super) mod group;
 mod in_flight;

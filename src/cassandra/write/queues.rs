@@ -13,9 +13,10 @@
 
 use std::collections::{HashMap, HashSet, VecDeque};
 
+use holdfast_base::limits;
+
 use super::Item;
 use super::group::{Key, PartitionWrites};
-use crate::limits;
 
 /// The items of one request. Those of the same partition are adjacent.
 #[derive(Debug, Default)]

@@ -5,7 +5,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::bail;
+use holdfast_base::limits;
+use holdfast_core::shard::fence::CheckPace;
 use holdfast_encryption::rows::RowCipher;
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::Pending;
 use parking_lot::Mutex;
 use scylla::client::session::Session;
 
@@ -21,11 +26,6 @@ use crate::cassandra::preflight::checks::QUORUM;
 use crate::cassandra::preflight::racks::Placement;
 use crate::cassandra::preflight::{self, ClusterConfig, Facts, Severity};
 use crate::cassandra::{Cassandra, Check, schema};
-use crate::limits;
-use crate::metrics;
-use crate::runtime::Runtime;
-use crate::shard::fence::CheckPace;
-use crate::store::rows::Pending;
 
 /// The limit on write requests in flight when the cluster spans sites. It is higher because each request
 /// spends most of its time on the network.

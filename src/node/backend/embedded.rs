@@ -3,20 +3,20 @@
 use std::sync::Arc;
 
 use anyhow::Context as _;
+use holdfast_base::limits;
+use holdfast_core::shard;
+use holdfast_core::shard::fence::CheckPace;
+use holdfast_outbound::outbound::Outbound;
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::Pending;
+use holdfast_store::store::rows::embedded::{self, Embedded, Options};
 
 use super::super::config::Settings;
 use super::super::ops::drill::store::FaultyStore;
 use super::{Running, figures, restore};
-use crate::limits;
-use crate::metrics;
 use crate::node::encryption::{OpenStore, key_row_file, open_for_node};
 use crate::node::lifecycle::Lifecycle;
-use crate::outbound::Outbound;
-use crate::runtime::Runtime;
-use crate::shard;
-use crate::shard::fence::CheckPace;
-use crate::store::rows::Pending;
-use crate::store::rows::embedded::{self, Embedded, Options};
 
 /// Opens the store and starts all shards.
 pub(super) async fn start(
@@ -35,7 +35,7 @@ pub(super) async fn start(
     }
     let rows = FaultyStore::around(rows, runtime.clone(), settings.node.drills);
     let (rows, decisions) = restore::logged(settings, runtime, rows, life).await?;
-    let outside = Arc::new(Outbound::new(runtime.clone(), crate::edge::auth::links::seal));
+    let outside = Arc::new(Outbound::new(runtime.clone(), holdfast_api::auth::links::seal));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
     let shards =
         shard::start_reaching(runtime.clone(), rows.clone(), pace, outside.clone(), settings.local());
@@ -72,7 +72,7 @@ async fn beside<T: Send + 'static>(
     runtime: &Arc<dyn Runtime>,
     work: impl FnOnce() -> T + Send + 'static,
 ) -> anyhow::Result<T> {
-    let (done, result) = crate::runtime::oneshot::channel();
+    let (done, result) = holdfast_store::runtime::oneshot::channel();
     runtime.beside(Box::new(move || {
         // The caller may have been canceled.
         let _ = done.send(work());

@@ -4,14 +4,14 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::Context as _;
+use holdfast_outbound::files::backend::{Bucket, open_bucket, open_directory};
+use holdfast_shard_api::api::{StaffRouter, Wait};
 use holdfast_statistics::export::{Location, NightlyExport};
 use object_store::path::Path as Key;
 use object_store::{ObjectStore, ObjectStoreExt as _};
 
-use crate::files::backend::{Bucket, open_bucket, open_directory};
 use crate::node::config::{ExportAt, Settings};
 use crate::node::file_modes::{create_shared_directory, share};
-use crate::shard::api::{StaffRouter, Wait};
 
 /// Registers the export job. An unusable directory fails startup. A bucket is not contacted until the first
 /// export.

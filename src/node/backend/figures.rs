@@ -4,11 +4,12 @@ use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
+use holdfast_conversation::session::event::FOLLOW_UP_LEVEL;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_store::metrics;
+use holdfast_store::store::rows::embedded::Stats;
+
 use crate::cassandra::stats::{Fault, Kind, Requests, Stats as OfCassandra};
-use crate::metrics;
-use crate::session::event::FOLLOW_UP_LEVEL;
-use crate::shard::api::StaffRouter;
-use crate::store::rows::embedded::Stats;
 
 fn signed(value: u64) -> i64 {
     i64::try_from(value).unwrap_or(i64::MAX)
@@ -96,8 +97,9 @@ fn requests(kind: &'static str, requests: &Requests) {
 
 #[cfg(test)]
 mod tests {
+    use holdfast_store::metrics::table::SECONDS;
+
     use crate::cassandra::stats::LATENCY_BUCKETS_MICROS;
-    use crate::metrics::table::SECONDS;
 
     #[test]
     fn store_latency_buckets_match_metric_buckets() {

@@ -4,17 +4,17 @@
 use std::sync::Arc;
 
 use anyhow::Context as _;
+use holdfast_outbound::files::Files;
+use holdfast_outbound::files::backend::{Bucket, FileBackend};
+use holdfast_outbound::files::ledger::Ledger;
+use holdfast_outbound::files::retrying_store::RetryingStore;
+use holdfast_outbound::files::scanner::{Daemon, Scanner};
+use holdfast_shard_api::api::background::erasure::Holds;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::Rows;
 
 use super::super::config::{FilesAt, Settings};
-use crate::files::Files;
-use crate::files::backend::{Bucket, FileBackend};
-use crate::files::ledger::Ledger;
-use crate::files::retrying_store::RetryingStore;
-use crate::files::scanner::{Daemon, Scanner};
 use crate::node::encryption::Keys;
-use crate::runtime::Runtime;
-use crate::shard::api::background::erasure::Holds;
-use crate::store::rows::Rows;
 
 /// The file store, if there is one.
 pub(super) fn open(

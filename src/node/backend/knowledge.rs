@@ -4,11 +4,10 @@ use std::sync::Arc;
 
 use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::import::Importer;
-
-use crate::outbound::Outbound;
-use crate::outbound::knowledge::embeddings::EmbeddingJob;
-use crate::outbound::knowledge::{self, Knowledge};
-use crate::shard::api::StaffRouter;
+use holdfast_outbound::outbound::Outbound;
+use holdfast_outbound::outbound::knowledge::embeddings::EmbeddingJob;
+use holdfast_outbound::outbound::knowledge::{self, Knowledge};
+use holdfast_shard_api::api::StaffRouter;
 
 const DEMO_ARTICLES: &str = include_str!("../../../config/demo-articles.jsonl");
 

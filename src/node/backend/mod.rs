@@ -22,6 +22,24 @@ mod watch;
 use std::sync::Arc;
 use std::time::Duration;
 
+use anyhow::Context as _;
+use holdfast_api::http::address::Proxies;
+use holdfast_api::policy::{Permission, permits};
+use holdfast_api::{AuditLine, auth};
+use holdfast_audit::AuditLog;
+use holdfast_base::limits;
+use holdfast_config::center::version::{Provenance, VersionSource};
+use holdfast_core::shard::membership::Isolated;
+use holdfast_indexer::Indexer;
+use holdfast_outbound::decisions::DecisionLog;
+use holdfast_outbound::files::sweep::Sweeper;
+use holdfast_outbound::outbound::Outbound;
+use holdfast_outbound::outbound::digest::DigestJob;
+use holdfast_shard_api::api::{ApplyError, RequestError, StaffRouter, Wait};
+use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::{Pending, Rows};
+
 use super::assembly::{Build, Built, Peering, Within};
 use super::cli::demo::{self, Initial};
 use super::config::{Create, Millis, Role, Settings, StoreKind};
@@ -29,23 +47,6 @@ use super::encryption::Keys;
 use super::lifecycle::Lifecycle;
 use super::logs;
 use super::ops::{self, Admit, ClusterAdmin, Person};
-use crate::center::version::{Provenance, VersionSource};
-use crate::decisions::DecisionLog;
-use crate::edge::http::address::Proxies;
-use crate::edge::policy::{Permission, permits};
-use crate::edge::{self, AuditLine, auth};
-use crate::files::sweep::Sweeper;
-use crate::limits;
-use crate::outbound::Outbound;
-use crate::outbound::digest::DigestJob;
-use crate::runtime::Runtime;
-use crate::shard::api::{ApplyError, RequestError, StaffRouter, Wait};
-use crate::shard::membership::Isolated;
-use crate::store::rows::{Pending, Rows};
-use anyhow::Context as _;
-use holdfast_audit::AuditLog;
-use holdfast_indexer::Indexer;
-use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
 
 /// Builds a node on the configured store.
 struct Inside {
@@ -109,7 +110,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let deadline = settings.stop.deadline.duration();
     let strangers = strangers(settings);
     let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close } = running;
-    let holds = Arc::new(edge::staff::admin::privacy::privacy(&*router));
+    let holds = Arc::new(holdfast_api::staff::admin::privacy::privacy(&*router));
     let files = files::open(settings, &runtime, rows.clone(), holds, keys)?;
     let indexer = settings.search.index.then(|| start_indexer(settings, &*router, relay.as_ref()));
     router.support_erasure(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
@@ -125,9 +126,12 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     router.maintain(Arc::new(statistics));
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
     let scraped = Arc::downgrade(&router);
-    crate::metrics::before_scrape(move || scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it)));
+    holdfast_store::metrics::before_scrape(move || {
+        scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it))
+    });
     export::start(settings, &*router)?;
-    let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
+    let shared =
+        holdfast_api::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     shared.audit_log.get_or_init(|| audit_log.clone());
     restore::connect(settings, decisions, &shared, &router, &outside);
     configure_console(settings, &shared.console);
@@ -135,15 +139,18 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     if let Some(indexer) = indexer {
         shared.indexes.set_local(indexer);
     }
-    let channels = edge::channels::start(&shared, router.clone(), rows);
+    let channels = holdfast_api::channels::start(&shared, router.clone(), rows);
     outside.connect(&channels);
     channels.start_binds();
     router.maintain(channels.mailbox_job());
     router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
     shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
     shared.outbound.get_or_init(|| outside.clone());
-    let health =
-        edge::staff::admin::integrations::publish(outside, router.journals(), settings.node.name.clone());
+    let health = holdfast_api::staff::admin::integrations::publish(
+        outside,
+        router.journals(),
+        settings.node.name.clone(),
+    );
     shared.runtime.spawn(Box::pin(health));
     if let Some(isolated) = isolated.clone() {
         shared.watch_isolation(isolated);
@@ -152,11 +159,15 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
         relay.connect(&shared);
     }
     Ok(Built {
-        public: edge::public(shared.clone()),
+        public: holdfast_api::public(shared.clone()),
         within: Some(Within {
-            staff: edge::staff(shared.clone(), router.clone(), &settings.listen.staff.frame_ancestors.0),
+            staff: holdfast_api::staff(
+                shared.clone(),
+                router.clone(),
+                &settings.listen.staff.frame_ancestors.0,
+            ),
             ops: ops::Inside {
-                admin_api: edge::admin(shared.clone(), router.clone()),
+                admin_api: holdfast_api::admin(shared.clone(), router.clone()),
                 audit_log: Some(audit_log),
                 router,
                 files: shared.files.clone(),
@@ -173,10 +184,10 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     })
 }
 
-fn configure_console(settings: &Settings, console: &edge::staff::admin::config::Console) {
+fn configure_console(settings: &Settings, console: &holdfast_api::staff::admin::config::Console) {
     let listen = &settings.listen;
     console.set_mode(settings.admin.console);
-    console.set_listeners(edge::staff::admin::config::Listeners {
+    console.set_listeners(holdfast_api::staff::admin::config::Listeners {
         public: listen.public.address,
         public_tls: listen.public.tls_certificate.is_some(),
         staff_port: listen.staff.address.port(),
@@ -186,7 +197,7 @@ fn configure_console(settings: &Settings, console: &edge::staff::admin::config::
 fn start_audit_log(settings: &Settings, router: &dyn StaffRouter) -> AuditLog {
     let source = router.journals();
     let (rows, runtime) = (source.rows(), source.runtime());
-    let is_enabled = move || source.center().level >= edge::staff::admin::LEVEL;
+    let is_enabled = move || source.center().level >= holdfast_api::staff::admin::LEVEL;
     AuditLog::start(rows, runtime, &settings.node.name, is_enabled)
 }
 
@@ -289,12 +300,12 @@ async fn apply_demo_responses(router: &dyn StaffRouter) -> anyhow::Result<()> {
 }
 
 /// The first shutdown step: tells HTTP clients to use another node, while this one can still respond to them.
-fn part(edges: Arc<edge::ApiState>) -> Box<dyn FnOnce() -> Pending<()> + Send> {
+fn part(edges: Arc<holdfast_api::ApiState>) -> Box<dyn FnOnce() -> Pending<()> + Send> {
     Box::new(move || Box::pin(async move { edges.part().await }))
 }
 
 /// Tells clients to reconnect before the workers stop, so that pending requests still get responses.
-fn drain(edges: Arc<edge::ApiState>, stop: Stop, deadline: Duration) -> Pending<()> {
+fn drain(edges: Arc<holdfast_api::ApiState>, stop: Stop, deadline: Duration) -> Pending<()> {
     Box::pin(async move {
         edges.close().await;
         if let Some(channels) = edges.channels.get() {
@@ -330,7 +341,7 @@ fn audit(line: AuditLine) {
 
 /// Authenticates admins with the same tokens and keys as the staff API.
 struct Admins {
-    shared: Arc<edge::ApiState>,
+    shared: Arc<holdfast_api::ApiState>,
 }
 
 impl Admit for Admins {

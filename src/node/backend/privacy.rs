@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use holdfast_api::staff::admin::privacy::privacy;
 use holdfast_audit::{AuditLog, Event};
+use holdfast_base::types::{JournalId, Time};
 use holdfast_privacy::api::{ErasureStatus, RetentionPass};
 use holdfast_privacy::{JobEvent, JobPorts, PrivacyJob};
+use holdfast_shard_api::api::{StaffRouter, Wait};
 use holdfast_statistics::maintenance::Finalizer;
+use holdfast_store::store::rows::Rows;
 
-use crate::edge::staff::admin::privacy::privacy;
 use crate::node::logs;
-use crate::shard::api::{StaffRouter, Wait};
-use crate::store::rows::Rows;
-use crate::types::{JournalId, Time};
 
 /// Registers the job that runs erasure requests and retention.
 pub(super) fn start(router: &dyn StaffRouter, statistics: Finalizer, audit_log: AuditLog) {

@@ -5,32 +5,36 @@ use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow, bail};
+use holdfast_api::ApiState;
+use holdfast_api::files::repeat_removal;
+use holdfast_api::policy::contact_log::ContactLog;
+use holdfast_api::staff::repeat_redaction;
 use holdfast_audit::{Class, Event, Outcome};
+use holdfast_base::types::{MessageId, SessionId};
+use holdfast_conversation::contact::EntryId;
+use holdfast_conversation::session::event::{
+    Actor, ChannelEvent, ChannelEventKind, RemoveDeliveryTarget, TargetRemoval,
+};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::decisions::{
+    Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog,
+};
+use holdfast_outbound::files::FileCopy;
+use holdfast_outbound::files::backend::{Bucket, open_bucket_with, open_directory};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_outbound::outbound::Outbound;
 use holdfast_privacy::api::ErasureStatus;
 use holdfast_privacy::{ContactAdditions, Privacy, PrivacyError};
+use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::api::{Principal, RequestError, StaffRouter, Wait};
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::Rows;
+use holdfast_store::store::status::{Phase, StatusCell, StoreStatus};
 
 use super::unprepared;
-use crate::contact::EntryId;
-use crate::decisions::{Backlog, ContactChange, Decision, DecisionLog, Location, LoggedTable, StoreLog};
-use crate::edge::ApiState;
-use crate::edge::files::repeat_removal;
-use crate::edge::policy::contact_log::ContactLog;
-use crate::edge::staff::repeat_redaction;
-use crate::files::FileCopy;
-use crate::files::backend::{Bucket, open_bucket_with, open_directory};
-use crate::json::errors::{Code, Problem};
-use crate::metrics;
 use crate::node::config::{ExportAt, Settings, StoreKind};
 use crate::node::lifecycle::Lifecycle;
-use crate::outbound::Outbound;
-use crate::runtime::Runtime;
-use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, RemoveDeliveryTarget, TargetRemoval};
-use crate::session::input::{Act, ActRequest};
-use crate::shard::api::background::{Lease, MaintenanceJob};
-use crate::shard::api::{Principal, RequestError, StaffRouter, Wait};
-use crate::store::rows::Rows;
-use crate::store::status::{Phase, StatusCell, StoreStatus};
-use crate::types::{MessageId, SessionId};
 
 const HEARTBEAT: Duration = Duration::from_secs(60);
 /// A log entry is written after this many heartbeats even if the cluster is idle, so that a bucket's

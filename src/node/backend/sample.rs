@@ -2,11 +2,11 @@
 
 use anyhow::{Context as _, ensure};
 use holdfast_sample::{Plan, Progress};
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_store::runtime::Runtime;
 
 use crate::node::cli::demo::{self, SampleOptions};
 use crate::node::cli::routing::progress;
-use crate::runtime::Runtime;
-use crate::shard::api::StaffRouter;
 
 /// Stores the sample history if the options ask for it, and returns the initial configuration.
 pub(super) async fn center(

@@ -4,15 +4,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow};
+use holdfast_core::shard::generation;
+use holdfast_outbound::decisions::{DecisionLog, Location, is_store_behind, last_served};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::Rows;
+use holdfast_store::store::status::StoreStatus;
 
 use super::restore::{is_per_node, location};
-use crate::decisions::{DecisionLog, Location, is_store_behind, last_served};
 use crate::node::config::{ExportAt, Settings};
 use crate::node::lifecycle::Lifecycle;
-use crate::runtime::Runtime;
-use crate::shard::generation;
-use crate::store::rows::Rows;
-use crate::store::status::StoreStatus;
 
 /// How long startup waits for the first comparison of the store with its decision log.
 const START_TIMEOUT: Duration = Duration::from_secs(5);

@@ -5,16 +5,16 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_core::shard::generation::{self, Change};
 use holdfast_encryption::rows::{Encrypted, RowCipher};
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::Rows;
 use parking_lot::Mutex;
 
 use crate::cassandra::Cassandra;
 use crate::cassandra::preflight::racks::Placement;
 use crate::cassandra::preflight::{self, ClusterConfig, Finding, Severity, worst};
-use crate::metrics;
-use crate::runtime::Runtime;
-use crate::shard::generation::{self, Change};
-use crate::store::rows::Rows;
 
 /// How often the checks are repeated.
 const INTERVAL: Duration = Duration::from_secs(3_600);

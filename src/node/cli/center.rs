@@ -5,14 +5,14 @@ use std::io::IsTerminal as _;
 use std::path::PathBuf;
 
 use anyhow::{Context as _, bail};
+use holdfast_base::limits;
+use holdfast_base::text::encoding;
+use holdfast_config::center::{self, Center, Origin, Parsed, Problem, Source};
 
 use super::super::exit::Exit;
 use super::admin::consequences::{confirm_overwrite, warn_of_overwritten, warn_of_retention};
 use super::remote::{CONFIG, Node, block_on};
 use super::{Apply, Diff, Export, Remote, Wrong};
-use crate::center::{self, Center, Origin, Parsed, Problem, Source};
-use crate::limits;
-use crate::text::encoding;
 
 /// Reads files as one configuration, and prints its warnings. Returns the configuration and its combined
 /// text, or one line per error.

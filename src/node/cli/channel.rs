@@ -5,14 +5,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use clap::{Args, Subcommand};
+use holdfast_outbound::outbound::channels::setup::{TemplateTable, test_phrase};
+use holdfast_store::runtime::{Real, Runtime};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::super::exit::Exit;
 use super::super::ops::channels::{CheckRequest, Checked, TestProgress, TestRequest, WebhookSetup};
 use super::Remote;
 use super::remote::{Node, block_on};
-use crate::outbound::channels::setup::{TemplateTable, test_phrase};
-use crate::runtime::{Real, Runtime};
 
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 /// Time for the provider to accept the reply, and again for its receipt.

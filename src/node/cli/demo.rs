@@ -4,8 +4,9 @@
 use clap::Args;
 pub use holdfast_sample::DEMO_CENTER as CENTER;
 
+use holdfast_base::types::Time;
+
 use crate::node::addresses::Addresses;
-use crate::types::Time;
 
 /// Standard responses of the demo.
 pub const RESPONSES: &str = include_str!("../../../config/demo-responses.toml");
@@ -31,7 +32,7 @@ pub struct SampleOptions {
 }
 
 fn parse_time(text: &str) -> Result<Time, &'static str> {
-    crate::json::time::parse(text).ok_or("expected a time such as 2026-03-31T18:00:00Z")
+    holdfast_outbound::json::time::parse(text).ok_or("expected a time such as 2026-03-31T18:00:00Z")
 }
 
 /// What a node puts into a store that has no configuration.

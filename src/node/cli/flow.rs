@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::Subcommand;
+use holdfast_api::scenes::play;
+use holdfast_api::scenes::scene::{self, Line, Scene, What};
+use holdfast_base::text::encoding;
+use holdfast_config::center::Center;
 
 use super::super::exit::Exit;
 use super::Wrong;
-use crate::center::Center;
-use crate::scenes::play;
-use crate::scenes::scene::{self, Line, Scene, What};
-use crate::text::encoding;
 
 /// Subcommands of `flow`.
 #[derive(Debug, Subcommand)]
@@ -47,7 +47,7 @@ Write the actions and let --write add the expected events. See docs/guides/flows
 pub fn run(command: Flow) -> anyhow::Result<Exit> {
     let Flow::Test { files, scenes, write } = command;
     let (mut center, _) = super::center::read(&files).map_err(|findings| Wrong(findings.join("\n")))?;
-    center.level = crate::center::level::NEWEST;
+    center.level = holdfast_config::center::level::NEWEST;
     let mut reached = BTreeSet::new();
     let mut differ = 0;
     let mut played = 0;

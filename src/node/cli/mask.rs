@@ -6,14 +6,14 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::{Args, Subcommand};
+use holdfast_base::masking::{DEFAULT, Masked, Masks};
+use holdfast_base::text::encoding;
+use holdfast_base::text::normalize::hint;
+use holdfast_config::center::{Center, Service, meant};
+use holdfast_store::runtime::Real;
 
 use super::super::exit::Exit;
 use super::{Wrong, center};
-use crate::center::{Center, Service, meant};
-use crate::masking::{DEFAULT, Masked, Masks};
-use crate::runtime::Real;
-use crate::text::encoding;
-use crate::text::normalize::hint;
 
 /// Subcommands of `mask`.
 #[derive(Debug, Subcommand)]

@@ -443,8 +443,8 @@ mod tests {
 
     #[test]
     fn the_demo_parses_and_its_greeting_names_every_agent() {
-        let sources = [crate::center::Source { name: "demo.toml", text: demo::CENTER }];
-        let center = crate::center::parse(&sources).expect("it parses");
+        let sources = [holdfast_config::center::Source { name: "demo.toml", text: demo::CENTER }];
+        let center = holdfast_config::center::parse(&sources).expect("it parses");
         assert!(center.services.contains_key("support") && center.services.contains_key("sales"));
         let text = demo::greeting(&crate::node::addresses::Addresses {
             public: "http://p".into(),

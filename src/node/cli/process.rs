@@ -3,12 +3,13 @@
 use std::io::{ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
+use holdfast_config::center::Center;
+use holdfast_outbound::json::center_schema::center_schema;
+use holdfast_shard_api::read_secret_files;
+
 use super::super::config::{Flags, KEYS, Sources, load, unknown_variables};
 use super::super::exit::Exit;
 use super::center;
-use crate::center::Center;
-use crate::json::center_schema::center_schema;
-use crate::shard::read_secret_files;
 
 /// Checks the settings and the given files. Prints one error per line; warnings go to stderr.
 pub fn check(config: Option<PathBuf>, files: &[PathBuf]) -> anyhow::Result<Exit> {

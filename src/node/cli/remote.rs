@@ -76,13 +76,13 @@ impl Node {
             Some(file) => {
                 let cannot = || format!("cannot read {}", file.display());
                 let bytes = std::fs::read(file).with_context(cannot)?;
-                crate::text::encoding::text(&bytes).with_context(cannot)?
+                holdfast_base::text::encoding::text(&bytes).with_context(cannot)?
             }
             None => std::env::var("HOLDFAST_KEY")
                 .ok()
                 .context("no key: set HOLDFAST_KEY to an API key or admin token, or use --key-file")?,
         };
-        let client = crate::outbound::http_client::build(limit)?;
+        let client = holdfast_outbound::outbound::http_client::build(limit)?;
         let url = url.trim_end_matches('/').to_owned();
         Ok(Self { client, url, key: SecretString::from(key.trim().to_owned()) })
     }

@@ -5,15 +5,15 @@ use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
 use clap::{Args, Subcommand};
+use holdfast_api::responses::{Responses, read_stored, removal_warning, with_files};
+use holdfast_base::limits;
+use holdfast_base::text::encoding;
+use holdfast_config::center::write_size;
+use holdfast_outbound::files::library::LibraryId;
 
 use super::super::exit::Exit;
 use super::remote::{Node, RESPONSES, block_on};
 use super::{Remote, Wrong};
-use crate::center::write_size;
-use crate::edge::responses::{Responses, read_stored, removal_warning, with_files};
-use crate::files::library::LibraryId;
-use crate::limits;
-use crate::text::encoding;
 
 /// Subcommands of `responses`.
 #[derive(Debug, Subcommand)]

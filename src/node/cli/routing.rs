@@ -5,18 +5,18 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::{ArgGroup, Args, Subcommand};
+use holdfast_base::text::encoding;
+use holdfast_base::types::Time;
+use holdfast_config::center::{self, Center, Origin, Source};
+use holdfast_outbound::json::time::{self, Moment};
 use holdfast_spreadsheet::{Worksheet, is_workbook};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 
 use super::super::exit::Exit;
 use super::remote::{CONFIG, Node, block_on};
 use super::{Remote, Wrong};
-use crate::center::{self, Center, Origin, Source};
-use crate::json::time::{self, Moment};
 use crate::node::replay::report::Report;
 use crate::node::replay::{PERIOD_MAX, Roster, Shift, WAITS_MAX, Wait, WaitPage, simulation, spreadsheet};
-use crate::text::encoding;
-use crate::types::Time;
 
 /// The largest CSV file.
 const CSV_BYTES_MAX: u64 = 256 << 20;
@@ -165,7 +165,7 @@ fn from_file(file: &Path, center: Option<Center>, options: &Replay) -> anyhow::R
     let mut shift = Shift { at, signed_in: true, ready: true, ..Shift::default() };
     let names: Vec<String> = if let Some(count) = options.agents {
         let queues: BTreeSet<_> = waits.iter().map(|wait| &wait.queue).chain(center.queues.keys()).collect();
-        if queues.len() > crate::limits::AGENT_QUEUES_MAX {
+        if queues.len() > holdfast_base::limits::AGENT_QUEUES_MAX {
             return Err(Wrong(format!(
                 "{} queues are too many for --agents; the limit is 256",
                 queues.len()

@@ -5,6 +5,8 @@ use std::sync::Arc;
 
 use anyhow::bail;
 use clap::{Args, Subcommand};
+use holdfast_core::shard::generation::{self, Change};
+use holdfast_store::runtime::{Real, Runtime};
 use scylla::client::session::Session;
 
 use super::super::backend::cassandra::options;
@@ -19,8 +21,6 @@ use crate::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
 use crate::cassandra::schema::status::status_of;
 use crate::cassandra::schema::steps::STEPS;
 use crate::cassandra::{Cassandra, connect, unchecked};
-use crate::runtime::{Real, Runtime};
-use crate::shard::generation::{self, Change};
 
 pub use crate::cassandra::schema::Replication;
 

@@ -1,8 +1,7 @@
 //! The settings of the admin console.
 
+use holdfast_api::staff::admin::config::ConsoleMode;
 use serde::{Deserialize, Serialize};
-
-use crate::edge::staff::admin::config::ConsoleMode;
 
 /// The admin console on this node.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -2,12 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
+use holdfast_base::limits;
 use serde::{Deserialize, Serialize};
 
 use super::addresses::AddressList;
 use super::validate::{Problem, require_file};
 use super::{Settings, StoreKind};
-use crate::limits;
 
 /// `[store.cassandra]`, which is used only with `store.kind = "cassandra"`.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -60,7 +60,7 @@ impl Default for Cassandra {
             tls_certificate: None,
             tls_key: None,
             tls_verify_host: true,
-            connections: crate::limits::CASSANDRA_CONNECTIONS_PER_NODE,
+            connections: holdfast_base::limits::CASSANDRA_CONNECTIONS_PER_NODE,
             write_pace_ms: 0,
             look_pace_ms: 0,
             looks_in_flight: limits::LOOKS_IN_FLIGHT,

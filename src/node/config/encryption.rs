@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use holdfast_base::text::normalize::distance;
 use reqwest::Url;
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +16,6 @@ use super::keys::{KEYS, Key};
 use super::units::Millis;
 use super::validate::Problem;
 use crate::node::encryption::read_key_file;
-use crate::text::normalize::distance;
 
 pub(super) const ROLE: &str = "encryption.vault.role";
 const SERVICE_ACCOUNT_TOKEN: &str = "/var/run/secrets/kubernetes.io/serviceaccount/token";

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use figment::value::{Dict, Value};
+use holdfast_base::text::normalize::{distance, fold};
 
 use super::finding::{Finding, Origin};
 use super::keys::{KEYS, Key};
 use super::layers::SECRETS;
-use crate::text::normalize::{distance, fold};
 
 /// The variables of commands and tests that are not settings, without the prefix `HOLDFAST_`.
 pub const OTHERS: [&str; 50] = [

@@ -4,10 +4,10 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use holdfast_config::center::explain;
 use toml::de::{DeTable, DeValue};
 
 use super::keys::Key;
-use crate::center::explain;
 
 /// Where a value came from.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -8,6 +8,9 @@ use std::path::{Path, PathBuf};
 use figment::providers::Serialized;
 use figment::value::{Dict, Map, Value};
 use figment::{Figment, Metadata, Profile, Provider};
+use holdfast_base::text::encoding;
+use holdfast_base::text::lookalike::Lookalike;
+use holdfast_base::text::normalize::nearest;
 use secrecy::SecretString;
 use serde::de::DeserializeOwned;
 
@@ -15,9 +18,6 @@ use super::environment::{all_meant, bare, meant};
 use super::finding::{Finding, Findings, Lines, Origin};
 use super::keys::{KEYS, Key};
 use super::{Listen, Networks, Role, Settings, encryption, role, validate};
-use crate::text::encoding;
-use crate::text::lookalike::Lookalike;
-use crate::text::normalize::nearest;
 
 /// The file that is read when no other is named, if it exists.
 pub const DEFAULT_FILE: &str = "holdfast.toml";

@@ -132,8 +132,8 @@ impl Settings {
 
     /// The settings that complete the contact center configuration.
     #[must_use]
-    pub fn local(&self) -> crate::shard::LocalSettings {
-        crate::shard::LocalSettings {
+    pub fn local(&self) -> holdfast_core::shard::LocalSettings {
+        holdfast_core::shard::LocalSettings {
             secret_directory: self.secrets.directory.clone(),
             public_url: self.messaging.public_url.as_ref().map(|url| url.trim_end_matches('/').to_owned()),
         }
@@ -344,7 +344,7 @@ impl Default for Store {
         Self {
             kind: StoreKind::Embedded,
             directory: "holdfast-data".into(),
-            cache: ByteSize(crate::limits::STORE_CACHE_BYTES as u64),
+            cache: ByteSize(holdfast_base::limits::STORE_CACHE_BYTES as u64),
             reserve: ByteSize(256 << 20),
             cassandra: Cassandra::default(),
         }

@@ -5,9 +5,8 @@ use std::fmt;
 use std::str::FromStr;
 use std::time::Duration;
 
+use holdfast_config::center::{read_duration, read_size, write_duration, write_size};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
-
-use crate::center::{read_duration, read_size, write_duration, write_size};
 
 /// A duration: `500ms`, `30s`, `5m`, `24h`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -13,13 +13,14 @@ use holdfast_encryption::keys::{Key, KeyRow, ROW_KEY};
 use holdfast_encryption::rows::{Encrypted, MARKER, RowCipher};
 
 pub(super) use self::source::{KeySource, read_key_file};
+use holdfast_base::limits;
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::codec::cluster::{self, Cluster};
+use holdfast_store::store::rows::{Page, ReadError, Rows, Slice, Swap, Table};
+
 use super::config::{Encryption, Settings, StoreKind};
 use super::lifecycle::Lifecycle;
-use crate::limits;
-use crate::metrics;
-use crate::runtime::Runtime;
-use crate::store::codec::cluster::{self, Cluster};
-use crate::store::rows::{Page, ReadError, Rows, Slice, Swap, Table};
 
 /// Why a store was not opened.
 #[derive(Debug, thiserror::Error)]

@@ -6,12 +6,12 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::{Either, select};
 use holdfast_encryption::keys::ROW_KEY;
+use holdfast_store::metrics;
+use holdfast_store::runtime::{Runtime, oneshot};
+use holdfast_store::store::rows::Rows;
 
 use super::{slice, unlock, value};
-use crate::metrics;
 use crate::node::config::Encryption;
-use crate::runtime::{Runtime, oneshot};
-use crate::store::rows::Rows;
 
 /// A check that takes longer counts as failed until it ends. Reading a file on a network volume can hang.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(60);

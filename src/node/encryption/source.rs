@@ -3,13 +3,13 @@
 use std::io::Read as _;
 use std::path::Path;
 
+use holdfast_base::text::encoding;
 use holdfast_encryption::keys::{Key, KeyRow, WrappedKey};
 use secrecy::zeroize::Zeroizing;
 
 use super::KeyError;
 use super::vault::Transit;
 use crate::node::config::Encryption;
-use crate::text::encoding;
 
 /// The most bytes that are read of a key file or a token file.
 const SECRET_FILE_BYTES: u64 = 16 * 1024;

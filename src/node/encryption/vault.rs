@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use holdfast_encryption::keys::{Key, WrappedKey};
+use holdfast_outbound::outbound::http_client;
 use reqwest::{Client, ClientBuilder, StatusCode, redirect};
 use secrecy::zeroize::Zeroizing;
 use secrecy::{ExposeSecret as _, SecretString};
@@ -13,7 +14,6 @@ use xxhash_rust::xxh3::xxh3_64;
 use super::KeyError;
 use super::source::read_secret;
 use crate::node::config::Vault;
-use crate::outbound::http_client;
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 const RESPONSE_BYTES: usize = 16 * 1024;

@@ -10,11 +10,10 @@ use std::time::Duration;
 
 use axum::body::{Body, Bytes};
 use axum::http::{Request, header};
+use holdfast_base::limits::{REFUSED_LISTENS, UPLOAD_PACE, UPLOAD_SLOW, UPLOAD_STALLED};
+use holdfast_shard_api::api::Wait;
+use holdfast_store::runtime::Runtime;
 use hyper::body::{Body as HttpBody, Frame, Incoming, SizeHint};
-
-use crate::limits::{REFUSED_LISTENS, UPLOAD_PACE, UPLOAD_SLOW, UPLOAD_STALLED};
-use crate::runtime::Runtime;
-use crate::shard::api::Wait;
 
 /// Bytes of a rejected body that are discarded before the connection is closed. Closing a socket with unread
 /// data resets it, and a client that is still sending never sees the response.

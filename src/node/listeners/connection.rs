@@ -13,6 +13,10 @@ use axum::Router;
 use axum::extract::ConnectInfo;
 use axum::http::{HeaderName, HeaderValue, StatusCode, header};
 use axum::response::Response;
+use holdfast_api::http::unread::{self, Account};
+use holdfast_base::limits;
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper_util::rt::TokioIo;
@@ -26,10 +30,6 @@ use tracing::Instrument as _;
 
 use super::pace::Pace;
 use super::{App, Closing, body, response};
-use crate::edge::http::unread::{self, Account};
-use crate::limits;
-use crate::metrics;
-use crate::runtime::Runtime;
 
 /// The header with a request's id, in both the request and its response.
 pub(in crate::node) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");

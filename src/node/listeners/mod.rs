@@ -16,15 +16,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
+use holdfast_base::limits;
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
 use socket2::{Domain, Protocol, Socket, Type};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 
 use super::config::ListenerConfig;
-use crate::limits;
-use crate::metrics;
-use crate::runtime::Runtime;
 
 pub use connection::Io;
 pub use tls::{Mutual, Renew, Tls, TlsError};
@@ -39,7 +39,7 @@ pub enum App {
     /// HTTP routes.
     Http(Router),
     /// A handler for a custom protocol on the raw connection.
-    Raw(Arc<dyn Fn(Io, SocketAddr) -> crate::shard::api::Wait<()> + Send + Sync>),
+    Raw(Arc<dyn Fn(Io, SocketAddr) -> holdfast_shard_api::api::Wait<()> + Send + Sync>),
 }
 
 /// The shutdown signals of a listener.

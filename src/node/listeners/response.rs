@@ -5,10 +5,9 @@ use std::task::{Context, Poll, Waker};
 
 use axum::body::{Body, Bytes};
 use axum::response::Response;
+use holdfast_api::http::unread::{Account, SharedBody};
 use hyper::body::{Body as HttpBody, Frame, SizeHint};
 use tokio::net::TcpStream;
-
-use crate::edge::http::unread::{Account, SharedBody};
 
 /// Limits what the kernel buffers for a stalled client, which is otherwise up to 4 MiB that count against a
 /// container's memory limit. Bytes in flight are not limited, so throughput is unaffected.

@@ -3,12 +3,12 @@
 use std::io;
 
 use axum::routing::get;
+use holdfast_store::runtime::Real;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
 use super::*;
 use crate::node::config::Listen;
-use crate::runtime::Real;
 
 fn open(connections: usize) -> Listener {
     let mut config = Listen::default().public;
@@ -122,7 +122,7 @@ async fn a_reload_activates_a_valid_certificate_and_rejects_an_invalid_one() {
     let (address, closing, end) = serve(listener);
     assert!(trusts(address, &first).await);
     assert!(!tls.reload().expect("nothing changed"));
-    let scraped = String::from_utf8(crate::metrics::scrape()).expect("text");
+    let scraped = String::from_utf8(holdfast_store::metrics::scrape()).expect("text");
     // The test certificate has rcgen's default expiry, in January 4096.
     let ends = "holdfast_certificate_ends_timestamp_seconds{listener=\"staff\"} 67090118400";
     assert!(scraped.contains(ends), "{scraped}");

@@ -94,7 +94,9 @@ mod tests {
 
     #[test]
     fn released_targets_select_the_modules_of_other_crates() {
-        assert!(std::any::type_name::<crate::shard::fence::CheckPace>().starts_with("holdfast_shard::"));
+        assert!(
+            std::any::type_name::<holdfast_core::shard::fence::CheckPace>().starts_with("holdfast_shard::")
+        );
         let lines = tracing_subscriber::fmt::layer().with_writer(std::io::sink);
         let lines = lines.with_filter(log_filter("info,holdfast::shard=debug,holdfast::edge=debug"));
         tracing::subscriber::with_default(Registry::default().with(lines), || {

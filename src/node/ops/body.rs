@@ -5,10 +5,10 @@ use axum::body::HttpBody as _;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
+use holdfast_api::http::buffer::UNMETERED_BYTES;
 
 use super::admin::admin;
 use super::{Ops, Problem};
-use crate::edge::http::buffer::UNMETERED_BYTES;
 
 /// Rejects a large body, or one of unknown length, unless an admin sends it.
 pub(super) async fn only_from_admins(

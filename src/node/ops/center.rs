@@ -5,17 +5,17 @@ use axum::body::Bytes;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use holdfast_api::resource::{Binary, handlers};
+use holdfast_base::text::encoding;
+use holdfast_config::center::version::Provenance;
+use holdfast_outbound::json::responses::NewVersion;
+use holdfast_shard_api::api::{ApplyError, RequestError};
 use utoipa_axum::router::OpenApiRouter;
 
 use super::super::logs::audit;
 use super::admin::admin;
 use super::trail::Trail;
 use super::{Ops, Problem};
-use crate::center::version::Provenance;
-use crate::edge::resource::{Binary, handlers};
-use crate::json::responses::NewVersion;
-use crate::shard::api::{ApplyError, RequestError};
-use crate::text::encoding;
 
 /// The action in the audit line of a rejected caller.
 const REACH: &str = "reach the configuration";

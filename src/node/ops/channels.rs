@@ -17,10 +17,10 @@ use super::admin::admin;
 use super::center::closed;
 use super::trail::Trail;
 use super::{Ops, Problem};
-pub use crate::outbound::channels::setup::{
+pub use holdfast_outbound::outbound::channels::setup::{
     Checked, FurtherTemplate, TestProgress, TestRequest, WebhookSetup,
 };
-use crate::outbound::channels::{Account, Channels, NoAccount, is_test_phrase};
+use holdfast_outbound::outbound::channels::{Account, Channels, NoAccount, is_test_phrase};
 
 /// The action in audit lines.
 const TRY: &str = "try a channel";

@@ -25,7 +25,16 @@ use axum::http::request::Parts;
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
+use holdfast_api::auth::callers::Origin;
+use holdfast_api::http::limiter::take_turns;
+use holdfast_api::openapi::describe;
 use holdfast_audit::AuditLog;
+use holdfast_base::limits;
+use holdfast_outbound::files::Files;
+use holdfast_outbound::outbound::channels::Channels;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
 use tower::ServiceExt as _;
 use utoipa::PartialSchema as _;
 use utoipa::openapi::OpenApi;
@@ -33,16 +42,6 @@ use utoipa::openapi::OpenApi;
 use super::config::Role;
 use super::lifecycle::Lifecycle;
 use super::listeners::REQUEST_ID;
-use crate::edge;
-use crate::edge::auth::callers::Origin;
-use crate::edge::http::limiter::take_turns;
-use crate::edge::openapi::describe;
-use crate::files::Files;
-use crate::limits;
-use crate::metrics;
-use crate::outbound::channels::Channels;
-use crate::runtime::Runtime;
-use crate::shard::api::StaffRouter;
 
 pub use cluster::ClusterAdmin;
 pub use problem::Problem;
@@ -163,7 +162,7 @@ impl Ops {
 /// Passes on requests for the admin API, whose router exists only once the store is open. A wildcard route would
 /// add its parameter to those of that router.
 async fn fallback(ops: Ops, role: Role, request: Request) -> Result<Response, Problem> {
-    if role == Role::Edge || !edge::staff::admin::contains(request.uri().path()) {
+    if role == Role::Edge || !holdfast_api::staff::admin::contains(request.uri().path()) {
         return Err(Problem::new(StatusCode::NOT_FOUND, "not_found", "path not found"));
     }
     let api = ops.inside()?.admin_api.clone();
@@ -189,7 +188,7 @@ fn configuration_api() -> (Router<Ops>, OpenApi) {
 /// The OpenAPI document of the configuration routes, and of the admin routes that only this listener serves.
 pub fn openapi() -> String {
     let mut document = configuration_api().1;
-    document.merge(edge::openapi::ops_only());
+    document.merge(holdfast_api::openapi::ops_only());
     document.components.get_or_insert_default().schemas.insert("Problem".into(), problem::Body::schema());
     document.to_json().unwrap_or_default()
 }

@@ -7,21 +7,21 @@ use axum::routing::get;
 use axum::{Json, Router};
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use holdfast_audit::{Class, Outcome};
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, Seq, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::Actor;
+use holdfast_conversation::session::{Head, Refusal};
+use holdfast_outbound::json::time::{self, Moment};
+use holdfast_shard_api::api::{Principal, RecordQuery, RequestError, StaffRouter};
 
 use super::super::logs::audit;
 use super::admin::admin;
 use super::center::closed;
 use super::trail::Trail;
 use super::{Ops, Problem};
-use crate::center::Center;
-use crate::json::time::{self, Moment};
-use crate::limits;
 use crate::node::replay::recorded::{SessionWaits, shifts};
 use crate::node::replay::{PERIOD_MAX, Roster, Wait, WaitPage};
-use crate::session::event::Actor;
-use crate::session::{Head, Refusal};
-use crate::shard::api::{Principal, RecordQuery, RequestError, StaffRouter};
-use crate::types::{AgentId, Seq, Time};
 
 /// The action in audit lines.
 const READ: &str = "read the routing history";

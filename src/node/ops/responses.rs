@@ -5,6 +5,14 @@ use axum::body::{Body, Bytes};
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
+use holdfast_api::http::buffer;
+use holdfast_api::resource::{Binary, handlers};
+use holdfast_api::responses::{read_change, read_stored, removal_warning};
+use holdfast_base::limits;
+use holdfast_base::text::encoding;
+use holdfast_outbound::json::errors::Code;
+use holdfast_outbound::json::responses::NewVersion;
+use holdfast_shard_api::api::{ApplyError, RequestError};
 use utoipa_axum::router::OpenApiRouter;
 
 use super::super::logs::audit;
@@ -12,14 +20,6 @@ use super::admin::admin;
 use super::center::{base, closed, missing, refused, toml_response};
 use super::trail::Trail;
 use super::{Ops, Problem};
-use crate::edge::http::buffer;
-use crate::edge::resource::{Binary, handlers};
-use crate::edge::responses::{read_change, read_stored, removal_warning};
-use crate::json::errors::Code;
-use crate::json::responses::NewVersion;
-use crate::limits;
-use crate::shard::api::{ApplyError, RequestError};
-use crate::text::encoding;
 
 /// The action in the audit line of a rejected caller.
 const REACH: &str = "reach the standard responses";

@@ -10,7 +10,11 @@ use axum::routing::{get, post};
 use axum::{Json, Router};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use holdfast_api::staff::statistics::require_level;
+use holdfast_base::types::Time;
+use holdfast_outbound::json::time::{self, Moment};
 use holdfast_reports::{Day, Quarter};
+use holdfast_shard_api::api::background::JournalSource;
 use holdfast_statistics::maintenance::{self, Check, CheckError, Days, RebuildError, WalkProgress};
 use holdfast_statistics::progress;
 use serde::{Deserialize, Serialize};
@@ -21,10 +25,6 @@ use super::admin::admin;
 use super::replay::{malformed, parameter};
 use super::trail::Trail;
 use super::{Inside, Ops, Problem};
-use crate::edge::staff::statistics::require_level;
-use crate::json::time::{self, Moment};
-use crate::shard::api::background::JournalSource;
-use crate::types::Time;
 
 /// The actions in audit lines.
 const STATUS: &str = "read the status of statistics";

@@ -2,11 +2,11 @@
 
 use axum::body::{Body, to_bytes};
 use axum::http::Request;
+use holdfast_store::runtime::Real;
 use tower::ServiceExt as _;
 
 use super::super::lifecycle::Phase;
 use super::*;
-use crate::runtime::Real;
 
 async fn get_from(router: &Router, path: &str) -> (StatusCode, String) {
     let request = Request::builder().uri(path).body(Body::empty()).expect("a request");

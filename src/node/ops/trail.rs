@@ -8,13 +8,13 @@ use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::middleware::Next;
 use axum::response::Response;
+use holdfast_api::auth::callers::Origin;
+use holdfast_api::staff::admin::guard::REJECTED_REQUEST;
+use holdfast_api::staff::admin::unavailable;
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
 
 use super::admin::identify;
 use super::{Ops, Person, Problem};
-use crate::edge::auth::callers::Origin;
-use crate::edge::staff::admin::guard::REJECTED_REQUEST;
-use crate::edge::staff::admin::unavailable;
 
 /// Extracts the audit log, with the origin of the request.
 pub(super) struct Trail {

@@ -1,12 +1,13 @@
 //! An agent's journal in a replay: the real state machine, without storage and always connected.
 
+use holdfast_base::limits;
+use holdfast_base::types::routing::Availability;
+use holdfast_base::types::{AgentId, MessageId, Seq, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
+use holdfast_conversation::agent::{AgentDay, AgentEffect, CarriedOver, DevicePresence, EXTERNAL_TTL_MAX};
+
 use super::Shift;
-use crate::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
-use crate::agent::{AgentDay, AgentEffect, CarriedOver, DevicePresence, EXTERNAL_TTL_MAX};
-use crate::center::Center;
-use crate::limits;
-use crate::types::routing::Availability;
-use crate::types::{AgentId, MessageId, Seq, Time};
 
 const DEVICE: &str = "replay";
 

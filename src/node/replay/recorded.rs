@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::{AgentId, ReservationId, Time};
+use holdfast_config::center::Center;
+use holdfast_conversation::agent::AgentDay;
+use holdfast_conversation::agent::event::{AgentEvent, AgentEventKind};
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::event::{Event, EventKind};
+
 use super::{Answer, Ending, Outcome, Shift, Wait};
-use crate::agent::AgentDay;
-use crate::agent::event::{AgentEvent, AgentEventKind};
-use crate::center::Center;
-use crate::session::Head;
-use crate::session::event::{Event, EventKind};
-use crate::types::{AgentId, ReservationId, Time};
 
 /// Collects the waits of one session from its events.
 #[derive(Debug)]

@@ -4,15 +4,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use holdfast_base::types::routing::{Preference, RoutingRequest};
+use holdfast_base::types::{AgentId, Purpose, ReservationId, SessionId, Terms, Time};
+use holdfast_config::center::{Agent, Center, Service, StaffRole, level};
+use holdfast_conversation::agent::event::AgentInput;
+use holdfast_conversation::session::event::ReservationCommand;
+use holdfast_conversation::session::requirements;
+use holdfast_routing::{Matchmaker, Proposal};
+
 use super::journal::Journal;
 use super::{Answer, Ending, Outcome, Roster, Wait};
-use crate::agent::event::AgentInput;
-use crate::center::{Agent, Center, Service, StaffRole, level};
-use crate::routing::{Matchmaker, Proposal};
-use crate::session::event::ReservationCommand;
-use crate::session::requirements;
-use crate::types::routing::{Preference, RoutingRequest};
-use crate::types::{AgentId, Purpose, ReservationId, SessionId, Terms, Time};
 
 /// Customers still count as waiting if nobody arrives, leaves or is concluded for this long.
 const STALLED_AFTER: u64 = 2 * 86_400_000;

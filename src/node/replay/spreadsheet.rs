@@ -1,11 +1,11 @@
 //! Reads the customers of a replay from CSV, as programs and spreadsheets save it: separated by commas,
 //! semicolons or tabs, with any line ends, and with times in milliseconds or seconds.
 
+use holdfast_base::text::normalize::{fold, hint};
+use holdfast_config::center::{Center, meant};
 use holdfast_spreadsheet::{Encoding, Reader, Record, SheetError, is_total};
 
 use super::{Ending, Outcome, WAITS_MAX, Wait};
-use crate::center::{Center, meant};
-use crate::text::normalize::{fold, hint};
 
 /// The virtual time of `arrives` 0, which leaves room for priorities that count as earlier arrival.
 pub const ORIGIN: u64 = 1_000_000_000_000;

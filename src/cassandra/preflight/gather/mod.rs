@@ -8,15 +8,15 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use holdfast_encryption::rows::{MARKER, RowCipher};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::codec::cluster::{Cluster, KEY};
+use holdfast_store::store::rows::{FenceKey, Table, fences};
 use scylla::client::session::Session;
 use scylla::statement::{Consistency, Statement};
 
 use super::facts::{ClusterConfig, Facts, Fences, TableOptions};
 use crate::cassandra::schema::{self, SchemaError, keyspace, with_context};
 use crate::cassandra::statements::columns;
-use crate::runtime::Runtime;
-use crate::store::codec::cluster::{Cluster, KEY};
-use crate::store::rows::{FenceKey, Table, fences};
 
 /// Reads the current state of the cluster.
 ///

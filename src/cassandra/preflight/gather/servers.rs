@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use futures_util::StreamExt as _;
 use futures_util::stream;
+use holdfast_store::runtime::Runtime;
 use scylla::client::session::Session;
 use scylla::cluster::Node;
 use scylla::policies::load_balancing::{NodeIdentifier, SingleTargetLoadBalancingPolicy};
@@ -14,7 +15,6 @@ use scylla::statement::{Consistency, Statement};
 use scylla::value::CqlTimestamp;
 
 use crate::cassandra::preflight::facts::{Server, ServerInfo};
-use crate::runtime::Runtime;
 
 /// Servers queried concurrently.
 const CONCURRENCY: usize = 8;

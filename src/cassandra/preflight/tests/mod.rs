@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_store::store::codec::cluster::Cluster;
+use holdfast_store::store::rows::Table;
+
 use super::checks::{CODES, run, thresholds};
 use super::facts::{ClusterConfig, Facts, Fences, Server, ServerInfo, TableOptions};
 use super::{Finding, Severity, expected, worst};
 use crate::cassandra::schema::SchemaStatus;
 use crate::cassandra::schema::keyspace::Keyspace;
 use crate::cassandra::statements::columns;
-use crate::store::codec::cluster::Cluster;
-use crate::store::rows::Table;
 
 fn server(number: u8) -> Server {
     let settings = [

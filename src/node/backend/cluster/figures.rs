@@ -6,10 +6,9 @@ use holdfast_cluster::Cluster;
 use holdfast_cluster::detector::Detector;
 use holdfast_cluster::link::{LinkCounters, LinkFigures, LinkState, Links, Port};
 use holdfast_cluster::ownership::{Map, NodeName, State};
-
-use crate::metrics;
-use crate::shard::router::CenterSource as _;
-use crate::shard::router::edge::EdgeView;
+use holdfast_core::shard::router::CenterSource as _;
+use holdfast_core::shard::router::edge::EdgeView;
+use holdfast_store::metrics;
 
 /// Copies the Raft, failure detector and link counters.
 pub(super) fn copy(

@@ -16,19 +16,19 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, bail};
+use holdfast_base::limits;
 use holdfast_cluster::transport::Peer;
 use holdfast_cluster::{Cluster, Config, JoinError, OpenError};
+use holdfast_core::shard::generation::{self, GenerationError};
+use holdfast_core::shard::{Many, NodeIdentity, Ports, StartError, start_many};
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::codec::cluster::Cluster as Row;
+use holdfast_store::store::rows::Rows;
 
 use super::super::super::config::{Found, Settings};
 use super::super::super::lifecycle::Lifecycle;
 use super::transport::{Pipes, RaftTransport};
-use crate::limits;
 use crate::node::backend::unprepared::check_before_bootstrap;
-use crate::runtime::Runtime;
-use crate::shard::generation::{self, GenerationError};
-use crate::shard::{Many, NodeIdentity, Ports, StartError, start_many};
-use crate::store::codec::cluster::Cluster as Row;
-use crate::store::rows::Rows;
 
 /// Retries of the configuration read at startup, which take about a minute. They are bounded because a
 /// configuration that cannot be decoded gives the same error as an unavailable store.

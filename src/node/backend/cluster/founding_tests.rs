@@ -7,6 +7,12 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use bytes::Bytes;
 use holdfast_cluster::Config;
 use holdfast_cluster::transport::local::Network;
+use holdfast_core::shard::generation;
+use holdfast_outbound::decisions::Location;
+use holdfast_store::runtime::Real;
+use holdfast_store::store::rows::{
+    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Slice, Swap, Table, WriteError,
+};
 use holdfast_testkit::ports::Reserved;
 use parking_lot::Mutex;
 use tempfile::TempDir;
@@ -14,15 +20,9 @@ use tempfile::TempDir;
 use super::super::apply_initial_center;
 use super::super::edge_process::tests::{Process, port, until};
 use super::*;
-use crate::decisions::Location;
 use crate::node::cli::demo;
 use crate::node::config::Found;
 use crate::node::temporary_store::store;
-use crate::runtime::Real;
-use crate::shard::generation;
-use crate::store::rows::{
-    Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Slice, Swap, Table, WriteError,
-};
 
 /// A join timeout so long that waiting nodes never start a competing bootstrap, even on a busy machine.
 const LONG_TIMEOUT: Duration = Duration::from_secs(60);
@@ -271,7 +271,7 @@ async fn wiped_nodes_bootstrap_again_after_refound() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn refound_rewrites_the_fences_that_a_restored_backup_lacks() {
-    use crate::store::codec::cluster::{Cluster as Row, KEY};
+    use holdfast_store::store::codec::cluster::{Cluster as Row, KEY};
     let rows = store();
     let row = Row { generation: 3, fenced_below: 3, shards: 4, secret: [7; 32], replication: None };
     let key = (Bytes::from_static(KEY.0), Bytes::from_static(KEY.1));

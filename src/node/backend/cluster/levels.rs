@@ -6,11 +6,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::time::Duration;
 
+use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::ownership::{Command, Map};
-
-use crate::limits;
-use crate::runtime::Runtime;
+use holdfast_store::runtime::Runtime;
 
 /// Raises the level of a map.
 pub(super) struct Levels {

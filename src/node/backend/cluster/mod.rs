@@ -21,10 +21,22 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_api::auth::token::customers_key;
+use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::detector::Detector;
 use holdfast_cluster::link::{Dialer, Handler, Identity, LinkCounters, Links, Port, Services};
 use holdfast_cluster::ownership::{Addresses, Join, NodeName, Nonce};
+use holdfast_config::center;
+use holdfast_core::shard::fence::CheckPace;
+use holdfast_core::shard::membership::Isolated;
+use holdfast_core::shard::takeovers::TakeoverLog;
+use holdfast_core::shard::{Many, NodeIdentity, Ports};
+use holdfast_outbound::outbound::Outbound;
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::Rows;
 use secrecy::ExposeSecret as _;
 
 use self::admin::RaftAdmin;
@@ -41,18 +53,6 @@ use super::super::listeners::Mutual;
 use super::super::ops;
 use super::Stop;
 use super::pods;
-use crate::center;
-use crate::edge::auth::token::customers_key;
-use crate::limits;
-use crate::metrics;
-use crate::outbound::Outbound;
-use crate::runtime::Runtime;
-use crate::shard::api::StaffRouter;
-use crate::shard::fence::CheckPace;
-use crate::shard::membership::Isolated;
-use crate::shard::takeovers::TakeoverLog;
-use crate::shard::{Many, NodeIdentity, Ports};
-use crate::store::rows::Rows;
 
 /// Below this much free space, the Raft log's disk counts as full.
 const DISK_FULL_BYTES: u64 = 16 << 20;
@@ -145,13 +145,13 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         rows: ground.rows.clone(),
         runtime: ground.runtime.clone(),
     });
-    let outside = Arc::new(Outbound::new(ground.runtime.clone(), crate::edge::auth::links::seal));
+    let outside = Arc::new(Outbound::new(ground.runtime.clone(), holdfast_api::auth::links::seal));
     let ports =
         Ports { ownership_log, peers, takeover_log, outside: outside.clone(), local: settings.local() };
     let many = founding.start_shards(ports, member).await?;
     watching.levels.set_stored(many.router.journals().center().level);
     wires.served.serves(many.serve.clone(), None);
-    let edge_feed = many.edge_feed.clone().with_vapid_key(crate::outbound::push::vapid_key);
+    let edge_feed = many.edge_feed.clone().with_vapid_key(holdfast_outbound::outbound::push::vapid_key);
     wires.served_edges.serves(many.serve.for_edges(), Some(ForEdges { edge_feed, edges }));
     let (router, isolated) = (many.router.clone(), many.isolated.clone());
     let (links, served) = (wires.links.clone(), wires.served.clone());

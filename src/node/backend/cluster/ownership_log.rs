@@ -4,15 +4,15 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
 use holdfast_cluster::detector::Detector;
 use holdfast_cluster::ownership::{Answer, Command};
 use holdfast_cluster::{Cluster, ProposeError, View};
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
+use holdfast_store::runtime::watch;
 
 use super::watching::hears_majority;
-use crate::limits;
-use crate::runtime::watch;
-use crate::shard::api::Wait;
-use crate::shard::api::ownership::{OwnershipLog, ProposalUnknown};
 
 /// Implements [`OwnershipLog`] with Raft.
 pub(super) struct RaftOwnershipLog {

@@ -7,22 +7,22 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{BoxStream, StreamExt as _};
+use holdfast_api::staff::search::SearchPeers;
+use holdfast_api::{ApiState, Relay, answer_relayed};
+use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::link::{
     Handler, LinkState, Links, NotSent, PeerId, Push, Refused, Subscription, TunnelHandler,
 };
+use holdfast_core::shard::router::PeerServer;
+use holdfast_core::shard::router::edge::EdgeFeed;
 use holdfast_indexer::IndexPeers;
+use holdfast_shard_api::api::Wait;
+use holdfast_shard_api::api::nodes::{Lost, Method, Peers};
+use holdfast_store::runtime::{Runtime, mpsc};
 
-use crate::edge::staff::search::SearchPeers;
-use crate::edge::{self, ApiState, Relay, answer_relayed};
-use crate::limits;
 use crate::node::backend::pods::Edges;
 use crate::node::listeners::tunnel;
-use crate::runtime::{Runtime, mpsc};
-use crate::shard::api::Wait;
-use crate::shard::api::nodes::{Lost, Method, Peers};
-use crate::shard::router::PeerServer;
-use crate::shard::router::edge::EdgeFeed;
 
 /// A stream: the events that a router has subscribed to.
 const LANE: u16 = 1;
@@ -207,7 +207,7 @@ impl Served {
         let served = self.clone();
         Arc::new(move |opened| {
             let api = served.api.get().and_then(Weak::upgrade);
-            let routes = api.map(|api| (api.runtime.clone(), edge::files_of_edges(api)));
+            let routes = api.map(|api| (api.runtime.clone(), holdfast_api::files_of_edges(api)));
             Box::pin(async move {
                 if let Some((runtime, routes)) = routes {
                     tunnel::serve(opened, routes, runtime).await;

@@ -11,10 +11,10 @@ use holdfast_cluster::Cluster;
 use holdfast_cluster::detector::Reason;
 use holdfast_cluster::link::{CallError, Links};
 use holdfast_cluster::ownership::{Incarnation, Map, Node, State};
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
 
 use super::peers::PING;
-use crate::metrics;
-use crate::runtime::Runtime;
 
 const PROBE_EVERY: Duration = Duration::from_millis(500);
 const PROBE_TIMEOUT: Duration = Duration::from_secs(1);

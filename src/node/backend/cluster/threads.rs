@@ -4,11 +4,10 @@
 use std::io;
 use std::sync::Arc;
 
+use holdfast_store::runtime::Runtime;
 use tokio::runtime::{Builder, Handle, Runtime as Threads};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::AbortOnDropHandle;
-
-use crate::runtime::Runtime;
 
 /// A handle to the Raft thread.
 #[derive(Debug)]

@@ -7,12 +7,12 @@ use std::path::Path;
 use holdfast_cluster::link::{ConnectionKind, DialError, HelloError, LinkState, Peer, TlsFault};
 use holdfast_cluster::ownership::{Command, Nonce};
 use holdfast_cluster::transport;
+use holdfast_store::runtime::Real;
 use tempfile::TempDir;
 
 use super::*;
 use crate::node::config::PeerTls;
 use crate::node::listeners::Renew as _;
-use crate::runtime::Real;
 
 const PATIENCE: Duration = Duration::from_secs(20);
 

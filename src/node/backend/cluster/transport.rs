@@ -5,15 +5,15 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
+use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::link::{self, Addressee, Dialer, PeerId, PipeHandler, PipeLane};
 use holdfast_cluster::ownership::NodeName;
 use holdfast_cluster::transport::{Broken, Lane, Peer, Pipe, Transport, Unreachable};
+use holdfast_store::runtime::Runtime;
 use parking_lot::RwLock;
 
 use super::threads::RaftThread;
-use crate::limits;
-use crate::runtime::Runtime;
 
 /// Opens outbound pipes.
 pub(super) struct RaftTransport {

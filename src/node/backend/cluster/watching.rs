@@ -5,19 +5,19 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::detector::{Detector, Reason as Suspected, Verdicts};
 use holdfast_cluster::link::{Identity, LinkState, Links, Peer, PeerId};
 use holdfast_cluster::ownership::{Command, Incarnation, Map, NodeName, Reason, State};
+use holdfast_core::shard::takeovers::TakeoverLog;
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
 use parking_lot::Mutex;
 
 use super::PeerNetwork;
 use super::levels::Levels;
 use super::sites;
-use crate::limits;
-use crate::metrics;
-use crate::runtime::Runtime;
-use crate::shard::takeovers::TakeoverLog;
 
 /// Forwards link state changes to the watcher, which is created after the links.
 #[derive(Default)]

@@ -7,13 +7,13 @@ use std::time::Duration;
 
 use axum::extract::Request;
 use axum::response::Response;
+use holdfast_api::files::relay::{FileRelay, NotRelayed};
+use holdfast_base::limits;
 use holdfast_cluster::link::{LinkState, Links};
+use holdfast_shard_api::api::Wait;
+use holdfast_store::runtime::Runtime;
 
-use crate::edge::files::relay::{FileRelay, NotRelayed};
-use crate::limits;
 use crate::node::listeners::tunnel;
-use crate::runtime::Runtime;
-use crate::shard::api::Wait;
 
 /// Opens tunnels over the edge's links.
 pub(super) struct Tunnels {

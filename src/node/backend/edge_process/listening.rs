@@ -8,14 +8,14 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
+use holdfast_base::limits;
 use holdfast_cluster::link::{Addressee, Calls, ConnectionKind, Dialer, Links, Peer};
+use holdfast_core::shard::router::edge::EdgeView;
+use holdfast_store::runtime::{Runtime, watch};
 use parking_lot::Mutex;
 
 use super::super::super::lifecycle::Lifecycle;
 use super::super::cluster::peers::{listen, send_heartbeats};
-use crate::limits;
-use crate::runtime::{Runtime, watch};
-use crate::shard::router::edge::EdgeView;
 
 /// Manages an edge's feed subscriptions.
 pub(super) struct Subscriptions {

@@ -9,7 +9,14 @@ pub(super) mod tests;
 use std::sync::Arc;
 
 use anyhow::Context as _;
+use holdfast_api::ApiState;
+use holdfast_api::auth::token::Signer;
 use holdfast_cluster::link::{Dialer, Identity, LinkCounters, Links};
+use holdfast_core::shard::router::edge::EdgeView;
+use holdfast_core::shard::start_edge;
+use holdfast_shard_api::api::Wait;
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
 use secrecy::ExposeSecret as _;
 
 use self::listening::Subscriptions;
@@ -20,13 +27,6 @@ use super::super::listeners::Mutual;
 use super::cluster::figures;
 use super::cluster::peers::LinkedPeers;
 use super::{audit, part, strangers};
-use crate::edge::auth::token::Signer;
-use crate::edge::{self, ApiState};
-use crate::metrics;
-use crate::runtime::Runtime;
-use crate::shard::api::Wait;
-use crate::shard::router::edge::EdgeView;
-use crate::shard::start_edge;
 
 /// Builds an edge.
 pub(super) struct Outside;
@@ -79,7 +79,7 @@ async fn start(
         figures::heard(&counted);
     });
     Ok(Built {
-        public: edge::public(shared.clone()),
+        public: holdfast_api::public(shared.clone()),
         within: None,
         check: Arc::new(move || ready(&heard)),
         part: part(shared.clone()),

@@ -8,7 +8,13 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
+use holdfast_api::files::relay::FileRelay as _;
+use holdfast_base::types::SessionId;
 use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError, Peer};
+use holdfast_core::shard::fence::CheckPace;
+use holdfast_shard_api::api::place;
+use holdfast_store::runtime::Real;
+use holdfast_store::store::rows::{Pending, Rows};
 use holdfast_testkit::ports::Reserved;
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -17,14 +23,8 @@ use tower::ServiceExt as _;
 use super::super::super::cli::demo;
 use super::super::{Running, apply_initial_center, built, cluster};
 use super::*;
-use crate::edge::files::relay::FileRelay as _;
 use crate::node::ops::ClusterAdmin;
 use crate::node::temporary_store::store;
-use crate::runtime::Real;
-use crate::shard::api::place;
-use crate::shard::fence::CheckPace;
-use crate::store::rows::{Pending, Rows};
-use crate::types::SessionId;
 
 const PATIENCE: Duration = Duration::from_secs(60);
 const SECRET: &str = "a secret of edges with enough letters";
@@ -278,7 +278,7 @@ impl Customer {
     /// The index of the node that owns the session.
     fn owner(&self, nodes: &[Process<Node>], asked: usize) -> usize {
         let id = SessionId::parse(&self.session).expect("the session id should be valid");
-        let shard = usize::from(place::shard_of_session(id, crate::limits::SHARDS));
+        let shard = usize::from(place::shard_of_session(id, holdfast_base::limits::SHARDS));
         let owner = nodes[asked].what.admin.report().shards[shard]
             .owner
             .clone()

@@ -4,9 +4,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use holdfast_base::limits;
 use parking_lot::Mutex;
-
-use crate::limits;
 
 /// The number of ticks since each edge's last heartbeat.
 #[derive(Debug)]

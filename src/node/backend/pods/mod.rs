@@ -10,15 +10,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_base::limits;
 use holdfast_cluster::Cluster;
 use holdfast_cluster::ownership::{Incarnation, Map, NodeName, State};
+use holdfast_store::metrics;
+use holdfast_store::runtime::Runtime;
 use parking_lot::Mutex;
 use serde_json::json;
 
-use crate::limits;
-use crate::metrics;
 use crate::node::config::Settings;
-use crate::runtime::Runtime;
 
 pub(super) use edges::Edges;
 
@@ -304,7 +304,7 @@ mod tests {
         (router.tls_certificate, router.tls_key) = (Some(certificate), Some(key));
         let listener =
             crate::node::listeners::Listener::bind("ops", &router).expect("the port should be free");
-        let (url, runtime) = (listener.url(), crate::runtime::Real::start());
+        let (url, runtime) = (listener.url(), holdfast_store::runtime::Real::start());
         let app = crate::node::listeners::App::Http(axum::Router::new().fallback(|| async { "{}" }));
         runtime.spawn(Box::pin(listener.serve(app, runtime.clone(), Default::default())));
         (url, made.cert.pem())

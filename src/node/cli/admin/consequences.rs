@@ -3,13 +3,13 @@
 use std::sync::Arc;
 
 use anyhow::{anyhow, bail};
+use holdfast_api::staff::admin::config::RetentionEstimates;
+use holdfast_config::center::Center;
+use holdfast_config::center::version::VersionSource;
 use holdfast_editor::{Overwrite, Snapshot};
 use reqwest::StatusCode;
 use serde::Deserialize;
 
-use crate::center::Center;
-use crate::center::version::VersionSource;
-use crate::edge::staff::admin::config::RetentionEstimates;
 use crate::node::cli::remote::{CONFIG, ErrorResponse, Node};
 
 /// Overwritten changes that are printed.

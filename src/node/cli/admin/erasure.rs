@@ -9,12 +9,12 @@ use clap::Subcommand;
 use holdfast_privacy::api::{Erasure, ErasureStatus, PrivacyRecord, PrivacyRecords, Replayed};
 use holdfast_privacy::certificate::{self, VerifyError};
 use holdfast_privacy::{Restored, export_file};
+use holdfast_store::runtime::Real;
 
 use crate::node::cli::remote::{Node, block_on};
 use crate::node::cli::routing::progress;
 use crate::node::cli::{Remote, Wrong};
 use crate::node::exit::Exit;
-use crate::runtime::Real;
 
 /// The most bytes of an export, and of a certificate or key.
 const EXPORT_BYTES: u64 = 1 << 30;
@@ -196,5 +196,5 @@ fn read_text(file: &Path, limit: u64) -> Result<String, Wrong> {
     if read.map_err(|error| wrong(&error))? as u64 > limit {
         return Err(wrong(&format!("it is larger than {} MiB", limit >> 20)));
     }
-    crate::text::encoding::text(&bytes).map_err(|error| wrong(&error))
+    holdfast_base::text::encoding::text(&bytes).map_err(|error| wrong(&error))
 }

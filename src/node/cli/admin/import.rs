@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use clap::Args;
+use holdfast_base::text::normalize::line;
 use holdfast_spreadsheet::{BYTES_MAX, SheetError};
+use holdfast_store::runtime::Real;
 use reqwest::Method;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -16,8 +18,6 @@ use crate::node::cli::remote::{Node, block_on};
 use crate::node::cli::routing::progress;
 use crate::node::cli::{Remote, Wrong};
 use crate::node::exit::Exit;
-use crate::runtime::Real;
-use crate::text::normalize::line;
 
 /// The most contacts that the API takes in one request.
 const CONTACT_BATCH: usize = 500;

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use holdfast_store::runtime::Real;
 use reqwest::StatusCode;
 
 use crate::node::cli::remote::ErrorResponse;
-use crate::runtime::Real;
 
 /// The pauses before retries, in milliseconds. Together they outlast a restart of the node.
 const PAUSES: [u64; 9] = [200, 500, 1_000, 2_000, 4_000, 8_000, 15_000, 15_000, 15_000];

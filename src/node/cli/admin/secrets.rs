@@ -4,9 +4,9 @@ use std::io::{BufRead as _, IsTerminal as _};
 
 use anyhow::bail;
 use aws_lc_rs::digest::{SHA256, digest};
+use holdfast_api::auth::password;
 use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
 
-use crate::edge::auth::password;
 use crate::node::cli::Wrong;
 use crate::node::exit::Exit;
 

@@ -10,13 +10,13 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail};
 use clap::{Args, Subcommand};
+use holdfast_base::limits;
 
 use super::super::exit::Exit;
 use super::super::ops::cluster::Report;
 use super::Remote;
 use super::remote::{Node, block_on};
 use super::schema::{self, At};
-use crate::limits;
 
 /// Subcommands of `cluster`.
 #[derive(Debug, Subcommand)]

@@ -1,11 +1,12 @@
 //! The progress of the contact backfill. There is no finding if it has not begun or cannot be read.
 
+use holdfast_store::metrics::table::BACKFILL_REACHED;
+use holdfast_store::store::contacts::{Backfill, keys, rows};
+use holdfast_store::store::rows::Table;
+
 use super::machine::PAGE;
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::preflight::gather::RowReader;
-use crate::metrics::table::BACKFILL_REACHED;
-use crate::store::contacts::{Backfill, keys, rows};
-use crate::store::rows::Table;
 
 /// Reads the stored progress.
 pub(super) async fn of_cassandra(reader: RowReader<'_>) -> Option<Finding> {

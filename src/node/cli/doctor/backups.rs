@@ -3,16 +3,17 @@
 use std::path::Path;
 use std::time::Duration;
 
+use holdfast_base::types::Time;
+use holdfast_store::runtime::Real;
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::status::{self, StoreStatus};
+
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::preflight::gather::RowReader;
 use crate::node::backend::restore::{NOT_SHARED, is_per_node, location};
 use crate::node::backend::unprepared;
 use crate::node::cli::schema::store;
 use crate::node::config::{ExportAt, Settings};
-use crate::runtime::Real;
-use crate::store::rows::Table;
-use crate::store::status::{self, StoreStatus};
-use crate::types::Time;
 
 const PAGE: &str = "docs/runbook/backup.md";
 const LIST_TIMEOUT: Duration = Duration::from_secs(5);

@@ -2,17 +2,17 @@
 
 use holdfast_encryption::keys::{Key, ROW_KEY};
 use holdfast_encryption::rows::RowCipher;
+use holdfast_store::metrics::table::ENCRYPTION_KEYS;
+use holdfast_store::store::codec::cluster;
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::rows::embedded::{self, Options};
 use scylla::statement::Consistency;
 
 use super::machine;
 use crate::cassandra::preflight::Finding;
 use crate::cassandra::preflight::gather::RowReader;
-use crate::metrics::table::ENCRYPTION_KEYS;
 use crate::node::config::Settings;
 use crate::node::encryption::{KeyError, KeySource, Keys, key_row_file, open, unlock};
-use crate::store::codec::cluster;
-use crate::store::rows::Table;
-use crate::store::rows::embedded::{self, Options};
 
 const PAGE: &str = "docs/runbook/encryption.md";
 const CODE: &str = "encryption_keys";

@@ -15,6 +15,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use clap::Args;
+use holdfast_store::runtime::Real;
 use serde_json::json;
 
 use super::super::backend::cassandra::{cluster_config, options, placement};
@@ -26,7 +27,6 @@ use super::schema::At;
 use crate::cassandra::connect;
 use crate::cassandra::preflight::gather::RowReader;
 use crate::cassandra::preflight::{self, Finding, Severity, worst};
-use crate::runtime::Real;
 
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -91,7 +91,8 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
 async fn scrape(settings: &Settings) -> Option<String> {
     let node = machine::running(&settings.store.directory)?;
     let client =
-        crate::outbound::http_client::build(|builder| builder.timeout(SCRAPE_TIMEOUT).no_proxy()).ok()?;
+        holdfast_outbound::outbound::http_client::build(|builder| builder.timeout(SCRAPE_TIMEOUT).no_proxy())
+            .ok()?;
     client.get(format!("{}/metrics", node.ops)).send().await.ok()?.text().await.ok()
 }
 

@@ -7,23 +7,23 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use clap::Args;
+use holdfast_config::center::integrations::{KnowledgeSettings, Model};
+use holdfast_config::center::{Center, Service};
 use holdfast_knowledge::catalog::Catalog;
 use holdfast_knowledge::eval::{self, Question, Report, Trial};
 use holdfast_knowledge::import::Importer;
 use holdfast_knowledge::index::{Index, Scope};
 use holdfast_knowledge::vectors::{self, Vectors};
+use holdfast_outbound::outbound::Outbound;
+use holdfast_outbound::outbound::knowledge::assist::ModelMasks;
+use holdfast_outbound::outbound::knowledge::embeddings::{BATCH, Embedder};
+use holdfast_outbound::outbound::knowledge::search::{Library, Search, generate};
+use holdfast_outbound::outbound::model::Feature;
+use holdfast_store::runtime::Real;
 
 use super::{LINES, add, export, print_problems, read, wrong};
-use crate::center::integrations::{KnowledgeSettings, Model};
-use crate::center::{Center, Service};
 use crate::node::cli::{Remote, Wrong};
 use crate::node::exit::Exit;
-use crate::outbound::Outbound;
-use crate::outbound::knowledge::assist::ModelMasks;
-use crate::outbound::knowledge::embeddings::{BATCH, Embedder};
-use crate::outbound::knowledge::search::{Library, Search, generate};
-use crate::outbound::model::Feature;
-use crate::runtime::Real;
 
 /// The deadline of each request to a model, in milliseconds. An evaluation measures results, not speed.
 const MODEL_WITHIN: u64 = 300_000;
@@ -97,7 +97,7 @@ pub(super) async fn run(options: &Eval) -> anyhow::Result<Exit> {
         eprintln!("warning: {} labels name no article, such as `{first}`", unknown.len());
     }
     let center = Arc::new(options.center());
-    let outbound = Outbound::new(Real::start(), crate::edge::auth::links::seal);
+    let outbound = Outbound::new(Real::start(), holdfast_api::auth::links::seal);
     let vectors = match Embedder::new(&outbound, &center) {
         Some(embedder) => Some(Arc::new(embed(&embedder, &catalog).await?)),
         None => None,

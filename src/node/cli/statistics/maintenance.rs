@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use clap::Args;
+use holdfast_store::runtime::Real;
 use indicatif::ProgressBar;
 
 use crate::node::cli::remote::Node;
@@ -12,7 +13,6 @@ use crate::node::cli::routing::progress;
 use crate::node::cli::{Remote, Wrong};
 use crate::node::exit::Exit;
 use crate::node::ops::statistics::{Activity, CheckPage, DateRange, Rebuild, Status};
-use crate::runtime::Real;
 
 const STATUS: &str = "/statistics/status";
 const CHECK: &str = "/statistics/check";

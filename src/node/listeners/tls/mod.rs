@@ -101,7 +101,7 @@ fn ends(chain: &[CertificateDer<'_>]) -> Option<i64> {
 /// Exports the expiry of the active certificate as a metric.
 fn tell_end(listener: &'static str, ends: Option<i64>) {
     if let Some(ends) = ends {
-        crate::metrics::listeners().certificate_ends.with_label_values(&[listener]).set(ends);
+        holdfast_store::metrics::listeners().certificate_ends.with_label_values(&[listener]).set(ends);
     }
 }
 

@@ -13,13 +13,13 @@ use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::routing::{get, post};
 use axum::{Json, Router};
 use holdfast_audit::Class;
+use holdfast_shard_api::api::Wait;
 use serde::{Deserialize, Serialize};
 
 use super::super::logs::audit;
 use super::admin::admin;
 use super::trail::{self, Trail};
 use super::{Inside, Ops, Problem};
-use crate::shard::api::Wait;
 
 pub use report::{Node, Phase, Raft, Report, Shard, Store, Takeover};
 

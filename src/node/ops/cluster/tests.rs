@@ -2,6 +2,8 @@
 
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
+use holdfast_shard_api::api::StaffRouter;
+use holdfast_store::runtime::Real;
 use parking_lot::Mutex;
 use tower::ServiceExt as _;
 
@@ -9,8 +11,6 @@ use super::super::super::config::Role;
 use super::super::super::lifecycle::Lifecycle;
 use super::super::{Admit, Person};
 use super::*;
-use crate::runtime::Real;
-use crate::shard::api::StaffRouter;
 
 /// Operations succeed for `n1`, are rejected for `n2`, and have an unknown outcome for `n3`.
 #[derive(Default)]
@@ -74,7 +74,7 @@ async fn ops(cluster: Option<Arc<dyn ClusterAdmin>>) -> Router {
 
 /// A router that `Inside` requires, and that these tests never call.
 async fn router() -> Arc<dyn StaffRouter> {
-    crate::shard::start(Real::start(), crate::node::temporary_store::store(), 1)
+    holdfast_core::shard::start(Real::start(), crate::node::temporary_store::store(), 1)
         .await
         .expect("the shards start")
         .router

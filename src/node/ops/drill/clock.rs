@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 use std::time::Duration;
 
-use crate::runtime::{Real, Runtime, system_clock};
-use crate::types::Time;
+use holdfast_base::types::Time;
+use holdfast_store::runtime::{Real, Runtime, system_clock};
 
 /// The shift in milliseconds.
 static AHEAD_MS: AtomicI64 = AtomicI64::new(0);

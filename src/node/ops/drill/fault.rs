@@ -3,6 +3,8 @@
 use std::time::Duration;
 
 use axum::http::StatusCode;
+use holdfast_base::limits::{DRILL_AHEAD_MS, DRILL_SLOW_MS, DRILL_SOON_MS, DRILL_UNDRAIN_TRIES};
+use holdfast_store::metrics;
 use nix::sys::signal::Signal;
 use nix::unistd::Pid;
 use serde::Deserialize;
@@ -11,8 +13,6 @@ use super::super::cluster::{Act, Unable};
 use super::super::{Inside, Ops, Problem};
 use super::store::{self, Trouble};
 use super::{clock, halt};
-use crate::limits::{DRILL_AHEAD_MS, DRILL_SLOW_MS, DRILL_SOON_MS, DRILL_UNDRAIN_TRIES};
-use crate::metrics;
 
 /// A fault. Variant and field names are part of the API and, through `Debug`, of the audit log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]

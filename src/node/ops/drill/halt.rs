@@ -8,13 +8,12 @@ use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use holdfast_base::limits::DRILL_SOON_MS;
+use holdfast_store::runtime::{Runtime, oneshot};
 use nix::errno::Errno;
 use nix::sys::ptrace;
 use nix::unistd::Pid;
 use rustix::process::{PTracer, set_ptracer};
-
-use crate::limits::DRILL_SOON_MS;
-use crate::runtime::{Runtime, oneshot};
 
 /// The line that the helper prints once it has attached.
 const READY: &str = "ready";

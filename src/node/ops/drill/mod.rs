@@ -16,7 +16,9 @@ use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use axum::routing::get;
 use axum::{Json, Router};
+use fault::Fault;
 use holdfast_audit::{Class, Outcome};
+use holdfast_base::limits::DRILL_MS;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 
@@ -24,9 +26,6 @@ use super::super::logs::audit;
 use super::admin::admin;
 use super::trail::{self, Trail};
 use super::{Ops, Person, Problem};
-use crate::limits::DRILL_MS;
-
-use fault::Fault;
 pub use halt::hold;
 
 /// The action in audit lines.

@@ -6,13 +6,12 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
-use parking_lot::Mutex;
-
-use crate::limits::DRILL_SILENCE_MS;
-use crate::runtime::Runtime;
-use crate::store::rows::{
+use holdfast_base::limits::DRILL_SILENCE_MS;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::{
     Batch, FenceKey, FenceState, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table, WriteError,
 };
+use parking_lot::Mutex;
 
 /// A simulated fault of the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,9 +1,10 @@
 //! Tests the drill lock, and the faults of the store and the clock.
 
+use holdfast_store::runtime::{Real, system_clock};
+use holdfast_store::store::rows::{Batch, FenceKey, FenceState, Refused, Rows, WriteError};
+
 use super::store::{FaultyStore, Trouble, end, trouble};
 use super::*;
-use crate::runtime::{Real, system_clock};
-use crate::store::rows::{Batch, FenceKey, FenceState, Refused, Rows, WriteError};
 
 fn holder(drill: &str, until: u64) -> Holder {
     Holder { drill: drill.to_owned(), by: "ann".to_owned(), until }

@@ -9,18 +9,18 @@ mod tests;
 use std::sync::Arc;
 use std::time::Duration;
 
+use holdfast_base::limits;
 use holdfast_cluster::link::{Links, Port};
 use holdfast_cluster::ownership::{Answer, Command, Incarnation, NodeName, Refusal};
 use holdfast_cluster::{Cluster, MemberError, ProposeError};
+use holdfast_core::shard::generation;
+use holdfast_core::shard::takeovers::TakeoverLog;
+use holdfast_shard_api::api::Wait;
+use holdfast_store::runtime::Runtime;
+use holdfast_store::store::rows::{self, Refused, Rows};
 
 use super::figures;
-use crate::limits;
 use crate::node::ops::cluster::{Act, ClusterAdmin, Report, Store, Unable};
-use crate::runtime::Runtime;
-use crate::shard::api::Wait;
-use crate::shard::generation;
-use crate::shard::takeovers::TakeoverLog;
-use crate::store::rows::{self, Refused, Rows};
 
 const TIMEOUT: Duration = Duration::from_millis(limits::OPERATE_WITHIN);
 /// The longest wait for the test read.

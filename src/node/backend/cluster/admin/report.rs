@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use holdfast_base::types::Time;
 use holdfast_cluster::Status;
 use holdfast_cluster::ownership::{self, Holding, Incarnation, Map, NodeName, State};
+use holdfast_core::shard::takeovers::{SeenTakeover, What, reason};
 
 use crate::node::ops::cluster::{Node, Phase, Raft, Report, Shard, Takeover};
-use crate::shard::takeovers::{SeenTakeover, What, reason};
-use crate::types::Time;
 
 /// The cluster as one node sees it.
 pub(super) struct NodeView<'a> {

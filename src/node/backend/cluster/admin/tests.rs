@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_base::types::Time;
 use holdfast_cluster::Status;
 use holdfast_cluster::ownership::{
     Addresses, Answer, Command, Incarnation, Join, Map, NodeName, Nonce, Reason, Shard, apply,
@@ -9,7 +10,6 @@ use holdfast_cluster::ownership::{
 
 use super::{plan, report};
 use crate::node::ops::cluster::Unable;
-use crate::types::Time;
 
 /// A map that `a`, `b` and `c` joined in that order, and the index of its last log entry.
 struct Fixture(Map, u64);

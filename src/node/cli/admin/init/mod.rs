@@ -7,16 +7,16 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail};
 use clap::Args;
+use holdfast_api::auth::password::temporary;
+use holdfast_base::text::{encoding, phone};
+use holdfast_config::center::{self, Source, quoted};
 use holdfast_encryption::keys::Key;
 use secrecy::ExposeSecret as _;
 
 use super::secrets;
-use crate::center::{self, Source, quoted};
-use crate::edge::auth::password::temporary;
 use crate::node::cli::Wrong;
 use crate::node::config::{DEFAULT_FILE, Flags, Sources, load};
 use crate::node::exit::Exit;
-use crate::text::{encoding, phone};
 
 const SETTINGS: &str = include_str!("holdfast.toml");
 /// The `store.directory` of [`SETTINGS`].

@@ -100,7 +100,9 @@ pub struct Ucs {
 }
 
 fn text(typed: &str) -> Result<String, &'static str> {
-    Some(crate::text::normalize::fold(typed)).filter(|text| !text.is_empty()).ok_or("must not be empty")
+    Some(holdfast_base::text::normalize::fold(typed))
+        .filter(|text| !text.is_empty())
+        .ok_or("must not be empty")
 }
 
 pub(super) fn run(command: &Convert) -> anyhow::Result<Exit> {
@@ -158,7 +160,7 @@ fn convert_chats(options: &Chats) -> Result<Report, ConvertError> {
     let terminal = Terminal::new(None, "conversations read");
     chats::convert(&options.inputs, &options.out, &settings, |place, error| {
         if let Some(error) = error {
-            terminal.problem(&crate::text::normalize::line(&format!("{place}: {error}")));
+            terminal.problem(&holdfast_base::text::normalize::line(&format!("{place}: {error}")));
         }
         terminal.add(1);
     })
@@ -207,7 +209,9 @@ fn convert_ucs(options: &Ucs) -> Result<Summary, ConvertError> {
     let report = |place: &str, error: Option<&TranscriptError>| {
         bar.inc(1);
         if let Some(error) = error {
-            bar.suspend(|| eprintln!("{}", crate::text::normalize::line(&format!("{place}: {error}"))));
+            bar.suspend(|| {
+                eprintln!("{}", holdfast_base::text::normalize::line(&format!("{place}: {error}")))
+            });
         }
     };
     ucs::convert(&options.source, &options.out, &settings, report)

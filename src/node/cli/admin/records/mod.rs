@@ -7,19 +7,19 @@ mod terminal;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use holdfast_base::types::Time;
+use holdfast_conversation::session::event::Event;
+use holdfast_outbound::json::event::EventJson;
+use holdfast_outbound::json::time;
 use holdfast_records::api::Action;
 use holdfast_records::archive::{Archive, ArchiveWriter, Filter, Origin};
 use holdfast_records::client::{self, Purpose};
 
 use self::node::Run;
 use self::terminal::Terminal;
-use crate::json::event::EventJson;
-use crate::json::time;
 use crate::node::cli::remote::block_on;
 use crate::node::cli::{Remote, Wrong};
 use crate::node::exit::Exit;
-use crate::session::event::Event;
-use crate::types::Time;
 
 const EXPORT_HELP: &str = "\
 Examples:

@@ -9,6 +9,8 @@ use std::task::{Context, Poll};
 use anyhow::Context as _;
 use aws_lc_rs::digest;
 use bytes::Bytes;
+use holdfast_base::types::SessionId;
+use holdfast_base::types::file::FileId;
 use holdfast_records::api::{
     Action, Batch, BatchResults, EntryResult, ExportPage, NewRecordsRun, RecordsRun, RecordsRunEnd,
 };
@@ -22,8 +24,6 @@ use crate::node::cli::Remote;
 use crate::node::cli::admin::retry::{code, is_temporary, with_retries};
 use crate::node::cli::remote::{ErrorResponse, Node};
 use crate::node::exit::Exit;
-use crate::types::SessionId;
-use crate::types::file::FileId;
 
 const RECORDS: &str = "/v1/admin/records";
 

@@ -6,6 +6,10 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use clap::Subcommand;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use holdfast_core::shard::restore::{Reconciler, journal_of};
+use holdfast_store::runtime::Real;
+use holdfast_store::store::rows::Table;
+use holdfast_store::store::status::DISTRIBUTION;
 use scylla::statement::{Consistency, Statement};
 use serde_json::{Value, json};
 
@@ -16,10 +20,6 @@ use crate::node::cli::Remote;
 use crate::node::cli::remote::Node;
 use crate::node::config::Settings;
 use crate::node::exit::Exit;
-use crate::runtime::Real;
-use crate::shard::restore::{Reconciler, journal_of};
-use crate::store::rows::Table;
-use crate::store::status::DISTRIBUTION;
 
 /// A table is scanned in this many token ranges, so that no query meets too many tombstones.
 const RANGES: i64 = 256;

@@ -6,6 +6,8 @@ use anyhow::{Context as _, bail, ensure};
 use clap::{Args, Subcommand};
 use holdfast_audit::{AuditLog, Class, Event, Outcome};
 use holdfast_encryption::keys::{COPIES_MAX, KeyRow};
+use holdfast_store::runtime::Real;
+use holdfast_store::store::rows::Swap;
 
 use super::{Local, with_store};
 use crate::node::cli::Wrong;
@@ -14,8 +16,6 @@ use crate::node::cli::schema::owner;
 use crate::node::config::{self, Settings, Vault};
 use crate::node::encryption::{KeySource, Keys, OpenStore, key_row_file, replace_key_row};
 use crate::node::exit::Exit;
-use crate::runtime::Real;
-use crate::store::rows::Swap;
 
 /// Options of `store encryption`.
 #[derive(Debug, Args)]

@@ -9,6 +9,7 @@ use std::path::PathBuf;
 
 use anyhow::ensure;
 use clap::{Args, Subcommand};
+use holdfast_store::store::rows::embedded::{self, CompactError, Compacted, Options};
 use indicatif::{HumanBytes, ProgressBar, ProgressStyle};
 use serde_json::{Value, json};
 
@@ -20,7 +21,6 @@ use crate::node::cli::{Remote, Wrong};
 use crate::node::config::{Settings, Sources, StoreKind, load};
 use crate::node::encryption::{OpenStore, open};
 use crate::node::exit::Exit;
-use crate::store::rows::embedded::{self, CompactError, Compacted, Options};
 
 const ROUTE: &str = "/v1/admin/store";
 

@@ -2,23 +2,23 @@
 
 use anyhow::{Context as _, bail, ensure};
 use clap::Args;
+use holdfast_api::auth::token::random_secret;
+use holdfast_base::types::Time;
+use holdfast_core::shard::restore::Reconciler;
+use holdfast_core::shard::{generation, stored_level};
+use holdfast_outbound::decisions::{Backlog, Location, forget_receipts};
+use holdfast_outbound::json::time;
+use holdfast_outbound::outbound::knowledge::drop_lost_articles;
+use holdfast_store::runtime::Real;
+use holdfast_store::store::rows::Rows;
+use holdfast_store::store::status::{self, BackupPause, LostPeriod, StatusCell, StoreStatus};
 
 use super::{Local, backup, with_store};
-use crate::decisions::{Backlog, Location, forget_receipts};
-use crate::edge::auth::token::random_secret;
-use crate::json::time;
 use crate::node::backend::restore::{NOT_SHARED, is_per_node, location, missing_directory};
 use crate::node::cli::Wrong;
 use crate::node::config::{Settings, StoreKind};
 use crate::node::encryption::OpenStore;
 use crate::node::exit::Exit;
-use crate::outbound::knowledge::drop_lost_articles;
-use crate::runtime::Real;
-use crate::shard::restore::Reconciler;
-use crate::shard::{generation, stored_level};
-use crate::store::rows::Rows;
-use crate::store::status::{self, BackupPause, LostPeriod, StatusCell, StoreStatus};
-use crate::types::Time;
 
 /// Options of `store restore`.
 #[derive(Debug, Args)]

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use holdfast_api::staff::admin::store::verify::{StoreVerification, StoredCondition, VerifiedPage};
 use holdfast_privacy::api::{Erasure, ErasureStatus};
 use serde::Deserialize;
 
-use crate::edge::staff::admin::store::verify::{StoreVerification, StoredCondition, VerifiedPage};
 use crate::node::cli::Remote;
 use crate::node::cli::admin::retry::{is_temporary, with_retries};
 use crate::node::cli::remote::Node;
