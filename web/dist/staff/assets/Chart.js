@@ -1,19 +1,19 @@
-import{Gr as e,Gt as t,Hr as n,Ur as r,gn as i,gt as a}from"./shared.js";import{D as o,S as s,a as c,i as l,n as u}from"./figures.js";import{i as d,n as f,t as p}from"./scales.js";function m({axis:n,controls:r,...d}){let{slots:f,series:p,title:m,target:h,kind:g}=d
-,[_,v]=e(!1)
-,[b,x]=e(-1)
+import{Qr as e,Tn as t,Tt as n,Zr as r,ei as i,en as a}from"./shared.js";import{D as o,S as s,a as c,i as l,n as u}from"./figures.js";import{i as d,n as f,t as p}from"./scales.js";function m({axis:e,controls:r,...d}){let{slots:f,series:p,title:m,target:h,kind:g}=d
+,[_,v]=i(!1)
+,[b,x]=i(-1)
 ,S=({name:e,isProvisional:t})=>t?`${e} (${o(`chart.provisional`)})`:e
 ,C=f[b]
-,w=i(a,{small:!0,bare:!0,icon:t,"aria-pressed":_,onClick:()=>v(!_),children:o(`chart.table`)})
+,w=t(n,{small:!0,bare:!0,icon:a,"aria-pressed":_,onClick:()=>v(!_),children:o(`chart.table`)})
 ,T=()=>f.map((e,t)=>({key:String(t),name:S(e),cells:p.flatMap(({cells:e})=>e[t]??[])}))
-;return i(l,{...d,note:C?S(C):d.note,controls:[r,w],children:_?i(`div`,{class:`chart`,children:i(u,{label:m,name:n,columns:p,rows:T()})}):i(`div`,{class:`chart`,children:[i(`ul`,{class:`legend`,children:[p.map(({key:e,title:t,definition:n,mark:r,color:a,cells:o})=>i(`li`,{class:`key-${r} ${a}`,children:[i(c,{definition:n,children:t}),` `,i(`b`,{children:o[b]?.text})]},e)),h!=null&&i(`li`,{class:`key-line target`,children:o(`target.is`,{target:s(h,g)})})]}),i(y,{...d,label:o(`chart.image`,{title:m}),onHover:x})]})})}
+;return t(l,{...d,note:C?S(C):d.note,controls:[r,w],children:_?t(`div`,{class:`chart`,children:t(u,{label:m,name:e,columns:p,rows:T()})}):t(`div`,{class:`chart`,children:[t(`ul`,{class:`legend`,children:[p.map(({key:e,title:n,definition:r,mark:i,color:a,cells:o})=>t(`li`,{class:`key-${i} ${a}`,children:[t(c,{definition:r,children:n}),` `,t(`b`,{children:o[b]?.text})]},e)),h!=null&&t(`li`,{class:`key-line target`,children:o(`target.is`,{target:s(h,g)})})]}),t(y,{...d,label:o(`chart.image`,{title:m}),onHover:x})]})})}
 var h=184
 ,g={top:8,right:12,bottom:22,left:52}
 ,_=44
 ,v=12
-;function y(t){let{slots:a,series:o,kind:c,target:l,strides:u,labelWidth:m=64,label:y,onHover:x}=t
-,S=n(null)
-,[C,w]=e(600)
-;r(()=>{let e=new ResizeObserver(([e])=>e&&w(e.contentRect.width))
+;function y(n){let{slots:a,series:o,kind:c,target:l,strides:u,labelWidth:m=64,label:y,onHover:x}=n
+,S=r(null)
+,[C,w]=i(600)
+;e(()=>{let e=new ResizeObserver(([e])=>e&&w(e.contentRect.width))
 ;return S.current&&e.observe(S.current),()=>e.disconnect()},[]);
 let T=o.filter(({mark:e})=>e===`bar`)
 ,E=o.filter(({mark:e})=>e===`line`)
@@ -26,12 +26,12 @@ let T=o.filter(({mark:e})=>e===`bar`)
 ,F=e=>A+(e+.5)*N
 ,I=e=>M-e/(k.at(-1)??1)*(M-g.top)
 ,L=p(a.length,Math.floor((j-A)/m),u)
-,R=({key:e,color:t,cells:n},r,a)=>{let o=I(D(a,r+1))
-,s=I(D(a,r))-o
-;return i(b,{href:n[a]?.href,children:i(`rect`,{class:t,x:F(a)-P/2,y:o,width:P,height:s})},e)}
-,z=({key:e,color:t,cells:n})=>{let r=n.map(({value:e},t)=>e===null?null:[F(t),I(e)])
-,o=e=>N>=v&&t!==`previous`||!(r[e-1]||r[e+1])
-;return i(`g`,{class:`trace ${t}`,children:[i(`path`,{d:f(r)}),r.map((e,t)=>e&&o(t)&&i(`circle`,{class:`${n[t]?.heat} ${a[t]?.isProvisional?`provisional`:``}`,cx:e[0],cy:e[1],r:3},t))]},e)}
-;return i(`div`,{ref:S,class:`plot`,role:`img`,"aria-label":y,onPointerLeave:()=>x(-1),children:i(`svg`,{width:C,height:h,"aria-hidden":`true`,children:[k.map(e=>i(`g`,{class:`grid`,children:[i(`path`,{d:`M${A} ${Math.round(I(e))+.5}H${j}`}),i(`text`,{x:A-6,y:I(e)+4,"text-anchor":`end`,children:s(e,c)})]},e)),a.map(({tick:e,isProvisional:t},n)=>i(`g`,{class:`slot ${t?`provisional`:``}`,onPointerEnter:()=>x(n),children:[i(b,{href:o[0]?.cells[n]?.href,children:i(`rect`,{class:`band`,x:F(n)-N/2,y:g.top,width:N,height:M-g.top})}),T.map((e,t)=>R(e,t,n)),n%L===0&&i(`text`,{x:F(n),y:179,"text-anchor":`middle`,children:e})]},n)),l!=null&&i(`g`,{class:`trace target`,children:i(`path`,{d:`M${A} ${I(l)}H${j}`})}),[...E].reverse().map(z)]})})}
-function b({href:e,children:t}){return i(`g`,{class:e&&`opens`,onClick:()=>e&&location.assign(e),children:t})}
+,R=({key:e,color:n,cells:r},i,a)=>{let o=I(D(a,i+1))
+,s=I(D(a,i))-o
+;return t(b,{href:r[a]?.href,children:t(`rect`,{class:n,x:F(a)-P/2,y:o,width:P,height:s})},e)}
+,z=({key:e,color:n,cells:r})=>{let i=r.map(({value:e},t)=>e===null?null:[F(t),I(e)])
+,o=e=>N>=v&&n!==`previous`||!(i[e-1]||i[e+1])
+;return t(`g`,{class:`trace ${n}`,children:[t(`path`,{d:f(i)}),i.map((e,n)=>e&&o(n)&&t(`circle`,{class:`${r[n]?.heat} ${a[n]?.isProvisional?`provisional`:``}`,cx:e[0],cy:e[1],r:3},n))]},e)}
+;return t(`div`,{ref:S,class:`plot`,role:`img`,"aria-label":y,onPointerLeave:()=>x(-1),children:t(`svg`,{width:C,height:h,"aria-hidden":`true`,children:[k.map(e=>t(`g`,{class:`grid`,children:[t(`path`,{d:`M${A} ${Math.round(I(e))+.5}H${j}`}),t(`text`,{x:A-6,y:I(e)+4,"text-anchor":`end`,children:s(e,c)})]},e)),a.map(({tick:e,isProvisional:n},r)=>t(`g`,{class:`slot ${n?`provisional`:``}`,onPointerEnter:()=>x(r),children:[t(b,{href:o[0]?.cells[r]?.href,children:t(`rect`,{class:`band`,x:F(r)-N/2,y:g.top,width:N,height:M-g.top})}),T.map((e,t)=>R(e,t,r)),r%L===0&&t(`text`,{x:F(r),y:179,"text-anchor":`middle`,children:e})]},r)),l!=null&&t(`g`,{class:`trace target`,children:t(`path`,{d:`M${A} ${I(l)}H${j}`})}),[...E].reverse().map(z)]})})}
+function b({href:e,children:n}){return t(`g`,{class:e&&`opens`,onClick:()=>e&&location.assign(e),children:n})}
 export{m as t};

@@ -1,4 +1,4 @@
-import{Ct as e,Dr as t,Er as n,Hr as r,Kr as i,Mr as a,Ur as o,gn as s,i as c,kr as l,lr as u,lt as d,n as f,qr as p,r as m,t as h}from"./shared.js";import{J as g,K as _,b as v,et as y,it as b,j as x,q as S,y as C}from"./words.js";import{a as w,t as T}from"./Link.js";import{n as E}from"./Copy.js";import{t as D}from"./Notice.js";import{c as O,u as k}from"./Fields.js";var A=t({snippet:`Widget snippet`,"snippet.explain":`Paste this line into each page that should offer the chat.`,"snippet.open":`Try it in a new tab`,"snippet.local":`This address works only on the computer that runs Holdfast. For your website, ask the person who installed it for a public one.`,"snippet.setUrl":`Enter the public URL`,"preview.applyFirst":`The preview returns when you apply or discard your change.`,noPublicUrl:`Set the public URL to see the widget and get the snippet for your website`,preview:`Live preview`,"preview.closed":`While closed`,"preview.loading":`Loading the widget from {url}. If it does not appear, check the public URL.`,"logo.choose":`Choose an image`,"logo.replace":`Replace`,"logo.current":`The current logo`,"logo.tooLarge":`The file is larger than 5 MB. Choose a smaller one.`,"logo.invalid":`This file is not an image. Choose a PNG, JPEG, WebP or SVG file.`,"color.pick":`Pick a color`,"question.number":`Question {number}`,"question.add":`Add a question`,"question.new":`New question`,"question.email":`Email address`,"question.phone":`Phone number`,"answers.inFlow":`This adds or removes the bot's step in the service's flow.`,"answers.shared":`The change also applies to {services}.`,"answers.open":`Open the flow`,"hours.always":`Always open`,"hours.new":`New opening hours`,"hours.edit":`Edit these hours`,"hours.shared":`Changes apply to every service and flow that uses these hours.`},{de:()=>n(()=>import(`./service-de.js`),[],import.meta.url)})
+import{Fr as e,Ir as t,Mt as n,Qr as r,Rr as i,Tn as a,Vr as o,Zr as s,i as c,n as l,ni as u,r as d,t as f,ti as p,vr as m,vt as h}from"./shared.js";import{J as g,K as _,b as v,et as y,it as b,j as x,q as S,y as C}from"./words.js";import{a as w,t as T}from"./Link.js";import{n as E}from"./Copy.js";import{t as D}from"./Notice.js";import{c as O,u as k}from"./Fields.js";var A=t({snippet:`Widget snippet`,"snippet.explain":`Paste this line into each page that should offer the chat.`,"snippet.open":`Try it in a new tab`,"snippet.local":`This address works only on the computer that runs Holdfast. For your website, ask the person who installed it for a public one.`,"snippet.setUrl":`Enter the public URL`,"preview.applyFirst":`The preview returns when you apply or discard your change.`,noPublicUrl:`Set the public URL to see the widget and get the snippet for your website`,preview:`Live preview`,"preview.closed":`While closed`,"preview.loading":`Loading the widget from {url}. If it does not appear, check the public URL.`,"logo.choose":`Choose an image`,"logo.replace":`Replace`,"logo.current":`The current logo`,"logo.tooLarge":`The file is larger than 5 MB. Choose a smaller one.`,"logo.invalid":`This file is not an image. Choose a PNG, JPEG, WebP or SVG file.`,"color.pick":`Pick a color`,"question.number":`Question {number}`,"question.add":`Add a question`,"question.new":`New question`,"question.email":`Email address`,"question.phone":`Phone number`,"answers.inFlow":`This adds or removes the bot's step in the service's flow.`,"answers.shared":`The change also applies to {services}.`,"answers.open":`Open the flow`,"hours.always":`Always open`,"hours.new":`New opening hours`,"hours.edit":`Edit these hours`,"hours.shared":`Changes apply to every service and flow that uses these hours.`},{de:()=>e(()=>import(`./service-de.js`),[],import.meta.url)})
 ,j=16384
 ,[M,N]=[240,72]
 ,P=e=>new Promise((t,n)=>{let r=new FileReader
@@ -14,44 +14,44 @@ let n=t.naturalWidth/t.naturalHeight||1
 let a=r.toDataURL(`image/webp`,.92)
 ;if(a.length<=j)return a}}
 var I=`#0b5f74`
-,L={"appearance.logo":function({value:e,label:t,input:n,onChange:i}){let o=a(``)
-,c=r(i)
-;c.current=i;
+,L={"appearance.logo":function({value:e,label:t,input:n,onChange:r}){let i=o(``)
+,c=s(r)
+;c.current=r;
 let l=({currentTarget:e})=>{let t=e.files?.[0]
-;e.value=``,o.value=t&&t.size>5e6?A(`logo.tooLarge`):``,t&&!o.value&&F(t).then(e=>c.current(e),()=>o.value=A(`logo.invalid`))
+;e.value=``,i.value=t&&t.size>5e6?A(`logo.tooLarge`):``,t&&!i.value&&F(t).then(e=>c.current(e),()=>i.value=A(`logo.invalid`))
 }
-,u=String(e??``)
-;return s(p,{children:[s(`div`,{class:`row wrap service-logo`,children:[u.startsWith(`data:`)?s(`img`,{src:u,alt:A(`logo.current`)}):u&&s(`span`,{class:`cut`,children:u}),s(`span`,{class:`button`,children:[A(u?`logo.replace`:`logo.choose`),s(`input`,{...n,type:`file`,accept:`image/*`,onChange:l})]}),u&&s(k,{label:t,onRemove:()=>i(void 0)})]}),s(d,{text:o.value})]})},"appearance.accent":function({value:e,input:t,onChange:n}){let r=f(String(e))
+,d=String(e??``)
+;return a(u,{children:[a(`div`,{class:`row wrap service-logo`,children:[d.startsWith(`data:`)?a(`img`,{src:d,alt:A(`logo.current`)}):d&&a(`span`,{class:`cut`,children:d}),a(`span`,{class:`button`,children:[A(d?`logo.replace`:`logo.choose`),a(`input`,{...n,type:`file`,accept:`image/*`,onChange:l})]}),d&&a(k,{label:t,onRemove:()=>r(void 0)})]}),a(h,{text:i.value})]})},"appearance.accent":function({value:e,input:t,onChange:n}){let r=l(String(e))
 ,i=({currentTarget:e})=>n(e.value.trim().replace(/^[\da-f]{6}$/i,`#$&`)||void 0)
-;return s(`div`,{class:`row`,children:[s(`input`,{type:`color`,class:`field service-color`,"aria-label":A(`color.pick`),value:r?c(r):I,onInput:i}),s(`input`,{...t,class:`field short`,autocomplete:`off`,placeholder:I,value:String(e??``),onInput:i})]})}}
+;return a(`div`,{class:`row`,children:[a(`input`,{type:`color`,class:`field service-color`,"aria-label":A(`color.pick`),value:r?c(r):I,onInput:i}),a(`input`,{...t,class:`field short`,autocomplete:`off`,placeholder:I,value:String(e??``),onInput:i})]})}}
 ;function R(e,t){if(!y(e))return String(e??``);let n=[t.toLowerCase(),t.slice(0,2),``,`en`,...Object.keys(e)]
 ;return String(n.map(t=>e[t]).find(Boolean)??``)}
 function z({name:e=``,label:t=e,kind:n=`text`,required:r,choices:i},a){return{name:String(e),label:R(t,a),kind:String(n).toLowerCase(),required:_(r),choices:S(i).map(String)}}
 function B(e,t,n){let r=e=>R(e,n)||null
 ,{logo:i,accent:a,headline:o}=g(t.appearance)
-;return{service:e,title:u(e,r(t.title)??e),appearance:{logo:r(i),accent:r(a),headline:r(o)},fields:S(t.fields).map(e=>z(g(e),n)),greeting:r(t.greeting)?.replace(/\{[{%].*?[%}]\}/gs,``)??null,open:!0,opens_at:null,identity:!1,async:_(t.async),leave_message:_(t.leave_message)}}
+;return{service:e,title:m(e,r(t.title)??e),appearance:{logo:r(i),accent:r(a),headline:r(o)},fields:S(t.fields).map(e=>z(g(e),n)),greeting:r(t.greeting)?.replace(/\{[{%].*?[%}]\}/gs,``)??null,open:!0,opens_at:null,identity:!1,async:_(t.async),leave_message:_(t.leave_message)}}
 var V=/^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])([:/]|$)/
 ;function H(e){let t=x.data.value?.public_url
-;return t&&`${t}/chat?${new URLSearchParams({service:e,language:l.value})}`}
-var U=()=>s(D,{children:s(T,{to:{section:`messaging`,field:`public_url`},children:A(`noPublicUrl`)})})
+;return t&&`${t}/chat?${new URLSearchParams({service:e,language:i.value})}`}
+var U=()=>a(D,{children:a(T,{to:{section:`messaging`,field:`public_url`},children:A(`noPublicUrl`)})})
 ;function W({service:e}){let t=x.data.value?.public_url
-;return t?s(`div`,{class:`admin-rows`,children:[s(`p`,{class:`soft`,children:[A(`snippet.explain`),` `,s(`a`,{href:H(e),target:`_blank`,rel:`noreferrer`,children:A(`snippet.open`)})]}),s(E,{label:A(`snippet`),text:`<script src="${t}/chat.js" data-service="${e}" async><\/script>`}),V.test(t)&&s(D,{children:[A(`snippet.local`),` `,s(T,{to:{section:`messaging`,field:`public_url`},children:A(`snippet.setUrl`)})]})]}):null}
-function G({title:e,address:t,message:n}){let c=r(null)
-,l=a(0)
-;o(()=>{let e=({source:e,data:t})=>{e===c.current?.contentWindow&&t?.holdfast===`ready`&&(l.value+=1)
+;return t?a(`div`,{class:`admin-rows`,children:[a(`p`,{class:`soft`,children:[A(`snippet.explain`),` `,a(`a`,{href:H(e),target:`_blank`,rel:`noreferrer`,children:A(`snippet.open`)})]}),a(E,{label:A(`snippet`),text:`<script src="${t}/chat.js" data-service="${e}" async><\/script>`}),V.test(t)&&a(D,{children:[A(`snippet.local`),` `,a(T,{to:{section:`messaging`,field:`public_url`},children:A(`snippet.setUrl`)})]})]}):null}
+function G({title:e,address:t,message:n}){let i=s(null)
+,c=o(0)
+;r(()=>{let e=({source:e,data:t})=>{e===i.current?.contentWindow&&t?.holdfast===`ready`&&(c.value+=1)
 }
-;return addEventListener(`message`,e),()=>removeEventListener(`message`,e)},[]),i(()=>{l.value>0&&c.current?.contentWindow?.postMessage(n,t)
-},[l.value,JSON.stringify(n)]);
-let{hasSecrets:u,applied:d}=w()
-,f=!C.value&&!u.value&&!d.value?.keys.length
-;return i(()=>{f&&location.reload()
-},[f]),C.value?s(`div`,{class:`service-frame`,children:[l.value===0&&s(`p`,{class:`soft`,children:A(`preview.loading`,{url:x.data.value?.public_url??``})}),s(`iframe`,{ref:c,title:e,src:t,hidden:l.value===0})]}):s(`div`,{class:`service-frame`,children:!f&&s(`p`,{class:`soft`,children:A(`preview.applyFirst`)})})}
-function K({name:t,values:n}){let r=a(!1)
-,i=H(h)
-,o=n.hours!==void 0
-,c=B(t,n,l.value)
-,u={...c,open:!(o&&r.value),reply_by_email:c.leave_message&&v(`mail`)>0}
-;if(!i)return s(U,{});let d=f(c.appearance?.accent??``)
-,p=b(n,[`appearance`,`side`])===`start`
-;return s(`section`,{class:`service-preview ${p?`start`:``}`,"aria-label":A(`preview`),children:[s(`div`,{class:`row`,children:[s(`b`,{class:`grow`,children:A(`preview`)}),o&&s(O,{checked:r.value,onToggle:()=>r.value=!r.value,children:A(`preview.closed`)})]}),s(G,{title:A(`preview`),address:i,message:{holdfast:`preview`,service:u}},i),s(`span`,{class:`face big ours`,"aria-hidden":`true`,style:d?{background:`rgb(${d})`,color:m(d)}:{},children:s(e,{size:`large`})})]})}
+;return addEventListener(`message`,e),()=>removeEventListener(`message`,e)},[]),p(()=>{c.value>0&&i.current?.contentWindow?.postMessage(n,t)
+},[c.value,JSON.stringify(n)]);
+let{hasSecrets:l,applied:u}=w()
+,d=!C.value&&!l.value&&!u.value?.keys.length
+;return p(()=>{d&&location.reload()
+},[d]),C.value?a(`div`,{class:`service-frame`,children:[c.value===0&&a(`p`,{class:`soft`,children:A(`preview.loading`,{url:x.data.value?.public_url??``})}),a(`iframe`,{ref:i,title:e,src:t,hidden:c.value===0})]}):a(`div`,{class:`service-frame`,children:!d&&a(`p`,{class:`soft`,children:A(`preview.applyFirst`)})})}
+function K({name:e,values:t}){let r=o(!1)
+,s=H(f)
+,c=t.hours!==void 0
+,u=B(e,t,i.value)
+,p={...u,open:!(c&&r.value),reply_by_email:u.leave_message&&v(`mail`)>0}
+;if(!s)return a(U,{});let m=l(u.appearance?.accent??``)
+,h=b(t,[`appearance`,`side`])===`start`
+;return a(`section`,{class:`service-preview ${h?`start`:``}`,"aria-label":A(`preview`),children:[a(`div`,{class:`row`,children:[a(`b`,{class:`grow`,children:A(`preview`)}),c&&a(O,{checked:r.value,onToggle:()=>r.value=!r.value,children:A(`preview.closed`)})]}),a(G,{title:A(`preview`),address:s,message:{holdfast:`preview`,service:p}},s),a(`span`,{class:`face big ours`,"aria-hidden":`true`,style:m?{background:`rgb(${m})`,color:d(m)}:{},children:a(n,{size:`large`})})]})}
 export{H as a,A as c,G as i,K as n,R as o,W as r,L as s,U as t};

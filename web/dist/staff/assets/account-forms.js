@@ -1,4 +1,4 @@
-import{Bn as e,Dr as t,Gn as n,Hn as r,Hr as i,Jn as a,Kn as o,Kr as s,Mr as c,Or as l,Pt as u,Ur as d,Vn as f,Zn as p,_t as m,at as h,cr as g,fr as _,gn as v,gt as y,it as ee,lt as te,nt as ne,pt as re,qr as b,rr as ie,rt as x,ut as S,zn as C}from"./shared.js";function w(e){"@babel/helpers - typeof";
+import{Et as e,Ir as t,Jn as n,Lr as r,Qr as i,St as a,Tn as o,Tt as s,Ut as c,Vr as l,Xn as u,Yn as d,Zn as f,Zr as p,_r as m,dt as h,er as g,fr as ee,ft as _,mt as v,ni as y,or as te,pt as b,rr as x,ti as ne,tr as re,vt as ie,xr as S,yt as C}from"./shared.js";function w(e){"@babel/helpers - typeof";
 return w=typeof Symbol==`function`&&typeof Symbol.iterator==`symbol`?function(e){return typeof e}:function(e){return e&&typeof Symbol==`function`&&e.constructor===Symbol&&e!==Symbol.prototype?`symbol`:typeof e},w(e)}
 function ae(e,t){if(w(e)!=`object`||!e)return e;var n
 ;if(typeof Symbol<`u`&&(n=e[Symbol.toPrimitive])!==void 0){var r=n.call(e,t||`default`)
@@ -267,92 +267,92 @@ return e}
 var nn={back:`Back to sign-in`,continue:`Continue`,wait:{one:`Too many attempts. Try again in a minute.`,other:`Too many attempts. Try again in {count} minutes.`},"forgot.title":`Reset your password`,"forgot.explain":`We will email you a link to choose a new password.`,"forgot.send":`Send link`,"forgot.sentTitle":`Check your email`,"forgot.sent":`If this account exists and has an email address, a link is on its way. It works for one hour. If nothing arrives, ask an admin.`,"forgot.askAdmin":`Ask an admin to reset your password. This installation does not send reset emails.`,"link.checking":`Checking your link…`,"link.invalidTitle":`This link no longer works`,"link.invalid":`The link has expired or was already used. Sign in with your password, or ask for a new link.`,"link.welcome":`Welcome, {name}`,"link.choose":`Choose a password for {name}.`,"link.replaces":`This browser is signed in as {name}. All its tabs will switch to the other account.`,"code.label":`Code`,"code.enter":`Enter the code from your authenticator app, or a recovery code.`,"code.lost":`Lost both? An admin can reset two-step verification for you.`,"code.verify":`Verify`,"code.noKey":`The server cannot check codes from apps at the moment. Use a recovery code, or ask an admin.`,"code.wrong":`The code is incorrect or was already used. Try the next one.`,"factor.title":`Two-step verification`,"factor.off":`Two-step verification is off. With it, signing in also takes a code from an app on your phone.`,"factor.on":{one:`Two-step verification is on. You have 1 recovery code left.`,other:`Two-step verification is on. You have {count} recovery codes left.`},"factor.provider":`You sign in with your company account. Set up two-step verification there.`,"factor.required":`Your team requires two-step verification.`,"factor.add":`Set up`,"factor.replace":`Replace app`,"factor.renew":`New recovery codes`,"factor.renewExplain":`Your current recovery codes will stop working.`,"factor.remove":`Turn off`,"factor.removeExplain":`Your password alone will be enough to sign in.`,"enroll.title":`Set up your authenticator app`,"enroll.password":`Confirm your password first. When you finish, your other devices are signed out.`,"enroll.scan":`Scan this with an authenticator app on your phone.`,"enroll.qr":`QR code for your authenticator app`,"enroll.manual":`Or type this key into the app:`,"enroll.code":`6-digit code from the app`,"enroll.current":`Code from your previous app, or a recovery code`,"recovery.title":`Save your recovery codes`,"recovery.explain":`If you lose your phone, each code replaces the app once. Keep them in a safe place; they are not shown again.`,"recovery.download":`Download`,"recovery.saved":`I have saved them`}
 ,rn={back:`Zurück zur Anmeldung`,continue:`Weiter`,wait:{one:`Zu viele Versuche. Bitte warten Sie eine Minute.`,other:`Zu viele Versuche. Bitte warten Sie {count} Minuten.`},"forgot.title":`Passwort zurücksetzen`,"forgot.explain":`Wir senden Ihnen per E-Mail einen Link, mit dem Sie ein neues Passwort wählen.`,"forgot.send":`Link senden`,"forgot.sentTitle":`Prüfen Sie Ihr Postfach`,"forgot.sent":`Wenn dieses Konto existiert und eine E-Mail-Adresse hat, ist ein Link unterwegs. Er gilt eine Stunde. Falls nichts ankommt, wenden Sie sich an einen Administrator.`,"forgot.askAdmin":`Bitten Sie einen Administrator, Ihr Passwort zurückzusetzen. Diese Installation versendet dafür keine E-Mails.`,"link.checking":`Ihr Link wird geprüft…`,"link.invalidTitle":`Dieser Link gilt nicht mehr`,"link.invalid":`Der Link ist abgelaufen oder wurde schon verwendet. Melden Sie sich mit Ihrem Passwort an oder fordern Sie einen neuen Link an.`,"link.welcome":`Willkommen, {name}`,"link.choose":`Wählen Sie ein Passwort für {name}.`,"link.replaces":`Dieser Browser ist als {name} angemeldet. Alle seine Tabs wechseln zum anderen Konto.`,"code.label":`Code`,"code.enter":`Geben Sie den Code aus Ihrer Authenticator-App oder einen Wiederherstellungscode ein.`,"code.lost":`Beides verloren? Ein Administrator kann die zweistufige Anmeldung zurücksetzen.`,"code.verify":`Bestätigen`,"code.noKey":`Der Server kann App-Codes zurzeit nicht prüfen. Nutzen Sie einen Wiederherstellungscode oder fragen Sie einen Administrator.`,"code.wrong":`Der Code ist falsch oder wurde schon verwendet. Versuchen Sie den nächsten.`,"factor.title":`Zweistufige Anmeldung`,"factor.off":`Die zweistufige Anmeldung ist aus. Mit ihr brauchen Sie zum Anmelden auch einen Code aus einer App auf Ihrem Telefon.`,"factor.on":{one:`Die zweistufige Anmeldung ist an. Sie haben noch 1 Wiederherstellungscode.`,other:`Die zweistufige Anmeldung ist an. Sie haben noch {count} Wiederherstellungscodes.`},"factor.provider":`Sie melden sich mit Ihrem Firmenkonto an. Richten Sie die zweistufige Anmeldung dort ein.`,"factor.required":`Ihr Team verlangt die zweistufige Anmeldung.`,"factor.add":`Einrichten`,"factor.replace":`App ersetzen`,"factor.renew":`Neue Wiederherstellungscodes`,"factor.renewExplain":`Ihre bisherigen Wiederherstellungscodes werden ungültig.`,"factor.remove":`Ausschalten`,"factor.removeExplain":`Zum Anmelden genügt dann Ihr Passwort.`,"enroll.title":`Authenticator-App einrichten`,"enroll.password":`Bestätigen Sie zuerst Ihr Passwort. Nach der Einrichtung sind Ihre anderen Geräte abgemeldet.`,"enroll.scan":`Scannen Sie dies mit einer Authenticator-App auf Ihrem Telefon.`,"enroll.qr":`QR-Code für Ihre Authenticator-App`,"enroll.manual":`Oder geben Sie diesen Schlüssel in die App ein:`,"enroll.code":`6-stelliger Code aus der App`,"enroll.current":`Code aus der bisherigen App oder Wiederherstellungscode`,"recovery.title":`Wiederherstellungscodes sichern`,"recovery.explain":`Wenn Sie Ihr Telefon verlieren, ersetzt jeder Code die App einmal. Bewahren Sie sie sicher auf; sie werden nicht noch einmal angezeigt.`,"recovery.download":`Herunterladen`,"recovery.saved":`Ich habe sie gesichert`}
 ,K=t(nn,{de:async()=>({default:rn})})
-;function q(e){return e.code===`too_many_attempts`?K(`wait`,{count:Math.ceil((e.retry_ms||1)/6e4)}):e.code===`internal`&&e.field===`code`?K(`code.noKey`):e.code===`link_invalid`?K(`link.invalid`):e.code===`wrong_code`?K(`code.wrong`):h(e)}
+;function q(e){return e.code===`too_many_attempts`?K(`wait`,{count:Math.ceil((e.retry_ms||1)/6e4)}):e.code===`internal`&&e.field===`code`?K(`code.noKey`):e.code===`link_invalid`?K(`link.invalid`):e.code===`wrong_code`?K(`code.wrong`):v(e)}
 var J=(e,t)=>String(e.get(t)??``)
-;function Y({title:e,action:t,disabled:n,error:r,isFinal:a,onSubmit:o,onClose:s,children:c}){let l=i(null)
-;return d(()=>{l.current?.querySelector(`input:not([hidden]), .button`)?.focus({preventScroll:!0})
-},[e,t]),v(`form`,{ref:l,id:`sign-in`,onSubmit:e=>{e.preventDefault(),n||o?.(new FormData(e.currentTarget))
-},children:[v(`h1`,{children:e}),c,v(te,{text:r}),t&&v(y,{type:`submit`,primary:!0,disabled:n,children:t}),!a&&v(y,{bare:!!t,onClick:s,children:K(`back`)})]})}
-var X=({name:e=`code`,label:t=K(`code.label`)})=>v(m,{label:t,name:e,autocomplete:`one-time-code`,autocapitalize:`none`,spellcheck:!1,maxLength:64,required:!0})
+;function Y({title:e,action:t,disabled:n,error:r,isFinal:a,onSubmit:c,onClose:l,children:u}){let d=p(null)
+;return i(()=>{d.current?.querySelector(`input:not([hidden]), .button`)?.focus({preventScroll:!0})
+},[e,t]),o(`form`,{ref:d,id:`sign-in`,onSubmit:e=>{e.preventDefault(),n||c?.(new FormData(e.currentTarget))
+},children:[o(`h1`,{children:e}),u,o(ie,{text:r}),t&&o(s,{type:`submit`,primary:!0,disabled:n,children:t}),!a&&o(s,{bare:!!t,onClick:l,children:K(`back`)})]})}
+var X=({name:t=`code`,label:n=K(`code.label`)})=>o(e,{label:n,name:t,autocomplete:`one-time-code`,autocapitalize:`none`,spellcheck:!1,maxLength:64,required:!0})
 ;function an({Form:e,codes:t,onDone:n}){let r=`data:text/plain;charset=utf-8,${encodeURIComponent(`${t.join(`\r
 `)}\r
 `)}`
-;return v(e,{title:K(`recovery.title`),action:K(`recovery.saved`),isFinal:!0,onSubmit:n,onClose:n,children:[v(`p`,{children:K(`recovery.explain`)}),v(`ul`,{class:`recovery-codes`,children:t.map(e=>v(`li`,{children:e},e))}),v(y,{icon:u,onClick:()=>Object.assign(document.createElement(`a`),{href:r,download:`holdfast-recovery-codes.txt`}).click(),children:K(`recovery.download`)})]})}
-var on=e=>C(`POST /v1/sign-in/second-factor/secret`,{body:{...e,device:f()}})
-;function sn({Form:e,credentials:t,secret:r,replaces:i,onDone:a,onClose:l}){let{busy:u,error:d,run:p}=x(q)
-,h=c(r)
-,g=c(null)
-;s(()=>{r||p(async()=>h.value=await on(t))
+;return o(e,{title:K(`recovery.title`),action:K(`recovery.saved`),isFinal:!0,onSubmit:n,onClose:n,children:[o(`p`,{children:K(`recovery.explain`)}),o(`ul`,{class:`recovery-codes`,children:t.map(e=>o(`li`,{children:e},e))}),o(s,{icon:c,onClick:()=>Object.assign(document.createElement(`a`),{href:r,download:`holdfast-recovery-codes.txt`}).click(),children:K(`recovery.download`)})]})}
+var on=e=>n(`POST /v1/sign-in/second-factor/secret`,{body:{...e,device:u()}})
+;function sn({Form:t,credentials:r,secret:i,replaces:a,onDone:s,onClose:c}){let{busy:d,error:f,run:p}=_(q)
+,m=l(i)
+,h=l(null)
+;ne(()=>{i||p(async()=>m.value=await on(r))
 },[]);
-let _=async e=>{let r={code:J(e,`code`),current_code:J(e,`current`)||null}
-,i={...t,...r,secret:h.peek()?.secret??``,device:f()}
-,a=C(`POST /v1/sign-in/second-factor/enable`,{body:i})
-;n.peek()&&await o(a.then(({signed_in:e})=>e)),g.value=await a
+let ee=async e=>{let t={code:J(e,`code`),current_code:J(e,`current`)||null}
+,i={...r,...t,secret:m.peek()?.secret??``,device:u()}
+,a=n(`POST /v1/sign-in/second-factor/enable`,{body:i})
+;g.peek()&&await re(a.then(({signed_in:e})=>e)),h.value=await a
 }
-,{value:y}=g
-;return y?v(an,{Form:e,codes:y.recovery_codes,onDone:()=>a(y.signed_in)}):v(e,{title:K(`enroll.title`),action:h.value&&K(`code.verify`),disabled:u.value,error:d.value,onSubmit:e=>void p(()=>_(e)),onClose:l,children:[v(`p`,{children:[!n.value&&K(`factor.required`),` `,K(`enroll.scan`)]}),h.value&&v(b,{children:[v(cn,{text:h.value.uri}),v(`p`,{class:`soft`,children:[K(`enroll.manual`),` `,v(`code`,{class:`setup-key`,children:h.value.secret.replace(/.{4}(?!$)/g,`$& `)})]}),v(m,{label:K(`enroll.code`),name:`code`,inputMode:`numeric`,autocomplete:`one-time-code`,maxLength:8,required:!0}),i&&v(X,{name:`current`,label:K(`enroll.current`)})]})]})}
+,{value:v}=h
+;return v?o(an,{Form:t,codes:v.recovery_codes,onDone:()=>s(v.signed_in)}):o(t,{title:K(`enroll.title`),action:m.value&&K(`code.verify`),disabled:d.value,error:f.value,onSubmit:e=>void p(()=>ee(e)),onClose:c,children:[o(`p`,{children:[!g.value&&K(`factor.required`),` `,K(`enroll.scan`)]}),m.value&&o(y,{children:[o(cn,{text:m.value.uri}),o(`p`,{class:`soft`,children:[K(`enroll.manual`),` `,o(`code`,{class:`setup-key`,children:m.value.secret.replace(/.{4}(?!$)/g,`$& `)})]}),o(e,{label:K(`enroll.code`),name:`code`,inputMode:`numeric`,autocomplete:`one-time-code`,maxLength:8,required:!0}),a&&o(X,{name:`current`,label:K(`enroll.current`)})]})]})}
 function cn({text:e}){let{data:t,size:n}=en(e,{border:4})
 ,r=t.flatMap((e,t)=>e.map((e,n)=>e?`M${n} ${t}h1v1h-1z`:``))
-;return v(`svg`,{class:`qr-code`,viewBox:`0 0 ${n} ${n}`,"shape-rendering":`crispEdges`,role:`img`,"aria-label":K(`enroll.qr`),children:[v(`rect`,{width:n,height:n,fill:`#fff`}),v(`path`,{d:r.join(``),fill:`#000`})]})}
+;return o(`svg`,{class:`qr-code`,viewBox:`0 0 ${n} ${n}`,"shape-rendering":`crispEdges`,role:`img`,"aria-label":K(`enroll.qr`),children:[o(`rect`,{width:n,height:n,fill:`#fff`}),o(`path`,{d:r.join(``),fill:`#000`})]})}
 var Z=8
-;function ln(e){return e.code===`wrong_password`?_(`password.wrong`):e.code===`no_password`?_(`password.none`):h(e)}
+;function ln(e){return e.code===`wrong_password`?S(`password.wrong`):e.code===`no_password`?S(`password.none`):v(e)}
 function un(e){let t=J(e,`new`)
-;return[...t].length<Z?_(`password.short`,{length:Z}):t===e.get(`again`)?``:_(`password.differs`)}
-function dn(){let{busy:e,error:t,run:n}=x(ln)
-;return{busy:e,error:t,submit:async(e,r,i)=>{let a={current:r,new:J(e,`new`)}
-;return t.value=un(e)||(a.new===r?_(`password.same`):``),!t.value&&n(()=>o(C(`POST /v1/agents/me/password`,{token:i,body:a})))}}}
-var Q=({agent:e})=>v(b,{children:[v(`input`,{hidden:!0,readOnly:!0,name:`agent`,autocomplete:`username`,value:e}),v(m,{label:_(`password.new`),hint:_(`password.hint`,{length:Z}),name:`new`,type:`password`,autocomplete:`new-password`,required:!0}),v(m,{label:_(`password.again`),name:`again`,type:`password`,autocomplete:`new-password`,required:!0})]})
-;function er({onClose:e}){let{busy:t,error:r,submit:i}=dn()
-,a=c(!1)
-,o=async e=>{await i(e,String(e.get(`current`)??``),n.peek()?.token??``)&&(a.value=!0)
+;return[...t].length<Z?S(`password.short`,{length:Z}):t===e.get(`again`)?``:S(`password.differs`)}
+function dn(){let{busy:e,error:t,run:r}=_(ln)
+;return{busy:e,error:t,submit:async(e,i,a)=>{let o={current:i,new:J(e,`new`)}
+;return t.value=un(e)||(o.new===i?S(`password.same`):``),!t.value&&r(()=>re(n(`POST /v1/agents/me/password`,{token:a,body:o})))}}}
+var Q=({agent:t})=>o(y,{children:[o(`input`,{hidden:!0,readOnly:!0,name:`agent`,autocomplete:`username`,value:t}),o(e,{label:S(`password.new`),hint:S(`password.hint`,{length:Z}),name:`new`,type:`password`,autocomplete:`new-password`,required:!0}),o(e,{label:S(`password.again`),name:`again`,type:`password`,autocomplete:`new-password`,required:!0})]})
+;function er({onClose:t}){let{busy:n,error:r,submit:i}=dn()
+,a=l(!1)
+,s=async e=>{await i(e,String(e.get(`current`)??``),g.peek()?.token??``)&&(a.value=!0)
 }
-;return v(S,{title:_(`password.change`),action:a.value?void 0:_(`password.save`),disabled:t.value,error:r.value,onSubmit:e=>void o(e),onClose:e,children:a.value?v(`p`,{role:`status`,children:_(`password.done`)}):v(b,{children:[v(m,{label:_(`password.current`),name:`current`,type:`password`,autocomplete:`current-password`,required:!0}),v(Q,{agent:n.value?.agent??``})]})},a.value)}
-function tr({credentials:t,token:n}){let{busy:r,error:i,submit:a}=dn()
-;return v(Y,{title:_(`password.choose`),action:_(`password.save`),disabled:r.value,error:i.value,onSubmit:e=>void a(e,t.password,n),onClose:e,children:[v(`p`,{children:_(`password.temporary`)}),v(Q,{agent:t.agent})]})}
+;return o(C,{title:S(`password.change`),action:a.value?void 0:S(`password.save`),disabled:n.value,error:r.value,onSubmit:e=>void s(e),onClose:t,children:a.value?o(`p`,{role:`status`,children:S(`password.done`)}):o(y,{children:[o(e,{label:S(`password.current`),name:`current`,type:`password`,autocomplete:`current-password`,required:!0}),o(Q,{agent:g.value?.agent??``})]})},a.value)}
+function tr({credentials:e,token:t}){let{busy:n,error:r,submit:i}=dn()
+;return o(Y,{title:S(`password.choose`),action:S(`password.save`),disabled:n.value,error:r.value,onSubmit:n=>void i(n,e.password,t),onClose:d,children:[o(`p`,{children:S(`password.temporary`)}),o(Q,{agent:e.agent})]})}
 var nr=[300,700,1500,3e3]
-;function rr(){let{busy:t,error:n,run:r}=x()
-,i=c(!1)
-,a=async e=>{await C(`POST /v1/sign-in/forgot-password`,{body:{agent:e,language:re()}}),i.value=!0
+;function rr(){let{busy:t,error:r,run:i}=_()
+,s=l(!1)
+,c=async e=>{await n(`POST /v1/sign-in/forgot-password`,{body:{agent:e,language:a()}}),s.value=!0
 }
-;return v(Y,{title:K(i.value?`forgot.sentTitle`:`forgot.title`),action:i.value?void 0:K(`forgot.send`),disabled:t.value,error:n.value,onSubmit:e=>void r(()=>a(J(e,`agent`))),onClose:e,children:[v(`p`,{role:`status`,children:K(i.value?`forgot.sent`:`forgot.explain`)}),!i.value&&v(m,{label:_(`signIn.name`),name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0})]})}
-var ir=()=>v(Y,{title:K(`forgot.title`),onClose:e,children:v(`p`,{children:K(`forgot.askAdmin`)})})
+;return o(Y,{title:K(s.value?`forgot.sentTitle`:`forgot.title`),action:s.value?void 0:K(`forgot.send`),disabled:t.value,error:r.value,onSubmit:e=>void i(()=>c(J(e,`agent`))),onClose:d,children:[o(`p`,{role:`status`,children:K(s.value?`forgot.sent`:`forgot.explain`)}),!s.value&&o(e,{label:S(`signIn.name`),name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0})]})}
+var ir=()=>o(Y,{title:K(`forgot.title`),onClose:d,children:o(`p`,{children:K(`forgot.askAdmin`)})})
 ,$=()=>history.replaceState(null,``,location.pathname)
-;async function ar(t,n){for(let e
- of nr)try{return await a(t,n)}catch(t){if(!(t instanceof ie))throw t;await g(e)
-}e()
+;async function ar(e,t){for(let n
+ of nr)try{return await x(e,t)}catch(e){if(!(e instanceof ee))throw e;await m(n)
+}d()
 }
-function or({link:t}){let{data:n,problem:r}=ee(()=>C(`POST /v1/sign-in/link`,{body:t}),t.key)
-,{busy:i,error:a,run:o}=x(q)
-,s=async e=>{await C(`POST /v1/sign-in/link/password`,{body:{link:t,new:e}}),$(),await ar(t.account,e)
+function or({link:e}){let{data:t,problem:i}=b(()=>n(`POST /v1/sign-in/link`,{body:e}),e.key)
+,{busy:a,error:s,run:c}=_(q)
+,l=async t=>{await n(`POST /v1/sign-in/link/password`,{body:{link:e,new:t}}),$(),await ar(e.account,t)
 }
-,c=e=>{a.value=un(e),a.value||o(()=>s(J(e,`new`)))
+,u=e=>{s.value=un(e),s.value||c(()=>l(J(e,`new`)))
 }
-,u=()=>{$(),e()
+,f=()=>{$(),d()
 }
-,{value:d}=n
-;if(!d)return v(Y,{title:r.value?K(`link.invalidTitle`):_(`password.choose`),onClose:u,children:v(`p`,{role:`status`,children:K(r.value?`link.invalid`:`link.checking`)})});let f=p()
-;return v(Y,{title:d.invitation?K(`link.welcome`,{name:l(d.nick)}):K(`forgot.title`),action:_(`password.save`),disabled:i.value,error:a.value,onSubmit:c,onClose:u,children:[v(`p`,{children:K(`link.choose`,{name:t.account})}),f&&f.agent!==t.account&&v(`p`,{class:`soft`,children:K(`link.replaces`,{name:f.agent})}),v(Q,{agent:t.account})]})}
-function sr({onClose:e}){let t=c(null)
+,{value:p}=t
+;if(!p)return o(Y,{title:i.value?K(`link.invalidTitle`):S(`password.choose`),onClose:f,children:o(`p`,{role:`status`,children:K(i.value?`link.invalid`:`link.checking`)})});let m=te()
+;return o(Y,{title:p.invitation?K(`link.welcome`,{name:r(p.nick)}):K(`forgot.title`),action:S(`password.save`),disabled:a.value,error:s.value,onSubmit:u,onClose:f,children:[o(`p`,{children:K(`link.choose`,{name:e.account})}),m&&m.agent!==e.account&&o(`p`,{class:`soft`,children:K(`link.replaces`,{name:m.agent})}),o(Q,{agent:e.account})]})}
+function sr({onClose:e}){let t=l(null)
 ,n=()=>t.value=null
 ,{value:r}=t
-;return r?r===`add`||r===`replace`?v(dr,{replaces:r===`replace`,onClose:n}):v(ei,{task:r,onClose:n}):v(ur,{onChoose:e=>t.value=e,onClose:e})}
+;return r?r===`add`||r===`replace`?o(dr,{replaces:r===`replace`,onClose:n}):o(ei,{task:r,onClose:n}):o(ur,{onChoose:e=>t.value=e,onClose:e})}
 function cr({password:e,second_factor:t,second_factor_required:n}){return e===`none`?[]:t?n?[`renew`,`replace`]:[`renew`,`replace`,`remove`]:[`add`]}
 function lr({password:e,second_factor:t,recovery_codes:n}){return e===`none`?K(`factor.provider`):t?K(`factor.on`,{count:n}):K(`factor.off`)}
-function ur({onChoose:e,onClose:t}){let{data:n,problem:r}=ee(()=>C(`GET /v1/agents/me/account`,{}),``)
-,{value:i}=n
-;return v(S,{title:K(`factor.title`),error:r.value?ne(r.value):``,onClose:t,children:[v(`p`,{role:`status`,children:i&&lr(i)}),i&&v(`div`,{class:`factor-tasks`,children:cr(i).map(t=>v(y,{primary:t===`add`,onClick:()=>e(t),children:K(`factor.${t}`)},t))})]},!i)}
-function dr({replaces:e,onClose:t}){let{busy:r,error:i,run:a}=x(e=>e.code===`sign_in_failed`?_(`password.wrong`):q(e))
-,o=c(null)
-,s=async e=>{let t={agent:n.peek()?.agent??``,password:e}
-;o.value={credentials:t,secret:await on(t)}
+function ur({onChoose:e,onClose:t}){let{data:r,problem:i}=b(()=>n(`GET /v1/agents/me/account`,{}),``)
+,{value:a}=r
+;return o(C,{title:K(`factor.title`),error:i.value?h(i.value):``,onClose:t,children:[o(`p`,{role:`status`,children:a&&lr(a)}),a&&o(`div`,{class:`factor-tasks`,children:cr(a).map(t=>o(s,{primary:t===`add`,onClick:()=>e(t),children:K(`factor.${t}`)},t))})]},!a)}
+function dr({replaces:t,onClose:n}){let{busy:r,error:i,run:a}=_(e=>e.code===`sign_in_failed`?S(`password.wrong`):q(e))
+,s=l(null)
+,c=async e=>{let t={agent:g.peek()?.agent??``,password:e}
+;s.value={credentials:t,secret:await on(t)}
 }
-;return o.value?v(sn,{Form:S,...o.value,replaces:e,onDone:t,onClose:t}):v(S,{title:K(`enroll.title`),action:K(`continue`),disabled:r.value,error:i.value,onSubmit:e=>void a(()=>s(J(e,`password`))),onClose:t,children:[v(`p`,{children:K(`enroll.password`)}),v(m,{label:_(`password.current`),name:`password`,type:`password`,autocomplete:`current-password`,required:!0})]})}
-function ei({task:e,onClose:t}){let{busy:n,error:r,run:i}=x(q)
-,a=c(null)
-,o=async n=>{if(e===`remove`)return C(`POST /v1/agents/me/second-factor/remove`,{body:n}).then(t);a.value=(await C(`POST /v1/agents/me/second-factor/recovery-codes`,{body:n})).recovery_codes
+;return s.value?o(sn,{Form:C,...s.value,replaces:t,onDone:n,onClose:n}):o(C,{title:K(`enroll.title`),action:K(`continue`),disabled:r.value,error:i.value,onSubmit:e=>void a(()=>c(J(e,`password`))),onClose:n,children:[o(`p`,{children:K(`enroll.password`)}),o(e,{label:S(`password.current`),name:`password`,type:`password`,autocomplete:`current-password`,required:!0})]})}
+function ei({task:e,onClose:t}){let{busy:r,error:i,run:a}=_(q)
+,s=l(null)
+,c=async r=>{if(e===`remove`)return n(`POST /v1/agents/me/second-factor/remove`,{body:r}).then(t);s.value=(await n(`POST /v1/agents/me/second-factor/recovery-codes`,{body:r})).recovery_codes
 }
-;return a.value?v(an,{Form:S,codes:a.value,onDone:t}):v(S,{title:K(`factor.title`),action:K(`factor.${e}`),disabled:n.value,error:r.value,onSubmit:e=>void i(()=>o({code:J(e,`code`)})),onClose:t,children:[v(`p`,{children:[K(`factor.${e}Explain`),` `,K(`code.enter`)]}),v(X,{})]})}
-function ti({step:t}){switch(t.kind){case`forgot`:return t.byEmail?v(rr,{}):v(ir,{});case`link`:return v(or,{link:t.link});case`code`:return v(ni,{credentials:t.credentials});case`temporary`:return v(tr,{credentials:t.credentials,token:t.token});case`setup`:return v(sn,{Form:Y,credentials:t.credentials,onDone:e=>r(e,t.credentials.password),onClose:e})}}
-function ni({credentials:{agent:t,password:n}}){let{busy:r,error:i,run:o}=x(q)
-;return v(Y,{title:K(`factor.title`),action:K(`code.verify`),disabled:r.value,error:i.value,onSubmit:e=>void o(()=>a(t,n,J(e,`code`))),onClose:e,children:[v(`p`,{children:K(`code.enter`)}),v(X,{}),v(`p`,{class:`soft`,children:K(`code.lost`)})]})}
+;return s.value?o(an,{Form:C,codes:s.value,onDone:t}):o(C,{title:K(`factor.title`),action:K(`factor.${e}`),disabled:r.value,error:i.value,onSubmit:e=>void a(()=>c({code:J(e,`code`)})),onClose:t,children:[o(`p`,{children:[K(`factor.${e}Explain`),` `,K(`code.enter`)]}),o(X,{})]})}
+function ti({step:e}){switch(e.kind){case`forgot`:return e.byEmail?o(rr,{}):o(ir,{});case`link`:return o(or,{link:e.link});case`code`:return o(ni,{credentials:e.credentials});case`temporary`:return o(tr,{credentials:e.credentials,token:e.token});case`setup`:return o(sn,{Form:Y,credentials:e.credentials,onDone:t=>f(t,e.credentials.password),onClose:d})}}
+function ni({credentials:{agent:e,password:t}}){let{busy:n,error:r,run:i}=_(q)
+;return o(Y,{title:K(`factor.title`),action:K(`code.verify`),disabled:n.value,error:r.value,onSubmit:n=>void i(()=>x(e,t,J(n,`code`))),onClose:d,children:[o(`p`,{children:K(`code.enter`)}),o(X,{}),o(`p`,{class:`soft`,children:K(`code.lost`)})]})}
 export{er as PasswordDialog,sr as SecondFactorDialog,ti as Step};

@@ -1,5 +1,5 @@
-// While a cluster is upgraded, a page can get files of two releases, or ask a node for a file that only the other release has. It then
-// loads itself again after a second. What was typed is kept by the browser.
+// During a rolling upgrade, a page can get files of two releases, or request a file from a node that lacks
+// it. This script then reloads the page after a second. Drafts are in browser storage, so none is lost.
 (() => {
   const KEY = "holdfast.again";
   let tries = 0;

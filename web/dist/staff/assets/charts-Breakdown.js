@@ -1,4 +1,4 @@
-import{D as e,T as t,c as n,h as r,i,l as a,n as o,o as s,u as c}from"./figures.js";import{t as l}from"./Chart.js";import{gn as u}from"./shared.js";var d={bot_lookups:s,bot_results:a}
+import{D as e,T as t,c as n,h as r,i,l as a,n as o,o as s,u as c}from"./figures.js";import{t as l}from"./Chart.js";import{Tn as u}from"./shared.js";var d={bot_lookups:s,bot_results:a}
 ,f=e=>e.reduce((e,t)=>e+t,0)
 ;function p(e,n){let r=n?e/n:null
 ;return{value:r,text:t(r,`ratio`)}}

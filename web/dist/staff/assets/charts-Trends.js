@@ -1,4 +1,4 @@
-import{C as e,gn as t,qr as n,w as r}from"./shared.js";import{D as i,_ as a,f as o,g as s,r as c,v as l,w as u,x as d}from"./figures.js";import{t as f}from"./Chart.js";var p={"15m":[4,8,12,24,48,96],hour:[1,2,3,4,6,12,24],day:[1,2,7],week:[1],month:[1,2,3,6,12]}
+import{C as e,Tn as t,ni as n,w as r}from"./shared.js";import{D as i,_ as a,f as o,g as s,r as c,v as l,w as u,x as d}from"./figures.js";import{t as f}from"./Chart.js";var p={"15m":[4,8,12,24,48,96],hour:[1,2,3,4,6,12,24],day:[1,2,7],week:[1],month:[1,2,3,6,12]}
 ,m=[`first`,`second`,`third`]
 ,h={value:null,text:`–`}
 ,g=e=>(e?.rows??[]).map(e=>({row:e,start:Date.parse(e.start??``),end:Date.parse(e.end??``)}))

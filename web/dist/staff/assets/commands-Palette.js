@@ -1,25 +1,20 @@
-import{En as e,Hr as t,Kr as n,Mr as r,Yt as i,ft as a,gn as o,k as s,tn as c}from"./shared.js";import{t as l}from"./contacts.js";import{n as u,t as d}from"./labels.js";import{E as f,w as p}from"./work.js";var m=[`here`,`self`,`others`,`contacts`]
-,h={all:8,found:12}
-;function g(e,t){let n=s(t).split(/\s+/).filter(Boolean)
-;return e.filter(({label:e})=>{let t=s(e).split(/[^\p{L}\p{N}]+/u)
-;return n.every(e=>t.some(t=>t.startsWith(e)))})}
-function _({all:s,customer:_,onContact:v,onClose:y}){let b=r(``)
-,x=r(0)
-,S=t(null)
-,{contacts:C}=l(e()?b.value:``)
-,w=C.map(e=>({group:`contacts`,label:u(e),detail:d(e),icon:i,run:()=>v(e)}))
-,T=[...g(s,b.value),...w]
-,E=f(e()?`commands.findContacts`:`commands.find`)
-,D=m.map(e=>({group:e,rows:T.filter(t=>t.group===e).slice(0,b.value?h.found:h.all)})).filter(({rows:e})=>e.length)
-,O=D.flatMap(e=>e.rows)
-,k=e=>{e&&(y(),setTimeout(e.run))
+import{A as e,Fn as t,Tn as n,Vr as r,in as i,k as a,un as o,xt as s}from"./shared.js";import{t as c}from"./contacts.js";import{n as l,t as u}from"./labels.js";import{D as d,T as f}from"./work.js";var p=[`here`,`self`,`others`,`contacts`]
+,m={all:8,found:12}
+;function h(t,n){let r=e(n).split(/\s+/).filter(Boolean)
+;return t.filter(({label:t})=>{let n=e(t).split(/[^\p{L}\p{N}]+/u)
+;return r.every(e=>n.some(t=>t.startsWith(e)))})}
+function g({all:e,customer:g,onContact:_,onClose:v}){let y=r(``)
+,{contacts:b}=c(t()?y.value:``)
+,x=b.map(e=>({group:`contacts`,label:l(e),detail:u(e),icon:i,run:()=>_(e)}))
+,S=[...h(e,y.value),...x]
+,C=d(t()?`commands.findContacts`:`commands.find`)
+,w=p.map(e=>({group:e,rows:S.filter(t=>t.group===e).slice(0,y.value?m.found:m.all)})).filter(({rows:e})=>e.length)
+,T=w.flatMap(e=>e.rows)
+,E=e=>{e&&(v(),setTimeout(e.run))
 }
-;return n(()=>S.current?.querySelector(`[aria-selected="true"]`)?.scrollIntoView({block:`nearest`}),[x.value]),o(a,{label:f(`commands.title`),class:`palette`,onClose:y,children:[o(`div`,{class:`ask`,children:[o(c,{}),o(`input`,{class:`grow`,role:`combobox`,"aria-expanded":`true`,"aria-controls":`commands`,"aria-activedescendant":O.length?`command-${x.value}`:void 0,"aria-label":E,placeholder:E,onInput:({currentTarget:e})=>{b.value=e.value,x.value=0
-},onKeyDown:e=>{let t={ArrowDown:1,ArrowUp:-1}[e.key]
-;if(t)x.value=(x.value+t+O.length)%Math.max(1,O.length);
-else if(e.key===`Enter`&&!e.isComposing)k(O[x.value]);
-else return;e.preventDefault()
-}}),o(`kbd`,{children:`Esc`})]}),o(`div`,{id:`commands`,ref:S,role:`listbox`,"aria-label":f(`commands.title`),class:`found`,children:[D.map(({group:e,rows:t})=>o(`div`,{role:`group`,"aria-labelledby":`group-${e}`,children:[o(`p`,{id:`group-${e}`,class:`group`,children:e===`here`?f(`commands.here`,{name:_}):f(`commands.${e}`)}),t.map(e=>{let t=O.indexOf(e)
-,{icon:n,key:r,label:i,detail:a}=e
-;return o(`div`,{id:`command-${t}`,class:`command`,role:`option`,tabIndex:-1,"aria-selected":t===x.value,onPointerMove:()=>x.value=t,onClick:()=>k(e),children:[o(n,{}),o(`span`,{class:`grow cut`,dir:`auto`,children:[i,` `,a&&o(`span`,{class:`soft small-text`,children:a})]}),r&&o(`kbd`,{children:p(r)})]},t)})]},e)),O.length===0&&o(`p`,{class:`group`,children:f(`commands.none`)})]}),o(`p`,{class:`how`,children:[o(`span`,{children:[o(`kbd`,{children:`↑`}),` `,o(`kbd`,{children:`↓`}),` `,f(`commands.choose`)]}),o(`span`,{children:[o(`kbd`,{children:`Enter`}),` `,f(`commands.do`)]})]})]})}
-export{_ as Palette};
+,D=a({id:`commands`,count:T.length,onPick:e=>E(T[e]),followsPointer:!0})
+;return n(s,{label:d(`commands.title`),class:`palette`,onClose:v,children:[n(`div`,{class:`ask`,children:[n(o,{}),n(`input`,{class:`grow`,role:`combobox`,"aria-expanded":`true`,"aria-controls":`commands`,"aria-activedescendant":D.activeId,"aria-label":C,placeholder:C,onInput:({currentTarget:e})=>{y.value=e.value,D.moveTo(0)
+},onKeyDown:D.onKey}),n(`kbd`,{children:`Esc`})]}),n(`div`,{id:`commands`,role:`listbox`,"aria-label":d(`commands.title`),class:`found`,children:[w.map(({group:e,rows:t})=>n(`div`,{role:`group`,"aria-labelledby":`group-${e}`,children:[n(`p`,{id:`group-${e}`,class:`group`,children:e===`here`?d(`commands.here`,{name:g}):d(`commands.${e}`)}),t.map(e=>{let t=T.indexOf(e)
+,{icon:r,key:i,label:a,detail:o}=e
+;return n(`div`,{class:`command`,...D.option(t),children:[n(r,{}),n(`span`,{class:`grow cut`,dir:`auto`,children:[a,` `,o&&n(`span`,{class:`soft small-text`,children:o})]}),i&&n(`kbd`,{children:f(i)})]},t)})]},e)),T.length===0&&n(`p`,{class:`group`,children:d(`commands.none`)})]}),n(`p`,{class:`how`,children:[n(`span`,{children:[n(`kbd`,{children:`↑`}),` `,n(`kbd`,{children:`↓`}),` `,d(`commands.choose`)]}),n(`span`,{children:[n(`kbd`,{children:`Enter`}),` `,d(`commands.do`)]})]})]})}
+export{g as Palette};

@@ -1,4 +1,4 @@
-import{$t as e,Ct as t,Et as n,F as r,Hr as i,Ht as a,Kr as o,Kt as s,Mr as c,Nt as l,Qt as u,St as d,Ur as f,Ut as p,Vr as m,Vt as h,Wr as g,_t as _,cn as v,ct as y,dn as b,gn as x,gt as S,it as ee,kr as C,kt as te,lr as w,nn as ne,pn as T,qr as E,sn as re,st as ie,ur as ae,ut as oe,wr as se,yr as ce,zn as D}from"./shared.js";import{c as le,i as ue,m as de,p as O,r as et,u as tt}from"./Fields.js";import{B as nt,W as rt,X as k,_ as it,a as A,at as j,et as at,f as ot,g as st,lt as ct,nt as M,x as lt}from"./words.js";import{i as ut,r as dt}from"./catalog.js";import{a as N,c as en}from"./Link.js";import{t as P}from"./Notice.js";import{C as tn,D as F,E as I,O as nn,S as L,T as R,_ as rn,a as an,b as on,c as z,d as sn,f as cn,g as ln,h as un,k as B,l as V,m as dn,o as er,p as H,r as U,s as W,t as tr,u as nr,v as G,w as K,y as q}from"./templates.js";import{t as rr}from"./Tile.js";import{a as ir,c as ar,i as or,l as sr,n as cr,o as lr,r as ur,s as dr,t as ei}from"./edit.js";import{r as ti,t as ni}from"./Fold.js";import{r as J}from"./NewEntry.js";var ri={say:t,ask:p,queue:a,pass:v,close:n,bot:d,set:re,wait:te,call:h,mail:s}
+import{$r as e,Et as t,Ft as n,Ht as r,I as i,Jn as a,Mt as o,Nr as s,Or as c,Qr as l,Qt as u,Rr as d,Rt as f,Sn as p,Tn as m,Tt as h,Vr as g,Xr as _,Xt as v,Zr as y,Zt as b,_n as x,_t as S,bn as C,cn as ee,dn as w,gn as T,gt as te,jt as ne,ni as E,pt as D,sn as O,ti as re,tn as ie,vr as ae,yr as oe,yt as se}from"./shared.js";import{c as ce,i as le,m as k,p as A,r as ue,u as de}from"./Fields.js";import{B as et,W as tt,X as j,_ as nt,a as rt,at as M,et as it,f as at,g as ot,lt as st,nt as N,x as ct}from"./words.js";import{i as lt,r as ut}from"./catalog.js";import{a as P,c as dt}from"./Link.js";import{t as F}from"./Notice.js";import{C as en,D as tn,E as I,O as nn,S as rn,T as L,_ as an,a as on,b as sn,c as R,d as cn,f as ln,g as un,h as z,k as B,l as V,m as dn,o as er,p as tr,r as H,s as U,t as nr,u as rr,v as W,w as G,y as K}from"./templates.js";import{t as ir}from"./Tile.js";import{a as ar,c as q,i as or,l as sr,n as cr,o as lr,r as ur,s as dr,t as ei}from"./edit.js";import{r as ti,t as ni}from"./Fold.js";import{r as J}from"./NewEntry.js";var ri={say:o,ask:u,queue:b,pass:x,close:n,bot:ne,set:T,wait:f,call:v,mail:ie}
 ,ii=20
 ,ai=28
 ,oi=7
@@ -15,11 +15,11 @@ of r.sort((e,t)=>e.high-e.low-(t.high-t.low))){let r=t.findIndex(e=>e.every(([e,
 }return n}
 function di(e){let t=ci
 ,n=[`M120 0v${t-1}`]
-,r=[...e,void 0].map((r,i)=>{let a=r?tn(e,i):[]
-,o=r&&!(`next`in r)&&G(r)!==`queue`
+,r=[...e,void 0].map((r,i)=>{let a=r?en(e,i):[]
+,o=r&&!(`next`in r)&&W(r)!==`queue`
 ,s=a.find(({kind:e})=>e===`next`&&o)
 ,c=a.filter(e=>e!==s)
-,l=r?1+Number(`if`in r)+Number(G(r)!==`pass`):1
+,l=r?1+Number(`if`in r)+Number(W(r)!==`pass`):1
 ,u={step:r,top:t,height:14+ii*l+ai*c.length,exits:c,down:s}
 ,d=s?ci:si
 ;return a.some(({to:e})=>e===i+1)&&n.push(`M120 ${t+u.height}v${d-1}`),t+=u.height+d,u})
@@ -29,130 +29,130 @@ function di(e){let t=ci
 ,o=e=>258+li*e
 ,s=i.map(([e,t],n)=>`M240 ${e}H${o(a[n]??0)}V${t}H242`)
 ;return{boxes:r,arrows:[...n,...s],width:o(Math.max(2,...a))+4,height:t-si+1}}
-var Y=({label:e,onClick:t})=>x(`button`,{type:`button`,class:`flow-add`,"aria-label":e,title:e,onClick:t,children:x(u,{size:`small`})})
+var Y=({label:e,onClick:t})=>m(`button`,{type:`button`,class:`flow-add`,"aria-label":e,title:e,onClick:t,children:m(O,{size:`small`})})
 ;function ea(e){let{steps:t}=e.flow
 ,{boxes:n,arrows:r,width:i,height:a}=di(t)
-;return x(`div`,{class:`admin-diagram`,dir:`ltr`,style:{width:`${i}px`,height:`${a}px`,"--box":`240px`},children:[x(`svg`,{width:i,height:a,"aria-hidden":`true`,children:[x(`marker`,{id:`arrow`,viewBox:`0 0 8 8`,refX:`7`,refY:`4`,markerWidth:`7`,markerHeight:`7`,orient:`auto`,children:x(`path`,{d:`M1 1l6 3-6 3`})}),r.map(e=>x(`path`,{d:e,"marker-end":`url(#arrow)`},e))]}),x(Y,{label:B(`add.first`),onClick:()=>e.onAdd(L(t,-1))}),x(`ol`,{"aria-label":B(`diagram`),children:n.map((n,r)=>x(`li`,{class:n.step?R(t,r)?`after`:``:`flow-end`,style:{top:`${n.top}px`,height:`${n.height}px`},children:n.step?x(ta,{...e,...n,step:n.step,index:r}):B(`end`)},r))})]})}
-function ta({flow:e,step:t,index:n,exits:r,down:i,selected:a,reached:o,hasError:s,onSelect:c,onAdd:l}){let u=s(n)?T:ri[G(t)]
-,[d,f]=[n+1,un(e,t)]
-,p=`if`in t&&B(`if`,{condition:er(e).get(String(t.if))??String(t.if)})
-,m=t=>t<0?`?`:t===e.steps.length?B(`end`):t+1
-;return x(E,{children:[x(`button`,{type:`button`,class:`flow-step`,"aria-current":n===a,onClick:()=>c(n),children:[x(`span`,{class:`row ${s(n)?`flow-error`:``}`,children:[x(u,{size:`small`}),x(`b`,{class:`grow cut`,children:`${d}. ${V(t)}`}),s(n)?x(`span`,{children:B(`hasError`)}):o===I(t)?x(`span`,{class:`flow-reached`,children:B(`reached`)}):R(e.steps,n)&&x(`span`,{class:`soft`,children:B(`afterChat`)})]}),p&&x(`span`,{class:`cut soft`,title:p,children:p}),x(`span`,{class:`cut`,dir:`auto`,title:f,children:f})]}),r.map(e=>x(`div`,{class:`flow-exit`,children:[x(`span`,{class:`grow cut`,children:W(t,e)}),` `,x(`span`,{class:`soft`,children:[`→ `,m(e.to)]}),e.kind!==`closed`&&x(Y,{label:B(`add.branch`,{number:d,branch:W(t,e)}),onClick:()=>l(e)})]},`${e.kind} ${e.result}`)),i&&x(Y,{label:B(`add.after`,{number:d}),onClick:()=>l(i)})]})}
-var X=()=>nt(lt(`flow`))
-,Z=e=>z(`key.${e}`)??w(e)
-;function na({select:e,instead:t}){let{errors:n,warnings:r}=m(O)
-,i=e=>e.startsWith(`has no action`)?B(`noTarget`):y(e).replace(/`(\w+)`/g,(e,t)=>`“${z(`key.${t}`)??t}”`)
-;return e([...n,...r]).map(e=>x(`p`,{class:n.includes(e)?`error`:`warning`,children:[x(T,{size:`small`}),t??x(ti,{text:i(e.message),lang:ie(e.message)})]},e.message))}
-function Q({index:e,step:t,name:n,isGroup:r,children:i}){let a=g()
-,o=t=>de(t,[String(e+1),n],!0)
-,s=o(m(O).errors).length>0
-,[c,l]=[{"aria-describedby":`${a}-notes`},z(`help.${n}`)]
-;return x(`div`,{class:`admin-field wide`,...r&&{role:`group`,"aria-labelledby":`${a}-label`,...c},children:[r?x(`span`,{id:`${a}-label`,children:Z(n)}):x(`label`,{for:a,children:Z(n)}),x(`div`,{children:[i({id:a,...c,"aria-invalid":s||void 0}),x(`div`,{id:`${a}-notes`,class:`admin-notes`,children:[x(na,{select:o,instead:t[n]===``?B(`required`):void 0}),l&&x(`p`,{children:l})]})]})]})}
+;return m(`div`,{class:`admin-diagram`,dir:`ltr`,style:{width:`${i}px`,height:`${a}px`,"--box":`240px`},children:[m(`svg`,{width:i,height:a,"aria-hidden":`true`,children:[m(`marker`,{id:`arrow`,viewBox:`0 0 8 8`,refX:`7`,refY:`4`,markerWidth:`7`,markerHeight:`7`,orient:`auto`,children:m(`path`,{d:`M1 1l6 3-6 3`})}),r.map(e=>m(`path`,{d:e,"marker-end":`url(#arrow)`},e))]}),m(Y,{label:B(`add.first`),onClick:()=>e.onAdd(rn(t,-1))}),m(`ol`,{"aria-label":B(`diagram`),children:n.map((n,r)=>m(`li`,{class:n.step?L(t,r)?`after`:``:`flow-end`,style:{top:`${n.top}px`,height:`${n.height}px`},children:n.step?m(ta,{...e,...n,step:n.step,index:r}):B(`end`)},r))})]})}
+function ta({flow:e,step:t,index:n,exits:r,down:i,selected:a,reached:o,hasError:s,onSelect:c,onAdd:l}){let u=s(n)?p:ri[W(t)]
+,[d,f]=[n+1,z(e,t)]
+,h=`if`in t&&B(`if`,{condition:er(e).get(String(t.if))??String(t.if)})
+,g=t=>t<0?`?`:t===e.steps.length?B(`end`):t+1
+;return m(E,{children:[m(`button`,{type:`button`,class:`flow-step`,"aria-current":n===a,onClick:()=>c(n),children:[m(`span`,{class:`row ${s(n)?`flow-error`:``}`,children:[m(u,{size:`small`}),m(`b`,{class:`grow cut`,children:`${d}. ${V(t)}`}),s(n)?m(`span`,{children:B(`hasError`)}):o===I(t)?m(`span`,{class:`flow-reached`,children:B(`reached`)}):L(e.steps,n)&&m(`span`,{class:`soft`,children:B(`afterChat`)})]}),h&&m(`span`,{class:`cut soft`,title:h,children:h}),m(`span`,{class:`cut`,dir:`auto`,title:f,children:f})]}),r.map(e=>m(`div`,{class:`flow-exit`,children:[m(`span`,{class:`grow cut`,children:U(t,e)}),` `,m(`span`,{class:`soft`,children:[`→ `,g(e.to)]}),e.kind!==`closed`&&m(Y,{label:B(`add.branch`,{number:d,branch:U(t,e)}),onClick:()=>l(e)})]},`${e.kind} ${e.result}`)),i&&m(Y,{label:B(`add.after`,{number:d}),onClick:()=>l(i)})]})}
+var X=()=>et(ct(`flow`))
+,Z=e=>R(`key.${e}`)??ae(e)
+;function na({select:e,instead:t}){let{errors:n,warnings:r}=_(A)
+,i=e=>e.startsWith(`has no action`)?B(`noTarget`):S(e).replace(/`(\w+)`/g,(e,t)=>`“${R(`key.${t}`)??t}”`)
+;return e([...n,...r]).map(e=>m(`p`,{class:n.includes(e)?`error`:`warning`,children:[m(p,{size:`small`}),t??m(ti,{text:i(e.message),lang:te(e.message)})]},e.message))}
+function Q({index:t,step:n,name:r,isGroup:i,children:a}){let o=e()
+,s=e=>k(e,[String(t+1),r],!0)
+,c=s(_(A).errors).length>0
+,[l,u]=[{"aria-describedby":`${o}-notes`},R(`help.${r}`)]
+;return m(`div`,{class:`admin-field wide`,...i&&{role:`group`,"aria-labelledby":`${o}-label`,...l},children:[i?m(`span`,{id:`${o}-label`,children:Z(r)}):m(`label`,{for:o,children:Z(r)}),m(`div`,{children:[a({id:o,...l,"aria-invalid":c||void 0}),m(`div`,{id:`${o}-notes`,class:`admin-notes`,children:[m(na,{select:s,instead:n[r]===``?B(`required`):void 0}),u&&m(`p`,{children:u})]})]})]})}
 var ra={save:`customer.`,set:`system.`,keep:`system.`}
 ,ia=/^(customer|staff|system)\.|^(disposition|idle_(alert|close)_after)$/
-,aa=(e,t)=>at(e)?Object.fromEntries(Object.entries(e).map(([e,n])=>[t(e),n])):t(String(e))
+,aa=(e,t)=>it(e)?Object.fromEntries(Object.entries(e).map(([e,n])=>[t(e),n])):t(String(e))
 ;function oa(e){let{flow:t,index:n,step:r,name:i,onChange:a}=e
-,[o,s]=[rt(X(),[i]),[String(n+1),i]]
-,[c=``,l,u]=[ra[i],r[i],nr(t.steps)]
+,[o,s]=[tt(X(),[i]),[String(n+1),i]]
+,[c=``,l,u]=[ra[i],r[i],rr(t.steps)]
 ,d=e=>e.startsWith(c)&&f(e.slice(c.length))===e?e.slice(c.length):e
 ,f=e=>ia.test(e)&&(i!==`save`||e.includes(`.`))?e:c+e
-,p=l===void 0?void 0:sn(c?aa(l,d):l,t.steps)
-,m=e=>{let t=j(r,i,e===void 0?void 0:cn(c?aa(e,f):e,[...u]))
-,n=G(r)
-;a(G(t)===n?t:{...t,[n]:n===`set`?{}:``})
+,p=l===void 0?void 0:cn(c?aa(l,d):l,t.steps)
+,h=e=>{let t=M(r,i,e===void 0?void 0:ln(c?aa(e,f):e,[...u]))
+,n=W(r)
+;a(W(t)===n?t:{...t,[n]:n===`set`?{}:``})
 }
-,h=e=>{let t=(t=``)=>`${String(t).trimEnd()} ${e}`.trimStart()
-;m(at(p)?Object.fromEntries(Object.entries(p).map(([e,n])=>[e,t(n)])):t(p))
+,g=e=>{let t=(t=``)=>`${String(t).trimEnd()} ${e}`.trimStart()
+;h(it(p)?Object.fromEntries(Object.entries(p).map(([e,n])=>[e,t(n)])):t(p))
 }
-,g=Z(i)
-;return x(Q,{...e,isGroup:!ue(o,s),children:e=>x(`div`,{class:`admin-rows flow-control`,children:[x(et,{schema:o,path:s,value:p,base:void 0,label:g,required:i===G(r),input:e,onChange:m}),(o[`x-kind`]===`localized`||i===`mail`)&&x(`select`,{class:`field fit quiet`,"aria-label":B(`placeholder.label`,{label:g}),value:``,onChange:({currentTarget:e})=>h(e.value),children:[x(`option`,{value:``,children:B(`placeholder`)}),[...u.keys()].map(e=>x(`option`,{children:e},e))]})]})})}
+,_=Z(i)
+;return m(Q,{...e,isGroup:!le(o,s),children:e=>m(`div`,{class:`admin-rows flow-control`,children:[m(ue,{schema:o,path:s,value:p,base:void 0,label:_,required:i===W(r),input:e,onChange:h}),(o[`x-kind`]===`localized`||i===`mail`)&&m(`select`,{class:`field fit quiet`,"aria-label":B(`placeholder.label`,{label:_}),value:``,onChange:({currentTarget:e})=>g(e.value),children:[m(`option`,{value:``,children:B(`placeholder`)}),[...u.keys()].map(e=>m(`option`,{children:e},e))]})]})})}
 var $=`?`
 ;function sa(e){let{flow:t,step:n,onChange:r}=e
 ,[i,a]=[er(t),String(n.if??``)]
-,o=c(!1)
+,o=g(!1)
 ,s=o.value||a!==``&&!i.has(a)
-,l=(e,t)=>{o.value=t,r(j(n,`if`,e||void 0))
+,c=(e,t)=>{o.value=t,r(M(n,`if`,e||void 0))
 }
-;return x(Q,{...e,name:`if`,children:e=>x(`div`,{class:`admin-rows`,children:[x(`select`,{...e,class:`field`,value:s?$:a,onChange:({currentTarget:{value:e}})=>l(e===$?a:e,e===$),children:[x(`option`,{value:``,children:B(`if.always`)}),[...i].map(([e,t])=>x(`option`,{value:e,children:B(`if`,{condition:t})},e)),x(`option`,{value:$,children:B(`if.custom`)})]}),s&&x(`input`,{class:`field`,"aria-label":B(`if.custom`),spellcheck:!1,value:a,onInput:({currentTarget:e})=>l(e.value,!0)})]})})}
+;return m(Q,{...e,name:`if`,children:e=>m(`div`,{class:`admin-rows`,children:[m(`select`,{...e,class:`field`,value:s?$:a,onChange:({currentTarget:{value:e}})=>c(e===$?a:e,e===$),children:[m(`option`,{value:``,children:B(`if.always`)}),[...i].map(([e,t])=>m(`option`,{value:e,children:B(`if`,{condition:t})},e)),m(`option`,{value:$,children:B(`if.custom`)})]}),s&&m(`input`,{class:`field`,"aria-label":B(`if.custom`),spellcheck:!1,value:a,onInput:({currentTarget:e})=>c(e.value,!0)})]})})}
 var ca=20
 ,la=40
 ,ua=e=>e.length>la?`${e.slice(0,la)}…`:e
 ;function da({flow:e,index:t,step:n,result:r,onChange:i}){let{steps:a}=e
-,o=r===void 0?n.next:k(n.on,r)
+,o=r===void 0?n.next:j(n.on,r)
 ,s=nn(a,t)
-,c=r===void 0?W(n,L(a,t)):H(n,r)
-,l=on(n)?`jump.askAgain`:t+1<a.length?`jump.below`:`end`
-;return x(`label`,{class:`flow-jump`,children:[x(`span`,{dir:`auto`,children:c}),x(`select`,{class:`field`,value:String(o??``),onChange:({currentTarget:e})=>i(sr(n,r,e.value||void 0)),children:[x(`option`,{value:``,children:B(r===void 0?l:`jump.none`)}),o!==void 0&&!s.includes(K(a,o))&&x(`option`,{children:String(o)}),s.map(t=>{let n=a[t]??{}
-;return x(`option`,{value:I(n),children:[`${t+1}. ${V(n)}`,ua(un(e,n))].filter(Boolean).join(`: `)},t)})]})]})}
+,c=r===void 0?U(n,rn(a,t)):tr(n,r)
+,l=sn(n)?`jump.askAgain`:t+1<a.length?`jump.below`:`end`
+;return m(`label`,{class:`flow-jump`,children:[m(`span`,{dir:`auto`,children:c}),m(`select`,{class:`field`,value:String(o??``),onChange:({currentTarget:e})=>i(sr(n,r,e.value||void 0)),children:[m(`option`,{value:``,children:B(r===void 0?l:`jump.none`)}),o!==void 0&&!s.includes(G(a,o))&&m(`option`,{children:String(o)}),s.map(t=>{let n=a[t]??{}
+;return m(`option`,{value:I(n),children:[`${t+1}. ${V(n)}`,ua(z(e,n))].filter(Boolean).join(`: `)},t)})]})]})}
 function eo(e){let{step:t}=e
-,n=c(``)
-,r=c([])
-,i=new Set([...q(t),...F(t),...r.value])
+,n=g(``)
+,r=g([])
+,i=new Set([...K(t),...tn(t),...r.value])
 ,a=()=>{r.value=[...r.value,n.value.trim()].filter(Boolean),n.value=``
 }
-;return x(Q,{...e,name:`next`,isGroup:!0,children:()=>x(`div`,{class:`admin-rows`,children:[[...i].map(t=>x(da,{...e,result:t},t)),x(da,{...e}),G(t)===`bot`&&x(`div`,{class:`flow-custom`,children:[x(`label`,{class:`labelled grow`,children:[x(`span`,{class:`soft`,children:B(`jump.custom`)}),x(`input`,{class:`field`,value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:({key:e})=>e===`Enter`&&a()})]}),x(S,{icon:u,iconLabel:B(`jump.add`),onClick:a})]})]})})}
+;return m(Q,{...e,name:`next`,isGroup:!0,children:()=>m(`div`,{class:`admin-rows`,children:[[...i].map(t=>m(da,{...e,result:t},t)),m(da,{...e}),W(t)===`bot`&&m(`div`,{class:`flow-custom`,children:[m(`label`,{class:`labelled grow`,children:[m(`span`,{class:`soft`,children:B(`jump.custom`)}),m(`input`,{class:`field`,value:n.value,onInput:({currentTarget:e})=>n.value=e.value,onKeyDown:({key:e})=>e===`Enter`&&a()})]}),m(h,{icon:O,iconLabel:B(`jump.add`),onClick:a})]})]})})}
 function to(e){let{step:t,onChange:n}=e
-,r=q(t).map(e=>({text:e,target:k(t.on,e)}))
-,i=c(r)
-,a=M(ar(t,i.value),t)?i.value:r
-,o=e=>{i.value=e,n(ar(t,e))
+,r=K(t).map(e=>({text:e,target:j(t.on,e)}))
+,i=g(r)
+,a=N(q(t,i.value),t)?i.value:r
+,o=e=>{i.value=e,n(q(t,e))
 }
 ,s=a.at(-1)?.text===``||a.length>=ca?a:[...a,{text:``}]
-;return x(Q,{...e,name:`choices`,isGroup:!0,children:()=>x(`div`,{class:`admin-rows`,children:s.map((e,t)=>x(`div`,{class:`row`,children:[x(`input`,{class:`field`,dir:`auto`,"aria-label":B(`answer`,{number:t+1}),placeholder:B(`answer.new`),value:e.text,onInput:({currentTarget:n})=>o(a.toSpliced(t,1,{...e,text:n.value}))}),e.text&&x(tt,{label:e.text,onRemove:()=>o(a.toSpliced(t,1))})]},t))})})}
+;return m(Q,{...e,name:`choices`,isGroup:!0,children:()=>m(`div`,{class:`admin-rows`,children:s.map((e,t)=>m(`div`,{class:`row`,children:[m(`input`,{class:`field`,dir:`auto`,"aria-label":B(`answer`,{number:t+1}),placeholder:B(`answer.new`),value:e.text,onInput:({currentTarget:n})=>o(a.toSpliced(t,1,{...e,text:n.value}))}),e.text&&m(de,{label:e.text,onRemove:()=>o(a.toSpliced(t,1))})]},t))})})}
 var no=[`choices`,`expect`,`save`,`announce`,`add_tags`,`send`,`keep`,`subject`]
 ,ro=[`step`,`if`,`on`,`next`]
-;function io(e){let t=X().anyOf?.find(({title:t})=>t===G(e))
-,n=t=>t===`within`&&F(e).length===0||t===`expect`&&q(e).length>0
+;function io(e){let t=X().anyOf?.find(({title:t})=>t===W(e))
+,n=t=>t===`within`&&tn(e).length===0||t===`expect`&&K(e).length>0
 ;return[t,X()].flatMap(e=>e?.[`x-order`]??[]).filter(t=>!ro.includes(t)&&(t in e||!n(t)))}
 function ao({flow:e,index:t,onChange:n}){let{steps:r}=e
 ,i=r[t]??{}
-,a=c(i).value
-,[o,s]=[G(i),io(i)]
-,l={flow:e,index:t,step:i,onChange:e=>n(r.with(t,e))}
-,u=s.filter(e=>e===o||no.includes(e)||e in a)
-,d=e=>e===`choices`?x(to,{...l},e):x(oa,{...l,name:e},e)
-,f=({key:e=``})=>{let[n,r=``]=e.split(`.`)
+,a=g(i).value
+,[o,s]=[W(i),io(i)]
+,c={flow:e,index:t,step:i,onChange:e=>n(r.with(t,e))}
+,l=s.filter(e=>e===o||no.includes(e)||e in a)
+,u=e=>e===`choices`?m(to,{...c},e):m(oa,{...c,name:e},e)
+,d=({key:e=``})=>{let[n,r=``]=e.split(`.`)
 ;return n===String(t+1)&&![...s,`if`,`next`].includes(r)}
-,p=e=>({disabled:!r[e]||[i,r[e]].some(e=>I(e)===`closed`),onClick:()=>n(r.toSpliced(t,1).toSpliced(e,0,i),e)})
-;return x(E,{children:[x(`div`,{class:`row flow-head`,children:[x(`h2`,{id:`flow-step-title`,class:`grow`,tabIndex:-1,children:`${t+1}. ${V(i)}`}),x(S,{bare:!0,small:!0,icon:b,iconLabel:B(`moveUp`),...p(t-1)}),x(S,{bare:!0,small:!0,icon:b,class:`flow-down`,iconLabel:B(`moveDown`),...p(t+1)}),x(S,{bare:!0,small:!0,disabled:r.length===1,onClick:()=>n(ir(r,t),Math.max(0,t-1)),children:B(`remove`)})]}),x(`div`,{class:`admin-notes`,children:x(na,{select:e=>e.filter(f)})}),x(`div`,{class:`admin-fields`,children:[u.map(d),x(sa,{...l,onChange:`if`in i?l.onChange:e=>n(dr(r.with(t,e),t))}),o!==`close`&&x(eo,{...l}),x(ni,{title:B(`more`),reveal:!1,children:[s.filter(e=>!u.includes(e)).map(d),I(i)!==`closed`&&x(oo,{flow:e,index:t,onChange:n})]})]})]})}
-function oo({flow:{steps:e},index:t,onChange:n}){let r=c(I(e[t]))
-,i=n=>n!==``&&n!==`closed`&&[-1,t].includes(K(e,n))
-,a=a=>{r.value=a,i(J(`flow`,a))&&n(lr(e,t,J(`flow`,a)))
+,f=e=>({disabled:!r[e]||[i,r[e]].some(e=>I(e)===`closed`),onClick:()=>n(r.toSpliced(t,1).toSpliced(e,0,i),e)})
+;return m(E,{children:[m(`div`,{class:`row flow-head`,children:[m(`h2`,{id:`flow-step-title`,class:`grow`,tabIndex:-1,children:`${t+1}. ${V(i)}`}),m(h,{bare:!0,small:!0,icon:C,iconLabel:B(`moveUp`),...f(t-1)}),m(h,{bare:!0,small:!0,icon:C,class:`flow-down`,iconLabel:B(`moveDown`),...f(t+1)}),m(h,{bare:!0,small:!0,disabled:r.length===1,onClick:()=>n(ar(r,t),Math.max(0,t-1)),children:B(`remove`)})]}),m(`div`,{class:`admin-notes`,children:m(na,{select:e=>e.filter(d)})}),m(`div`,{class:`admin-fields`,children:[l.map(u),m(sa,{...c,onChange:`if`in i?c.onChange:e=>n(dr(r.with(t,e),t))}),o!==`close`&&m(eo,{...c}),m(ni,{title:B(`more`),reveal:!1,children:[s.filter(e=>!l.includes(e)).map(u),I(i)!==`closed`&&m(oo,{flow:e,index:t,onChange:n})]})]})]})}
+function oo({flow:{steps:e},index:n,onChange:r}){let i=g(I(e[n]))
+,a=t=>t!==``&&t!==`closed`&&[-1,n].includes(G(e,t))
+,o=t=>{i.value=t,a(J(`flow`,t))&&r(lr(e,n,J(`flow`,t)))
 }
-,o=i(J(`flow`,r.value))?void 0:B(`nameTaken`)
-;return x(_,{label:B(`key.step`),value:r.value,error:o,onInput:({currentTarget:e})=>a(e.value)})}
+,s=a(J(`flow`,i.value))?void 0:B(`nameTaken`)
+;return m(t,{label:B(`key.step`),value:i.value,error:s,onInput:({currentTarget:e})=>o(e.value)})}
 function so({flow:e,selected:t,reached:n,onChange:r}){let{steps:i}=e
-,{errors:a}=m(O)
-,o=c(null)
-,s=c(0)
-,[l,d]=[Math.min(t.value,i.length-1),o.value]
-;f(()=>{s.value!==0&&(document.querySelector(`.flow-step[aria-current=true]`)?.scrollIntoView({block:`nearest`}),document.getElementById(`flow-step-title`)?.focus())
+,{errors:a}=_(A)
+,o=g(null)
+,s=g(0)
+,[c,u]=[Math.min(t.value,i.length-1),o.value]
+;l(()=>{s.value!==0&&(document.querySelector(`.flow-step[aria-current=true]`)?.scrollIntoView({block:`nearest`}),document.getElementById(`flow-step-title`)?.focus())
 },[s.value]);
-let p=e=>{t.value=e,s.value+=1
+let d=e=>{t.value=e,s.value+=1
 }
-,h=(e,t)=>{r(e,t!==void 0),t!==void 0&&p(t)
+,f=(e,t)=>{r(e,t!==void 0),t!==void 0&&d(t)
 }
-,g=d===`closed`||d!==null&&R(i,d.from)
-,_=(e,t)=>{let n=e===`closed`?{...t,step:rn}:or(i,t)
-,r=e===`closed`?[...i,n]:ur(i,e,n,U(g))
-,a=K(r,I(n))
+,p=u===`closed`||u!==null&&L(i,u.from)
+,v=(e,t)=>{let n=e===`closed`?{...t,step:an}:or(i,t)
+,r=e===`closed`?[...i,n]:ur(i,e,n,H(p))
+,a=G(r,I(n))
 ;o.value=null;
-let s=G(n)===`pass`?cr(r,a,U(g)):dr(r,a)
-;h(ei(s,a,U(g)),a)
+let s=W(n)===`pass`?cr(r,a,H(p)):dr(r,a)
+;f(ei(s,a,H(p)),a)
 }
-;return x(E,{children:[x(`div`,{class:`flow-picture`,children:[x(ea,{flow:e,selected:l,reached:n,hasError:e=>de(a,[String(e+1)],!0).length>0,onSelect:p,onAdd:e=>o.value=e}),K(i,`closed`)<0&&x(S,{small:!0,bare:!0,icon:u,onClick:()=>o.value=`closed`,children:B(`add.afterChat`)})]}),x(`section`,{class:`flow-form`,"aria-labelledby":`flow-step-title`,children:x(ao,{flow:e,index:l,onChange:h},`${s.value} ${l}`)}),d&&x(oe,{title:B(`add`),onClose:()=>o.value=null,children:x(`div`,{class:`admin-choice-tiles`,children:ln.filter(e=>!g||![`bot`,`close`].includes(e)).map(t=>{let n=an(t,e)
-,r=!n&&z(`needs.${t}`)||B(`action.${t}.detail`)
-;return x(rr,{icon:ri[t],title:B(`action.${t}`),detail:r,onSelect:n&&(()=>_(d,n))},t)})})})]})}
-function co({text:e,onChange:t}){let{errors:n,warnings:r}=m(O)
-,a=i(null)
-,o=e.split(`
+;return m(E,{children:[m(`div`,{class:`flow-picture`,children:[m(ea,{flow:e,selected:c,reached:n,hasError:e=>k(a,[String(e+1)],!0).length>0,onSelect:d,onAdd:e=>o.value=e}),G(i,`closed`)<0&&m(h,{small:!0,bare:!0,icon:O,onClick:()=>o.value=`closed`,children:B(`add.afterChat`)})]}),m(`section`,{class:`flow-form`,"aria-labelledby":`flow-step-title`,children:m(ao,{flow:e,index:c,onChange:f},`${s.value} ${c}`)}),u&&m(se,{title:B(`add`),onClose:()=>o.value=null,children:m(`div`,{class:`admin-choice-tiles`,children:un.filter(e=>!p||![`bot`,`close`].includes(e)).map(t=>{let n=on(t,e)
+,r=!n&&R(`needs.${t}`)||B(`action.${t}.detail`)
+;return m(ir,{icon:ri[t],title:B(`action.${t}`),detail:r,onSelect:n&&(()=>v(u,n))},t)})})})]})}
+function co({text:e,onChange:t}){let{errors:n,warnings:r}=_(A)
+,i=y(null)
+,a=e.split(`
 `)
-,s=e=>{let t=o.slice(0,e-1).reduce((e,t)=>e+t.length+1,0)
-;a.current?.focus({preventScroll:!0}),a.current?.setSelectionRange(t,t+(o[e-1]?.length??0)),a.current?.previousElementSibling?.children[e-1]?.scrollIntoView({block:`nearest`})
+,o=e=>{let t=a.slice(0,e-1).reduce((e,t)=>e+t.length+1,0)
+;i.current?.focus({preventScroll:!0}),i.current?.setSelectionRange(t,t+(a[e-1]?.length??0)),i.current?.previousElementSibling?.children[e-1]?.scrollIntoView({block:`nearest`})
 }
-,c=[...n,...r]
-,l=e=>e?n.includes(e)?`error`:`warning`:``
-;return x(`div`,{class:`flow-wide`,children:[x(`div`,{class:`editor`,dir:`ltr`,children:[x(`div`,{class:`numbers`,"aria-hidden":`true`,children:o.map((e,t)=>x(`div`,{class:l(c.find(({line:e})=>e===t+1)),children:t+1},t))}),x(`textarea`,{ref:a,"aria-label":B(`text`),"aria-describedby":`flow-findings`,"aria-invalid":n.length>0||void 0,wrap:`off`,spellcheck:!1,autocapitalize:`off`,rows:o.length+1,value:e,onInput:({currentTarget:e})=>t(e.value)})]}),x(`div`,{id:`flow-findings`,class:`admin-notes`,children:c.map((e,t)=>x(`p`,{class:l(e),children:[e.line!==void 0&&x(`button`,{type:`button`,onClick:()=>s(e.line??1),children:B(`line`,{line:e.line})}),x(`span`,{lang:ie(e.message),children:ae(y(e.message))})]},t))})]})}
+,s=[...n,...r]
+,c=e=>e?n.includes(e)?`error`:`warning`:``
+;return m(`div`,{class:`flow-wide`,children:[m(`div`,{class:`editor`,dir:`ltr`,children:[m(`div`,{class:`numbers`,"aria-hidden":`true`,children:a.map((e,t)=>m(`div`,{class:c(s.find(({line:e})=>e===t+1)),children:t+1},t))}),m(`textarea`,{ref:i,"aria-label":B(`text`),"aria-describedby":`flow-findings`,"aria-invalid":n.length>0||void 0,wrap:`off`,spellcheck:!1,autocapitalize:`off`,rows:a.length+1,value:e,onInput:({currentTarget:e})=>t(e.value)})]}),m(`div`,{id:`flow-findings`,class:`admin-notes`,children:s.map((e,t)=>m(`p`,{class:c(e),children:[e.line!==void 0&&m(`button`,{type:`button`,onClick:()=>o(e.line??1),children:B(`line`,{line:e.line})}),m(`span`,{lang:te(e.message),children:oe(S(e.message))})]},t))})]})}
 var lo=e=>t=>{t.preventDefault();
 let n=t.currentTarget
 ,r=[...new FormData(n)].map(([e,t])=>[e,String(t).trim()])
@@ -161,63 +161,63 @@ let n=t.currentTarget
 ;function uo(){let e=new Date
 ;for(;e.getUTCDay()%6==0;)e.setUTCDate(e.getUTCDate()+1);
 return`${e.toISOString().slice(0,10)}T12:00`}
-function es({catalog:e,onStart:t}){let n=e(`service`).map(({name:e,title:t})=>({value:e,label:t}))
-,r=[...new Set([C.value.slice(0,2),...se])]
-;return n.length===0?x(`p`,{class:`soft`,children:B(`needs.service`)}):x(`form`,{class:`admin-rows`,onSubmit:lo(({service:e,unstaffed:n,signedIn:r,...i})=>t({service:e,unstaffed:!!n,begin:r?{...i,identity:`trial`}:i})),children:[x(`p`,{class:`soft`,children:B(`trial.help`)}),x(S,{type:`submit`,children:B(`trial.start`)}),x(`details`,{children:[x(`summary`,{children:B(`trial.circumstances`)}),x(`div`,{class:`admin-rows`,children:[n.length>1&&x(_,{name:`service`,label:B(`trial.service`),choices:n,emptyLabel:B(`trial.anyService`)}),x(_,{name:`at`,type:`datetime-local`,label:B(`trial.at`),defaultValue:uo()}),x(_,{name:`customer`,label:B(`var.nick`),defaultValue:`Maria`}),x(_,{name:`contact.email`,label:B(`var.contact.email`)}),x(_,{name:`customer.language`,label:B(`trial.language`),choices:r.map(e=>({value:e,label:ce(e)}))}),[`signedIn`,`unstaffed`].map(e=>x(`label`,{class:`admin-check`,children:[x(`input`,{type:`checkbox`,name:e}),B(`trial.${e}`)]},e))]})]})]})}
-function ts({trial:{entries:e,possible:t,expected_values:n},onAct:r}){let i=t.includes(`say`)
-,a=e.findLast(({kind:e,choices:t})=>t.length>0||e!==`message`)
-,o=e=>lo((t,n)=>{let i=e(t)
-;i&&r(i),n.reset()
+function es({catalog:e,onStart:n}){let r=e(`service`).map(({name:e,title:t})=>({value:e,label:t}))
+,i=[...new Set([d.value.slice(0,2),...s])]
+;return r.length===0?m(`p`,{class:`soft`,children:B(`needs.service`)}):m(`form`,{class:`admin-rows`,onSubmit:lo(({service:e,unstaffed:t,signedIn:r,...i})=>n({service:e,unstaffed:!!t,begin:r?{...i,identity:`trial`}:i})),children:[m(`p`,{class:`soft`,children:B(`trial.help`)}),m(h,{type:`submit`,children:B(`trial.start`)}),m(`details`,{children:[m(`summary`,{children:B(`trial.circumstances`)}),m(`div`,{class:`admin-rows`,children:[r.length>1&&m(t,{name:`service`,label:B(`trial.service`),choices:r,emptyLabel:B(`trial.anyService`)}),m(t,{name:`at`,type:`datetime-local`,label:B(`trial.at`),defaultValue:uo()}),m(t,{name:`customer`,label:B(`var.nick`),defaultValue:`Maria`}),m(t,{name:`contact.email`,label:B(`var.contact.email`)}),m(t,{name:`customer.language`,label:B(`trial.language`),choices:i.map(e=>({value:e,label:c(e)}))}),[`signedIn`,`unstaffed`].map(e=>m(`label`,{class:`admin-check`,children:[m(`input`,{type:`checkbox`,name:e}),B(`trial.${e}`)]},e))]})]})]})}
+function ts({trial:{entries:e,possible:n,expected_values:r},onAct:i}){let a=n.includes(`say`)
+,o=e.findLast(({kind:e,choices:t})=>t.length>0||e!==`message`)
+,s=e=>lo((t,n)=>{let r=e(t)
+;r&&i(r),n.reset()
 })
-,s=[`solved`,`agent`,`failed`].map(e=>({value:e,label:H({},e)}))
-;return x(E,{children:[x(`div`,{class:`row wrap flow-answers`,children:i&&a?.choices.map(e=>x(S,{small:!0,onClick:()=>r({kind:`say`,text:e}),children:e},e))}),t.includes(`bot`)&&x(`form`,{class:`admin-rows`,onSubmit:o(({text:e,result:t})=>({kind:`bot`,text:e,result:t})),children:[x(_,{name:`text`,label:B(`trial.botText`),autocomplete:`off`}),x(_,{name:`result`,label:B(`trial.botResult`),choices:s,emptyLabel:B(`trial.botContinues`)}),x(S,{type:`submit`,small:!0,children:B(`trial.bot`)})]}),t.includes(`respond`)&&x(`form`,{class:`admin-rows`,onSubmit:o(e=>({kind:`respond`,values:e})),children:[n.map(e=>x(_,{name:e,label:dn(e),autocomplete:`off`},e)),x(S,{type:`submit`,small:!0,children:B(`trial.respond`)})]}),x(`form`,{class:`row flow-composer`,onSubmit:o(({text:e})=>e&&i?{kind:`say`,text:e}:void 0),children:[x(`input`,{name:`text`,class:`field`,dir:`auto`,autocomplete:`off`,maxLength:2e3,readOnly:!i,"aria-label":B(`trial.write`),placeholder:B(i?`trial.write`:`trial.closed`)}),x(S,{type:`submit`,icon:ne,iconLabel:B(`trial.send`),"aria-disabled":!i})]}),x(`div`,{class:`row wrap`,children:[`accept`,`end`,`reject`,`wait`].filter(e=>t.includes(e)).map(e=>x(S,{small:!0,onClick:()=>r({kind:e}),children:B(`trial.${e}`)},e))})]})}
-function ns(e){let t=c(null)
-,n=c(0)
-,r=i(null)
-,a=e=>{t.value=e,n.value+=1,r.current?.focus()
+,c=[`solved`,`agent`,`failed`].map(e=>({value:e,label:tr({},e)}))
+;return m(E,{children:[m(`div`,{class:`row wrap flow-answers`,children:a&&o?.choices.map(e=>m(h,{small:!0,onClick:()=>i({kind:`say`,text:e}),children:e},e))}),n.includes(`bot`)&&m(`form`,{class:`admin-rows`,onSubmit:s(({text:e,result:t})=>({kind:`bot`,text:e,result:t})),children:[m(t,{name:`text`,label:B(`trial.botText`),autocomplete:`off`}),m(t,{name:`result`,label:B(`trial.botResult`),choices:c,emptyLabel:B(`trial.botContinues`)}),m(h,{type:`submit`,small:!0,children:B(`trial.bot`)})]}),n.includes(`respond`)&&m(`form`,{class:`admin-rows`,onSubmit:s(e=>({kind:`respond`,values:e})),children:[r.map(e=>m(t,{name:e,label:dn(e),autocomplete:`off`},e)),m(h,{type:`submit`,small:!0,children:B(`trial.respond`)})]}),m(`form`,{class:`row flow-composer`,onSubmit:s(({text:e})=>e&&a?{kind:`say`,text:e}:void 0),children:[m(`input`,{name:`text`,class:`field`,dir:`auto`,autocomplete:`off`,maxLength:2e3,readOnly:!a,"aria-label":B(`trial.write`),placeholder:B(a?`trial.write`:`trial.closed`)}),m(h,{type:`submit`,icon:w,iconLabel:B(`trial.send`),"aria-disabled":!a})]}),m(`div`,{class:`row wrap`,children:[`accept`,`end`,`reject`,`wait`].filter(e=>n.includes(e)).map(e=>m(h,{small:!0,onClick:()=>i({kind:e}),children:B(`trial.${e}`)},e))})]})}
+function ns(e){let t=g(null)
+,n=g(0)
+,r=y(null)
+,i=e=>{t.value=e,n.value+=1,r.current?.focus()
 }
-;return x(`section`,{class:`flow-trial`,"aria-labelledby":`flow-trial-title`,children:[x(`div`,{class:`row flow-head`,children:[x(`h2`,{id:`flow-trial-title`,class:`grow`,tabIndex:-1,ref:r,children:B(`trial`)}),t.value&&x(S,{small:!0,bare:!0,onClick:()=>a(t.value),children:B(`trial.restart`)}),t.value&&x(S,{small:!0,bare:!0,onClick:()=>a(null),children:B(`trial.stop`)})]}),x(`div`,{hidden:t.value!==null,children:x(es,{catalog:e.catalog,onStart:a})}),t.value&&x(rs,{...e,script:t.value},n.value)]})}
-function rs({name:e,catalog:t,reached:n,script:r}){let a=N()
-,s=c([])
-,l=i(null)
-,u=i(null)
-,d=()=>!!a.check.value?.outcome?.errors.length
-,{data:p,problem:m}=ee(async()=>{let[t,n]=[a.entries.peek().map(en),s.peek()]
-;if(d()||t.length>0&&!a.isChecked.peek())return u.current;let i={edits:t,script:{...r,actions:n}}
-;return{...await D(`POST /v1/admin/flows/{name}/trial`,{path:{name:e},body:i,timeoutMs:st}),sent:n}},e,JSON.stringify([it.value,a.isChecked.value&&a.check.value?.input,s.value]))
-,h=p.value
-;u.current=h,f(()=>l.current?.scrollTo(0,l.current.scrollHeight),[h]),o(()=>(n.value=h?.entries.findLast(({kind:e})=>e===`step`)?.name,()=>n.value=void 0),[h]);
-let g=e=>{s.value=[...s.value.slice(0,h?.sent===s.value?h.played:void 0),e],document.activeElement?.closest(`.flow-composer`)||l.current?.focus()
+;return m(`section`,{class:`flow-trial`,"aria-labelledby":`flow-trial-title`,children:[m(`div`,{class:`row flow-head`,children:[m(`h2`,{id:`flow-trial-title`,class:`grow`,tabIndex:-1,ref:r,children:B(`trial`)}),t.value&&m(h,{small:!0,bare:!0,onClick:()=>i(t.value),children:B(`trial.restart`)}),t.value&&m(h,{small:!0,bare:!0,onClick:()=>i(null),children:B(`trial.stop`)})]}),m(`div`,{hidden:t.value!==null,children:m(es,{catalog:e.catalog,onStart:i})}),t.value&&m(rs,{...e,script:t.value},n.value)]})}
+function rs({name:e,catalog:t,reached:n,script:r}){let i=P()
+,o=g([])
+,s=y(null)
+,c=y(null)
+,u=()=>!!i.check.value?.outcome?.errors.length
+,{data:d,problem:f}=D(async()=>{let[t,n]=[i.entries.peek().map(dt),o.peek()]
+;if(u()||t.length>0&&!i.isChecked.peek())return c.current;let s={edits:t,script:{...r,actions:n}}
+;return{...await a(`POST /v1/admin/flows/{name}/trial`,{path:{name:e},body:s,timeoutMs:ot}),sent:n}},e,JSON.stringify([nt.value,i.isChecked.value&&i.check.value?.input,o.value]))
+,p=d.value
+;c.current=p,l(()=>s.current?.scrollTo(0,s.current.scrollHeight),[p]),re(()=>(n.value=p?.entries.findLast(({kind:e})=>e===`step`)?.name,()=>n.value=void 0),[p]);
+let h=e=>{o.value=[...o.value.slice(0,p?.sent===o.value?p.played:void 0),e],document.activeElement?.closest(`.flow-composer`)||s.current?.focus()
 }
-,_=h?.entries.filter(({kind:e})=>e!==`step`)??[]
-;return x(E,{children:[x(`div`,{class:`flow-log`,role:`log`,"aria-labelledby":`flow-trial-title`,tabIndex:0,ref:l,children:_.map((e,n)=>x(is,{entry:e,catalog:t,pause:e.after_ms-(_[n-1]?.after_ms??0)},n))}),h?.template_errors.map(t=>x(P,{kind:`warning`,children:B(`trial.templateFailed`,{error:t.replace(`flow.${e}.`,``)})},t)),d()?x(P,{kind:`warning`,children:B(`trial.invalid`)}):m.value?x(P,{kind:`error`,children:A(m.value.details)}):h&&x(ts,{trial:h,onAct:g})]})}
-function is({entry:{kind:e,name:t,text:n},catalog:r,pause:i}){return e===`step`?null:x(E,{children:[i>0&&x(`p`,{class:`flow-event`,children:B(`trial.later`,{time:function(e){let[t,n]=e>=1728e5?[864e5,`d`]:e>=72e5?[36e5,`h`]:e>=12e4?[6e4,`m`]:[1e3,`s`]
-;return ot({"x-kind":`duration`},`${Math.ceil(e/t)}${n}`)}(i)})}),e===`customer`||e===`message`||e===`note`?x(`p`,{class:`flow-bubble flow-${e}`,dir:`auto`,children:[e===`note`?x(`b`,{children:[B(`trial.note`),` `]}):x(`span`,{class:`unseen`,children:[t,`: `]}),n]}):x(`p`,{class:`flow-event`,children:B(`trial.${e}`,{name:e===`queued`?dt(r,`queue`,t):t,text:n})})]})}
+,_=p?.entries.filter(({kind:e})=>e!==`step`)??[]
+;return m(E,{children:[m(`div`,{class:`flow-log`,role:`log`,"aria-labelledby":`flow-trial-title`,tabIndex:0,ref:s,children:_.map((e,n)=>m(is,{entry:e,catalog:t,pause:e.after_ms-(_[n-1]?.after_ms??0)},n))}),p?.template_errors.map(t=>m(F,{kind:`warning`,children:B(`trial.templateFailed`,{error:t.replace(`flow.${e}.`,``)})},t)),u()?m(F,{kind:`warning`,children:B(`trial.invalid`)}):f.value?m(F,{kind:`error`,children:rt(f.value.details)}):p&&m(ts,{trial:p,onAct:h})]})}
+function is({entry:{kind:e,name:t,text:n},catalog:r,pause:i}){return e===`step`?null:m(E,{children:[i>0&&m(`p`,{class:`flow-event`,children:B(`trial.later`,{time:function(e){let[t,n]=e>=1728e5?[864e5,`d`]:e>=72e5?[36e5,`h`]:e>=12e4?[6e4,`m`]:[1e3,`s`]
+;return at({"x-kind":`duration`},`${Math.ceil(e/t)}${n}`)}(i)})}),e===`customer`||e===`message`||e===`note`?m(`p`,{class:`flow-bubble flow-${e}`,dir:`auto`,children:[e===`note`?m(`b`,{children:[B(`trial.note`),` `]}):m(`span`,{class:`unseen`,children:[t,`: `]}),n]}):m(`p`,{class:`flow-event`,children:B(`trial.${e}`,{name:e===`queued`?ut(r,`queue`,t):t,text:n})})]})}
 var as=1e3
-;function os({stored:t,values:n,errors:r,warnings:i}){let a=N()
-,o=ut(...tr)
-,s=c(`diagram`)
-,l=c(0)
-,u=c(void 0)
-,d=c([])
-,[f,p,m]=[String(n.toml),n.steps,s.value===`text`]
-,{data:h,problem:g}=function(e,t){return ee(async()=>t&&D(`POST /v1/admin/flows/{name}/convert`,{path:{name:e},body:t}),JSON.stringify([e,t]))}(t.name,m?p&&n:f?{toml:f}:void 0)
-,[_,v]=[p??h.value?.steps,p?h.value?.toml:f]
-,y=M(d.value.at(-1)?.after,n)?d.value:[]
-,b=y.at(-1)
-,C=(e,r)=>{let i=j({toml:f},`steps`,M(e,h.value?.steps)?void 0:e)
+;function os({stored:e,values:t,errors:n,warnings:r}){let i=P()
+,o=lt(...nr)
+,s=g(`diagram`)
+,c=g(0)
+,l=g(void 0)
+,u=g([])
+,[d,f,p]=[String(t.toml),t.steps,s.value===`text`]
+,{data:_,problem:v}=function(e,t){return D(async()=>t&&a(`POST /v1/admin/flows/{name}/convert`,{path:{name:e},body:t}),JSON.stringify([e,t]))}(e.name,p?f&&t:d?{toml:d}:void 0)
+,[y,b]=[f??_.value?.steps,f?_.value?.toml:d]
+,x=N(u.value.at(-1)?.after,t)?u.value:[]
+,S=x.at(-1)
+,C=(n,r)=>{let a=M({toml:d},`steps`,N(n,_.value?.steps)?void 0:n)
 ,o=r?0:Date.now()
-,s=b&&!r&&o-b.at<as
-;d.value=s?y.with(-1,{...b,after:i,at:o}):[...y,{before:n,after:i,at:o}].slice(-50),a.put(t,i)
+,s=S&&!r&&o-S.at<as
+;u.value=s?x.with(-1,{...S,after:a,at:o}):[...x,{before:t,after:a,at:o}].slice(-50),i.put(e,a)
 }
-,te=()=>{d.value=y.slice(0,-1),b&&a.put(t,b.before)
+,w=()=>{u.value=x.slice(0,-1),S&&i.put(e,S.before)
 }
-,w=x(`p`,{class:`soft flow-wide`,children:ct(`loading`)})
-;return o?x(`div`,{class:`admin-flow`,children:[x(`div`,{class:`row wrap flow-tools`,children:[x(`div`,{class:`flow-views`,role:`group`,"aria-label":B(`view`),children:[`diagram`,`text`].map(e=>x(S,{small:!0,bare:!0,"aria-pressed":s.value===e,onClick:()=>s.value=e,children:B(`view.${e}`)},e))}),!m&&x(S,{small:!0,bare:!0,icon:e,"aria-disabled":!b,onClick:te,children:B(`undo`)}),x(`span`,{class:`grow`}),x(ss,{name:t.name,catalog:o})]}),x(O.Provider,{value:{section:`flow`,name:t.name,isNew:!0,errors:r,warnings:i},children:g.value?x(`div`,{class:`flow-wide`,children:x(P,{kind:`error`,children:g.value.status===422?B(`unreadable`):A(g.value.details)})}):m?v===void 0?w:x(co,{text:v,onChange:e=>a.put(t,{toml:e})}):_?x(so,{flow:{steps:_,catalog:o},selected:l,reached:u.value,onChange:C}):w}),x(ns,{name:t.name,catalog:o,reached:u})]}):w}
-function ss({name:e,catalog:t}){let n=N()
-,i=t(`service`)
-,a=i.filter(({values:t})=>t.flow===e)
-,o=a.length>0?B(`usedBy`,{services:a.map(({title:e})=>e).join(`, `)}):B(`unused`)
-;return x(`div`,{class:a.length>0?void 0:`flow-unused`,children:x(r,{label:o,icon:a.length>0?l:T,worded:!0,form:!0,children:x(`div`,{class:`admin-rows flow-services`,children:[x(`p`,{class:`soft`,children:B(`usedBy.help`)}),i.map(t=>{let r=t.base?.flow===e?void 0:t.base?.flow
-;return x(le,{checked:a.includes(t),onToggle:()=>n.put(t,j(t.values,`flow`,a.includes(t)?r:e)),children:t.title},t.name)})]})})})}
+,T=m(`p`,{class:`soft flow-wide`,children:st(`loading`)})
+;return o?m(`div`,{class:`admin-flow`,children:[m(`div`,{class:`row wrap flow-tools`,children:[m(`div`,{class:`flow-views`,role:`group`,"aria-label":B(`view`),children:[`diagram`,`text`].map(e=>m(h,{small:!0,bare:!0,"aria-pressed":s.value===e,onClick:()=>s.value=e,children:B(`view.${e}`)},e))}),!p&&m(h,{small:!0,bare:!0,icon:ee,"aria-disabled":!S,onClick:w,children:B(`undo`)}),m(`span`,{class:`grow`}),m(ss,{name:e.name,catalog:o})]}),m(A.Provider,{value:{section:`flow`,name:e.name,isNew:!0,errors:n,warnings:r},children:v.value?m(`div`,{class:`flow-wide`,children:m(F,{kind:`error`,children:v.value.status===422?B(`unreadable`):rt(v.value.details)})}):p?b===void 0?T:m(co,{text:b,onChange:t=>i.put(e,{toml:t})}):y?m(so,{flow:{steps:y,catalog:o},selected:c,reached:l.value,onChange:C}):T}),m(ns,{name:e.name,catalog:o,reached:l})]}):T}
+function ss({name:e,catalog:t}){let n=P()
+,a=t(`service`)
+,o=a.filter(({values:t})=>t.flow===e)
+,s=o.length>0?B(`usedBy`,{services:o.map(({title:e})=>e).join(`, `)}):B(`unused`)
+;return m(`div`,{class:o.length>0?void 0:`flow-unused`,children:m(i,{label:s,icon:o.length>0?r:p,worded:!0,form:!0,children:m(`div`,{class:`admin-rows flow-services`,children:[m(`p`,{class:`soft`,children:B(`usedBy.help`)}),a.map(t=>{let r=t.base?.flow===e?void 0:t.base?.flow
+;return m(ce,{checked:o.includes(t),onToggle:()=>n.put(t,M(t.values,`flow`,o.includes(t)?r:e)),children:t.title},t.name)})]})})})}
 export{os as default};

@@ -1,2 +1,2 @@
-import{Ar as e,Jr as t,dr as n,gn as r}from"./shared.js";import{t as i}from"./figures.js";var a=document.getElementById(`page`)
-;await e(navigator.languages,n),a&&t(r(i,{}),a);
+import{Tn as e,br as t,ri as n,zr as r}from"./shared.js";import{t as i}from"./figures.js";var a=document.getElementById(`page`)
+;await r(navigator.languages,t),a&&n(e(i,{}),a);

@@ -365,7 +365,7 @@ F.prototype.brand=cn,F.prototype.h=function(){return!0},F.prototype.S=function(e
 ;(e=t.Z)==null||e.call(t)
 }))
 }},F.prototype.subscribe=function(e){var t=this
-;return R(function(){var n=t.value
+;return ur(function(){var n=t.value
 ;fn(function(){return e(n)})
 },{name:`sub`})},F.prototype.valueOf=function(){return this.value},F.prototype.toString=function(){return this.value+``},F.prototype.toJSON=function(){return this.value},F.prototype.peek=function(){var e=this
 ;return fn(function(){return e.value})},Object.defineProperty(F.prototype,"value",{get:function(){var e=tr(this)
@@ -436,27 +436,27 @@ var e=N
 },lr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||sr(this)
 },lr.prototype.dispose=function(){this.d()
 };
-function R(e,t){var n=new lr(e,t)
+function ur(e,t){var n=new lr(e,t)
 ;try{n.c()
 }catch(e){throw n.d(),e}var r=n.d.bind(n)
 ;return r[Symbol.dispose]=r,r}
-var ur
-,dr
+var dr
 ,fr
-,pr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
-,mr=[]
+,pr
+,mr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
 ,hr=[]
-;R(function(){ur=this.N
+,gr=[]
+;ur(function(){dr=this.N
 })();
-function gr(t,n){e[t]=n.bind(null,e[t]||function(){})
+function _r(t,n){e[t]=n.bind(null,e[t]||function(){})
 }
-function _r(e){if(fr){var t=fr
-;fr=void 0,t()
-}fr=e&&e.S()
+function ei(e){if(pr){var t=pr
+;pr=void 0,t()
+}pr=e&&e.S()
 }
-function ei(e){var t=this
+function ti(e){var t=this
 ,r=e.data
-,i=z(r)
+,i=R(r)
 ;i.name=`ReactiveDom`,i.value=r;
 var a=ft(function(){for(var e=t
 ,r=t.__v
@@ -464,7 +464,7 @@ var a=ft(function(){for(var e=t
 break}var a=L(function(){var e=i.value.value
 ;return e===0?0:!0===e?``:e||``})
 ,o=L(function(){return!Array.isArray(a.value)&&!n(a.value)})
-,s=R(function(){if(this.N=ci,o.value){var t=a.value
+,s=ur(function(){if(this.N=li,o.value){var t=a.value
 ;e.__v&&e.__v.__e&&e.__v.__e.nodeType===3&&(e.__v.__e.data=t)
 }})
 ,c=t.__$u.d
@@ -473,23 +473,23 @@ break}var a=L(function(){var e=i.value.value
 ,o=a[0]
 ,s=a[1]
 ;return o.value?s.peek():s.value}
-ei.displayName=`ReactiveTextNode`,Object.defineProperties(F.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ei},props:{configurable:!0,get:function(){var e=this
-;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),gr(`__b`,function(e,t){if(_r(),dr=void 0,typeof t.type==`string`){var n
+ti.displayName=`ReactiveTextNode`,Object.defineProperties(F.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ti},props:{configurable:!0,get:function(){var e=this
+;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),_r(`__b`,function(e,t){if(ei(),fr=void 0,typeof t.type==`string`){var n
 ,r=t.props
 ;for(var i
  in r)if(i!==`children`){var a=r[i]
 ;a instanceof F&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
 }}e(t)
-}),gr(`__r`,function(e,t){if(e(t),t.type!==S){_r();
+}),_r(`__r`,function(e,t){if(e(t),t.type!==S){ei();
 var n
 ,r=t.__c
 ;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=function(e,t){var n
-;return R(function(){n=this
+;return ur(function(){n=this
 },{name:t}),n.c=e,n}(function(e){return function(){var t
-;pr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
-}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),dr=r,_r(n)
-}}),gr(`__e`,function(e,t,n,r){_r(),dr=void 0,e(t,n,r)
-}),gr(`diffed`,function(e,t){_r(),dr=void 0;
+;mr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
+}}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),fr=r,ei(n)
+}}),_r(`__e`,function(e,t,n,r){ei(),fr=void 0,e(t,n,r)
+}),_r(`diffed`,function(e,t){ei(),fr=void 0;
 var n
 ;if(typeof t.type==`string`&&(n=t.__e)){var r=t.__np
 ,i=t.props
@@ -500,17 +500,17 @@ var n
 }if(r)for(var c
  in a||(a={},n.U=a),r){var l=a[c]
 ,u=r[c]
-;l===void 0?(l=ti(n,c,u,i),a[c]=l):l.o(u,i)
+;l===void 0?(l=ni(n,c,u,i),a[c]=l):l.o(u,i)
 }}e(t)
 });
-function ti(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
+function ni(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
 ,a=I(n)
 ;return{o:function(e,t){a.value=e,r=t
-},d:R(function(){this.N=ci;
+},d:ur(function(){this.N=li;
 var n=a.value.value
 ;r[t]!==n&&(r[t]=n,i?e[t]=n:n!=null&&(!1!==n||t[4]===`-`)?e.setAttribute(t,n):e.removeAttribute(t))
 })}}
-gr(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
+_r(`unmount`,function(e,t){if(typeof t.type==`string`){var n=t.__e
 ;if(n){var r=n.U
 ;if(r)for(var i
  in n.U=void 0,r){var a=r[i]
@@ -529,7 +529,7 @@ var d=l.__$m
 for(var f
 ;f=d.pop();)f[Symbol.dispose]&&f[Symbol.dispose]()
 }}}e(t)
-}),gr(`__k`,function(e){return fn(e)}),gr(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
+}),_r(`__k`,function(e){return fn(e)}),_r(`__h`,function(e,t,n,r){r<3&&(t.__$f|=2),e(t,n,r)
 }),C.prototype.shouldComponentUpdate=function(e,t){if(this.__R)return!0;var n=this.__$u
 ,r=n&&n.s!==void 0
 ;for(var i
@@ -537,86 +537,86 @@ for(var f
 ;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
  in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
  in this.props)if(!(s in e))return!0;return!1};
-function z(e,t){return ft(function(){return I(e,t)},[])}
-function ni(e,t){var n=dt(e)
-;return n.current=e,dr.__$f|=4,ft(function(){return L(function(){return n.current()},t)},[])}
-var ri=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){clearTimeout(n),cancelAnimationFrame(r),e()
+function R(e,t){return ft(function(){return I(e,t)},[])}
+function ri(e,t){var n=dt(e)
+;return n.current=e,fr.__$f|=4,ft(function(){return L(function(){return n.current()},t)},[])}
+var ii=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){clearTimeout(n),cancelAnimationFrame(r),e()
 }
 ,n=setTimeout(t,35)
 ,r=requestAnimationFrame(t)
 }
-,ii=function(e){queueMicrotask(function(){queueMicrotask(e)
+,ai=function(e){queueMicrotask(function(){queueMicrotask(e)
 })
 }
-;function ai(){un(function(){for(var e
-;e=mr.shift();)ur.call(e)
+;function oi(){un(function(){for(var e
+;e=hr.shift();)dr.call(e)
 })
 }
-function oi(){mr.push(this)===1&&(e.requestAnimationFrame||ri)(ai)
+function si(){hr.push(this)===1&&(e.requestAnimationFrame||ii)(oi)
 }
-function si(){un(function(){for(var e
-;e=hr.shift();)ur.call(e)
+function ci(){un(function(){for(var e
+;e=gr.shift();)dr.call(e)
 })
 }
-function ci(){hr.push(this)===1&&(e.requestAnimationFrame||ii)(si)
+function li(){gr.push(this)===1&&(e.requestAnimationFrame||ai)(ci)
 }
-function li(e,t){var n=dt(e)
+function ui(e,t){var n=dt(e)
 ;n.current=e;
-var r=dr
-;M(function(){return R(function(){if(this.N=oi,!(r&&8&r.__$f))return n.current()},t)},[])
+var r=fr
+;M(function(){return ur(function(){if(this.N=si,!(r&&8&r.__$f))return n.current()},t)},[])
 }
-var B=I(`en`)
-,ui=I(null)
-,di=[`ar`,`fa`,`he`,`ur`]
-,fi=`en`
-,pi=[]
-,mi=e=>`⁨${e}⁩`
-;function hi(e,t={}){let n=I({code:`en`,texts:e})
+var z=I(`en`)
+,di=I(null)
+,fi=[`ar`,`fa`,`he`,`ur`]
+,pi=`en`
+,mi=[]
+,hi=e=>`⁨${e}⁩`
+;function gi(e,t={}){let n=I({code:`en`,texts:e})
 ,r=async r=>{let i=t[r]
 ;n.value=i?{code:r,texts:(await i()).default}:{code:`en`,texts:e}
 }
-;return pi.push(r),fi!==`en`&&r(fi).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
+;return mi.push(r),pi!==`en`&&r(pi).catch(()=>{}),(t,r={})=>{let{code:i,texts:a}=n.value
 ,o=a[t]??e[t]
 ;return function(e,t,n){return e.replace(/\{(\w+)\}/g,(e,r)=>{let i=t[r]
-;return typeof i==`number`?new Intl.NumberFormat(n).format(i):i??e})}(typeof o==`object`?gi(o,i,r):String(o),r,i)}}
-function gi(e,t,{count:n=0}){return e[new Intl.PluralRules(t).select(Number(n))]??e.other}
-function _i(e,t){for(let n
+;return typeof i==`number`?new Intl.NumberFormat(n).format(i):i??e})}(typeof o==`object`?_i(o,i,r):String(o),r,i)}}
+function _i(e,t,{count:n=0}){return e[new Intl.PluralRules(t).select(Number(n))]??e.other}
+function ea(e,t){for(let n
  of e){let e=n.toLowerCase().split(/[-_]/)[0]??``
 ;if(t.includes(e))return e}return`en`}
-async function ea(e,t){let n=_i([ui.peek()??``,...e],t)
-;fi=n;
-try{await Promise.all(pi.map(e=>e(n)))
-}catch{await Promise.all(pi.map(e=>e(`en`)))
-}B.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=B.value,document.documentElement.dir=di.includes(n)?`rtl`:`ltr`
+async function ta(e,t){let n=ea([di.peek()??``,...e],t)
+;pi=n;
+try{await Promise.all(mi.map(e=>e(n)))
+}catch{await Promise.all(mi.map(e=>e(`en`)))
+}z.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=z.value,document.documentElement.dir=fi.includes(n)?`rtl`:`ltr`
 }
-var ta=(function(){let e=typeof document<`u`&&document.createElement(`link`).relList
+var na=(function(){let e=typeof document<`u`&&document.createElement(`link`).relList
 ;return e&&e.supports&&e.supports(`modulepreload`)?`modulepreload`:`preload`})()
-,na=function(e,t){return new URL(e,t).href}
-,ra={}
+,ra=function(e,t){return new URL(e,t).href}
 ,ia={}
-,aa=function(e){return e.pathname.endsWith(`.css`)}
-,oa=function(e,t,n){if(t in e)return e[t];let r=n()
+,aa={}
+,oa=function(e){return e.pathname.endsWith(`.css`)}
+,sa=function(e,t,n){if(t in e)return e[t];let r=n()
 ;if(!r){e[t]=void 0;
 return}let i=r.then(()=>{e[t]=void 0
 },n=>{throw delete e[t],n})
 ;return e[t]=i,i}
-,V=function(e,t,n){let r=Promise.resolve()
+,B=function(e,t,n){let r=Promise.resolve()
 ;if(t&&t.length>0){let e
 ,i=document.querySelector(`meta[property=csp-nonce]`)
 ,a=i?.nonce||i?.getAttribute(`nonce`)
 ;r=function(e){return Promise.all(e.map(e=>Promise.resolve(e).then(e=>({status:`fulfilled`,value:e}),e=>({status:`rejected`,reason:e}))))}(t.map(t=>{var r
-;t=na(t,n);
+;t=ra(t,n);
 let i=(r=t,import.meta.resolve?new URL(import.meta.resolve(r)):new URL(r,import.meta.url))
-,o=aa(i)
-;return oa(ra,i.href,()=>{if(e===void 0){e={all:new Set,styles:new Set};
+,o=oa(i)
+;return sa(ia,i.href,()=>{if(e===void 0){e={all:new Set,styles:new Set};
 let t=document.getElementsByTagName(`link`)
 ;for(let n=t.length-1
 ;n>=0;n--){let r=t[n]
 ;e.all.add(r.href),r.rel===`stylesheet`&&e.styles.add(r.href)
 }}let t=o?e.styles:e.all
-,n=o?ia[i.href]:void 0
+,n=o?aa[i.href]:void 0
 ;if(!n&&t.has(i.href))return;let r=document.createElement(`link`)
-;if(r.rel=o?`stylesheet`:ta,o||(r.as=`script`),r.crossOrigin=``,r.href=i.href,a&&r.setAttribute(`nonce`,a),n&&delete ia[i.href],n?.isConnected?n.replaceWith(r):document.head.appendChild(r),o)return new Promise((e,t)=>{let n=a=>{r.removeEventListener(`load`,n),r.removeEventListener(`error`,n),a.type===`error`?(ia[i.href]=r,t(Error(`Unable to preload CSS for ${i}`))):e(a)
+;if(r.rel=o?`stylesheet`:na,o||(r.as=`script`),r.crossOrigin=``,r.href=i.href,a&&r.setAttribute(`nonce`,a),n&&delete aa[i.href],n?.isConnected?n.replaceWith(r):document.head.appendChild(r),o)return new Promise((e,t)=>{let n=a=>{r.removeEventListener(`load`,n),r.removeEventListener(`error`,n),a.type===`error`?(aa[i.href]=r,t(Error(`Unable to preload CSS for ${i}`))):e(a)
 }
 ;r.addEventListener(`load`,n),r.addEventListener(`error`,n)
 })})}).filter(e=>e!==void 0))
@@ -625,57 +625,57 @@ let t=document.getElementsByTagName(`link`)
 return r.then(t=>{for(let e
  of t||[])e.status===`rejected`&&i(e.reason);
 return e().catch(i)})}
-,sa={ar:()=>V(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>V(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>V(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>V(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>V(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>V(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>V(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>V(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>V(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>V(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>V(()=>import(`./customer-zh.js`),[],import.meta.url)}
-,ca=[`en`,...Object.keys(sa)]
-,la=hi(me,sa)
-,ua=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
-;function da(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
+,ca={ar:()=>B(()=>import(`./customer-ar.js`),[],import.meta.url),de:()=>B(()=>import(`./customer-de.js`),[],import.meta.url),es:()=>B(()=>import(`./customer-es.js`),[],import.meta.url),fr:()=>B(()=>import(`./customer-fr.js`),[],import.meta.url),it:()=>B(()=>import(`./customer-it.js`),[],import.meta.url),ja:()=>B(()=>import(`./customer-ja.js`),[],import.meta.url),nl:()=>B(()=>import(`./customer-nl.js`),[],import.meta.url),pl:()=>B(()=>import(`./customer-pl.js`),[],import.meta.url),pt:()=>B(()=>import(`./customer-pt.js`),[],import.meta.url),tr:()=>B(()=>import(`./customer-tr.js`),[],import.meta.url),zh:()=>B(()=>import(`./customer-zh.js`),[],import.meta.url)}
+,la=[`en`,...Object.keys(ca)]
+,ua=gi(me,ca)
+,da=[`byte`,`kilobyte`,`megabyte`,`gigabyte`]
+;function fa(e){let t=e<1e3?0:Math.min(3,Math.floor(Math.log2(e)/10)||1)
 ,n=e/1024**t
 ,r=t?`short`:`long`
-,i={style:`unit`,unit:ua[t]??`byte`,unitDisplay:r,maximumFractionDigits:+(n<10)}
-;return new Intl.NumberFormat(B.value,i).format(n)}
-var fa={too_large:`refused.tooLong`,malformed_field:`refused.text`,session_closed:`refused.ended`,session_stopped:`refused.ended`,not_in_session:`refused.gone`,wrong_session:`refused.gone`,no_session:`refused.gone`,token_missing:`refused.gone`,token_bad:`refused.gone`,token_expired:`refused.gone`,too_fast:`refused.busy`,too_many:`refused.busy`,too_many_sessions:`refused.busy`,no_service:`refused.service`,identity_required:`refused.signIn`,identity_bad:`refused.signIn`,file_too_large:`refused.fileLarge`,files_full:`refused.fileFull`,too_many_files:`refused.fileFull`,file_type:`refused.fileType`,file_harmful:`refused.fileHarmful`,no_agent_yet:`refused.fileEarly`,files_off:`refused.files`,no_file_store:`refused.files`}
-,pa=({code:e,limit:t=0})=>la(e&&fa[e]||`refused.other`,{size:da(t)})
-,ma=new Map
-;function ha(e,t){let n=`${B.value} ${e}`
-,r=ma.get(n)
-;if(r)return r;let i=new Intl.DateTimeFormat(B.value,t)
-;return ma.set(n,i),i}
-function ga(e){try{return new Intl.DisplayNames([B.value],{type:`language`}).of(e)??e}catch{return e}}
-var _a={hour:`numeric`,minute:`2-digit`}
-,eo=e=>ha(`time`,_a).format(new Date(e))
-,to=e=>ha(`clock`,{..._a,second:`2-digit`}).format(new Date(e))
-,no=e=>ha(`full`,{dateStyle:`full`,timeStyle:`short`}).format(new Date(e))
-;function ro(e,t){let n=e=>new Date(e).setHours(12,0,0,0)
+,i={style:`unit`,unit:da[t]??`byte`,unitDisplay:r,maximumFractionDigits:+(n<10)}
+;return new Intl.NumberFormat(z.value,i).format(n)}
+var pa={too_large:`refused.tooLong`,malformed_field:`refused.text`,session_closed:`refused.ended`,session_stopped:`refused.ended`,not_in_session:`refused.gone`,wrong_session:`refused.gone`,no_session:`refused.gone`,token_missing:`refused.gone`,token_bad:`refused.gone`,token_expired:`refused.gone`,too_fast:`refused.busy`,too_many:`refused.busy`,too_many_sessions:`refused.busy`,no_service:`refused.service`,identity_required:`refused.signIn`,identity_bad:`refused.signIn`,file_too_large:`refused.fileLarge`,files_full:`refused.fileFull`,too_many_files:`refused.fileFull`,file_type:`refused.fileType`,file_harmful:`refused.fileHarmful`,no_agent_yet:`refused.fileEarly`,files_off:`refused.files`,no_file_store:`refused.files`}
+,ma=({code:e,limit:t=0})=>ua(e&&pa[e]||`refused.other`,{size:fa(t)})
+,ha=new Map
+;function ga(e,t){let n=`${z.value} ${e}`
+,r=ha.get(n)
+;if(r)return r;let i=new Intl.DateTimeFormat(z.value,t)
+;return ha.set(n,i),i}
+function _a(e){try{return new Intl.DisplayNames([z.value],{type:`language`}).of(e)??e}catch{return e}}
+var eo={hour:`numeric`,minute:`2-digit`}
+,to=e=>ga(`time`,eo).format(new Date(e))
+,no=e=>ga(`clock`,{...eo,second:`2-digit`}).format(new Date(e))
+,ro=e=>ga(`full`,{dateStyle:`full`,timeStyle:`short`}).format(new Date(e))
+;function io(e,t){let n=e=>new Date(e).setHours(12,0,0,0)
 ;return Math.round((n(t)-n(e))/864e5)}
-function io(e){let t=new Intl.RelativeTimeFormat(B.value,{numeric:`auto`}).format(e,`day`)
-;return t.charAt(0).toLocaleUpperCase(B.value)+t.slice(1)}
-function ao(e,t=Date.now()){let n=ro(e,t)
-;if(n===0||n===1)return io(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
+function ao(e){let t=new Intl.RelativeTimeFormat(z.value,{numeric:`auto`}).format(e,`day`)
+;return t.charAt(0).toLocaleUpperCase(z.value)+t.slice(1)}
+function oo(e,t=Date.now()){let n=io(e,t)
+;if(n===0||n===1)return ao(-n);let r=new Date(e).getFullYear()===new Date(t).getFullYear()
 ,i={weekday:`long`,day:`numeric`,month:`long`}
-;return ha(r?`day`:`year`,r?i:{...i,year:`numeric`}).format(new Date(e))}
-function oo(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFullYear()
+;return ga(r?`day`:`year`,r?i:{...i,year:`numeric`}).format(new Date(e))}
+function so(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFullYear()
 ,r={day:`numeric`,month:`short`}
-;return ha(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
-function so(e,t=Date.now()){let n=ro(t,e)
-;return n===0?eo(e):Math.abs(n)===1?`${io(n)} ${eo(e)}`:`${n>0&&n<7?ha(`weekday`,{weekday:`short`}).format(new Date(e)):oo(e,t)} ${eo(e)}`}
-var co={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, or a reply failed`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
-,lo=[`en`,`de`]
-,H=hi(co,{de:()=>V(()=>import(`./staff-de.js`),[],import.meta.url)})
-;function uo(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+;return ga(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
+function co(e,t=Date.now()){let n=io(t,e)
+;return n===0?to(e):Math.abs(n)===1?`${ao(n)} ${to(e)}`:`${n>0&&n<7?ga(`weekday`,{weekday:`short`}).format(new Date(e)):so(e,t)} ${to(e)}`}
+var lo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, or a reply failed`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
+,uo=[`en`,`de`]
+,V=gi(lo,{de:()=>B(()=>import(`./staff-de.js`),[],import.meta.url)})
+;function fo(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
-var fo=e=>e.replace(/`([^`]*)`/g,`“$1”`)
-;function U(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
-var po=e=>20+Math.random()*Math.min(4e3,100*2**e)
-,mo=e=>new Promise(t=>setTimeout(t,e))
-;function ho(e,t){for(let n
+var po=e=>e.replace(/`([^`]*)`/g,`“$1”`)
+;function H(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
+var mo=e=>20+Math.random()*Math.min(4e3,100*2**e)
+,ho=e=>new Promise(t=>setTimeout(t,e))
+;function go(e,t){for(let n
  of e)globalThis.addEventListener?.(n,t,!0);
 return()=>{for(let n
  of e)globalThis.removeEventListener?.(n,t,!0)
 }}
-var go=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
-,_o=(e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``)
-,es=class{constructor(){this.skew=0
+var _o=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
+,es=(e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``)
+,ts=class{constructor(){this.skew=0
 }
 sync(e){let t=Date.parse(e??``)+500-Date.now()
 ;Number.isNaN(t)||(this.skew=Math.abs(t)>2e3?t:0)
@@ -683,16 +683,16 @@ sync(e){let t=Date.parse(e??``)+500-Date.now()
 now(){return Date.now()+this.skew}
 secondsUntil(e){return Math.max(0,Math.ceil((Date.parse(e)-this.now())/1e3))}
 }
-,ts=e=>e===0||e===429||e>=500
-,W=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
+,ns=e=>e===0||e===429||e>=500
+,U=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
 ;super(r||(e?`the server returned HTTP ${e}`:`the server cannot be reached`)),this.status=e,this.details=t??{},this.code=t?.code,this.retryAfterMs=Number(n)>0?Number(n)*1e3:0
 }
-get retryable(){return ts(this.status)}
+get retryable(){return ns(this.status)}
 }
-,ns=6e5
-;function rs(e,{path:t={},query:n={}}){let r=Object.entries(n).filter(([,e])=>(e??``)!==``).map(e=>e.map(e=>encodeURIComponent(e??``)).join(`=`)).join(`&`)
+,rs=6e5
+;function is(e,{path:t={},query:n={}}){let r=Object.entries(n).filter(([,e])=>(e??``)!==``).map(e=>e.map(e=>encodeURIComponent(e??``)).join(`=`)).join(`&`)
 ;return e.replace(/\{(\w+)\}/g,(e,n)=>encodeURIComponent(t[n]??``))+(r&&`?${r}`)}
-var is=class{constructor(e){this.clock=new es,this.turn=0,this.uid=()=>U(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
+var as=class{constructor(e){this.clock=new ts,this.turn=0,this.uid=()=>H(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
 ,{token:r,body:i,header:a,keepalive:o,signal:s,onProgress:c,timeoutMs:l=1e4}=t
 ,[u,d=``]=e.split(` `)
 ,f
@@ -700,24 +700,24 @@ var is=class{constructor(e){this.clock=new es,this.turn=0,this.uid=()=>U(this.op
 ,m=new AbortController
 ,h=()=>m.abort()
 ,g=setTimeout(h,l)
-,_=this.options.fetch??(c&&globalThis.XMLHttpRequest?os(e=>{clearTimeout(g),g=setTimeout(h,l),c?.(e)
+,_=this.options.fetch??(c&&globalThis.XMLHttpRequest?ss(e=>{clearTimeout(g),g=setTimeout(h,l),c?.(e)
 }):fetch)
 ;s?.addEventListener(`abort`,h);
-try{f=await _(this.url(rs(d,t)),{method:u,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:m.signal,keepalive:o}),p=await f.text()
-}catch{throw new W(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
+try{f=await _(this.url(is(d,t)),{method:u,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:m.signal,keepalive:o}),p=await f.text()
+}catch{throw new U(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
 }this.clock.sync(f.headers.get(`Date`));
-let v=ss(p)
-;if(f.ok)return v;throw new W(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
+let v=cs(p)
+;if(f.ok)return v;throw new U(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
 }
 url(e){let{urls:t}=this.options
 ;return t[this.turn%t.length]?.replace(/\/$/,``)+e}
-upload(e,t,{onRetry:n,...r}){let i={...r,header:{"Content-Type":`application/octet-stream`},timeoutMs:ns}
+upload(e,t,{onRetry:n,...r}){let i={...r,header:{"Content-Type":`application/octet-stream`},timeoutMs:rs}
 ,a={...t().query,id:this.uid()}
-;return cs(()=>r.signal?.aborted?as():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
+;return ls(()=>r.signal?.aborted?os():this.request(e,{...t(),...i,query:a}),e=>{if(e.code===`no_file_store`)throw e;n?.(e)
 })}
 }
-;function as(){throw Object.assign(Error(`Holdfast: canceled`),{name:`AbortError`})}
-var os=e=>(t,n)=>new Promise((r,i)=>{let a=new XMLHttpRequest
+;function os(){throw Object.assign(Error(`Holdfast: canceled`),{name:`AbortError`})}
+var ss=e=>(t,n)=>new Promise((r,i)=>{let a=new XMLHttpRequest
 ;a.open(n.method??``,t);
 for(let e
  of Object.entries(n.headers??{}))a.setRequestHeader(...e);
@@ -725,18 +725,18 @@ n.signal?.addEventListener(`abort`,()=>a.abort()),a.upload.onprogress=({loaded:t
 ;r({status:e,ok:e<300,text:async()=>t,headers:{get:e=>a.getResponseHeader(e)}})
 },a.send(n.body)
 })
-;function ss(e){try{return e?JSON.parse(e):null}catch{return null}}
-async function cs(e,t=()=>{}){for(let n=0
-;;n+=1)try{return await e()}catch(e){if(!(e instanceof W)||!e.retryable)throw e;t(e),await mo(Math.max(e.retryAfterMs,po(n)))
+;function cs(e){try{return e?JSON.parse(e):null}catch{return null}}
+async function ls(e,t=()=>{}){for(let n=0
+;;n+=1)try{return await e()}catch(e){if(!(e instanceof U)||!e.retryable)throw e;t(e),await ho(Math.max(e.retryAfterMs,mo(n)))
 }}
-var ls=200
-,us=4e3
-,ds=4
+var us=200
+,ds=4e3
 ,fs=4
-,ps=5e3
-,ms=class{constructor(e){this.responseTime=0,this.backoff=1,this.refilledAt=0,this.silentSince=0,this.unanswered=0,this.timedWrite=null,this.probe=null,this.jitter=1+e/4
+,ps=4
+,ms=5e3
+,hs=class{constructor(e){this.responseTime=0,this.backoff=1,this.refilledAt=0,this.silentSince=0,this.unanswered=0,this.timedWrite=null,this.probe=null,this.jitter=1+e/4
 }
-get delay(){return Math.min(us,Math.max(ls,ds*this.responseTime)*this.backoff)*this.jitter}
+get delay(){return Math.min(ds,Math.max(us,fs*this.responseTime)*this.backoff)*this.jitter}
 connected(e,t){this.measure(e,t),this.silentSince=t,this.unanswered=0,this.timedWrite=this.probe=null
 }
 written(e){this.unanswered===0&&(this.silentSince=this.timedWrite=e),this.unanswered+=1
@@ -746,29 +746,29 @@ received(e,t){let n=e.pong?this.probe:null
 }
 dueAt(e){return this.probe?.nextAt??this.silentSince+(this.unanswered?this.delay:e)}
 poll(e,t){let{probe:n,delay:r}=this
-;return t<this.dueAt(e)?null:n?(n.nextAt=t+r,n.tries+=1,this.backoff*=2,n.tries>fs?`lost`:this.spend(t)?`second`:null):(this.probe={sentAt:t,nextAt:t+r,tries:0},`ping`)}
+;return t<this.dueAt(e)?null:n?(n.nextAt=t+r,n.tries+=1,this.backoff*=2,n.tries>ps?`lost`:this.spend(t)?`second`:null):(this.probe={sentAt:t,nextAt:t+r,tries:0},`ping`)}
 spend(e){let t=Math.max(this.refilledAt,e)
-;return t-e>3*ps?!1:(this.refilledAt=t+ps,!0)}
-measure(e,t){e!==null&&(this.responseTime+=(Math.min(us,t-e)-this.responseTime)/4)
+;return t-e>3*ms?!1:(this.refilledAt=t+ms,!0)}
+measure(e,t){e!==null&&(this.responseTime+=(Math.min(ds,t-e)-this.responseTime)/4)
 }
 }
-,hs={visible:1500,hidden:25e3}
-,gs={after:15e3,shortest:500,spread:2500}
-,_s=1
-,ec=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new ms(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
+,gs={visible:1500,hidden:25e3}
+,_s={after:15e3,shortest:500,spread:2500}
+,ec=1
+,tc=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new hs(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
-start(){this.stopListening=ho([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
+start(){this.stopListening=go([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
 }
 stop(){this.stopListening?.(),this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,this.stopped=!0,this.closeSocket()
 }
-get open(){return this.socket?.readyState===_s&&this.opened}
+get open(){return this.socket?.readyState===ec&&this.opened}
 send(e){return e.op!==`ping`&&(this.lastActiveAt=Date.now()),this.open?(this.socket?.send(JSON.stringify(e)),`id`in e&&(this.watchdog.written(performance.now()),this.schedule()),!0):(this.retryTimer&&this.connect(),!1)}
 probe(){this.retryTimer?this.connect():this.opened&&this.check(0)
 }
 reconnect(){this.socket&&this.drop()
 }
 get isActive(){return this.options.network.isActive??!globalThis.document?.hidden}
-get pingAfter(){return this.isActive?this.options.pingAfterMs??hs.visible:hs.hidden}
+get pingAfter(){return this.isActive?this.options.pingAfterMs??gs.visible:gs.hidden}
 schedule(){clearTimeout(this.timer),this.opened&&(this.timer=setTimeout(()=>this.check(this.pingAfter),this.watchdog.dueAt(this.pingAfter)-performance.now()))
 }
 check(e){let t=this.watchdog.poll(e,performance.now())
@@ -796,16 +796,16 @@ closeSocket(){clearTimeout(this.timer),this.closeSecond();
 let e=this.socket
 ;this.socket=null,this.opened=!1,e&&(e.onopen=e.onmessage=e.onclose=null,e.close())
 }
-idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>gs.after?gs.shortest+Math.random()*gs.spread:0}
+idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>_s.after?_s.shortest+Math.random()*_s.spread:0}
 async drop(e){let t=this.opened
 ,n=t&&this.options.busy()&&this.watchdog.spend(performance.now())
-;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),po(this.attempt)+this.idleDelay()))
+;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),mo(this.attempt)+this.idleDelay()))
 }
 }
-;function tc(){let e=new Map
+;function nc(){let e=new Map
 ;return{getItem:t=>e.get(t)??null,setItem:(t,n)=>void e.set(t,n),removeItem:t=>void e.delete(t),key:t=>[...e.keys()][t]??null,get length(){return e.size}}}
-var nc=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
-,G=class{constructor(e,t){this.area=tc(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
+var rc=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
+,W=class{constructor(e,t){this.area=nc(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
 },this.prefix=t;
 try{let t=typeof e==`string`?globalThis[e]:e
 ;`getAllKeys`in t?(this.backing=t,this.reload()):(t.getItem(`probe`),this.area=t)
@@ -814,14 +814,14 @@ try{let t=typeof e==`string`?globalThis[e]:e
 reload(){let{area:e,backing:t,prefix:n,unsaved:r}=this
 ;if(!t)return;let i=async()=>{for(let i
  of new Set([...await t.getAllKeys(),...this.keys(``).map(e=>n+e)])){let a=i.startsWith(n)&&await t.getItem(i)
-;r.has(i)||nc(e,i,a||null)
+;r.has(i)||rc(e,i,a||null)
 }}
 ;this.settled=Promise.resolve(this.settled).then(i).catch(this.fail)
 }
 write(e,t){let{area:n,backing:r,unsaved:i}=this
-;try{nc(n,e,t)
+;try{rc(n,e,t)
 }catch{this.fail()
-}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&nc(r,e,n.getItem(e))).catch(this.fail))
+}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&rc(r,e,n.getItem(e))).catch(this.fail))
 }
 get(e){try{return JSON.parse(this.area.getItem(this.prefix+e)??`null`)}catch{return null}}
 set(e,t){this.write(this.prefix+e,JSON.stringify(t))
@@ -833,11 +833,11 @@ clear(e){for(let t
 }
 keys(e){return Array.from({length:this.area.length},(e,t)=>this.area.key(t)??``).filter(t=>t.startsWith(this.prefix+e)).map(e=>e.slice(this.prefix.length))}
 }
-,rc=3e3
-,ic=e=>`${e.seq} ${e.at} ${e.type}`
-,ac=0
-;function oc(){return ac=Math.max(ac+1,Date.now()*1e3)}
-var sc=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
+,ic=3e3
+,ac=e=>`${e.seq} ${e.at} ${e.type}`
+,oc=0
+;function sc(){return oc=Math.max(oc+1,Date.now()*1e3)}
+var cc=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
 let{name:t,store:n}=e
 ;this.knownSeq=n.get(`${t}.seq`)??0;
 let r=n.keys(`${t}.out.`).map(e=>n.get(e))
@@ -846,17 +846,20 @@ let r=n.keys(`${t}.out.`).map(e=>n.get(e))
 get from(){return this.verifyFailed?this.seq:Math.max(0,this.seq-1)}
 resume(){let{from:e}=this
 ;return this.unverified=this.seq>0&&!this.verifyFailed,this.verifyFailed=!1,e}
-matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===ic(e))}
-accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,ic(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
+matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===ac(e))}
+accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,ac(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
 let t=this.outbox.find(t=>t.seq===e.seq||e.id&&t.frame.id===e.id)
 ;this.options.onEvent(e),t&&this.remove(t)
 }
-post(e){let t={...e,id:e.id??(this.options.uid??U)()}
+get shown(){return this.options.store.get(`${this.options.name}.shown`)??0}
+set shown(e){this.isDisposed||this.options.store.set(`${this.options.name}.shown`,e)
+}
+post(e){let t={...e,id:e.id??(this.options.uid??H)()}
 ;(e.op===`send`||e.op===`notice`)&&(t.after=Math.min(t.after??1/0,this.knownSeq));
-let n={n:oc(),at:new Date().toISOString(),frame:t,state:`sending`}
+let n={n:sc(),at:new Date().toISOString(),frame:t,state:`sending`}
 ;return this.outbox.push(n),this.persist(n),this.changed(),this.live||this.options.onOffline?.(),t.id}
 connected(){this.live=!0,clearTimeout(this.verifyTimer),this.verifyTimer=setTimeout(()=>{this.unverified&&(this.verifyFailed=!0,this.options.onUnverified())
-},rc),this.sendNext()
+},ic),this.sendNext()
 }
 get busy(){return this.live&&this.inFlight!==null}
 disconnected(){this.live=!1,this.inFlight=null
@@ -868,12 +871,14 @@ let n=this.outbox.find(t=>t.frame.id===e)
 reject(e){if(e.code===`rewound`)return this.rewind();let{id:t=``,status:n=0,code:r,retry_ms:i=0}=e
 ;this.clearInFlight(t);
 let a=this.outbox.find(e=>e.frame.id===t)
-;if(!a||a.state===`sent`)return this.changed();ts(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
+;if(!a||a.state===`sent`)return this.changed();ns(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
 }
 end(){for(let{frame:e,state:t}
 of this.outbox)e.op===`send`&&t===`sending`&&this.reject({id:e.id,status:410,code:`session_closed`})
 }
-rewind(){this.disconnected(),this.seq=0,this.knownSeq=0,this.unverified=!1,this.fingerprints.clear(),this.options.store.remove(`${this.options.name}.seq`);
+rewind(){this.disconnected(),this.seq=0,this.knownSeq=0,this.unverified=!1,this.fingerprints.clear();
+for(let e
+ of[`seq`,`shown`])this.options.store.remove(`${this.options.name}.${e}`);
 for(let e
  of this.outbox.filter(e=>e.state!==`refused`))e.state=`sending`,e.frame.after&&(e.frame.after=0),this.persist(e);
 this.options.onRewind()
@@ -898,26 +903,25 @@ unpersist(e){this.options.store.remove(`${this.options.name}.out.${e.n}`)
 changed(){this.options.onOutbox(this.outbox),this.sendNext()
 }
 }
-;function cc(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
+;function lc(e,t){if(t.event&&!e.matchesHistory(t.event))e.rewind();
 else if(t.event)e.accept(t.event);
 else if(t.ack)e.acknowledge(t.ack);
 else if(t.refused)e.reject(t.refused);
 else return!1;return!0}
-var lc=30
-,uc=8e3
-,dc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map,this.markedRead=0;
+var uc=30
+,dc=8e3
+,fc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
-;this.options=e,this.session=t,this.thread=new sc({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
+;this.options=e,this.session=t,this.thread=new cc({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
 }
 isMine(e){return e!==void 0&&this.mine.has(e)}
 party(e){return e===void 0?void 0:this.partyMap.get(e)}
 setTyping({party:e,on:t,preview:n=``}){clearTimeout(this.typingTimers.get(e)),this.typingTimers.delete(e);
 let r=new Map(this.typingMap)
-;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),uc))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
+;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),dc))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
 }
-markRead(){let e=this.eventList.filter(e=>go(e)&&e.by!==void 0&&!this.mine.has(e.by)).pop()
-;!e||e.seq<=this.markedRead||!this.thread.live||(this.markedRead=e.seq,this.thread.post({op:`notice`,kind:`read`,seq:e.seq}))
+sendReceipt(e){e<=this.markedRead||!this.thread.live||(this.markedRead=e,this.thread.post({op:`notice`,kind:`read`,seq:e}))
 }
 dispose(){clearTimeout(this.flushTimer);
 for(let e
@@ -927,9 +931,9 @@ this.thread.dispose()
 redact({of:e,ranges:t,field:n}){this.eventList=this.eventList.map(r=>{if(r.seq!==e)return r;let{content:i,answer:a,...o}=r
 ,s=n===`text`?r:o
 ,c=n??`text`
-;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&_o(s[c],t)}})
+;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&es(s[c],t)}})
 }
-apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),go(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),this.scheduleFlush()
+apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),_o(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),this.scheduleFlush()
 }
 addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
 }
@@ -939,19 +943,19 @@ applyNotice(e){let t=this.party(e.by)
 clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.flush()
 }
 scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.flushedAt
-;e>=lc?this.flush():this.flushTimer=setTimeout(()=>this.flush(),lc-e)
+;e>=uc?this.flush():this.flushTimer=setTimeout(()=>this.flush(),uc-e)
 }
 flush(){clearTimeout(this.flushTimer),this.flushTimer=void 0,this.flushedAt=performance.now(),this.options.onChange()
 }
 }
-,fc=import.meta.url
-,pc=new URL(`..`,fc)
-,mc=class{constructor(e,t){this.announced=new G(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new G(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
+,pc=import.meta.url
+,mc=new URL(`..`,pc)
+,hc=class{constructor(e,t){this.announced=new W(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new W(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
 for(let e
  of[`storage`,`pageshow`])globalThis.addEventListener?.(e,()=>this.check());
 this.check()
 }
-announce(e){this.announced.set(e,U()),this.handle(e)
+announce(e){this.announced.set(e,H()),this.handle(e)
 }
 check(){for(let e
  of this.announced.keys(``))this.announced.get(e)!==this.handled.get(e)&&this.handle(e)
@@ -960,30 +964,30 @@ handle(e){let t=this.announced.get(e)
 ;this.handled.set(e,t),this.handledByTab.set(e,t),this.clearTab(e)
 }
 }
-,hc=new is({urls:[pc.href]})
-,{clock:gc,request:_c}=hc
-,el=new Map
-,tl=new G(`sessionStorage`,`holdfast.tab.`)
-;function nl(e,t){let n=e.prefix+t
-,r=el.get(n)
-;if(r)return r;let i=I(tl.get(n)??e.get(t)??``)
-;return R(()=>{tl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
-}),el.set(n,i),i}
-function rl(e){for(let[t,n]
-of el)e(t)&&(n.value=``);
+,gc=new as({urls:[mc.href]})
+,{clock:_c,request:el}=gc
+,tl=new Map
+,nl=new W(`sessionStorage`,`holdfast.tab.`)
+;function rl(e,t){let n=e.prefix+t
+,r=tl.get(n)
+;if(r)return r;let i=I(nl.get(n)??e.get(t)??``)
+;return ur(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+}),tl.set(n,i),i}
+function il(e){for(let[t,n]
+of tl)e(t)&&(n.value=``);
 for(let t
- of tl.keys(``).filter(e))tl.remove(t)
+ of nl.keys(``).filter(e))nl.remove(t)
 }
-function il(){let e=new URLSearchParams(globalThis.location?.hash.slice(1))
+function al(){let e=new URLSearchParams(globalThis.location?.hash.slice(1))
 ,t=e.get(`account`)
 ;return t?{kind:`link`,link:{account:t,key:e.get(`key`)??``,expires:Number(e.get(`expires`))||0}}:null}
-var al=I(il())
-;globalThis.addEventListener?.(`hashchange`,()=>il()&&location.reload());
-function ol(){let e=new URLSearchParams(globalThis.location?.search)
+var ol=I(al())
+;globalThis.addEventListener?.(`hashchange`,()=>al()&&location.reload());
+function sl(){let e=new URLSearchParams(globalThis.location?.search)
 ;return e.has(`state`)&&(e.has(`code`)||e.has(`error`))}
-var K=new G(`sessionStorage`,`holdfast.desk.`)
-,sl=new G(`localStorage`,`holdfast.`)
-,cl=new G(`localStorage`,`holdfast.desk.`)
+var G=new W(`sessionStorage`,`holdfast.desk.`)
+,K=new W(`localStorage`,`holdfast.`)
+,cl=new W(`localStorage`,`holdfast.desk.`)
 ,ll=typeof window<`u`&&window.parent===window
 ;function ul(){let[,e,t]=ll&&/\bholdfast_open=(\w{32})(\w{32})/.exec(document.cookie)||[]
 ;return e&&t?{id:e,mask:t}:null}
@@ -995,30 +999,30 @@ function fl(){let[e,t]=[cl.get(`me`),ul()]
 ;return n.slice(-12)===cl.get(`rejected`)?null:{...e,token:n}}
 function pl(e){let t=ul()
 ;return t&&cl.set(`me`,{...e,token:dl(e.token,t.mask),session:t.id}),fl()?.token===e.token}
-var ml=()=>K.get(`me`)
+var ml=()=>G.get(`me`)
 ,hl=()=>ml()??fl()
-,gl=()=>!ml()&&ul()?cl:K
+,gl=()=>!ml()&&ul()?cl:G
 ;function _l(e,t,n){typeof window<`u`&&(window.addEventListener(`storage`,({key:r})=>(r===null||r===e.prefix+t)&&n()),window.addEventListener(`pageshow`,({persisted:e})=>e&&n()))
 }
-var eu=()=>al.peek()!==null||ol()
+var eu=()=>ol.peek()!==null||sl()
 ,q=I(eu()?null:hl())
 ,tu=L(()=>q.value?.roles?.includes(`supervisor`)??q.value!==null)
 ,nu=L(()=>q.value?.roles?.includes(`admin`)??!1)
 ,ru=I()
-,iu=(e,t)=>_c(e,{token:q.peek()?.token,...t})
+,iu=(e,t)=>el(e,{token:q.peek()?.token,...t})
 ,J=iu
-,au=((e,t)=>cs(()=>iu(e,t)))
-;function ou(){let e=sl.get(`device`)??`desk-${U().slice(0,8)}`
-;return sl.set(`device`,e),e}
+,au=((e,t)=>ls(()=>iu(e,t)))
+;function ou(){let e=K.get(`device`)??`desk-${H().slice(0,8)}`
+;return K.set(`device`,e),e}
 async function su(e,t,n){let r={agent:e,password:t,device:ou()}
 ;try{cu(await(n?J(`POST /v1/sign-in/second-factor`,{body:{...r,code:n}}):J(`POST /v1/sign-in`,{body:r})),t)
-}catch(n){let r=n instanceof W&&n.code
-;if(r!==`second_factor_required`&&r!==`second_factor_setup_required`)throw n;al.value={kind:r===`second_factor_required`?`code`:`setup`,credentials:{agent:e,password:t}}
+}catch(n){let r=n instanceof U&&n.code
+;if(r!==`second_factor_required`&&r!==`second_factor_setup_required`)throw n;ol.value={kind:r===`second_factor_required`?`code`:`setup`,credentials:{agent:e,password:t}}
 }}
 function cu(e,t){let{agent:n,token:r,must_change_password:i}=e
-;i?al.value={kind:`temporary`,credentials:{agent:n,password:t},token:r}:pu(e)
+;i?ol.value={kind:`temporary`,credentials:{agent:n,password:t},token:r}:pu(e)
 }
-function lu(){al.value=null,du()
+function lu(){ol.value=null,du()
 }
 var Y={done:0,pending:null}
 ;async function uu(e){let t=e.then(e=>{Y.done+=1,pu(e)
@@ -1030,29 +1034,29 @@ function du(){let e=hl()
 }
 _l(cl,`me`,du);
 function fu({token:e,agent:t,nick:n,roles:r,expires_at:i}){let a=JSON.parse(JSON.stringify({token:e,agent:t,nick:n,roles:r,expires_at:i}))
-;return function(e,t){t&&K.remove(`preferences`),(t||ml()||!pl(e))&&K.set(`me`,e)
+;return function(e,t){t&&G.remove(`preferences`),(t||ml()||!pl(e))&&G.set(`me`,e)
 }(a,q.peek()?.agent!==t),a}
 function pu(e){let t=fu(e)
-;ru.value=void 0,al.value=null,q.value=t
+;ru.value=void 0,ol.value=null,q.value=t
 }
 function mu(e){let t=q.peek()
-;t&&function(e){gl()===K?K.remove(`me`):cl.set(`rejected`,e.slice(-12))
+;t&&function(e){gl()===G?G.remove(`me`):cl.set(`rejected`,e.slice(-12))
 }(t.token),ru.value=e,q.value=null
 }
 var hu=`sign_out_unconfirmed`
 ,gu=6
-,_u=new mc(`staff`,e=>{let t=[`desk.${e}.session.`,`admin.${e}.`,`articles.${e}.`,`responses.${e}.`]
+,_u=new hc(`staff`,e=>{let t=[`desk.${e}.session.`,`admin.${e}.`,`articles.${e}.`,`responses.${e}.`]
 ;(q.peek()?.agent??e)===e&&t.push(`watch.session.`,`unanswered.`);
-let n=new G(`sessionStorage`,`holdfast.`)
+let n=new W(`sessionStorage`,`holdfast.`)
 ;for(let e
- of t)rl(t=>t.startsWith(n.prefix+e)),n.clear(e)
+ of t)il(t=>t.startsWith(n.prefix+e)),n.clear(e)
 })
 ;async function ed(){let{value:e}=q
 ,t=gl()
-;if(mu(),t.remove(`me`),sl.set(`signedOut`,!0),e){cl.clear(`${e.agent}.session.`),_u.announce(e.agent);
+;if(mu(),t.remove(`me`),K.set(`signedOut`,!0),e){cl.clear(`${e.agent}.session.`),_u.announce(e.agent);
 for(let t=0
 ;t<gu&&!q.peek();t+=1)try{await J(`POST /v1/sign-out`,{token:e.token,body:{}});
-return}catch(e){if(e instanceof W&&e.status===401)return;await mo(po(t))
+return}catch(e){if(e instanceof U&&e.status===401)return;await ho(mo(t))
 }q.peek()||(ru.value=hu)
 }}
 var td=100
@@ -1067,7 +1071,7 @@ var td=100
 ,ld={requested:new Set,next:[]}
 ,ud
 ;async function dd(){return(!ud||Date.now()-ud.at>ad)&&(ud={at:Date.now(),loaded:J(`GET /v1/choices`,{})}),{agents:(await ud.loaded)?.agents??[],cursor:null}}
-var fd=e=>J(`GET /v1/colleagues`,{query:{limit:td,...e},timeoutMs:id}).catch(e=>e instanceof W&&e.status===404?dd():Promise.reject(e))
+var fd=e=>J(`GET /v1/colleagues`,{query:{limit:td,...e},timeoutMs:id}).catch(e=>e instanceof U&&e.status===404?dd():Promise.reject(e))
 ;function pd(e,t=[]){let n=X.peek()
 ;if(!n)return;let r=new Map([...t,...n.agents,...e].map(e=>[e.agent,e]))
 ;X.value={...n,agents:[...r.values()]}
@@ -1078,7 +1082,7 @@ async function hd(){let[e,t]=[ld.next.splice(0),[]]
 ;try{if(e.length>rd)return pd((await dd()).agents);for(let n=0
 ;n<e.length;n+=nd)t.push(...(await fd({agent:e.slice(n,n+nd).join(`,`)})).agents);
 pd(t)
-}catch{await mo(id);
+}catch{await ho(id);
 for(let t
  of e)ld.requested.delete(t);
 pd(t)
@@ -1090,26 +1094,26 @@ async function _d(){try{let e=X.peek()
 ;if(!t)return!0;let{agents:n,cursor:r}=t.revision?await fd({}):{...t,cursor:null}
 ;if(t.revision&&t.revision===X.peek()?.revision)return!0;ud=void 0,ld.requested.clear(),un(()=>{od.value=r!==null||n.length>td,X.value={...t,agents:n}
 })
-}catch(e){e instanceof W&&e.status===404&&(X.value=null)
+}catch(e){e instanceof U&&e.status===404&&(X.value=null)
 }return X.value!==null}
-var ef=e=>uo(e,X.value?.queues.find(t=>t.queue===e)?.title)
-,tf=e=>uo(e,X.value?.services.find(t=>t.service===e)?.title)
+var ef=e=>fo(e,X.value?.queues.find(t=>t.queue===e)?.title)
+,tf=e=>fo(e,X.value?.services.find(t=>t.service===e)?.title)
 ,nf=e=>gd(e)?.nick||e
-,rf=e=>uo(e)
+,rf=e=>fo(e)
 ,af=e=>X.value?.services.find(t=>t.service===e)
 ,of=()=>X.value?.contacts===!0
 ,sf=()=>X.value?.redact_fields===!0
 ,cf=e=>X.value?.channels?.find(t=>t.channel===e)
 ,lf=new Map([[`sms`,`SMS`],[`whatsapp`,`WhatsApp`]])
 ;function uf(e){let t=cf(e)?.title
-;return uo(e,t&&t!==e?t:lf.get(e))}
-var df=(e,t)=>uo(e,af(t)?.steps?.find(t=>t.step===e)?.title)
-,ff=e=>uo(e,X.value?.tags?.find(t=>t.tag===e)?.title)
+;return fo(e,t&&t!==e?t:lf.get(e))}
+var df=(e,t)=>fo(e,af(t)?.steps?.find(t=>t.step===e)?.title)
+,ff=e=>fo(e,X.value?.tags?.find(t=>t.tag===e)?.title)
 ,pf=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
-,mf=(e={})=>Object.entries(e).map(([e,t])=>`${uo(e)} ${t}`).join(`, `)
+,mf=(e={})=>Object.entries(e).map(([e,t])=>`${fo(e)} ${t}`).join(`, `)
 ,hf=I([])
 ;function gf(e){let t=e.match(/^agent:(.*)/)?.[1]
-;return t===void 0?uo(e,hf.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?H(`workbin.own`):H(`workbin.personal`,{name:nf(t)})}
+;return t===void 0?fo(e,hf.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?V(`workbin.own`):V(`workbin.personal`,{name:nf(t)})}
 var _f=e=>e.async||e.leave_message
 ,ep=()=>X.value?.services.some(({inbox:e})=>e)??!1
 ,tp=Symbol.for(`pv`)
@@ -1187,20 +1191,20 @@ function rg({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,
 function ig({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
 ;return Z(`span`,{class:`face ${t?`ours`:``} ${r??``}`,"aria-hidden":`true`,children:n?Z(n,{}):i})}
 var ag=()=>gl().get(`preferences`)
-,og=()=>(ag()??{language:sl.get(`language`)}).language
-;async function sg(e){e!==ui.peek()&&(ui.value=e,await ea(navigator.languages,lo))
+,og=()=>(ag()??{language:K.get(`language`)}).language
+;async function sg(e){e!==di.peek()&&(di.value=e,await ta(navigator.languages,uo))
 }
-function cg(e){return gl().set(`preferences`,{language:e}),sl.set(`language`,e),sg(e)}
-ui.value=og(),_l(cl,`preferences`,()=>void sg(og()));
+function cg(e){return gl().set(`preferences`,{language:e}),K.set(`language`,e),sg(e)}
+di.value=og(),_l(cl,`preferences`,()=>void sg(og()));
 async function lg(){if(ag())return;let e=q.peek()?.agent
 ,t=await au(`GET /v1/agents/me/account`,{}).catch(()=>null)
 ;t&&q.peek()?.agent===e&&(t.share_sign_in&&function(){let e=ml()
-;e&&ll&&(ul()||(document.cookie=`holdfast_open=${U()}${U()}; Path=/; SameSite=Lax`),pl(e)&&K.remove(`me`))
+;e&&ll&&(ul()||(document.cookie=`holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`),pl(e)&&G.remove(`me`))
 }(),await cg(t.language))
 }
 var ug=Promise.resolve()
 ;async function dg(e){let t=()=>cg(e).then(()=>J(`PUT /v1/agents/me/language`,{body:{language:e}}))
-;await(ug=ug.then(t,t)).catch(e=>{if(!(e instanceof W)||e.code!==`level_too_low`)throw e})
+;await(ug=ug.then(t,t)).catch(e=>{if(!(e instanceof U)||e.code!==`level_too_low`)throw e})
 }
 var fg=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
 ;function pg({label:e,class:t,onClose:n,children:r}){let i=dt(null)
@@ -1210,7 +1214,7 @@ var fg=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
 }},[]),Z(`dialog`,{ref:i,class:t,"aria-label":e,onClose:()=>a.current&&n(),onClick:({target:e,currentTarget:t})=>{e===t&&n()
 },children:r})}
 function mg({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:s}){return Z(pg,{label:e,class:`form-dialog`,onClose:o,children:Z(`form`,{onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
-},children:[Z(`h2`,{children:e}),s,Z(hg,{text:r}),Z(`div`,{class:`row actions`,children:[!i&&Z($,{onClick:o,children:H(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
+},children:[Z(`h2`,{children:e}),s,Z(hg,{text:r}),Z(`div`,{class:`row actions`,children:[!i&&Z($,{onClick:o,children:V(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
 var hg=({text:e})=>e?Z(`p`,{class:`error-line`,role:`alert`,children:e}):null
 ;function gg({onSelect:e,detail:t,status:n,children:r,...i}){return Z(`label`,{class:`option`,children:[Z(`input`,{type:`radio`,...i,onChange:e}),Z(`span`,{class:`grow`,children:[Z(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Z(`span`,{class:`small-text soft`,children:t})]}),n&&Z(`span`,{class:`small-text soft`,children:n})]})}
 var _g=600
@@ -1221,15 +1225,15 @@ of t){let t=r.exec(n)?.slice(1)
 ;if(t)return i.replace(/\{([*-]?)\}/g,(n,r)=>{let i=t.shift()??``
 ;return r===`*`?e(i):r?``:i})}return n}}
 var n_=I(e=>e)
-,r_=()=>B.value.toLowerCase().startsWith(`de`)
-;R(()=>{r_()&&V(()=>import(`./server-de.js`).then(e=>n_.value=t_(e.default),()=>{}),[],import.meta.url)
+,r_=()=>z.value.toLowerCase().startsWith(`de`)
+;ur(()=>{r_()&&B(()=>import(`./server-de.js`).then(e=>n_.value=t_(e.default),()=>{}),[],import.meta.url)
 });
 var i_=e=>r_()?n_.value(e):e
-,a_=e=>i_(e)===e?`en`:B.value
+,a_=e=>i_(e)===e?`en`:z.value
 ,o_={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
 ;function s_(e){let t=e.code&&o_[e.code]
-;return t?H(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&i_(e.detail??``)||pa(e)}
-var c_=(e,t=s_)=>e instanceof W?t(e.details):String(e)
+;return t?V(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&i_(e.detail??``)||ma(e)}
+var c_=(e,t=s_)=>e instanceof U?t(e.details):String(e)
 ,l_=class{constructor(e){this.data=I(null),this.problem=I(null),this.generation=0,this.read=e
 }
 async load(){this.generation+=1;
@@ -1237,16 +1241,16 @@ let{generation:e}=this
 ;for(let t=0
 ;e===this.generation;t+=1)try{let t=await this.read()
 ;if(e!==this.generation)return;this.data.value=t,this.problem.value=null;
-return}catch(n){if(!(n instanceof W))throw n;if(!n.retryable){e===this.generation&&(this.problem.value=n);
-return}await mo(Math.max(n.retryAfterMs,po(t)))
+return}catch(n){if(!(n instanceof U))throw n;if(!n.retryable){e===this.generation&&(this.problem.value=n);
+return}await ho(Math.max(n.retryAfterMs,mo(t)))
 }}
 cancel(){this.generation+=1
 }
 }
 ;function u_(e,t,n=null){let r=ft(()=>new l_(e),[t])
 ;return M(()=>(r.load(),()=>r.cancel()),[r,n]),r}
-function d_(e=s_){let t=z(!1)
-,n=z(``)
+function d_(e=s_){let t=R(!1)
+,n=R(``)
 ;return{busy:t,error:n,run:async r=>{if(t.peek())return!1;t.value=!0,n.value=``;
 try{return await r(),!0}catch(t){return n.value=c_(t,e),!1}finally{t.value=!1
 }}}}
@@ -1256,30 +1260,30 @@ function f_(e){let t=I(null)
 }
 ;return setTimeout(r),e=>{r();
 let{value:n}=t
-;return n===`failed`?Z(`p`,{class:`error-line`,role:`alert`,children:H(`part.failed`)}):n&&Z(n,{...e})}}
-var p_=f_(async()=>(await V(async()=>{let{Step:e}=await import(`./account-forms.js`)
+;return n===`failed`?Z(`p`,{class:`error-line`,role:`alert`,children:V(`part.failed`)}):n&&Z(n,{...e})}}
+var p_=f_(async()=>(await B(async()=>{let{Step:e}=await import(`./account-forms.js`)
 ;return{Step:e}},__vite__mapDeps([0,1]),import.meta.url)).Step)
-,m_=f_(async()=>(await V(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
+,m_=f_(async()=>(await B(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
 ;return{PasswordDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).PasswordDialog)
-,h_=f_(async()=>(await V(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
+,h_=f_(async()=>(await B(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
 ;return{SecondFactorDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).SecondFactorDialog)
 ;function g_(){let e=q.value?.nick??q.value?.agent??``
-,t=z(!1)
-,n=z(null)
+,t=R(!1)
+,n=R(null)
 ,r=()=>n.value=null
-;return M(()=>void lg(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":H(`self.menu`,{name:e}),title:e,children:Z(ig,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(__,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:H(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:H(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ed(),children:H(`self.signOut`)})]}),n.value===`password`&&Z(m_,{onClose:r}),n.value===`secondFactor`&&Z(h_,{onClose:r})]})}
-function __(){let e=z(``)
+;return M(()=>void lg(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":V(`self.menu`,{name:e}),title:e,children:Z(ig,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(__,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:V(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:V(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ed(),children:V(`self.signOut`)})]}),n.value===`password`&&Z(m_,{onClose:r}),n.value===`secondFactor`&&Z(h_,{onClose:r})]})}
+function __(){let e=R(``)
 ,t=t=>{e.value=``,dg(t||null).catch(t=>e.value=c_(t))
 }
 ,n=e=>new Intl.DisplayNames(e,{type:`language`}).of(e)??e
-;return Z(S,{children:[Z(rg,{label:H(`self.language`),emptyLabel:H(`self.browserLanguage`),choices:lo.map(e=>({value:e,label:n(e)})),value:ui.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(hg,{text:e.value})]})}
+;return Z(S,{children:[Z(rg,{label:V(`self.language`),emptyLabel:V(`self.browserLanguage`),choices:uo.map(e=>({value:e,label:n(e)})),value:di.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(hg,{text:e.value})]})}
 var e1=5e3
-,t1=I(gc.now())
+,t1=I(_c.now())
 ,n1=I(!0)
-,r1=I(gc.now())
+,r1=I(_c.now())
 ;function i1(e){let t=Date.now()
 ,n=()=>{let n=e()
-;n1.value=Date.now()-(n||t)<e1,n&&(r1.value=n+gc.skew),n1.value&&(t1.value=gc.now())
+;n1.value=Date.now()-(n||t)<e1,n&&(r1.value=n+_c.skew),n1.value&&(t1.value=_c.now())
 }
 ;n();
 let r=setInterval(n,1e3)
@@ -1287,16 +1291,16 @@ let r=setInterval(n,1e3)
 var a1=e=>Math.max(0,Math.floor((t1.value-Date.parse(e))/1e3))
 ,o1=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
 ;function s1(e){let[t,n]=o1.find(([,t])=>e>=t)??[`seconds`,1]
-;return H(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
+;return V(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
 function c1(e){let t=Math.round(e)>=3600
 ,[n,r]=t?[`hours`,`minutes`]:[`minutes`,`seconds`]
 ,i=Math.max(0,Math.round(t?e/60:e))
-,[a,o]=[H(`wait.${n}`,{count:Math.floor(i/60)}),H(`wait.${r}`,{count:i%60})]
+,[a,o]=[V(`wait.${n}`,{count:Math.floor(i/60)}),V(`wait.${r}`,{count:i%60})]
 ;return i<60?o:i%60?`${a} ${o}`:a}
 var l1=e=>e===`inbox`||e===`contacts`
 ,u1=()=>tu.value||!!q.value?.roles?.includes(`agent`)
 ,d1=[{page:`inbox`,icon:gh,word:`page.inbox`},{page:`contacts`,icon:eg,word:`page.contacts`,isShown:u1},{page:`watch`,icon:op,word:`page.watch`,isShown:()=>tu.value},{page:`reports`,icon:cp,word:`page.reports`},{page:`responses`,icon:pm,word:`page.responses`,isShown:()=>tu.value||nu.value},{page:`admin`,icon:lp,word:`page.admin`,isShown:()=>nu.value}]
-,f1=e=>new URL(e||`.`,pc).href
+,f1=e=>new URL(e||`.`,mc).href
 ,p1=e=>`${f1(``)}?${new URLSearchParams(e)}`
 ,m1=`holdfast-desk`
 ,h1=`holdfast-beside`
@@ -1304,9 +1308,9 @@ var l1=e=>e===`inbox`||e===`contacts`
 function _1(e,t,n=!0){return l1(t)?l1(e)?{href:`#${t}`,target:void 0}:{href:`${f1(``)}#${t}`,target:n||g1()?m1:void 0,onClick:({currentTarget:e})=>{g1()&&(e.search=window.opener.location.search)
 }}:{href:f1(t),target:l1(e)&&n?h1:void 0}}
 function e0({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return M(()=>i1(()=>t.lastReceivedAt),[t]),M(()=>{l1(e)&&(window.name=m1)
-},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":H(`page.all`),children:[Z(ip,{class:`mark`}),d1.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{..._1(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:H(r)})]},t)),Z(g_,{})]}),o,Z(`footer`,{class:`status ${n1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[H(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(t0,{state:t.state.value})]})]})}
-function t0({state:e}){let t=to(r1.value)
-;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${n1.value?`on`:``}`}),H(n1.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:n1.value?``:H(`status.away`)})]})}
+},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":V(`page.all`),children:[Z(ip,{class:`mark`}),d1.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{..._1(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:V(r)})]},t)),Z(g_,{})]}),o,Z(`footer`,{class:`status ${n1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[V(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(t0,{state:t.state.value})]})]})}
+function t0({state:e}){let t=no(r1.value)
+;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${n1.value?`on`:``}`}),V(n1.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:n1.value?``:V(`status.away`)})]})}
 var n0=`popup-`
 ,r0=500
 ,i0=()=>window.parent!==window
@@ -1323,63 +1327,63 @@ var s0=45e3
 ,l0=()=>J(`GET /v1/sign-in`,{timeoutMs:s0})
 ;async function u0(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
 ;return btoa(String.fromCharCode(...t)).replaceAll(`+`,`-`).replaceAll(`/`,`_`).replaceAll(`=`,``)}
-async function d0(e){if(!isSecureContext)return{reason:`insecure`};if(i0())return f0(e);let t=await p0(e,U())
-;return`reason`in t?t:(K.set(`sso`,t.pending),location.assign(t.url),null)}
+async function d0(e){if(!isSecureContext)return{reason:`insecure`};if(i0())return f0(e);let t=await p0(e,H())
+;return`reason`in t?t:(G.set(`sso`,t.pending),location.assign(t.url),null)}
 async function f0(e){let t=a0()
-;if(!t)return{reason:`blocked`};let n=await p0(e,n0+U())
+;if(!t)return{reason:`blocked`};let n=await p0(e,n0+H())
 ;if(`reason`in n)return t.close(),n;t.location.href=n.url.href;
 let r=await o0(t)
 ;return r?h0(r,n.pending,pu):{reason:`denied`}}
 async function p0(e,t){let n=await l0().catch(()=>null)
 ;if(!n)return{reason:`silent`};let r=n.providers.find(t=>t.provider===e)
-;if(!r?.authorize||!/^https?:\/\/[^/]/.test(r.authorize))return{reason:`unavailable`};let[i,a]=[U(),U()+U()]
+;if(!r?.authorize||!/^https?:\/\/[^/]/.test(r.authorize))return{reason:`unavailable`};let[i,a]=[H(),H()+H()]
 ,o={provider:e,issuer:r.issuer,state:t,nonce:i,verifier:a,page:location.href}
 ,s=new URL(r.authorize)
-,c={response_type:`code`,client_id:r.client,redirect_uri:pc.href,scope:r.scope,state:t,nonce:i,code_challenge:await u0(a),code_challenge_method:`S256`,...sl.get(`signedOut`)?{max_age:`0`}:{}}
+,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await u0(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
 ;for(let[e,t]
 of Object.entries(c))s.searchParams.set(e,t);
 return{url:s,pending:o}}
 async function m0(){let e=new URLSearchParams(location.search)
 ;if(function(e){let t=window.opener
-;return!t||!e.get(`state`)?.startsWith(`popup-`)?!1:(t.postMessage({sso:e.toString()},location.origin),!0)}(e))return;let t=K.get(`sso`)
-;K.remove(`sso`),history.replaceState(null,``,t?.page??pc.href);
+;return!t||!e.get(`state`)?.startsWith(`popup-`)?!1:(t.postMessage({sso:e.toString()},location.origin),!0)}(e))return;let t=G.get(`sso`)
+;G.remove(`sso`),history.replaceState(null,``,t?.page??mc.href);
 let n=await h0(e,t,fu)
-;n&&K.set(`ssoFailure`,n),location.reload()
+;n&&G.set(`ssoFailure`,n),location.reload()
 }
 async function h0(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
 ,[s,c]=[e.get(`iss`),e.get(`code`)]
-;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,c0)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:pc.href,device:ou()},timeoutMs:s0})),sl.remove(`signedOut`),null}catch(e){return!(e instanceof W)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:fo(e.message)}}}
+;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,c0)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:ou()},timeoutMs:s0})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
 var g0={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
 ,_0={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
-,ev=hi(g0,{de:async()=>({default:_0})})
+,ev=gi(g0,{de:async()=>({default:_0})})
 ,tv=e=>e&&{text:ev(e.reason),detail:e.detail}
-;function nv(){let e=al.value
-;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(ip,{class:`mark`}),!e&&Z(`h1`,{children:H(`signIn.title`)}),e?Z(p_,{step:e}):Z(rv,{})]})})}
-function rv(){let{value:e}=z(ol())
+;function nv(){let e=ol.value
+;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(ip,{class:`mark`}),!e&&Z(`h1`,{children:V(`signIn.title`)}),e?Z(p_,{step:e}):Z(rv,{})]})})}
+function rv(){let{value:e}=R(sl())
 ;return M(()=>{e&&m0()
 },[e]),e?Z(`p`,{role:`status`,children:ev(`finishing`)}):Z(iv,{})}
-function iv(){let e=z(sl.get(`methods`))
-,t=z(null)
-;M(()=>{t.value=tv(function(){let e=K.get(`ssoFailure`)
-;return K.remove(`ssoFailure`),e}()),cs(l0).then(t=>{sl.set(`methods`,t),e.value=t
+function iv(){let e=R(K.get(`methods`))
+,t=R(null)
+;M(()=>{t.value=tv(function(){let e=G.get(`ssoFailure`)
+;return G.remove(`ssoFailure`),e}()),ls(l0).then(t=>{K.set(`methods`,t),e.value=t
 },()=>e.value=null)
 },[e,t]);
 let n=e.value?.providers??[]
 ,r=ru.value
 ,i=r&&(r===`sign_out_unconfirmed`?ev(`unconfirmed`):s_({code:r}))
-,a=Z(av,{onForgot:async()=>{al.value={kind:`forgot`,byEmail:!!(await l0().catch(()=>e.peek()))?.password_reset}
+,a=Z(av,{onForgot:async()=>{ol.value={kind:`forgot`,byEmail:!!(await l0().catch(()=>e.peek()))?.password_reset}
 },isMain:n.length===0,onTrouble:e=>t.value={text:e}})
 ,o=e.value?.passwords===`admins`
 ;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=tv(await d0(e)),children:ev(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:ev(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:ev(`admins`)}),a]}):a]})}
-function av({isMain:e,onForgot:t,onTrouble:n}){let r=z(!1)
+function av({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
 ,i=async e=>{let t=new FormData(e)
 ,i=e=>String(t.get(e)??``)
 ;r.value=!0;
 try{await su(i(`agent`).trim(),i(`password`))
-}catch(e){n(!(e instanceof W)||e.status===0?H(`signIn.silent`):s_(e.details)),r.value=!1
+}catch(e){n(!(e instanceof U)||e.status===0?V(`signIn.silent`):s_(e.details)),r.value=!1
 }}
 ;return Z(`form`,{id:`sign-in`,onSubmit:e=>{e.preventDefault(),i(e.currentTarget)
-},children:[Z(rg,{label:H(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(rg,{label:H(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:H(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:H(`signIn.forgot`)})]})}
+},children:[Z(rg,{label:V(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(rg,{label:V(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:V(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:V(`signIn.forgot`)})]})}
 var ov=4
 ,sv=24e4
 ,cv=class{constructor(e,t,n=``){this.uploads=I([]),this.limits=I(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
@@ -1388,18 +1392,18 @@ async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
 }
 add(e,t=`all`,n){let r=this.limits.value?.largest??1/0
-,i=[...e].map(e=>({id:U(),file:e,audience:t,guard:n,sent:0,...e.size>r?{error:{code:`file_too_large`,status:413,limit:r}}:{}}))
+,i=[...e].map(e=>({id:H(),file:e,audience:t,guard:n,sent:0,...e.size>r?{error:{code:`file_too_large`,status:413,limit:r}}:{}}))
 ;this.uploads.value=[...this.uploads.value,...i],this.run()
 }
-addFromResponse(e,t,n){this.uploads.value=[...this.uploads.value,{id:U(),file:new File([],t),audience:`all`,response:e,guard:n,sent:0}],this.run()
+addFromResponse(e,t,n){this.uploads.value=[...this.uploads.value,{id:H(),file:new File([],t),audience:`all`,response:e,guard:n,sent:0}],this.run()
 }
 cancel(e){this.current?.id===e&&this.current.request.abort(),this.uploads.value=this.uploads.value.filter(t=>t.id!==e)
 }
-retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:U(),sent:0})),this.run()
+retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:H(),sent:0})),this.run()
 }
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
-,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),pc).href}))
+,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),mc).href}))
 ;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+sv}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
@@ -1413,13 +1417,16 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-,lv=(e,t)=>({call:hc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
+,lv=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
 ,l={...i?{response:i}:{audience:r,name:o},...a&&{unless_answered:!0,...a}}
-;return hc.upload(c,()=>({token:t(),path:{session:e},query:l,file:n}),s)}})
-,uv=class extends dc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=I([]),this.parties=I(new Map),this.outbox=I([]),this.typists=I(new Map),this.answers=I(new Map),this.originals=I(new Map),this.read=I(0),this.files=e.token?new cv(this.session,lv(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
+;return gc.upload(c,()=>({token:t(),path:{session:e},query:l,file:n}),s)}})
+,uv=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=I([]),this.parties=I(new Map),this.outbox=I([]),this.typists=I(new Map),this.answers=I(new Map),this.originals=I(new Map),this.read=I(0),this.files=e.token?new cv(this.session,lv(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
 }
-receive(e){return e.typing?(this.setTyping(e.typing),!0):cc(this.thread,e)}
+receive(e){return e.typing?(this.setTyping(e.typing),!0):lc(this.thread,e)}
 send(e,t={}){return this.thread.post({op:`send`,text:e,...t})}
+markRead(){let e=this.eventList.findLast(e=>_o(e)&&e.by!==void 0&&!this.isMine(e.by))
+;e&&this.sendReceipt(e.seq)
+}
 withdraw(e){return this.thread.remove(e),e.frame.text??``}
 resend(e){let{id:t,after:n,...r}=e.frame
 ;this.thread.remove(e),this.thread.post(r)
@@ -1429,12 +1436,12 @@ publish(){un(()=>{this.parties.value=this.partyMap,this.typists.value=this.typin
 }
 }
 ,dv=9e5
-;function fv(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?_o(i,n):i]))
-;if(t===`cc`&&`cc`in e)return{...e,cc:_o(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
-;return r}return e.type===`joined`?{...e,party:{...e.party,nick:_o(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
+;function fv(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
+;if(t===`cc`&&`cc`in e)return{...e,cc:es(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
+;return r}return e.type===`joined`?{...e,party:{...e.party,nick:es(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
 var pv=class extends uv{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=I({})
 }
-receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?gc.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
+receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?_c.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
 showRedaction(e){let t={...e,type:`message_redacted`,seq:0,at:``,audience:`staff`}
 ;this.redact(t),this.options.onEvent?.(t),this.events.value=[...this.eventList]
 }
@@ -1458,16 +1465,48 @@ hideOriginal(e){let t=new Map(this.originals.value)
 ;t.delete(e)&&(this.originals.value=t)
 }
 }
-,mv={before:18e5,retry:6e4}
-,hv=1e3
-,gv=2**31-1
-,_v=class{constructor(e,t){this.state=I(`connecting`),this.models=I(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
+,mv=`erased`
+,hv=6e4
+,gv=5e3
+,_v=/\.session\.([^.]+)\.(?:draft|out)\./
+,ey=[K,new W(`sessionStorage`,K.prefix)]
+,ty=new Set
+,ny=0
+;function ry(e){return ty.add(e),()=>void ty.delete(e)}
+function iy(e){let t=t=>t.includes(`.session.${e}.`)
+;for(let t
+ of ty)t(e);
+il(t);
+for(let e
+ of ey)for(let n
+ of e.keys(``).filter(t))e.remove(n)
 }
-createSocket(){return new ec({network:hc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=Y.done,q.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
+function ay(e){iy(e),K.set(mv,e),K.remove(mv)
+}
+globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+mv&&t&&iy(JSON.parse(t))
+});
+var oy=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
+,sy=e=>e instanceof U&&e.code===`session_erased`
+;async function cy(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>sy(t)&&ay(e))
+}
+function ly(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
+,t=ey.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
+;return new Set(t.flatMap(e=>_v.exec(e)?.[1]??[]))}
+async function uy(){ny=Date.now();
+for(let e
+ of ly())q.peek()&&await cy(e)
+}
+globalThis.addEventListener?.(`focus`,()=>Date.now()-ny>=hv&&uy());
+var dy={before:18e5,retry:6e4}
+,fy=1e3
+,py=2**31-1
+,my=class{constructor(e,t){this.state=I(`connecting`),this.models=I(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
+}
+createSocket(){return new tc({network:gc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=Y.done,q.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
  of this.models.value.values())e.thread.disconnected();
 this.state.value=`reconnecting`
-},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:hv})}
-start(){this.socket.start(),this.scheduleRenewal()
+},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:fy})}
+start(){this.socket.start(),this.scheduleRenewal(),uy()
 }
 stop(){clearTimeout(this.renewTimer),this.socket.stop();
 for(let e
@@ -1500,178 +1539,200 @@ this.options.onConnect?.()
 }
 receive(e){e.token&&q.value?.agent===this.who.agent&&(pu({...q.value,...e.token}),this.scheduleRenewal());
 let t=e.session??e.ack?.session??e.refused?.session
-;(t?this.models.value.get(t):void 0)?.receive(e)&&e.refused?.code!==`session_erased`||(t&&e.event&&this.unopened.add(t),this.options.onFrame(e))
+,n=t?this.models.value.get(t):void 0
+;if(t&&e.refused?.code===`session_erased`)ay(t);
+else if(n?.receive(e))return;t&&e.event&&this.unopened.add(t),this.options.onFrame(e)
 }
 async isStillSignedIn(e){if(this.state.value=`reconnecting`,e%3!=0)return!0;try{await J(`GET /v1/agents/me`,{})
-}catch(e){return!(e instanceof W)||e.status!==401||(this.end(e.code),!1)}return!0}
+}catch(e){return!(e instanceof U)||e.status!==401||(this.end(e.code),!1)}return!0}
 end(e){Y.pending?Y.pending.then(()=>this.state.peek()!==`ended`&&this.end(e)):Y.done===this.tokenChangesAtConnect?(this.stop(),mu(e)):(this.tokenChangesAtConnect=Y.done,this.socket.stop(),this.socket=this.createSocket(),this.start())
 }
 scheduleRenewal(){clearTimeout(this.renewTimer);
 let e=Date.parse(q.value?.expires_at??``)
 ;if(Number.isNaN(e))return;let t=e-Date.now()
-,n=Math.min(gv,Math.max(0,t-Math.min(mv.before,t/2)))
+,n=Math.min(py,Math.max(0,t-Math.min(dy.before,t/2)))
 ;this.renewTimer=setTimeout(()=>void this.renew(),n)
 }
 async renew(){let{value:e}=q
 ;if(e){try{let t=await J(`POST /v1/agents/me/token`,{body:{}})
 ;q.peek()===e&&pu({...e,...t})
-}catch(e){if(!(e instanceof W)||!e.retryable)return;await mo(mv.retry)
+}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(dy.retry)
 }this.scheduleRenewal()
 }}
 }
-,ey=4
-,ty=8
-;function ny({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=z(!1)
+,hy=8
+;function gy(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
+,a=dt(null)
+,o=dt(null)
+,s=dt(!1)
+,c=()=>{let e=a.current?.getBoundingClientRect()
+;if(!e||!o.current)return;let{style:t}=o.current
+;i&&(t.width=`${e.width}px`);
+let{offsetWidth:s,offsetHeight:c}=o.current
+,l=getComputedStyle(o.current).direction===`rtl`?e.right-s:e.left
+,u=e.top-r-c
+,d=e.bottom+r
+,f=n===`below`?d+c<=innerHeight-hy:u<=hy
+;t.left=`${Math.max(hy,Math.min(l,innerWidth-s-hy))}px`,t.top=`${f?d:Math.max(hy,u)}px`
+}
+;return ut(()=>{(t||s.current)&&o.current?.togglePopover(t),s.current=t,t&&c()
+}),{anchor:a,box:o,place:c}}
+function _y({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
 ,d=ht()
 ,f=i??`menu-${d}`
-,p=dt(null)
-,m=e=>{let t=p.current?.getBoundingClientRect()
-;if(!t)return;let{offsetWidth:n,offsetHeight:r}=e
-,i=getComputedStyle(e).direction===`rtl`?t.right-n:t.left
-,a=t.bottom+ey
-;e.style.left=`${Math.max(ty,Math.min(i,innerWidth-n-ty))}px`,e.style.top=`${a+r>innerHeight-ty?Math.max(ty,t.top-ey-r):a}px`
-}
-;return Z(S,{children:[Z(`span`,{ref:p,class:`opener`,children:Z($,{small:!0,bare:!!n,popovertarget:f,...n?{}:{iconLabel:e},title:e,class:a,children:[Z(t,{...n?{}:{size:`small`}}),n&&Z(`span`,{class:`word`,children:s??e})]})}),Z(`div`,{id:f,popover:`auto`,role:`group`,"aria-label":e,class:`menu`,onBeforeToggle:({newState:e})=>u.value=e===`open`,onToggle:e=>{let t=e.currentTarget
-;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(m(t),ry(t))
+,p=gy()
+;return Z(S,{children:[Z(`span`,{ref:p.anchor,class:`opener`,children:Z($,{small:!0,bare:!!n,popovertarget:f,...n?{}:{iconLabel:e},title:e,class:a,children:[Z(t,{...n?{}:{size:`small`}}),n&&Z(`span`,{class:`word`,children:s??e})]})}),Z(`div`,{ref:p.box,id:f,popover:`auto`,role:`group`,"aria-label":e,class:`menu`,onBeforeToggle:({newState:e})=>u.value=e===`open`,onToggle:e=>{let t=e.currentTarget
+;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),e2(t))
 },onClick:e=>{!r&&e.target.closest(`button`)&&e.currentTarget.hidePopover()
 },onKeyDown:e=>{if(r||![`ArrowDown`,`ArrowUp`].includes(e.key))return;let t=[...e.currentTarget.querySelectorAll(`button`)]
 ;t[(t.indexOf(document.activeElement)+(e.key===`ArrowDown`?1:-1)+t.length)%t.length]?.focus(),e.preventDefault()
 },children:(!o||u.value)&&l})]})}
-function ry(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
+function e2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
 }
-var iy=e=>{let t=document.getElementById(e)
-;t?.togglePopover()&&ry(t)
+var t2=e=>{let t=document.getElementById(e)
+;t?.togglePopover()&&e2(t)
 }
-,ay=e=>e&&e!==`Customer`?e:``
-,oy=(e,t)=>ay(e)||H(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
-,sy=`system.deferred`
-,cy=[`closed`,`unstaffed`,`full`,`slow`]
-,ly=e=>cy.find(t=>t===e[sy])
-,uy=e=>ly(e)!==void 0
-;function dy(e){let t=ly(e)
-;return t?H(`deferred.${t}`):null}
-var fy={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
-,py=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>fy[e]??e).trim()
-,my=50
-;function hy(e,t){let n=py(t).split(/\s+/)
-,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=py(`${e} ${t} ${r}`)
+,n2=e=>e&&e!==`Customer`?e:``
+,r2=(e,t)=>n2(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
+,i2=`system.deferred`
+,a2=[`closed`,`unstaffed`,`full`,`slow`]
+,o2=e=>a2.find(t=>t===e[i2])
+,s2=e=>o2(e)!==void 0
+;function c2(e){let t=o2(e)
+;return t?V(`deferred.${t}`):null}
+var l2={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
+,u2=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>l2[e]??e).trim()
+,d2=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
+,f2=({key:e})=>d2.has(e)
+,p2=e=>e.key===`Enter`&&!e.isComposing
+;function m2(e){let t=R(0)
+,n=R(0)
+,{id:r,count:i,at:a=t,picks:o=p2,onPick:s,onDismiss:c,followsPointer:l}=e
+,u=e=>Math.max(0,Math.min(e,i-1))
+,d=e=>`${r}-${e}`
+,f=u(a.value)
+;return M(()=>void document.getElementById(d(f))?.scrollIntoView({block:`nearest`}),[f,n.value]),{active:f,activeId:i>0?d(f):void 0,moveTo(e){a.value=e,n.value+=1
+},onKey(e){let t=u(a.peek())
+,n=d2.get(e.key)
+;if(n)a.value=(t+n+i)%Math.max(1,i);
+else if(o(e))s(t,e);
+else if(e.key===`Escape`&&c)c();
+else return!1;return e.preventDefault(),!0},option:e=>({id:d(e),role:`option`,tabIndex:-1,"aria-selected":e===f,onPointerMove:l?()=>a.value=e:void 0,onPointerDown:e=>e.preventDefault(),onClick:()=>{a.value=e,s(e)
+}})}}
+var h2=50
+;function g2(e,t){let n=u2(t).split(/\s+/)
+,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=u2(`${e} ${t} ${r}`)
 ;return n.every(e=>i.includes(e))})
 ,[i=``]=n
-,a=py(t)
-,o=({label:e})=>py(e)===a?0:1
-,s=({label:e})=>+!py(e).startsWith(i)
+,a=u2(t)
+,o=({label:e})=>u2(e)===a?0:1
+,s=({label:e})=>+!u2(e).startsWith(i)
 ;return r.sort((e,t)=>o(e)-o(t)||(e.group===t.group?s(e)-s(t):0))}
-var gy=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>py(e)===py(t)))
-;function _y({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ht()
-,u=dt(null)
-,d=dt(null)
-,f=z(!1)
-,p=z(0)
-,m=z(!1)
-,h=!m.value&&gy(n,r)!==void 0
-,g=hy(n,h?``:r)
-,_=g.slice(0,my)
-,v=e=>{f.value=e&&n.length>0,p.value=Math.max(0,h?_.findIndex(({label:e})=>e===r):0)
+var _2=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>u2(e)===u2(t)))
+;function e4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ht()
+,u=R(!1)
+,{anchor:d,box:f}=gy({isOpen:u.value,hasAnchorWidth:!0})
+,p=R(!1)
+,m=!p.value&&_2(n,r)!==void 0
+,h=g2(n,m?``:r)
+,g=h.slice(0,h2)
+,_=e=>{let t=d.current?.value??r
+;return t===r?g[e]:g2(n,t)[0]}
+,v=e=>{e&&i(e.label),e&&s?.(e),p.value=!1,u.value=!1
 }
-,y=e=>e===r?_[p.value]:hy(n,e)[0]
-,b=e=>{e&&i(e.label),e&&s?.(e),m.value=!1,f.value=!1
+;ut(()=>{d.current&&d.current.value!==r&&(d.current.value=r)
+},[r]);
+let y=m2({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
+,b=e=>{u.value=e&&n.length>0,y.moveTo(Math.max(0,m?g.findIndex(({label:e})=>e===r):0))
 }
-;return ut(()=>{u.current&&u.current.value!==r&&(u.current.value=r)
-},[r]),ut(()=>{let{current:e}=d
-,{current:t}=u
-;if(!e||!t||(e.togglePopover(f.value),!f.value))return;let n=t.getBoundingClientRect()
-,r=n.bottom+e.offsetHeight+8<innerHeight
-;Object.assign(e.style,{left:`${n.left}px`,width:`${n.width}px`,top:`${r?n.bottom+4:Math.max(8,n.top-e.offsetHeight-4)}px`}),e.querySelector(`[aria-selected="true"]`)?.scrollIntoView({block:`nearest`})
-}),Z(`div`,{class:`labelled choose`,children:[Z(`label`,{class:`label`,for:l,children:t}),Z(`input`,{ref:u,id:l,name:e,class:`field`,role:`combobox`,autocomplete:`off`,dir:`auto`,placeholder:a,"aria-expanded":f.value,"aria-controls":`${l}-list`,"aria-autocomplete":`list`,"aria-activedescendant":f.value&&_[p.value]?`${l}-${p.value}`:void 0,"aria-invalid":o?!0:void 0,"aria-describedby":o?`${l}-trouble`:void 0,onInput:({currentTarget:e})=>{m.value=!0,i(e.value),v(!0),p.value=0
-},onClick:()=>{m.value=!1,v(!0)
-},onBlur:()=>v(!1),onKeyDown:e=>{let t={ArrowDown:1,ArrowUp:-1}[e.key]
-;if(t)f.value?p.value=(p.value+t+_.length)%Math.max(1,_.length):v(!0);
-else if(e.key===`Enter`&&f.value&&y(e.currentTarget.value))b(y(e.currentTarget.value));
-else if(e.key===`Escape`&&f.value)f.value=!1;
-else return;e.preventDefault(),e.stopPropagation()
-}}),Z(`div`,{id:`${l}-list`,ref:d,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[_.map((e,t)=>Z(`div`,{id:`${l}-${t}`,role:`option`,tabIndex:-1,"aria-selected":t===p.value,"data-value":e.value,onPointerDown:e=>e.preventDefault(),onClick:()=>b(e),children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(_.length===0||g.length>my)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:_.length>0?H(`choose.more`):c??H(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
-function e2(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
+;return Z(`div`,{class:`labelled choose`,children:[Z(`label`,{class:`label`,for:l,children:t}),Z(`input`,{ref:d,id:l,name:e,class:`field`,role:`combobox`,autocomplete:`off`,dir:`auto`,placeholder:a,"aria-expanded":u.value,"aria-controls":`${l}-list`,"aria-autocomplete":`list`,"aria-activedescendant":u.value?y.activeId:void 0,"aria-invalid":o?!0:void 0,"aria-describedby":o?`${l}-trouble`:void 0,onInput:({currentTarget:e})=>{p.value=!0,i(e.value),b(!0),y.moveTo(0)
+},onClick:()=>{p.value=!1,b(!0)
+},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!f2(e))||(f2(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
+}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>h2)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
+function t4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
 ;return Object.fromEntries(e)}
-var t2=I(e2())
-;addEventListener(`popstate`,()=>t2.value=e2());
-function n2(e,{step:t=!1}={}){let n=Object.entries({...t2.peek(),...e}).filter(([,e])=>e!==``)
+var n4=I(t4())
+;addEventListener(`popstate`,()=>n4.value=t4());
+function r4(e,{step:t=!1}={}){let n=Object.entries({...n4.peek(),...e}).filter(([,e])=>e!==``)
 ,r=new URLSearchParams(n).toString()
 ,i=`${location.pathname}${r&&`?${r}`}`
-;t?history.pushState(null,``,i):history.replaceState(null,``,i),t2.value=Object.fromEntries(n)
+;t?history.pushState(null,``,i):history.replaceState(null,``,i),n4.value=Object.fromEntries(n)
 }
-function r2(e,t=()=>n2(e,{step:!0})){let n=Object.entries({...t2.value,...e}).filter(([,e])=>e!==``)
+function i4(e,t=()=>r4(e,{step:!0})){let n=Object.entries({...n4.value,...e}).filter(([,e])=>e!==``)
 ;return{href:`?${new URLSearchParams(n)}`,onClick:e=>{e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),t())
 }}}
-var i2=100
-,a2=3e3
-,o2=L(()=>{let e=new Map
+var a4=100
+,o4=3e3
+,s4=L(()=>{let e=new Map
 ;for(let{nick:t}
 of X.value?.agents??[])e.set(t,(e.get(t)??0)+1);
 return e})
-,s2=({agent:e,nick:t})=>(o2.value.get(t)??0)>1?`${t} (${e})`:t||e
-;function c2(){let e=new AbortController
+,c4=({agent:e,nick:t})=>(s4.value.get(t)??0)>1?`${t} (${e})`:t||e
+;function l4(){let e=new AbortController
 ,t=e=>{e instanceof KeyboardEvent&&(e.key!==`Enter`||e.isComposing)||(e.preventDefault(),e.stopPropagation())
 }
 ;for(let n
  of[`keydown`,`submit`])addEventListener(n,t,{capture:!0,signal:e.signal});
 return()=>e.abort()}
-function l2(e,t=``,n=!1){let r=ft(()=>I(new Map),[ni(()=>X.value?.revision).value,t,n])
+function u4(e,t=``,n=!1){let r=ft(()=>I(new Map),[ri(()=>X.value?.revision).value,t,n])
 ,i=od.value?[...new Set(e(e=>r.value.get(e)===!0))]:[]
 ;M(()=>{if(i.length===0)return;let e=async e=>{if(!n&&typeof r.peek().get(e)==`boolean`)return;let i=await md({q:e,unit:t,availability:n}).catch(()=>null)
 ;r.value=new Map(r.peek()).set(e,i)
 }
-,a=setTimeout(()=>i.map(e),i2)
-,o=setInterval(()=>i.map(e),a2)
+,a=setTimeout(()=>i.map(e),a4)
+,o=setInterval(()=>i.map(e),o4)
 ;return()=>{clearTimeout(a),clearInterval(o)
 }},[JSON.stringify(i),r]);
 let a=i.some(e=>e!==``&&!r.value.has(e))
-;ut(()=>a?c2():void 0,[a]);
+;ut(()=>a?l4():void 0,[a]);
 let o=i.some(e=>r.value.get(e)===null)
-;return H(a?`choose.searching`:o?`choose.failed`:`choose.none`)}
-function u2(e,t=!0,n=``){return M(()=>{if(!t)return;_d();
-let e=setInterval(()=>od.peek()||_d(),a2)
-;return()=>clearInterval(e)},[t]),l2(()=>t?[e.trim()]:[],n,t)}
-function d2({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=z(null)
-,o=l2(()=>a.value===null?[]:[a.value.trim()],i)
-;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(_y,{name:`colleague`,label:e,hint:H(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
+;return V(a?`choose.searching`:o?`choose.failed`:`choose.none`)}
+function d4(e,t=!0,n=``){return M(()=>{if(!t)return;_d();
+let e=setInterval(()=>od.peek()||_d(),o4)
+;return()=>clearInterval(e)},[t]),u4(()=>t?[e.trim()]:[],n,t)}
+function f4({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
+,o=u4(()=>a.value===null?[]:[a.value.trim()],i)
+;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(e4,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
 },onChoose:({value:e})=>{a.value=null,r(e)
 }})})}
-var f2=[30,60,120,300,600,1800]
-,p2=new G(`localStorage`,`holdfast.watch.`)
-,m2=I(p2.get(`limit`)??120)
-,h2=L(()=>{let e=Number(t2.value.limit)
-;return e>0?e:m2.value})
-;function g2(e){m2.value=e,p2.set(`limit`,e)
+var p4=[30,60,120,300,600,1800]
+,m4=new W(`localStorage`,`holdfast.watch.`)
+,h4=I(m4.get(`limit`)??120)
+,g4=L(()=>{let e=Number(n4.value.limit)
+;return e>0?e:h4.value})
+;function _4(e){h4.value=e,m4.set(`limit`,e)
 }
-function _2(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((t1.value-Date.parse(e))/1e3))
-;return{seconds:t,part:Math.min(1,t/h2.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,h2.value)}}
-var e4=()=>!!X.value?.services.some(({inbox:e})=>e)
-;function t4(e){return u_(()=>J(`GET /v1/inbox/counts`,{query:{agents:`none`}}),``,e).data.value?.channels.map(e=>({...e,channel:e.channel??`web`}))}
-var n4=(e,t,n)=>e.reduce((e,r)=>e+(!n||r.channel===n?r[t]:0),0)
-;function r4(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
+function e3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((t1.value-Date.parse(e))/1e3))
+;return{seconds:t,part:Math.min(1,t/g4.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,g4.value)}}
+var t3=()=>!!X.value?.services.some(({inbox:e})=>e)
+;function n3(e){return u_(()=>J(`GET /v1/inbox/counts`,{query:{agents:`none`}}),``,e).data.value?.channels.map(e=>({...e,channel:e.channel??`web`}))}
+var r3=(e,t,n)=>e.reduce((e,r)=>e+(!n||r.channel===n?r[t]:0),0)
+;function i3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
 ;return n>100?`hot`:n>0?`warm`:``}
-function i4(e){return new Set(e).size===1?e[0]??null:null}
-var a4=new G(`sessionStorage`,`holdfast.unanswered.`)
-,o4=e=>void a4.set(`question`,e.replace(/\s+/g,` `))
-;function s4(){let e=a4.get(`question`)??``
-;return a4.remove(`question`),e}
-function c4(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
+function a3(e){return new Set(e).size===1?e[0]??null:null}
+var o3=new W(`sessionStorage`,`holdfast.unanswered.`)
+;function s3(e,t){o3.clear(``),o3.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
+}
+function c3(){let[e=``]=o3.keys(``)
+,t=o3.get(e)??``
+;return o3.clear(``),t}
+function l3(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
 ;Object.assign(document.createElement(`a`),{href:n,download:t}).click(),setTimeout(()=>URL.revokeObjectURL(n),6e4)
 }
-function l4(e,t){let n=new Intl.NumberFormat(B.peek()).format(.5).includes(`,`)?`;`:`,`
+function u3(e,t){let n=new Intl.NumberFormat(z.peek()).format(.5).includes(`,`)?`;`:`,`
 ,r=e=>{let t=e.replace(/^[=+@-]/,`'$&`)
 ;return/[",;\r\n]/.test(t)?`"${t.replaceAll(`"`,`""`)}"`:t}
-;c4(`﻿${t.map(e=>`${e.map(r).join(n)}\r
+;l3(`﻿${t.map(e=>`${e.map(r).join(n)}\r
 `).join(``)}`,e)
 }
-var u4=e=>l4(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
-;function d4(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
+var d3=e=>u3(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
+;function f3(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
 ,n=t?.match(t.length===3?/./g:/../g)
 ;return n?n.map(e=>Number.parseInt(e.repeat(3-e.length),16)):null}
-var f4=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
-;function p4(e){let[t,n,r]=e.map(e=>{let t=e/255
+var p3=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
+;function m3(e){let[t,n,r]=e.map(e=>{let t=e/255
 ;return t<=.04045?t/12.92:((t+.055)/1.055)**2.4})
 ;return .2126*t+.7152*n+.0722*r}
-var m4=e=>p4(e)>.179?`#000`:`#fff`
-,h4=`_preview`
-;export{s1 as $,gc as $n,tg as $t,sy as A,ef as An,ea as Ar,ah as At,nv as B,lu as Bn,pt as Br,op as Bt,n2 as C,X as Cn,da as Cr,oh as Ct,hy as D,od as Dn,hi as Dr,lm as Dt,_y as E,of as En,V as Er,am as Et,ny as F,df as Fn,un as Fr,hh as Ft,u1 as G,q as Gn,ct as Gr,hm as Gt,e0 as H,cu as Hn,dt as Hr,tm as Ht,iy as I,ff as In,L as Ir,_h as It,c1 as J,su as Jn,k as Jr,dm as Jt,_1 as K,uu as Kn,M as Kr,_p as Kt,_v as L,gf as Ln,R as Lr,sm as Lt,uy as M,af as Mn,z as Mr,ap as Mt,oy as N,tf as Nn,li as Nr,up as Nt,gy as O,_d as On,mi as Or,mm as Ot,ay as P,mf as Pn,fn as Pr,ih as Pt,a1 as Q,nl as Qn,th as Qt,pv as R,hf as Rn,I as Rr,om as Rt,l2 as S,uf as Sn,pa as Sr,ch as St,r2 as T,ep as Tn,la as Tr,gp as Tt,p1 as U,nu as Un,ut as Ur,ph as Ut,t0 as V,ou as Vn,mt as Vr,rh as Vt,f1 as W,tu as Wn,ht as Wr,sp as Wt,i1 as X,mu as Xn,b as Xr,fp as Xt,n1 as Y,ed as Yn,pe as Yr,eg as Yt,t1 as Z,fl as Zn,hp as Zt,g2 as _,nf as _n,ro as _r,rg as _t,l4 as a,pp as an,_o as ar,s_ as at,s2 as b,sf as bn,oo as br,fh as bt,o4 as c,nm as cn,mo as cr,i_ as ct,r4 as d,sh as dn,lo as dr,gg as dt,fm as en,_c as er,f_ as et,e4 as f,im as fn,H as fr,pg as ft,h2 as g,Z as gn,so as gr,$ as gt,f2 as h,rp as hn,ao as hr,ig as ht,f4 as i,lp as in,cs as ir,u_ as it,dy as j,rf as jn,ni as jr,cm as jt,py as k,_f as kn,B as kr,um as kt,s4 as l,gh as ln,uo as lr,hg as lt,t4 as m,mp as mn,to as mr,lg as mt,d4 as n,gm as nn,G as nr,c_ as nt,u4 as o,uh as on,po as or,r_ as ot,n4 as p,dh as pn,_a as pr,fg as pt,r1 as q,au as qn,S as qr,rm as qt,m4 as r,pm as rn,W as rr,d_ as rt,c4 as s,mh as sn,U as sr,a_ as st,h4 as t,dp as tn,pc as tr,l_ as tt,i4 as u,_m as un,fo as ur,mg as ut,_2 as v,sd as vn,no as vr,eh as vt,t2 as w,gd as wn,ca as wr,nh as wt,u2 as x,cf as xn,eo as xr,ng as xt,d2 as y,pf as yn,ga as yr,em as yt,uv as z,J as zn,ft as zr,lh as zt};
+var h3=e=>m3(e)>.179?`#000`:`#fff`
+,g3=`_preview`
+;export{f1 as $,tu as $n,ht as $r,sp as $t,u2 as A,cf as An,to as Ar,ng as At,gv as B,rf as Bn,ri as Br,cm as Bt,r4 as C,mp as Cn,no as Cr,lg as Ct,g2 as D,sd as Dn,ro as Dr,eh as Dt,e4 as E,nf as En,io as Er,rg as Et,n2 as F,of as Fn,B as Fr,am as Ft,oy as G,ff as Gn,L as Gr,_h as Gt,uy as H,tf as Hn,ui as Hr,up as Ht,_y as I,od as In,gi as Ir,lm as It,uv as J,J as Jn,ft as Jr,lh as Jt,ry as K,gf as Kn,ur as Kr,sm as Kt,t2 as L,_d as Ln,hi as Lr,mm as Lt,c2 as M,X as Mn,fa as Mr,oh as Mt,s2 as N,gd as Nn,la as Nr,nh as Nt,_2 as O,pf as On,_a as Or,em as Ot,r2 as P,ep as Pn,ua as Pr,gp as Pt,p1 as Q,nu as Qn,ut as Qr,ph as Qt,gy as R,_f as Rn,z as Rr,um as Rt,u4 as S,dh as Sn,eo as Sr,fg as St,i4 as T,Z as Tn,co as Tr,$ as Tt,ay as U,mf as Un,fn as Ur,ih as Ut,cy as V,af as Vn,R as Vr,ap as Vt,sy as W,df as Wn,un as Wr,hh as Wt,t0 as X,ou as Xn,mt as Xr,rh as Xt,nv as Y,lu as Yn,pt as Yr,op as Yt,e0 as Z,cu as Zn,dt as Zr,tm as Zt,_4 as _,nm as _n,ho as _r,i_ as _t,u3 as a,b as ai,fp as an,mu as ar,i1 as at,c4 as b,sh as bn,uo as br,gg as bt,s3 as c,tg as cn,_c as cr,s1 as ct,i3 as d,gm as dn,W as dr,c_ as dt,ct as ei,hm as en,q as er,u1 as et,t3 as f,pm as fn,U as fr,d_ as ft,g4 as g,mh as gn,H as gr,a_ as gt,p4 as h,uh as hn,mo as hr,r_ as ht,p3 as i,pe as ii,eg as in,ed as ir,n1 as it,i2 as j,uf as jn,ma as jr,ch as jt,m2 as k,sf as kn,so as kr,fh as kt,c3 as l,fm as ln,el as lr,f_ as lt,n3 as m,pp as mn,es as mr,s_ as mt,f3 as n,S as ni,rm as nn,au as nr,r1 as nt,d3 as o,hp as on,fl as or,t1 as ot,r3 as p,lp as pn,ls as pr,u_ as pt,pv as q,hf as qn,I as qr,om as qt,h3 as r,k as ri,dm as rn,su as rr,c1 as rt,l3 as s,th as sn,rl as sr,a1 as st,g3 as t,M as ti,_p as tn,uu as tr,_1 as tt,a3 as u,dp as un,mc as ur,l_ as ut,e3 as v,gh as vn,fo as vr,hg as vt,n4 as w,rp as wn,oo as wr,ig as wt,d4 as x,im as xn,V as xr,pg as xt,f4 as y,_m as yn,po as yr,mg as yt,my as z,ef as zn,ta as zr,ah as zt};
