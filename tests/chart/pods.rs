@@ -1,4 +1,4 @@
-//! What holds for every pod that the chart makes.
+//! Invariants of every pod that the chart renders.
 
 use std::collections::BTreeSet;
 
@@ -23,13 +23,13 @@ fn every_pod_keeps_the_restricted_standard() {
     });
 }
 
-/// They begin as settings do.
+/// The names of Kubernetes' service variables can have the same prefix as Holdfast's settings.
 #[test]
 fn no_pod_is_given_variables_of_services() {
     for_each_pod(|pod| assert_eq!(pod.spec["enableServiceLinks"], false, "{}", pod.of));
 }
 
-/// Helm 4 applies on the server's side, which refuses a name that stands twice.
+/// Helm 4 uses server-side apply, which rejects duplicate names.
 #[test]
 fn names_in_a_pod_stand_once() {
     for_each_pod(|pod| {
@@ -67,7 +67,7 @@ fn what_is_mounted_is_there_and_what_is_there_is_mounted() {
     });
 }
 
-/// Kubernetes kills what is not gone by then, conversations in its hands or not.
+/// Kubernetes kills a process after the grace period, even if it still owns conversations.
 #[test]
 fn kubernetes_waits_longer_than_the_process_takes_to_end() {
     for_each_pod(|pod| {
@@ -79,7 +79,7 @@ fn kubernetes_waits_longer_than_the_process_takes_to_end() {
     });
 }
 
-/// No restart brings a lost Cassandra or a lost majority back.
+/// A restart does not help if Cassandra is unavailable or the quorum is lost.
 #[test]
 fn a_process_is_restarted_only_when_it_does_not_answer() {
     for_each_pod(|pod| {
@@ -92,7 +92,7 @@ fn a_process_is_restarted_only_when_it_does_not_answer() {
     });
 }
 
-/// What a stolen pod could do with the API server: say that others are not ready.
+/// With its API access, a compromised pod can only patch the status of pods.
 #[test]
 fn only_nodes_of_a_cluster_speak_to_kubernetes_and_only_of_readiness() {
     let Some(tools) = tools() else { return };

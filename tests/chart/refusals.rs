@@ -1,11 +1,11 @@
-//! What cannot work is refused before anything is made, and the refusal says what to do.
+//! The chart rejects invalid values before it creates anything, with an error that states the fix.
 
 use super::support::{chart, tools};
 
 const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
-/// Values on top of a cluster's, and what the refusal says.
+/// Overrides of a cluster's values, each with the expected error.
 const OF_A_CLUSTER: [(&str, &str); 40] = [
     ("encryption.secretname=key", "secretname"),
     ("encryption.vault.key=chat", "encryption.vault needs url"),
@@ -67,7 +67,7 @@ const OF_A_CLUSTER: [(&str, &str); 40] = [
     ),
 ];
 
-/// Values on top of the defaults, and what the refusal says.
+/// Overrides of the default values, each with the expected error.
 const ALONE: [(&str, &str); 10] = [
     ("nodes.replicas=3", "the embedded store supports only one node"),
     ("learners.enabled=true", "need a cluster of nodes"),

@@ -1,5 +1,4 @@
-//! Tests through the front door: the real binary as a process, asked over its listeners as clients ask. Never reaches
-//! inside the server.
+//! End-to-end tests. They run the real binary as a process, and use its listeners as clients do.
 
 mod access;
 mod admin;

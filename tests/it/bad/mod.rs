@@ -1,5 +1,5 @@
-//! What a server meets that is not as it should be: input, readers, connections, disks and tokens. Each
-//! gets its answer by name, others are served meanwhile, and nothing acknowledged is lost.
+//! Invalid input, slow readers, and faulty connections, disks and tokens. Each gets a specific error, other
+//! clients are still served, and no acknowledged data is lost.
 
 mod clock;
 mod creations;

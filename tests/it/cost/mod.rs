@@ -79,7 +79,7 @@ fn round_trip() -> Pending<()> {
 }
 
 impl Cluster {
-    /// What all nodes ask of the store during some work.
+    /// The store operations of all nodes during `work`.
     async fn cost<T>(&self, work: impl Future<Output = T>) -> (T, Cost) {
         let store = &self.store;
         let (written, swaps, checks) = (store.written().len(), store.swaps(), store.fence_checks());
@@ -105,7 +105,7 @@ impl Cluster {
         call(&self.nodes[1].staff, path, KEY, Value::Null).await
     }
 
-    /// Asserts that a supervisor's request takes at most so many consecutive reads.
+    /// Asserts that a supervisor's request takes at most `round_trips` consecutive reads.
     async fn get_within(&self, round_trips: u64, path: &str) -> Value {
         self.store.delay_reads(Some(round_trip));
         let began = self.clock.now();

@@ -1,6 +1,6 @@
-//! Programs that were written for an earlier release go on working, and what it stored opens. A folder for each release holds what it
-//! did: requests with their answers, a directory of its store, flags, settings, metrics, log fields, chart values. Nothing in a folder is ever
-//! changed; `record` makes the next one.
+//! Compatibility with earlier releases: their clients still work, and their stores still open. Each release
+//! has a folder with its recorded requests and responses, store directory, flags, settings, metrics, log
+//! fields and chart values. A folder never changes; `record` creates the next one.
 
 mod clock;
 mod file_modes;

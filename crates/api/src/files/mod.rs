@@ -1,5 +1,6 @@
-//! What public and staff routes do with files in the same way, given who asks; and other interfaces, too. Who may send one is asked before the
-//! first byte, and again of the session's owner when all are here; who may have one is whoever may see the event that shared it.
+//! File handling shared by the public routes, the staff routes and other interfaces. The right to upload is
+//! checked before the first byte, and again by the session's owner after the last. A caller may download a
+//! file if they may see the event that shared it.
 
 mod contents;
 pub(crate) mod converted;
@@ -50,17 +51,17 @@ pub struct FileLimits {
     pub sent_bytes: u64,
 }
 
-/// A conversation as an upload needs to know it.
+/// The rules and conversation state against which an upload is checked.
 struct Ground {
     rules: FileRules,
     sent: FilesSent,
-    /// Whether an agent is there whom the customer sees.
+    /// Whether an agent who is visible to the customer is present.
     served: bool,
-    /// Whether the upload is one that the conversation has already, and so counts against nothing.
+    /// Whether the upload retries one that the conversation already has, and so counts against no limit.
     repeats: bool,
     /// Whether a colleague's reply since `after` rejects it.
     is_guarded: bool,
-    /// Whether the file arrived on a channel, also from somebody who is no party.
+    /// Whether the file arrived on a channel, possibly from a sender who is not a party.
     is_from_channel: bool,
 }
 
@@ -84,10 +85,10 @@ pub(super) fn store(shared: &ApiState) -> Result<&Files, Problem> {
     shared.files.as_ref().ok_or_else(|| Code::NoFileStore.into())
 }
 
-/// Which files may be sent, and what was sent already.
+/// The conversation's file limits and its usage so far.
 ///
 /// # Errors
-/// The session is not there, or not for this caller.
+/// The session does not exist, or the caller may not read it.
 pub async fn limits(
     shared: &Arc<ApiState>,
     who: Principal,

@@ -1,5 +1,5 @@
-//! Files on their way to people: a link for a few minutes to whoever may see the event, and the bytes to whoever has the link. A page that holds a
-//! file never runs in it. Also their deletion.
+//! Downloads and deletes files. A caller who may see the event gets a short-lived link, and the link alone
+//! authorizes the download. Response headers keep a browser from running scripts in a file.
 
 use std::sync::Arc;
 
@@ -51,7 +51,7 @@ pub struct Link {
     pub scanned: bool,
 }
 
-/// What an event says of the file that it shares.
+/// A file as described by the event that shared it.
 struct Shared {
     id: FileId,
     name: String,
@@ -59,7 +59,7 @@ struct Shared {
     mime: String,
 }
 
-/// The file that an event shares, for whoever may see the event.
+/// The file that an event shares, if the caller may see the event.
 async fn find(shared: &ApiState, who: &Principal, session: SessionId, seq: Seq) -> Result<Shared, Problem> {
     let before = seq.0.checked_sub(1).ok_or(Code::NoFile)?;
     let page = match shared.sessions().page(who.clone(), session, Seq(before), 1).await {
@@ -136,7 +136,7 @@ pub async fn link(
     })
 }
 
-/// A name that fits a link: what is cut out is its middle, so that the ending stays.
+/// Shortens a name to fit in a link. It removes the middle, so that the extension remains.
 pub(super) fn short(name: &str) -> String {
     const MOST: usize = 400;
     if name.len() <= MOST {
@@ -154,10 +154,10 @@ pub(super) fn short(name: &str) -> String {
     begin + ending
 }
 
-/// The bytes of a file, whole or a range of them.
+/// Serves a file, or a range of it.
 ///
 /// # Errors
-/// The link is none of ours or has ended, or the file is deleted.
+/// The link is invalid or has expired, or the file is deleted.
 pub async fn download(
     shared: &Arc<ApiState>,
     token: &str,
@@ -238,7 +238,7 @@ fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {
     headers.insert(header::CONTENT_DISPOSITION, text(&disposition(&file.name, in_place)));
     headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("private, max-age=300"));
-    // Should a browser open it all the same, it runs nothing and reaches nobody.
+    // If a browser renders the file anyway, it can neither run scripts nor make requests.
     headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static("sandbox; default-src 'none'"));
 }
 
@@ -246,7 +246,8 @@ fn text(value: &str) -> HeaderValue {
     HeaderValue::from_str(value).unwrap_or(HeaderValue::from_static("application/octet-stream"))
 }
 
-/// The one range that is asked for: `None` for none that is understood, which means the whole; `Some(None)` for one that lies outside.
+/// Parses a single byte range. `None` for an unsupported header, which selects the whole file; `Some(None)`
+/// for a range outside the file.
 fn wanted(range: &str, size: u64) -> Option<Option<(u64, u64)>> {
     let (from, to) = range.trim().strip_prefix("bytes=")?.split_once('-')?;
     let number = |text: &str| text.trim().parse::<u64>().ok();
@@ -258,7 +259,7 @@ fn wanted(range: &str, size: u64) -> Option<Option<(u64, u64)>> {
     Some((range.0 < range.1).then_some(range))
 }
 
-/// The name of a file for the header: in ASCII for old clients, and as it is (RFC 6266).
+/// The `Content-Disposition` header, with the name in ASCII for old clients and in UTF-8 (RFC 6266).
 fn disposition(name: &str, in_place: bool) -> String {
     let how = if in_place { "inline" } else { "attachment" };
     let plain: String = name
@@ -278,10 +279,10 @@ fn disposition(name: &str, in_place: bool) -> String {
     format!("{how}; filename=\"{plain}\"; filename*=UTF-8''{whole}")
 }
 
-/// Deletes a file: first the conversation hears of it, then the bytes go, then the caller is answered.
+/// Deletes a file: records the deletion in the conversation, then deletes the content, and only then returns.
 ///
 /// # Errors
-/// The caller may not, or something gave no certain answer: then it is asked again.
+/// The caller lacks permission, or the outcome is unknown, in which case the client retries.
 pub async fn remove(
     shared: &Arc<ApiState>,
     who: Principal,
@@ -291,12 +292,12 @@ pub async fn remove(
     let files = store(shared)?;
     let file = find(shared, &who, session, seq).await?;
     let copy = FileCopy { session, key: file.id.key };
-    // Should this process end in between, a sweep deletes the bytes.
+    // If this process stops midway, a sweep deletes the content.
     let noted = files.note(copy).await?;
     let ask = ActRequest { by: who.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
     match shared.sessions().ask(who.clone(), session, ask).await {
         Ok(_) => {}
-        // Nothing can be added to it, but who supervises may still have its bytes deleted.
+        // A stopped conversation accepts no events, but a supervisor may still delete its files.
         Err(RequestError::Refused(Refusal::Stopped))
             if Rights::at_least(&who).may(Permission::DeleteOldFiles) => {}
         // An earlier request deleted it, or recorded the deletion and then failed.

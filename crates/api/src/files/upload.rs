@@ -1,5 +1,6 @@
-//! One upload: bytes go to the file store as they come, and beside it to the scanner; never is a whole file in memory. Only when all are there,
-//! and nothing speaks against them, the conversation hears of the file. Until then nobody can see it.
+//! Streams an upload to the file store and the virus scanner, without holding the whole file in memory. The
+//! file is added to the conversation, and so becomes visible, only after it is complete and has passed all
+//! checks.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -29,26 +30,26 @@ use super::{Ground, contents, store};
 use crate::ApiState;
 use crate::http::Params;
 
-/// A file that somebody wants to send.
+/// A request to upload a file.
 #[derive(Clone, Debug)]
 pub struct NewFile {
-    /// Who.
+    /// The sender.
     pub who: Principal,
-    /// Where.
+    /// The conversation that receives the file.
     pub session: SessionId,
-    /// The id of the message that it will be.
+    /// The idempotency id of the file's message.
     pub id: MessageId,
     /// The last seq that the sender knew.
     pub after: Option<u64>,
-    /// Its name.
+    /// The file name that the client supplied.
     pub name: String,
-    /// To whom.
+    /// Who may see the file.
     pub audience: Audience,
-    /// Its size, where it is known before.
+    /// The size in bytes, if the client declared it.
     pub length: Option<u64>,
 }
 
-/// What is known of a file when its last byte is here.
+/// The properties of a completely received file.
 pub(super) struct Received {
     pub(super) bytes: u64,
     pub(super) mime: &'static str,
@@ -58,15 +59,16 @@ pub(super) struct Received {
     pub(super) start: Vec<u8>,
 }
 
-/// Takes a file and shares it. What is begun goes on when the sender is gone.
+/// Stores a file and shares it in the conversation. It runs to its end even if the request is canceled.
 ///
 /// # Errors
-/// Whatever speaks against it, as early as it is known; what is unknown can be sent again under the same id.
+/// The file is rejected, as early as possible. If the outcome is unknown, the client can retry with the same
+/// id.
 pub async fn upload(shared: &Arc<ApiState>, file: NewFile, body: Body) -> Result<Receipt, Problem> {
     upload_at_least(shared, file, 0, body).await
 }
 
-/// Like [`upload`], for a file of unknown length that has at least so many bytes.
+/// Like [`upload`], for a file of unknown length that has at least `at_least` bytes.
 ///
 /// # Errors
 /// As for [`upload`].
@@ -109,7 +111,7 @@ async fn run(
         Ok((ground, room)) => (Ground { is_guarded, ..ground }, room),
         Err(problem) => {
             count(&problem);
-            // Who is still sending hears the answer only while somebody listens.
+            // A client that is still sending receives the response only if the server keeps reading.
             shared.runtime.spawn(Box::pin(listen_on(shared.clone(), body)));
             return Err(problem);
         }
@@ -136,7 +138,7 @@ pub(super) fn count(problem: &Problem) {
     metrics::files().refused.with_label_values(&[problem.code.spec().code]).inc();
 }
 
-/// Reads on for a moment and forgets it.
+/// Reads and discards the rest of a rejected body, for a limited time.
 pub(super) async fn listen_on(shared: Arc<ApiState>, mut body: BodyDataStream) {
     tokio::select! {
         () = async { while let Some(Ok(_)) = body.next().await {} } => {}
@@ -144,7 +146,7 @@ pub(super) async fn listen_on(shared: Arc<ApiState>, mut body: BodyDataStream) {
     }
 }
 
-/// What can be said before the first byte.
+/// Runs the checks that need no content, and reserves an upload slot.
 async fn admit(shared: &Arc<ApiState>, file: &mut NewFile, at_least: u64) -> Result<(Ground, Slot), Problem> {
     let files = store(shared)?;
     file.name = plain_name(&file.name)?;
@@ -166,8 +168,8 @@ async fn admit(shared: &Arc<ApiState>, file: &mut NewFile, at_least: u64) -> Res
     Ok((ground, slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?))
 }
 
-/// No name is ever a path here; but programs that fetch a file may save it under its name.
-/// Apps give the whole path of a photo, and mean its last part.
+/// Rejects `..` and reduces an absolute path, which apps send for photos, to its last part. The server never
+/// uses the name as a path, but a client may save a download under it.
 fn plain_name(name: &str) -> Result<String, Problem> {
     const BETWEEN: [char; 2] = ['/', '\\'];
     if name.split(BETWEEN).any(|part| part.trim() == "..") {
@@ -178,7 +180,8 @@ fn plain_name(name: &str) -> Result<String, Problem> {
     Ok(last.unwrap_or(name).to_owned())
 }
 
-/// Whether one of the last events has this id. The file may have been the last that there was room for, and its answer lost.
+/// Whether a recent file event of this sender has this id. A retry after a lost response must succeed even if
+/// the first attempt used up the quota.
 async fn is_repeat(shared: &ApiState, file: &NewFile, last: Seq) -> Result<bool, RequestError> {
     let from = Seq(last.0.saturating_sub(limits::PAGE_EVENTS as u64));
     let page = shared.sessions().page(file.who.clone(), file.session, from, limits::PAGE_EVENTS).await?;
@@ -196,7 +199,7 @@ impl Ground {
     }
 }
 
-/// Takes the bytes and tells the conversation.
+/// Stores the content, then shares the file in the conversation.
 async fn take(
     shared: &Arc<ApiState>,
     file: &NewFile,
@@ -215,7 +218,7 @@ async fn take(
     tell(shared, (file, ground), (upload, received)).await
 }
 
-/// Tells the conversation, and sees to the copy by what becomes of that.
+/// Submits the file notice, then keeps or discards the copy according to the result.
 async fn tell(
     shared: &Arc<ApiState>,
     (file, ground): (&NewFile, &Ground),
@@ -238,9 +241,9 @@ async fn tell(
     let ask = ActRequest { by, id: file.id.clone(), after, act };
     let said = say(shared, file, ask).await;
     match &said {
-        // Nobody waits for that.
+        // The response does not wait for the ledger update.
         Ok(receipt) if !receipt.repeated => shared.runtime.spawn(Box::pin(upload.keep(ground.rules.keep))),
-        // The first upload may have been this one, told to an owner that has gone since.
+        // The first attempt may have been this upload, submitted to an owner that has since failed.
         Ok(receipt) => match is_named(shared, file, receipt.seq, id).await {
             Some(true) => upload.keep(ground.rules.keep).await,
             Some(false) => upload.discard().await,
@@ -249,13 +252,13 @@ async fn tell(
         Err(RequestError::Refused(refusal)) if !matches!(refusal, Refusal::Stale { .. }) => {
             upload.discard().await;
         }
-        // The notice may still be adopted by the next owner: a sweep sees to the copy.
+        // The next owner may still adopt the notice, so a sweep decides about the copy.
         Err(_) => {}
     }
     Ok(said?)
 }
 
-/// Takes the bytes, and says what they are.
+/// Streams the body to the file store while checking its size, type and content.
 pub(super) async fn receive(
     shared: &Arc<ApiState>,
     (files, upload): (&Files, &mut Upload),
@@ -284,7 +287,7 @@ pub(super) async fn receive(
     let mut sha256 = [0; 32];
     sha256.copy_from_slice(hash.finish().as_ref());
     let received = Received { bytes, mime, sha256, scanned, start: head.start };
-    // Staff may send on what they have received elsewhere.
+    // Staff are exempt, so that they can forward files that they received elsewhere.
     if ground.is_from_channel || matches!(file.who.by, Actor::Party(_)) {
         contents::check(shared, upload.copy, &file.name, &received, &ground.rules).await?;
     }
@@ -319,7 +322,7 @@ impl Head {
     }
 }
 
-/// The next bytes. Who sends none for a while is given up, so that they hold no place.
+/// The next chunk of the body. A stalled upload fails, so that it releases its slot.
 async fn next(shared: &Arc<ApiState>, body: &mut BodyDataStream) -> Result<Option<Bytes>, Problem> {
     tokio::select! {
         part = body.next() => part.transpose().map_err(|_| Code::UploadIncomplete.into()),
@@ -327,7 +330,7 @@ async fn next(shared: &Arc<ApiState>, body: &mut BodyDataStream) -> Result<Optio
     }
 }
 
-/// The scanner beside an upload, as the service wants it.
+/// The virus scan of one upload, under the service's scan policy.
 pub(super) struct Scanned {
     scan: Option<Scan>,
     must: bool,
@@ -353,7 +356,7 @@ impl Scanned {
         Ok(scanned)
     }
 
-    /// Without a scanner a file goes through only where the service says so, and never as one that was scanned.
+    /// Handles an unavailable scanner: fails if the scan is required, and otherwise continues unscanned.
     fn away(&mut self, why: &ScannerAway) -> Result<(), Problem> {
         self.scan = None;
         tracing::warn!(error = %why, "the virus scanner is unavailable");
@@ -369,7 +372,7 @@ impl Scanned {
         }
     }
 
-    /// Whether a scanner has seen all of it; a refusal if it found something.
+    /// Whether the whole file was scanned. Fails if it is infected, or a required scan did not complete.
     pub(super) async fn passed(mut self, shared: &ApiState) -> Result<bool, Problem> {
         let Some(scan) = self.scan.take() else { return Ok(false) };
         let began = shared.runtime.monotonic();
@@ -393,7 +396,8 @@ impl Scanned {
     }
 }
 
-/// Tells the conversation. A whole upload hangs on it: what a message leaves to its client, to ask again, is done here for a while.
+/// Submits the notice to the conversation. The server retries temporary errors a few times, because a retry
+/// by the client would repeat the whole upload.
 pub(super) async fn say(
     shared: &Arc<ApiState>,
     file: &NewFile,
@@ -417,7 +421,7 @@ pub(super) async fn say(
     }
 }
 
-/// Whether the event that an id stands for names this copy; nothing when nobody can say.
+/// Whether the event at `seq` refers to this copy; `None` if the event cannot be read.
 async fn is_named(shared: &Arc<ApiState>, file: &NewFile, seq: Seq, id: FileId) -> Option<bool> {
     let before = Seq(seq.0.saturating_sub(1));
     let page = shared.sessions().page(file.who.clone(), file.session, before, 1).await.ok()?;

@@ -1,5 +1,6 @@
-//! What a supervisor's socket follows beside conversations: the board, and agents, each of whose conversations it joins silently. Never decides
-//! who may see what: the board is rendered for the caller, and a session's owner lets them in or not.
+//! A supervisor's subscriptions to the board and to agents. The socket silently joins each conversation of a
+//! followed agent. Access is checked elsewhere: the board is rendered for the caller, and a session's owner
+//! accepts or rejects the join.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -23,19 +24,20 @@ use crate::policy::{Permission, Rights, board_frame};
 use crate::staff;
 use crate::staff::admin::audit::{Event, Outcome};
 
-/// Agents whom one socket may follow.
+/// The most agents that one socket may follow.
 const AGENTS: usize = 16;
 
-/// What is followed.
+/// The subscriptions of one socket.
 #[derive(Debug, Default)]
 pub struct Follows {
-    /// The number of the latest following: what an earlier one still brings is passed over.
+    /// The number of the latest subscription. It identifies late results of a replaced one, which are
+    /// ignored.
     number: u64,
     board: Option<Board>,
     agents: BTreeMap<AgentId, Followed>,
 }
 
-/// The board, and what the client was shown of it.
+/// A subscription to the board.
 #[derive(Debug)]
 struct Board {
     number: u64,
@@ -44,23 +46,23 @@ struct Board {
     shown: Option<u64>,
 }
 
-/// An agent, and their conversations.
+/// A followed agent and their conversations.
 #[derive(Debug)]
 struct Followed {
     number: u64,
     sessions: BTreeMap<SessionId, Joined>,
 }
 
-/// How far the follower got with a conversation.
+/// The follower's membership in a conversation of a followed agent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Joined {
-    /// The owner was asked.
+    /// The join request is pending.
     Asked,
-    /// The server joined for the follower, and leaves when it is over.
+    /// The server joined on the follower's behalf, and leaves when the agent does or the subscription ends.
     Silently,
-    /// The follower was there by themselves.
+    /// The follower was already watching the conversation.
     Themselves,
-    /// It is not for them.
+    /// The owner rejected the join.
     Refused,
 }
 
@@ -74,7 +76,7 @@ impl Follows {
     }
 }
 
-/// `board`, or `agent:ann`.
+/// The target of a subscription: `board` or `agent:ann`.
 enum What {
     Board,
     Agent(AgentId),
@@ -89,7 +91,7 @@ fn what(frame: &Frame<'_>) -> Result<What, Problem> {
 }
 
 impl Connection {
-    /// Begins to follow.
+    /// Starts a subscription.
     pub(super) fn follow_what(&mut self, frame: &Frame<'_>) -> Result<(), Problem> {
         let what = what(frame)?;
         let at = self.peer.agent.as_mut().ok_or(Code::NotAllowed)?;
@@ -121,7 +123,7 @@ impl Connection {
         Ok(())
     }
 
-    /// Ends it, and leaves the conversations that were joined for it.
+    /// Ends a subscription, and leaves the conversations that were joined for it.
     pub(super) fn unfollow_what(&mut self, frame: &Frame<'_>) -> Result<(), Problem> {
         let what = what(frame)?;
         let at = self.peer.agent.as_mut().ok_or(Code::NotAllowed)?;
@@ -137,7 +139,7 @@ impl Connection {
         Ok(())
     }
 
-    /// What there is to see now is shown if it is news, and looked for again.
+    /// Sends the board if it has changed, and waits for the next update.
     pub(super) fn board_seen(&mut self, number: u64, seen: watch::Receiver<Seen>) {
         let Some(at) = self.peer.agent.as_mut() else { return };
         let Some(board) = at.follows.board.as_mut().filter(|board| board.number == number) else { return };
@@ -155,7 +157,7 @@ impl Connection {
         jobs::board(&self.jobs, number, seen, false);
     }
 
-    /// How a followed agent stands: what they have is joined, what they have no longer is left.
+    /// Handles a followed agent's state: joins their new conversations, and leaves those they no longer hold.
     pub(super) fn agent_seen(&mut self, (number, agent): (u64, AgentId), summary: Option<AgentSummary>) {
         let Some(at) = self.peer.agent.as_mut() else { return };
         let Some(followed) = at.follows.agents.get_mut(&agent).filter(|known| known.number == number) else {
@@ -185,7 +187,7 @@ impl Connection {
             self.mark(agent, session, Joined::Themselves);
             return self.say_followed(agent, session, false);
         }
-        // What does not fit is looked at again in a second.
+        // At the limit of watches, the next poll tries again.
         if self.watches.is_full() {
             return;
         }
@@ -197,11 +199,11 @@ impl Connection {
         self.submit_as(session, (&id, None), act, Some(agent.clone()));
     }
 
-    /// The owner let the follower in, or did not.
+    /// Handles the owner's response to a silent join.
     pub(super) fn joined_for(&mut self, agent: &AgentId, session: SessionId, is_in: bool) {
         let followed = self.peer.agent.as_mut().and_then(|at| at.follows.agents.get_mut(agent));
         if followed.is_none_or(|followed| !followed.sessions.contains_key(&session)) {
-            // It ended meanwhile.
+            // The conversation is no longer followed.
             return self.leave_for(session);
         }
         self.mark(agent, session, if is_in { Joined::Silently } else { Joined::Refused });
@@ -237,7 +239,8 @@ impl Connection {
         self.out.push_staff(&StaffServerFrame::Followed { followed });
     }
 
-    /// Ends the silent stay. Nobody waits for it: whoever is not seen any more leaves by themselves after a while.
+    /// Leaves a silently joined conversation without waiting for the result. If the request fails, the absent
+    /// party times out.
     pub(super) fn leave_for(&self, session: SessionId) {
         let (shared, who) = (Arc::clone(&self.shared), self.peer.who.clone());
         let act = Act::Leave { then: AfterLeave::Keep };

@@ -1,19 +1,19 @@
-//! The bytes of files that people send each other. They lie in a directory, in a bucket or in the store of conversations, each copy under a key
-//! that was drawn for it, and never pass the owner of a session: only the event that names a copy does. Never decides who may send or have
-//! one.
+//! Storage for uploaded files: a directory, a bucket or the conversation store. Each copy has a random key.
+//! The content never passes through a session's owner, which stores only the event that refers to the copy.
+//! Callers check access.
 //!
-//! | module | what it does |
+//! | Module | Purpose |
 //! |---|---|
 //! | [`backend`] | the storage that `files.url` selects |
 //! | `encrypted` | encryption in a directory or bucket |
 //! | `parts` | files in the store of conversations |
 //! | [`retrying_store`] | retries writes to that store until the outcome is known |
-//! | [`ledger`] | which copies are still to be looked after |
-//! | [`sweep`] | deletes copies that nobody names, and those whose time is over |
+//! | [`ledger`] | the copies that a sweep must check |
+//! | [`sweep`] | deletes unreferenced and expired copies |
 //! | [`library`] | files of standard responses |
 //! | [`slots`] | bounds the uploads in progress |
-//! | [`kind`] | the true type of a file |
-//! | [`scanner`] | asks clamd whether a file is harmful |
+//! | [`kind`] | detects the media type from the content |
+//! | [`scanner`] | scans files for viruses with clamd |
 
 pub mod backend;
 mod encrypted;
@@ -51,33 +51,33 @@ const HELD_RETRY_AFTER: u64 = 86_400_000;
 /// One copy of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct FileCopy {
-    /// In whose conversation.
+    /// The conversation that it belongs to.
     pub session: SessionId,
-    /// What was drawn for it.
+    /// The random key that identifies it.
     pub key: u128,
 }
 
-/// Why a file store did not do what it was asked.
+/// Why an operation on the file store failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FilesError {
-    /// It does not answer, or not as it should.
+    /// The store is unavailable, or its response is invalid.
     #[error("the file store is unavailable: {0}")]
     Away(String),
-    /// It is below its reserve of free space.
+    /// The store's free space is below its reserve.
     #[error("the store is full")]
     Full,
-    /// It has no such file.
+    /// The file does not exist.
     #[error("the file does not exist")]
     Gone,
 }
 
-/// What a process has to do with files.
+/// The file store of a process, with its ledger, scanner and upload slots.
 #[derive(Clone)]
 pub struct Files {
     pub backend: FileBackend,
-    /// What is still to be looked after.
+    /// The copies that a sweep must check.
     pub ledger: Ledger,
-    /// Who looks for what is harmful.
+    /// The virus scanner, if one is configured.
     pub scanner: Option<Scanner>,
     /// The uploads in progress.
     pub slots: Slots,
@@ -98,10 +98,10 @@ impl Files {
         Self { backend, ledger, scanner, holds, runtime, slots: Slots::default(), cipher: None }
     }
 
-    /// Begins a copy. It is noted first, so that it is found should this process end.
+    /// Starts a new copy. It is recorded in the ledger first, so that a sweep finds it after a crash.
     ///
     /// # Errors
-    /// The store or the file store gives no certain answer.
+    /// The store or the file store does not confirm the write.
     pub async fn begin(&self, session: SessionId) -> Result<Upload, FilesError> {
         self.begin_copy(FileCopy { session, key: self.runtime.random() }).await
     }
@@ -115,15 +115,15 @@ impl Files {
         Ok(Upload { writer: self.writer(copy), copy, noted, files: self.clone() })
     }
 
-    /// Notes that a copy is to be looked after, whatever becomes of this process.
+    /// Records a copy in the ledger, so that a sweep checks it even if this process crashes.
     ///
     /// # Errors
-    /// The store gives no certain answer.
+    /// The store does not confirm the write.
     pub async fn note(&self, copy: FileCopy) -> Result<ledger::Noted, FilesError> {
         self.within(self.ledger.begin(copy, self.runtime.now())).await
     }
 
-    /// A part of a copy, from one byte to another (exclusive).
+    /// Reads a byte range of a copy. The end is exclusive.
     pub fn read(
         &self,
         copy: FileCopy,
@@ -146,15 +146,15 @@ impl Files {
         result.await.map_err(|_| FilesError::Away("the search for private links has failed".into()))
     }
 
-    /// Whether a copy is there.
+    /// Whether a copy exists.
     ///
     /// # Errors
-    /// The file store does not answer.
+    /// The file store does not respond.
     pub async fn has(&self, copy: FileCopy) -> Result<bool, FilesError> {
         self.within(self.backend.has(copy)).await
     }
 
-    /// Whether a copy may be handed out: it is there, and not only because of a legal hold.
+    /// Whether a copy may be served: it exists, and is not kept only for a legal hold.
     ///
     /// # Errors
     /// The store or the file store does not respond.
@@ -203,7 +203,7 @@ impl Files {
 
 /// A copy that is being written.
 pub struct Upload {
-    /// Which.
+    /// The destination.
     pub copy: FileCopy,
     writer: FileWriter,
     noted: ledger::Noted,
@@ -211,23 +211,24 @@ pub struct Upload {
 }
 
 impl Upload {
-    /// Writes on.
+    /// Appends bytes to the copy.
     ///
     /// # Errors
-    /// The file store does not take it.
+    /// The write to the file store fails.
     pub async fn write(&mut self, bytes: Bytes) -> Result<(), FilesError> {
         self.files.within(self.writer.write(bytes)).await
     }
 
-    /// Ends it: from now on the copy can be read.
+    /// Completes the copy, which makes it readable.
     ///
     /// # Errors
-    /// The file store does not take it.
+    /// The write to the file store fails.
     pub async fn finish(&mut self) -> Result<(), FilesError> {
         self.files.within(self.writer.finish()).await
     }
 
-    /// Somebody names the copy: it stays, for as long as the service keeps files. What fails here is done by the next sweep.
+    /// Keeps a copy that an event refers to, for the service's retention period. After a failure, the next
+    /// sweep does so.
     pub async fn keep(self, keep: Option<u64>) {
         let _ = self.files.ledger.settle(&self.noted, keep).await;
     }
@@ -240,7 +241,7 @@ impl Upload {
         self.files.ledger.settle(&self.noted, expires.map(|expires| expires.since(self.noted.at))).await
     }
 
-    /// Nobody names the copy, and nobody ever will. What fails here is done by the next sweep.
+    /// Deletes a copy that no event will ever refer to. After a failure, the next sweep does so.
     pub async fn discard(mut self) {
         self.writer.abort().await;
         if self.files.delete(self.copy).await.is_ok() {

@@ -1,5 +1,5 @@
-//! The machine under a node: directory, space, a running process, ports, certificates, secrets, files that may be open.
-//! Looks only; a port is bound for a moment and let go.
+//! Checks of the node's machine: data directory, free space, running process, ports, certificates, secrets
+//! and the open-file limit. They change nothing, but bind each port briefly.
 
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
@@ -16,7 +16,7 @@ pub(super) const CODES: [&str; 8] =
 
 pub(super) const PAGE: &str = "docs/runbook/node.md";
 
-/// Everything that can be looked at without a store.
+/// Runs the checks that need no store.
 pub(super) fn look(settings: &Settings) -> Vec<Finding> {
     let running = running(&settings.store.directory);
     let findings = [
@@ -65,7 +65,7 @@ fn space(settings: &Settings) -> Finding {
     if settings.store.kind != StoreKind::Embedded {
         return Finding::ok("space", "no conversations are stored on this machine");
     }
-    // A directory that is not there yet will be where its parent is.
+    // A directory that does not exist yet will be on the file system of its nearest ancestor.
     let place = settings.store.directory.ancestors().find(|place| place.exists()).unwrap_or(Path::new("."));
     let place = if place.as_os_str().is_empty() { Path::new(".") } else { place };
     let Ok(found) = rustix::fs::statvfs(place) else {
@@ -127,7 +127,7 @@ fn ports(settings: &Settings, running: bool) -> Finding {
     Finding::refuse("ports", format!("cannot listen on: {}", taken.join(", ")))
 }
 
-/// Where people's files would lie.
+/// Checks the storage for uploaded files.
 fn files(settings: &Settings) -> Finding {
     match settings.files_at() {
         FilesAt::Nowhere => Finding::warn("files", "file sharing is disabled: files.url is off"),
@@ -135,7 +135,7 @@ fn files(settings: &Settings) -> Finding {
         FilesAt::Bucket(name) => Finding::ok("files", format!("files are stored in the bucket {name}")),
         FilesAt::Directory(path) => {
             let shown = path.display();
-            // A folder that is not there yet will be made below the nearest one that is.
+            // A missing directory will be created under its nearest existing ancestor.
             let place = path.ancestors().find(|place| place.exists()).unwrap_or(Path::new("."));
             let place = if place.as_os_str().is_empty() { Path::new(".") } else { place };
             let writable = rustix::fs::access(place, rustix::fs::Access::WRITE_OK).is_ok();

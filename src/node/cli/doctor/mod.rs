@@ -1,4 +1,4 @@
-//! `doctor`: looks at everything that a node rests on, and says what is wrong and which line of the runbook helps. Changes
+//! `doctor`: checks a node's prerequisites, and reports each problem with its runbook section. It changes
 //! nothing without `--test-write`, and prints no secret.
 
 mod backfill;
@@ -60,7 +60,7 @@ pub struct Doctor {
     pub at: At,
 }
 
-/// Looks, and prints what it found.
+/// Runs the checks and prints the findings.
 pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
     let mut flags = asked.at.flags();
     for (key, value) in [("store.directory", &asked.data), ("store.kind", &asked.store)] {
@@ -96,7 +96,7 @@ async fn scrape(settings: &Settings) -> Option<String> {
     client.get(format!("{}/metrics", node.ops)).send().await.ok()?.text().await.ok()
 }
 
-/// What is assumed of the cluster; one finding when it cannot be asked.
+/// Checks the assumptions about the cluster. Returns a single finding if it is unreachable.
 async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     let session = match connect::upkeep(&options(settings)).await {
         Ok(session) => Arc::new(session),

@@ -1,9 +1,9 @@
-//! The doctor without a cluster: what it finds on a machine, and how it says it.
+//! The findings and output of `doctor` without a cluster.
 
 use super::*;
 use crate::node::config::Settings;
 
-/// The settings of a node in a directory of its own, on ports that the system chooses.
+/// The settings of a node in this directory, with ports that the system assigns.
 fn settings(directory: &std::path::Path) -> Settings {
     let mut settings = Settings::default();
     settings.store.directory = directory.join("data");
