@@ -76,8 +76,8 @@ impl Caller {
         Ok(forwarded)
     }
 
-    /// Only a conversation's owner knows who may change it. It checks an empty change like any other, and stores
-    /// nothing.
+    /// Only a conversation's owner knows who may change it. It checks an empty change like any other, and
+    /// stores nothing.
     async fn require_right_to_change(&self, session: SessionId) -> Result<(), Problem> {
         let (who, act) =
             (self.acting(Permission::Write)?, Act::Data { set: BTreeMap::new(), remove: Vec::new() });

@@ -1,6 +1,6 @@
 //! The one rule for what starting or continuing a conversation lets an agent read. An agent can address any
-//! customer, so a thread that they started opens no history to them until that customer writes in it. The rule
-//! reads only the journals, so it also covers the conversations of earlier releases.
+//! customer, so a thread that they started opens no history to them until that customer writes in it. The
+//! rule reads only the journals, so it also covers the conversations of earlier releases.
 
 use crate::ApiState;
 use crate::center::Center;
@@ -77,8 +77,9 @@ impl Initiator {
     }
 }
 
-/// Whether a message proves that the customer takes part. In a web chat it does not, because the creator holds
-/// the invitation. On a channel it proves only the address, and not an identifier that was typed beside it.
+/// Whether a message proves that the customer takes part. In a web chat it does not, because the creator
+/// holds the invitation. On a channel it proves only the address, and not an identifier that was typed beside
+/// it.
 fn can_reply_confirm(center: &Center, birth: &SessionInit) -> bool {
     let Some(origin) = &birth.channel else { return false };
     let (address, _) = ChannelAddress::split_email(&origin.address);

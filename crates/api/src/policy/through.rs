@@ -1,8 +1,8 @@
 //! Access to a customer's other conversations by `through=SESSION`. An agent may read them while they hold or
 //! are offered a conversation with that customer that was routed to them: those of the same contact, and in
 //! their own units those of its thread. A conversation without a contact is recognized by an attribute that
-//! identifies a customer. Access is checked and audited at every request. `initiator` decides for a thread that
-//! an agent started.
+//! identifies a customer. Access is checked and audited at every request. `initiator` decides for a thread
+//! that an agent started.
 
 use super::contacts::contact_id_of;
 use super::conversation::own_summary;

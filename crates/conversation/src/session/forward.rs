@@ -1,6 +1,6 @@
-//! The text of a forward: the agent's remark in Markdown, and then a paragraph for each quoted message and file.
-//! The quoted part is another person's text, so it is never formatted. Stored forwards have no other marker, so
-//! the layout must not change. `web/src/conversation/text/forward.ts` reads it too.
+//! The text of a forward: the agent's remark in Markdown, and then a paragraph for each quoted message and
+//! file. The quoted part is another person's text, so it is never formatted. Stored forwards have no other
+//! marker, so the layout must not change. `web/src/conversation/text/forward.ts` reads it too.
 
 use crate::text::normalize::{line, lines};
 
@@ -24,8 +24,8 @@ pub(crate) fn indent(text: &str) -> String {
     text.replace('\n', "\n> ")
 }
 
-/// The remark and the quoted part, which together are the whole text. A heading is not recognized by its date,
-/// because masking may have changed that.
+/// The remark and the quoted part, which together are the whole text. A heading is not recognized by its
+/// date, because masking may have changed that.
 #[must_use]
 pub fn split(text: &str) -> (&str, &str) {
     let is_quoted = |paragraph: &&str| match paragraph.split_once('\n') {

@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use crate::center::FileRefusal;
 use crate::limits::{DEVICE_BYTES, NAME_CHARS};
 
-/// Some fields limit both their entries and their bytes. Every limit on entries is below this number, and every
-/// such limit on bytes above it.
+/// Some fields limit both their entries and their bytes. Every limit on entries is below this number, and
+/// every such limit on bytes above it.
 const ENTRIES_BELOW: u64 = 1_024;
 
 /// The field as the subject of a sentence: its display name, or else its name in the API.
@@ -46,8 +46,8 @@ enum Unit {
     TypedBytes,
 }
 
-/// A rejection carries only a field and a number, also between nodes. Where a field has limits in two units, the
-/// number identifies the unit. A limit is in bytes unless its field is listed here.
+/// A rejection carries only a field and a number, also between nodes. Where a field has limits in two units,
+/// the number identifies the unit. A limit is in bytes unless its field is listed here.
 fn unit(field: &str, limit: u64) -> Unit {
     match field {
         "text" | "preview" | "note" => Unit::TypedBytes,

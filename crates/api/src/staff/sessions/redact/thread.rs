@@ -1,4 +1,5 @@
-//! Carries a redaction to the conversations that inherited or forwarded its text, and to those that it came from.
+//! Carries a redaction to the conversations that inherited or forwarded its text, and to those that it came
+//! from.
 
 use std::collections::BTreeMap;
 
