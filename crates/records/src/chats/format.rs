@@ -127,6 +127,7 @@ impl fmt::Display for Id {
 }
 
 impl Chat {
+    /// Checks the fields of a line, but not the times, texts and files of its messages.
     pub fn from_json(mut line: Value) -> Result<Self, ChatError> {
         remove_nulls(&mut line);
         if let Some(cause) = line.get("error") {

@@ -40,6 +40,7 @@ pub(crate) fn split_text(mut rest: &str, keep: fn(&str) -> usize) -> impl Iterat
 }
 
 impl<'a> Journal<'a> {
+    /// An empty journal, whose first event must come from [`Self::create`].
     pub fn new(id: SessionId, now: Time, summary: &'a mut Summary) -> Self {
         let (events, present, data) = (Vec::new(), BTreeMap::new(), Userdata::default());
         Self { summary, id, events, now, present, joined: 0, assigned: None, data }
@@ -50,6 +51,7 @@ impl<'a> Journal<'a> {
         self.now = self.now.max(to);
     }
 
+    /// Appends an event at the current time.
     pub fn push(&mut self, by: Actor, audience: Audience, what: EventKind) -> Seq {
         let seq = Seq(self.events.len() as u64 + 1);
         self.events.push(Event { seq, at: self.now, by, audience, id: None, masked: 0, what });
@@ -61,6 +63,7 @@ impl<'a> Journal<'a> {
         self.data.set(items, self.summary)
     }
 
+    /// Appends the first event. The import fills in the unit and the configuration version.
     pub fn create(
         &mut self,
         service: &str,
@@ -93,10 +96,12 @@ impl<'a> Journal<'a> {
         text.chars().take(chars).collect()
     }
 
+    /// Whether the party has joined and not left.
     pub fn is_present(&self, party: &Party) -> bool {
         self.present.contains_key(&party.id)
     }
 
+    /// Adds a new party, and assigns the conversation to it if [`Self::assign`] allows that.
     pub fn join(&mut self, role: Role, audience: Audience, nick: &str, agent: Option<AgentId>) -> Party {
         self.joined += 1;
         let nick = self.name(nick, limits::NICK_CHARS);

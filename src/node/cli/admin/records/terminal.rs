@@ -19,10 +19,12 @@ pub(super) struct Terminal {
 }
 
 impl Terminal {
+    /// `what` names the things that are counted.
     pub fn new(total: Option<usize>, what: &'static str) -> Self {
         Self { bar: progress(total, what), logged: Cell::default() }
     }
 
+    /// Advances the bar, or prints a line if one is due.
     pub fn add(&self, count: u64) {
         self.bar.inc(count);
         let (done, elapsed, logged) = (self.bar.position(), self.bar.elapsed(), self.logged.get());
