@@ -1,5 +1,5 @@
-//! Invalid input, slow readers, and faulty connections, disks and tokens. Each gets a specific error, other
-//! clients are still served, and no acknowledged data is lost.
+//! Bad input, slow readers, full disks and invalid tokens. Each gets a specific error, other clients are still
+//! served, and nothing acknowledged is lost.
 
 mod clock;
 mod creations;
@@ -8,6 +8,7 @@ mod drill;
 pub mod expiry;
 mod guesses;
 mod host;
+mod hygiene;
 mod idle;
 mod input;
 mod oversized;

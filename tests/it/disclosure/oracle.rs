@@ -179,6 +179,15 @@ impl Model {
         place.map(|place| place.content.as_str())
     }
 
+    /// Copies the words of a conversation for which `becomes` returns a kind of content.
+    pub fn copy(&mut self, from: usize, to: usize, becomes: impl Fn(usize, &str) -> Option<&'static str>) {
+        for word in 0..self.words.len() {
+            if let Some(content) = self.content_in(word, from).and_then(|content| becomes(word, content)) {
+                self.place(word, content, to);
+            }
+        }
+    }
+
     /// Whether each conversation is one of these, or a forward of one.
     fn with_forwards(&self, mut covered: Vec<bool>) -> Vec<bool> {
         for (index, conversation) in self.conversations.iter().enumerate() {

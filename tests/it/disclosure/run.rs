@@ -48,7 +48,6 @@ pub struct Run {
     pub last_erasure: Option<String>,
     /// How many outbound requests have been checked.
     pub checked: usize,
-    pub sends: usize, // TIMING
 
     /// The operations so far.
     pub history: Vec<String>,
@@ -105,7 +104,6 @@ impl Run {
             actor: ACTORS[0],
             last_erasure: None,
             checked: 0,
-            sends: 0, // TIMING
 
             history: Vec::new(),
             leaks: BTreeMap::new(),
@@ -204,7 +202,6 @@ impl Run {
             _ => return self.deliver(&request.body).await,
         };
         let url = base + &request.url;
-        self.sends += 1; // TIMING
 
         if request.method == "SOCKET" {
             scene::socket(&url, &request, token).await
@@ -262,6 +259,9 @@ impl Run {
         match effect {
             None => {}
             Some("forward") => self.forward(draft, name, index).await,
+            Some("copy_names") => self
+                .model
+                .copy(draft.conversation?, index, |_, content| (content == "name").then_some("name")),
             Some("remove") => draft.selected.iter().for_each(|word| self.model.redact(*word, index)),
             Some(kind @ ("erase_thread" | "erase_contact")) => {
                 self.erase(index, kind == "erase_contact", &body).await
@@ -330,21 +330,12 @@ impl Run {
         {
             return;
         }
-        for word in 0..self.model.words.len() {
-            let is_copied = match self.model.content_in(word, source) {
-                Some("name" | "address") => true,
-                // A file's links are removed, and nobody but their owner may see them.
-                Some(content) => {
-                    draft.selected.contains(&word)
-                        && TABLE.allows(content, "agent")
-                        && TABLE.allows(content, "customer")
-                }
-                None => false,
-            };
-            if is_copied {
-                self.model.place(word, "forward", copy);
-            }
-        }
+        // The links in a file are for the customer alone, and notes for staff alone.
+        let is_public = |content: &str| TABLE.allows(content, "agent") && TABLE.allows(content, "customer");
+        self.model.copy(source, copy, |word, content| {
+            let is_author = content == "name" || content == "address";
+            (is_author || (draft.selected.contains(&word) && is_public(content))).then_some("forward")
+        });
     }
 
     async fn erase(&mut self, index: usize, is_whole_contact: bool, request: &Value) {
