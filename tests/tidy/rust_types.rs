@@ -13,7 +13,10 @@ use super::tree::{Tree, expect_none};
 const RELEASED: &str = "0.5.0";
 
 /// The types that could not avoid growing since that release, and why. The changelog must name each.
-const GROWN: &[(&str, &str)] = &[];
+const GROWN: &[(&str, &str)] = &[
+    ("holdfast Convert", "the command line, which callers parse, has new subcommands"),
+    ("store Restore", "only the metrics registry builds it"),
+];
 
 fn pattern(text: &str) -> Regex {
     Regex::new(text).expect("a valid pattern")

@@ -23,7 +23,8 @@ pub(crate) async fn receive(
 ) -> Result<[u8; 32], Problem> {
     let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
     let session = copy.copy.session;
-    let ground = Ground::new(shared, &shared.sessions().summary(who.clone(), session).await?);
+    let summary = shared.sessions().summary(who.clone(), session).await?;
+    let ground = Ground { is_from_channel: true, ..Ground::new(shared, &summary) };
     let id = MessageId(String::new());
     let file = NewFile { who, session, id, after: None, name, audience: Audience::All, length: Some(bytes) };
     let mut body = body.into_data_stream();
