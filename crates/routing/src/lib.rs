@@ -22,6 +22,7 @@ use std::sync::Arc;
 
 // The derive macros expand to `crate::codec`.
 use holdfast_base::codec;
+use holdfast_base::limits;
 
 pub use self::explain::WaitReport;
 pub use self::proposals::Proposal;

@@ -172,7 +172,7 @@ fn precision_and_recall_on_generated_text() {
     let (mut found, mut positives) = (0, 0);
     for _ in 0..SAMPLES * 20 {
         let (card, iban) = (random.card(), random.iban());
-        for (number, hidden) in [(&card, card.len() - CARD_LEAVES), (&iban, iban.len())] {
+        for (number, hidden) in [(&card, card.len() - CARD_VISIBLE_DIGITS), (&iban, iban.len())] {
             let text = random.typed(number);
             let shown = stored.hide(&text).text;
             let is_found = shown.matches(HIDDEN).count() >= hidden;
