@@ -25,6 +25,7 @@ use std::time::Duration;
 use anyhow::Context as _;
 use holdfast_api::http::address::Proxies;
 use holdfast_api::policy::{Permission, permits};
+use holdfast_api::staff::admin;
 use holdfast_api::{AuditLine, auth};
 use holdfast_audit::AuditLog;
 use holdfast_base::limits;
@@ -37,6 +38,7 @@ use holdfast_outbound::outbound::Outbound;
 use holdfast_outbound::outbound::digest::DigestJob;
 use holdfast_shard_api::api::{ApplyError, RequestError, StaffRouter, Wait};
 use holdfast_statistics::maintenance::{MaintenanceTask, ServiceLevelMetrics};
+use holdfast_store::metrics;
 use holdfast_store::runtime::Runtime;
 use holdfast_store::store::rows::{Pending, Rows};
 
@@ -110,7 +112,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let deadline = settings.stop.deadline.duration();
     let strangers = strangers(settings);
     let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close } = running;
-    let holds = Arc::new(holdfast_api::staff::admin::privacy::privacy(&*router));
+    let holds = Arc::new(admin::privacy::privacy(&*router));
     let files = files::open(settings, &runtime, rows.clone(), holds, keys)?;
     let indexer = settings.search.index.then(|| start_indexer(settings, &*router, relay.as_ref()));
     router.support_erasure(erasure::ports(&settings.node.name, files.clone(), indexer.clone()));
@@ -126,9 +128,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     router.maintain(Arc::new(statistics));
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
     let scraped = Arc::downgrade(&router);
-    holdfast_store::metrics::before_scrape(move || {
-        scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it))
-    });
+    metrics::before_scrape(move || scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it)));
     export::start(settings, &*router)?;
     let shared =
         holdfast_api::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
@@ -146,11 +146,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     router.maintain(Arc::new(DigestJob { router: Arc::downgrade(&router), outbound: (*outside).clone() }));
     shared.knowledge.get_or_init(|| knowledge::start(&*router, &outside));
     shared.outbound.get_or_init(|| outside.clone());
-    let health = holdfast_api::staff::admin::integrations::publish(
-        outside,
-        router.journals(),
-        settings.node.name.clone(),
-    );
+    let health = admin::integrations::publish(outside, router.journals(), settings.node.name.clone());
     shared.runtime.spawn(Box::pin(health));
     if let Some(isolated) = isolated.clone() {
         shared.watch_isolation(isolated);
@@ -184,10 +180,10 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     })
 }
 
-fn configure_console(settings: &Settings, console: &holdfast_api::staff::admin::config::Console) {
+fn configure_console(settings: &Settings, console: &admin::config::Console) {
     let listen = &settings.listen;
     console.set_mode(settings.admin.console);
-    console.set_listeners(holdfast_api::staff::admin::config::Listeners {
+    console.set_listeners(admin::config::Listeners {
         public: listen.public.address,
         public_tls: listen.public.tls_certificate.is_some(),
         staff_port: listen.staff.address.port(),
@@ -197,7 +193,7 @@ fn configure_console(settings: &Settings, console: &holdfast_api::staff::admin::
 fn start_audit_log(settings: &Settings, router: &dyn StaffRouter) -> AuditLog {
     let source = router.journals();
     let (rows, runtime) = (source.rows(), source.runtime());
-    let is_enabled = move || source.center().level >= holdfast_api::staff::admin::LEVEL;
+    let is_enabled = move || source.center().level >= admin::LEVEL;
     AuditLog::start(rows, runtime, &settings.node.name, is_enabled)
 }
 

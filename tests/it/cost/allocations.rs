@@ -66,6 +66,7 @@ impl Meter {
     }
 
     /// Signs an agent in, and opens a socket that discards what it receives. Returns the token.
+    #[expect(clippy::disallowed_methods, reason = "the tasks end with the test's runtime")]
     fn open_desk(&self, agent: &str) -> String {
         self.runtime.block_on(async {
             let token = self.cluster.sign_in_as(agent).await;

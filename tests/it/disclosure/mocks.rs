@@ -47,10 +47,7 @@ pub async fn start() -> Mocks {
         mocks.urls.insert(scheme, format!("{scheme}://{address}?tls=none"));
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
-                let state = state.clone();
-                tokio::spawn(async move {
-                    if scheme == "imap" { imap(stream, &state).await } else { smtp(stream, &state).await }
-                });
+                tokio::spawn(serve_mail(scheme, stream, state.clone()));
             }
         });
     }
@@ -69,6 +66,10 @@ fn http(path: &str, text: String, state: &Mutex<State>) -> axum::Json<Value> {
     };
     state.lock().sent.push(Sent { path: path.to_owned(), recipient, text });
     axum::Json(response)
+}
+
+async fn serve_mail(scheme: &str, stream: TcpStream, state: Arc<Mutex<State>>) -> Option<()> {
+    if scheme == "imap" { imap(stream, &state).await } else { smtp(stream, &state).await }
 }
 
 async fn smtp(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
@@ -133,7 +134,7 @@ fn imap_data(command: &[&str], folder: &mut String, state: &mut State) -> String
             let range =
                 what.strip_prefix("(BODY.PEEK[]<").and_then(|rest| rest.strip_suffix(">)")?.split_once('.'));
             let (start, length): (usize, usize) =
-                range.map_or((0, 0), |(a, b)| (a.parse().unwrap(), b.parse().unwrap()));
+                range.map_or((0, 0), |(a, b)| (a.parse().expect("a start"), b.parse().expect("a length")));
             let date = jiff::Timestamp::now().strftime("%d-%b-%Y %H:%M:%S +0000").to_string();
             let fetched = |(uid, (_, text)): (u32, &mut (String, String))| {
                 let (size, part) = (text.len(), &text[start..text.len().min(start + length)]);

@@ -63,9 +63,7 @@ impl Comparison<'_> {
                 for old in olds {
                     let same = |new: &&Value| match old.get("name") {
                         Some(name) => new.get("name") == Some(name) && new.get("in") == old.get("in"),
-                        None => {
-                            Comparison { findings: Vec::new(), ..*self }.is_compatible(old, new, in_request)
-                        }
+                        None => Comparison { findings: Vec::new(), ..*self }.accepts(old, new, in_request),
                     };
                     match news.iter().find(same) {
                         Some(new) => self.value(old, new, &format!("{at} {}", old["name"]), in_request),
@@ -89,7 +87,7 @@ impl Comparison<'_> {
         }
     }
 
-    fn is_compatible(mut self, old: &Value, new: &Value, in_request: bool) -> bool {
+    fn accepts(mut self, old: &Value, new: &Value, in_request: bool) -> bool {
         self.value(old, new, "", in_request);
         self.findings.is_empty()
     }
