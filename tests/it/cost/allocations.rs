@@ -17,14 +17,15 @@ use super::{NEWEST, call, text};
 use crate::support::node::center;
 use crate::support::socket;
 
-/// A customer's message: the request, its routing, its write, and its delivery to the agent's socket.
-const SEND: u64 = 232;
+/// A customer's message through each of the three nodes, with its delivery to a socket on each. Unlike a single
+/// path, that sum does not depend on which node owns the conversation.
+const SEND: u64 = 0;
 /// A routed conversation of ten messages, with its statistics, its contact and its archiving.
 const CONVERSATION: u64 = 10_400;
 /// A minute of a signed-in agent with an open socket.
-const IDLE_DESK: u64 = 700;
+const IDLE_DESK: u64 = 470;
 
-const SENDS: usize = 50;
+const SENDS: usize = 21;
 const CONVERSATIONS: u64 = 5;
 const DESKS: u64 = 20;
 const MINUTE: u64 = 60_000;
@@ -67,11 +68,11 @@ impl Meter {
 
     /// Signs an agent in, and opens a socket that discards what it receives. Returns the token.
     #[expect(clippy::disallowed_methods, reason = "the tasks end with the test's runtime")]
-    fn open_desk(&self, agent: &str) -> String {
+    fn open_desk(&self, agent: &str, node: usize) -> String {
         self.runtime.block_on(async {
             let token = self.cluster.sign_in_as(agent).await;
             let (client, server) = tokio::io::duplex(1 << 16);
-            let routes = self.cluster.nodes[0].staff.clone();
+            let routes = self.cluster.nodes[node].staff.clone();
             tokio::spawn(axum::serve(OneConnection(Some(server)), routes).into_future());
             let request = socket::request("http://node/v1/agents/me/ws?watches=0", &token);
             let (mut desk, _) = tokio_tungstenite::client_async(request, client).await.expect("a socket");
@@ -94,7 +95,7 @@ fn assert_within(name: &str, counted: u64, budget: u64) {
 fn a_send_stays_within_its_allocations() {
     let meter = Meter::start();
     let cluster = &meter.cluster;
-    let agent = meter.open_desk("ann");
+    let [agent, ..] = [0, 1, 2].map(|node| meter.open_desk("ann", node));
     let public = &cluster.nodes[2].public;
     let chat = meter.runtime.block_on(async {
         let chat = call(public, "/v1/sessions", "", json!({"service": "support", "nick": "Kim"})).await;
@@ -105,26 +106,30 @@ fn a_send_stays_within_its_allocations() {
     });
     let path = format!("/v1/sessions/{}/messages", text(&chat["session"]));
     let token = text(&chat["token"]);
-    let send = |number: usize| {
+    let send = |node: usize, number: usize| {
         // A party may send only so many messages a second.
         meter.runtime.block_on(cluster.pass(100));
-        let body = json!({"id": format!("m{number:04}"), "text": "Where is my order?"});
+        let body = json!({"id": format!("m{node}-{number:02}"), "text": "Where is my order?"});
         meter.count(async {
-            call(public, &path, &token, body).await;
+            call(&cluster.nodes[node].public, &path, &token, body).await;
             cluster.pass(1).await;
         })
     };
     // The median omits the sends during which a buffer grew or a background job ran.
-    let mut counts: Vec<_> = (0..SENDS).map(send).collect();
-    counts.sort_unstable();
-    assert_within("SEND", counts[SENDS / 2], SEND);
+    let median = |node: usize| {
+        let mut counts: Vec<_> = (0..SENDS).map(|number| send(node, number)).collect();
+        counts.sort_unstable();
+        println!("through node {node}: {counts:?}");
+        counts[SENDS / 2]
+    };
+    assert_within("SEND", (0..3).map(median).sum(), SEND);
 }
 
 #[test]
 fn a_conversation_stays_within_its_allocations() {
     let meter = Meter::start();
     let cluster = &meter.cluster;
-    let agent = meter.open_desk("ann");
+    let agent = meter.open_desk("ann", 0);
     meter.count(cluster.pass(MINUTE));
     let idle = meter.count(cluster.pass(MINUTE));
     let busy_minute = async || {
@@ -152,7 +157,7 @@ fn an_idle_desk_stays_within_its_allocations() {
     meter.count(cluster.pass(MINUTE));
     let empty = meter.count(cluster.pass(MINUTE));
     for number in 0..DESKS {
-        meter.open_desk(&format!("desk{number}"));
+        meter.open_desk(&format!("desk{number}"), 0);
     }
     meter.count(cluster.pass(MINUTE));
     assert_within("IDLE_DESK", (meter.count(cluster.pass(MINUTE)) - empty) / DESKS, IDLE_DESK);

@@ -29,8 +29,34 @@ const END_TO_END: [&str; 1] = ["--test=it"];
 /// Name prefixes of the end-to-end tests to run. Those of `crash` kill a node and check that nothing is lost.
 const INCLUDED: [&str; 3] = ["api::", "crash::kills::", "crash::disposition::"];
 
-/// Name prefixes of the tests to omit: those that take over two seconds, or need another program.
-const OMITTED: &[&str] = &["api::center::"];
+/// Name prefixes of the tests to omit: those that take several seconds, or need another program.
+const OMITTED: &[&str] = &[
+    "api::center::",
+    "api::outbound::digests::",
+    "center::tests::secrets::many_errors",
+    "detector::suspicion::tests::the_reported_timeout",
+    "directory::tests::backfill::earlier_records",
+    "directory::tests::interrupted::",
+    "node::backend::cluster::founding_tests::",
+    "node::backend::cluster::tls_tests::",
+    "node::backend::edge_process::tests::",
+    "raft::tests::the_storage_passes",
+    "session::tests::follow_up::property::",
+    "session::tests::property::",
+    "store::contract::tests::the_embedded_store",
+    "store::rows::embedded::tests::powercut::a_thousand",
+    "tests::delivery::webhooks::overdue_retries",
+    "tests::late::",
+    "tests::many::cuts::",
+    "tests::many::followers::an_unanswered_request",
+    "tests::many::offers::a_lost_announcement",
+    "tests::many::recovery::",
+    "tests::many::takeovers::deliveries::",
+    "tests::power::",
+    "tests::repeat::a_message_repeated_fifty",
+    "tests::restarts::delivered_events",
+    "wire::tests::bounds::a_damaged",
+];
 
 /// Builds and runs the tests, and names what only the full run covers.
 pub fn run() -> anyhow::Result<()> {
