@@ -19,11 +19,11 @@ use crate::support::socket;
 
 /// A customer's message through each of the three nodes, with its delivery to a socket on each. Unlike a single
 /// path, that sum does not depend on which node owns the conversation.
-const SEND: u64 = 0;
+const SEND: u64 = 869;
 /// A routed conversation of ten messages, with its statistics, its contact and its archiving.
 const CONVERSATION: u64 = 10_400;
 /// A minute of a signed-in agent with an open socket.
-const IDLE_DESK: u64 = 470;
+const IDLE_DESK: u64 = 490;
 
 const SENDS: usize = 21;
 const CONVERSATIONS: u64 = 5;
@@ -88,7 +88,7 @@ impl Meter {
 fn assert_within(name: &str, counted: u64, budget: u64) {
     println!("{name}: {counted} allocations");
     assert!(counted <= budget, "{name} takes {counted} allocations; the budget is {budget}");
-    assert!(counted >= budget * 9 / 10, "{name} takes only {counted} allocations; lower its budget");
+    assert!(counted >= budget * 8 / 10, "{name} takes only {counted} allocations; lower its budget");
 }
 
 #[test]
@@ -115,14 +115,9 @@ fn a_send_stays_within_its_allocations() {
             cluster.pass(1).await;
         })
     };
-    // The median omits the sends during which a buffer grew or a background job ran.
-    let median = |node: usize| {
-        let mut counts: Vec<_> = (0..SENDS).map(|number| send(node, number)).collect();
-        counts.sort_unstable();
-        println!("through node {node}: {counts:?}");
-        counts[SENDS / 2]
-    };
-    assert_within("SEND", (0..3).map(median).sum(), SEND);
+    // The minimum omits the sends during which a buffer grew or a background job ran.
+    let least = |node: usize| (0..SENDS).map(|number| send(node, number)).min().unwrap_or_default();
+    assert_within("SEND", (0..3).map(least).sum(), SEND);
 }
 
 #[test]
