@@ -19,4 +19,5 @@ mod sharing;
 mod smpp;
 pub mod support;
 mod team_inbox;
+mod waiting;
 mod webhooks;

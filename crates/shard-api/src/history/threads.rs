@@ -11,9 +11,7 @@ use crate::api::request::{FirstMessage, Request, Response};
 use crate::api::{Principal, Receipt, RecordPage, RequestError, Summary, Wait};
 use crate::center::Center;
 use crate::limits;
-use crate::session::event::{
-    Actor, Event, EventKind, FOLLOW_UP_LEVEL, LeaveReason, Notice, Reopened, SessionInit,
-};
+use crate::session::event::{Actor, Event, EventKind, FOLLOW_UP_LEVEL, LeaveReason, Notice, SessionInit};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Head, Refusal, Session, email};
 use crate::store::contacts::{ContactReader, Hasher};
@@ -244,11 +242,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         if !service.anonymous && last.identity.is_none() {
             return Err(Refusal::NotAllowed.into());
         }
-        let reopened = Reopened {
-            thread: last.thread.unwrap_or(last.id),
-            reopens: last.id,
-            last_agent: last.last_agent.clone(),
-        };
+        let reopened = last.continuation();
         let by = Actor::Party(CUSTOMER);
         let birth = SessionInit {
             service: last.service.clone(),

@@ -2,6 +2,7 @@
 
 use crate::codec::Row;
 use crate::session::Session;
+use crate::session::waiting::Trust;
 use crate::text::courtesy::{has_question_mark, is_goodbye_to, is_greeting};
 use crate::text::cues::{is_promise, is_request};
 
@@ -39,7 +40,8 @@ impl Session {
     /// one who has already said what they need.
     pub(super) fn postpones_answer(&self, text: &str) -> bool {
         let exchange = &self.follow_up.exchange;
-        let is_due = exchange.has_asked && !exchange.has_only_greeted && exchange.expects_answer();
+        let is_open = exchange.expects_answer() || self.waits.wait(Trust::All).is_some();
+        let is_due = self.waits.has_request && !exchange.has_only_greeted && is_open;
         is_promise(text) || is_due && self.is_greeting(text)
     }
 }

@@ -20,6 +20,7 @@ use crate::codec::{Redacted, Row};
 use crate::session::content::Question;
 use crate::session::event::{Actor, AfterLeave, CloseWhy, Party, SessionInit};
 use crate::session::follow_up::FollowUpState;
+use crate::session::waiting::Waits;
 use crate::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time};
 
 /// The phase of an interaction.
@@ -128,6 +129,9 @@ pub struct Session {
     pub(crate) inbox: center::inbox::InboxState,
     #[store(139, level = 5)]
     pub(crate) excerpt: Option<Box<excerpt::ExcerptState>>,
+    #[store(140, default)]
+    #[show]
+    pub(crate) waits: Waits,
 }
 
 /// The idle times of one chat, in milliseconds.
@@ -243,6 +247,7 @@ impl Session {
             follow_up: FollowUpState::default(),
             inbox: center::inbox::InboxState::default(),
             excerpt: None,
+            waits: Waits::default(),
         }
     }
 

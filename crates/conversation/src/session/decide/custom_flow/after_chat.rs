@@ -60,7 +60,7 @@ impl Session {
             && self.data.get(survey::ASK_KEY).is_none_or(|value| value != "false")
             && !is_blocked
             && self.was_served()
-            && !self.has_closed_without_answer()
+            && !self.waits.has_closed_waiting
     }
 
     /// Whether an agent or a bot has dealt with the customer.
