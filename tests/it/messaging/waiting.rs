@@ -1,4 +1,4 @@
-//! A customer's wait through canceled replies, the close and the thread.
+//! A customer's wait through canceled replies, the close and the thread, and when the assignee is gone.
 
 use holdfast_simulator::{Fault, Kind};
 use serde_json::{Value, json};
@@ -6,6 +6,8 @@ use serde_json::{Value, json};
 use super::follow_ups::{listed, reply};
 use super::support::Harness;
 use crate::support::Agent;
+use crate::support::node::center;
+use crate::support::wait::until;
 
 async fn act(agent: &Agent, session: &str, act: &str, body: Value) -> Value {
     agent.ask("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good()
@@ -42,4 +44,29 @@ async fn a_canceled_reply_and_a_promise_keep_the_customers_wait_through_the_thre
     assert_eq!(waits(&harness, second).await, waiting);
     act(&ann, second, "conclude", json!({})).await;
     assert_eq!(listed(&ann, &[second]).await["entries"][0]["since"], asked);
+}
+
+#[tokio::test]
+async fn a_message_for_a_removed_assignee_goes_to_the_team_at_once() {
+    let demo = center();
+    let hash = demo.lines().find(|line| line.starts_with("password_hash")).expect("a password");
+    let account = format!("[agent.cy]\nnick = 'Cy'\nunits = ['demo']\nroles = ['agent']\n{hash}\n");
+    let builder = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true");
+    let harness = builder.tables(&account).start().await;
+    let (ann, phone) = (harness.ready_agent("ann").await, harness.phone(Kind::WhatsApp, 1));
+    phone.text("Where is my parcel?").await;
+    let session = harness.session(&phone).await;
+    act(&ann, &session, "messages", json!({"text": "What is your order number?"})).await;
+    act(&ann, &session, "transfer", json!({"agent": "cy"})).await;
+    let active = harness.node.admin("GET", "/v1/config").send().await;
+    let request = harness.node.admin("PUT", "/v1/config").header("if-match", &active.tag);
+    request.text(active.text.replace(&account, "")).send().await.good();
+    phone.text("It is 4711.").await;
+    let is_for_team = |event: &Value| event["unattended"] == true && event["assignee"] == "cy";
+    harness.event(&session, is_for_team).await;
+    until("the conversation in the team's list", || async {
+        let list = ann.ask("GET", "/v1/inbox?view=unattended").send().await;
+        list.text.contains(&session).then_some(())
+    })
+    .await;
 }

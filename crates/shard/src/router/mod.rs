@@ -15,6 +15,7 @@
 //! | `remote` | what workers say to each other across nodes |
 //! | [`edge`] | what nodes tell processes that serve customers alone, and what they let them do |
 
+mod absent_assignees;
 mod accounts;
 mod background;
 mod cluster;

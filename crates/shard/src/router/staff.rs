@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use futures_util::future::try_join_all;
 
+use super::absent_assignees::AbsentAssignees;
 use super::background::{NodeEraser, NodeSource};
 use super::parked_copy::ParkedCopy;
 use super::{OwnerSearch, other_overviews};
@@ -248,6 +249,10 @@ for_node_routers!(impl ParkingLists for Router {
 
     fn parked_copy_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
         Some(Arc::new(ParkedCopy(Arc::new(self.services().clone()))))
+    }
+
+    fn absent_assignees_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
+        Some(Arc::new(AbsentAssignees(Arc::new(self.services().clone()))))
     }
 
     fn has_parked_lists(&self) -> Wait<Result<bool, RequestError>> {

@@ -61,7 +61,17 @@ impl Session {
             Some(due) => inbox.wait.is_some_and(|wait| due.is_reported_by(wait)),
             None => inbox.wait.is_none_or(|wait| !wait.is_customers),
         };
-        (!is_current).then_some(InboxWhy::Message)
+        let is_orphaned = inbox.wait.is_some() && self.is_absent(inbox.assignee.as_ref(), rules);
+        if is_current {
+            (is_orphaned && inbox.unattended.is_none()).then_some(InboxWhy::Unattended)
+        } else {
+            Some(InboxWhy::Message)
+        }
+    }
+
+    /// Whether there is no assignee who could answer, so that the team must.
+    fn is_absent(&self, assignee: Option<&AgentId>, rules: &DecisionContext<'_>) -> bool {
+        assignee.is_none_or(|agent| !rules.center.is_team_member(agent, self.unit()))
     }
 
     fn customers_wait(&self, rules: &DecisionContext<'_>) -> Option<DueWait> {
@@ -154,7 +164,7 @@ impl Session {
             is_open: !self.is_parked(),
             assignee: self.inbox_assignee().cloned(),
             is_unread: inbox.is_some_and(|it| it.unread.is_some()),
-            is_unattended: inbox.is_some_and(|it| it.unattended.is_some() && it.assignee.is_some()),
+            is_unattended: inbox.is_some_and(|it| it.unattended.is_some()),
             wait: inbox.and_then(|it| it.wait),
         }
     }
@@ -229,11 +239,15 @@ impl DecisionBuilder<'_> {
     /// Adds the wait, and whether it is unattended. Once its assignee has let it become so, it stays so until
     /// a person replies.
     fn push_inbox(&mut self, by: Actor, mut changed: InboxChanged) {
-        changed.wait =
-            self.state.inbox_wait(changed.wait, changed.why, self.rules).filter(|_| changed.is_open);
-        let was_late = changed.is_unattended && changed.why != InboxWhy::Replied;
-        let is_late = changed.wait.is_some_and(|wait| was_late || wait.unattended_at <= self.now);
-        changed.is_unattended = changed.is_open && (changed.assignee.is_none() || is_late);
+        let (state, rules) = (&self.state, self.rules);
+        changed.wait = state.inbox_wait(changed.wait, changed.why, rules).filter(|_| changed.is_open);
+        let was_neglected = changed.is_unattended
+            && changed.why != InboxWhy::Replied
+            && !state.is_absent(state.inbox_assignee(), rules);
+        let is_absent = state.is_absent(changed.assignee.as_ref(), rules);
+        let needs_team =
+            changed.wait.is_some_and(|wait| was_neglected || is_absent || wait.unattended_at <= self.now);
+        changed.is_unattended = changed.is_open && (changed.assignee.is_none() || needs_team);
         self.push(by, Audience::Staff, EventKind::InboxChanged(Box::new(changed)));
     }
 }
