@@ -1,4 +1,4 @@
-//! Lists everything that a container holds. Unlike [`crate::Body`], it omits no part, because whoever gets
+//! Lists everything that a container holds. Unlike [`crate::Body`], it omits no part, because a recipient of
 //! the container can open all of them.
 
 use std::borrow::Cow;
