@@ -15,7 +15,14 @@ const RELEASED: u32 = 5;
 
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
-const EXEMPT: &[(&str, &str)] = &[];
+const EXEMPT: &[(&str, &str)] = &[
+    ("Session 140", "a checkpoint field; it is derived again after 0.5.0 has dropped it"),
+    ("Waits", "part of Session 140"),
+    ("Turn", "part of Session 140"),
+    ("TurnKind", "part of Session 140"),
+    ("Loss", "part of Session 140"),
+    ("ClosedAs", "the numbers that a checkpoint stored as a `Verdict`"),
+];
 
 /// The members of each configuration table and stored type, as `NAME` or `NAME@LEVEL`.
 #[derive(Default)]

@@ -124,7 +124,8 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let audit_log = start_audit_log(settings, &*router);
     let statistics = MaintenanceTask::new(router.journals());
     privacy::start(&*router, statistics.finalizer(), audit_log.clone());
-    router.parked_copy_job().into_iter().for_each(|job| router.maintain(job));
+    let jobs = [router.parked_copy_job(), router.absent_assignees_job()];
+    jobs.into_iter().flatten().for_each(|job| router.maintain(job));
     router.maintain(Arc::new(statistics));
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
     let scraped = Arc::downgrade(&router);

@@ -20,4 +20,5 @@ mod sharing;
 mod smpp;
 pub mod support;
 mod team_inbox;
+mod waiting;
 mod webhooks;

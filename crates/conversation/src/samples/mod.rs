@@ -47,7 +47,7 @@ pub fn identified() -> Identified {
 
 /// The link to an earlier conversation.
 pub fn reopened() -> Box<Reopened> {
-    Box::new(Reopened { thread: SessionId([1; 16]), reopens: SessionId([2; 16]), last_agent: Some(eve()) })
+    Box::new(Reopened { last_agent: Some(eve()), ..Reopened::new(SessionId([1; 16]), SessionId([2; 16])) })
 }
 
 /// A change of a contact's tags.

@@ -13,7 +13,8 @@
 //! | `decide` | Decides an input |
 //! | `state`, `apply` | The state, and how each event changes it |
 //! | `effects` | What the state needs from the matchmaker, agents' journals and external systems |
-//! | `follow_up` | Whether a closed conversation still needs a reply |
+//! | `waiting` | Whether the customer waits, and since when |
+//! | `follow_up` | Classifies requests and answers; lists a closed conversation that still needs a reply |
 //! | `view` | Who may see what |
 //!
 //! **Torn decisions.** The journal adopts and publishes the events of a decision together or not at all, but
@@ -49,6 +50,8 @@ mod state;
 pub(crate) mod tests;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod view;
+#[deny(clippy::wildcard_enum_match_arm)]
+mod waiting;
 
 pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
 #[doc(hidden)]

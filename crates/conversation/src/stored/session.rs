@@ -77,6 +77,7 @@ pub fn decode_session(bytes: &[u8]) -> Decoded<Session> {
     if let Some(flow) = &mut session.flow {
         flow.own = row.get(32)?;
     }
+    session.restore_waits();
     Ok(session)
 }
 

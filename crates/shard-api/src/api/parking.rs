@@ -112,6 +112,11 @@ pub trait ParkingLists {
         None
     }
 
+    /// The job that shows the team what waits for an assignee whom a new configuration has removed.
+    fn absent_assignees_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
+        None
+    }
+
     /// The job that completes [`UnitList::Parked`] after the level has risen.
     fn parked_copy_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
         None

@@ -19,6 +19,9 @@ pub struct Staffing {
     /// Set in a conversation on a channel.
     #[peer(70)]
     pub channel: Option<Box<ChannelState>>,
+    /// Since when the customer of an open chat has been waiting. 0.5.0 and earlier releases send none.
+    #[peer(140)]
+    pub waiting_since: Option<holdfast_base::types::Time>,
 }
 
 /// What staff need to know to write on a conversation's channel.
@@ -57,7 +60,19 @@ impl Staffing {
             return Self::default();
         }
         let assigned = session.assigned().map(|(agent, _)| agent.clone());
-        Self { assigned, consults: session.consults().to_vec(), channel: ChannelState::of(session) }
+        Self {
+            assigned,
+            consults: session.consults().to_vec(),
+            channel: ChannelState::of(session),
+            waiting_since: None,
+        }
+    }
+
+    /// The same with the customer's wait, which depends on the configuration.
+    #[must_use]
+    pub fn with_wait(session: &Session, reader: &Reader, center: &holdfast_config::center::Center) -> Self {
+        let service = center.services.get(session.service()).filter(|_| reader.level() != Level::Customer);
+        Self { waiting_since: service.and_then(|it| session.waiting_since(it)), ..Self::of(session, reader) }
     }
 }
 

@@ -9,7 +9,7 @@ use holdfast_base::limits;
 use holdfast_base::types::{JournalId, MessageId, PartyId, Role, Seq, SessionId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::event::{
-    Actor, Event, EventKind, FOLLOW_UP_LEVEL, LeaveReason, Notice, Reopened, SessionInit,
+    Actor, Event, EventKind, FOLLOW_UP_LEVEL, LeaveReason, Notice, SessionInit,
 };
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Head, Refusal, Session, email};
@@ -245,11 +245,7 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
         if !service.anonymous && last.identity.is_none() {
             return Err(Refusal::NotAllowed.into());
         }
-        let reopened = Reopened {
-            thread: last.thread.unwrap_or(last.id),
-            reopens: last.id,
-            last_agent: last.last_agent.clone(),
-        };
+        let reopened = last.continuation();
         let by = Actor::Party(CUSTOMER);
         let birth = SessionInit {
             service: last.service.clone(),

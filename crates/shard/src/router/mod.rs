@@ -15,6 +15,7 @@
 //! | `remote` | Sends notes between the workers of different nodes |
 //! | [`edge`] | What nodes send to edges, and what edges may request |
 
+mod absent_assignees;
 mod accounts;
 mod background;
 mod cluster;

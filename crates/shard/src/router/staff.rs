@@ -27,6 +27,7 @@ use holdfast_shard_api::history::{agent_days, threads};
 use holdfast_store::runtime::watch;
 use holdfast_store::store::contacts::ContactReader;
 
+use super::absent_assignees::AbsentAssignees;
 use super::background::{NodeEraser, NodeSource};
 use super::parked_copy::ParkedCopy;
 use super::{OwnerSearch, other_overviews};
@@ -249,6 +250,10 @@ for_node_routers!(impl ParkingLists for Router {
 
     fn parked_copy_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
         Some(Arc::new(ParkedCopy(Arc::new(self.services().clone()))))
+    }
+
+    fn absent_assignees_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
+        Some(Arc::new(AbsentAssignees(Arc::new(self.services().clone()))))
     }
 
     fn has_parked_lists(&self) -> Wait<Result<bool, RequestError>> {

@@ -1,5 +1,6 @@
 //! The lists of the team inbox are complete, private and cheap.
 
+mod absence;
 mod backlog;
 mod properties;
 

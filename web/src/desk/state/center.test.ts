@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Event } from "../../api/index.ts";
-import { type Facts, follow, isOverdue, isServing, NOTHING } from "./facts.ts";
+import { type Facts, follow, isOverdue, isServing, NOTHING, withWait } from "./facts.ts";
 
 type Loose = { type: Event["type"]; [field: string]: unknown };
 
@@ -77,10 +77,11 @@ test("a missed deadline alerts until the customer gets a reply", () => {
   expect(isOverdue(factsOf("ann", ...missed, says(2)))).toBe(false);
 });
 
-test("after parking, the customer waits only from their next message", () => {
+test("parking hides the wait until the conversation wakes", () => {
   const parked: Loose[] = [...SERVED, { type: "parked", due: "later" }];
-  expect(factsOf("ben", ...parked).since).toBeNull();
-  expect(factsOf("ben", ...parked, says(1), { type: "unparked", why: "message" })).toMatchObject({ since: "t6", parked: null });
+  expect(withWait(factsOf("ben", ...parked), "t1").since).toBeNull();
+  const woken = factsOf("ben", ...parked, says(1), { type: "unparked", why: "message" });
+  expect(withWait(woken, "t1")).toMatchObject({ since: "t1", parked: null });
 });
 
 test("a contact's tags are not the conversation's", () => {

@@ -10,8 +10,9 @@ import { mayBeErasure } from "../../staff/erasures.ts";
 import { callStaff, type StaffSocket } from "../../staff/index.ts";
 import { recordModel } from "../../staff/record.ts";
 import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.ts";
-import { type Facts, follow, isActive, isServing, NOTHING, withAccess } from "./facts.ts";
+import { type Facts, follow, isActive, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
+import { CustomerWait, mayChangeWait } from "./wait.ts";
 
 /** The audience of the composer. */
 export type To = "all" | "staff";
@@ -36,6 +37,7 @@ interface Owner {
   agent: string;
   rechecks?: Pick<Rechecks, "soon">;
   lists?: { refresh: () => void };
+  waitingSince: (session: string) => Promise<string | null>;
 }
 
 export class Conversation {
@@ -65,6 +67,8 @@ export class Conversation {
     this.agent = desk.agent;
     this.source = signal(source);
     const openedAt = clock.now();
+    const needsWait = () => source !== "record" && !this.next.inbox && !this.next.isClosed;
+    const wait = new CustomerWait(async () => (needsWait() ? desk.waitingSince(session) : null));
     const onEvent = (event: Event) => {
       if (source !== "record" && Date.parse(event.at) >= openedAt) {
         if (CHANGES_LISTS.includes(event.type)) desk.lists?.refresh();
@@ -74,6 +78,7 @@ export class Conversation {
       // A redacted field can be the source of any fact, and `created` starts them again.
       const events = event.type === "message_redacted" && event.field ? this.model.eventList : [event];
       this.next = events.reduce((facts, next) => follow(facts, next, desk.agent), this.next);
+      if (needsWait() && mayChangeWait(event)) void wait.refresh();
     };
     this.model =
       source === "record"
@@ -84,7 +89,7 @@ export class Conversation {
     this.facts = computed(() =>
       source === "record"
         ? { ...derived.value, phase: "reading", isClosed: true }
-        : withAccess(derived.value, this.source.value === "visit"),
+        : withWait(withAccess(derived.value, this.source.value === "visit"), wait.since.value),
     );
     // The outcome and its notes are stored now, so their drafts are obsolete.
     effect(() => {

@@ -41,7 +41,7 @@ export interface Facts extends CenterFacts {
   me: number;
   audience: Party["audience"];
   here: ReadonlyMap<number, Here>;
-  /** Since when the customer waits for a word of ours. */
+  /** Since when a consultant owes colleagues a reply. For everyone else, `withWait` sets the customer's wait. */
   since: string | null;
   /** The text is empty for an unsent message or a file without a name. */
   last: { seq: number; text: string; at: string; by: number; edit?: number; new_text?: TextRange } | null;
@@ -96,12 +96,19 @@ export function withAccess(facts: Facts, isVisit: boolean): Facts {
   return isVisit && (facts.phase === "taking" || facts.phase === "done") ? { ...facts, phase: "reading" } : facts;
 }
 
+/** Adds the customer's wait. `ofLiveChat` is what the server reports for a conversation outside the inbox. */
+export function withWait(facts: Facts, ofLiveChat: string | null): Facts {
+  if (facts.invitedAs === "consult") return facts;
+  const since = facts.inbox ? (facts.inbox.waiting_since ?? null) : ofLiveChat;
+  return { ...facts, since: facts.isClosed || facts.parked || !isActive(facts) ? null : since };
+}
+
 /** The facts after one more event; `agent` is the reader. */
 export function follow(facts: Facts, event: Event, agent: string): Facts {
   switch (event.type) {
     case "created": {
       const { service, channel = "", contact = {}, data = {}, identity = "", unit = "", thread = "" } = event;
-      return { ...NOTHING, service, channel, unit, thread, contact, data, identity, since: event.at };
+      return { ...NOTHING, service, channel, unit, thread, contact, data, identity };
     }
     case "joined":
       return joined(facts, event.party, agent);
@@ -191,8 +198,8 @@ function assigned(facts: Facts, event: EventOf<"assigned">, agent: string): Fact
 
 function center(facts: Facts, event: EventOf<CenterEvent>, agent: string): Facts {
   const next = { ...facts, ...centerChanges(facts, event, agent) };
-  // Parking ends the customer's wait and pauses the idle timers.
-  if (event.type === "parked") return { ...next, since: null, closesAt: null };
+  // Parking pauses the idle timers.
+  if (event.type === "parked") return { ...next, closesAt: null };
   if (!facts.invitedAs && next.invitedAs === "consult") return { ...next, since: event.at };
   // An invited colleague has no wrap-up.
   return facts.invitedAs && !next.invitedAs && facts.assigned !== agent ? done(next, event.at) : next;
@@ -218,7 +225,7 @@ function said(facts: Facts, event: EventOf<"message">): Facts {
   const next = saidToCustomer(facts, event);
   if (facts.invitedAs !== "consult") return next;
   // A consultant owes a reply to colleagues, not to the customer.
-  if (event.audience !== "staff") return { ...next, since: facts.since };
+  if (event.audience !== "staff") return next;
   const { seq, by = 0, text, at } = event;
   return { ...next, last: { seq, text, at, by }, since: by === facts.me ? null : (facts.since ?? at) };
 }
@@ -227,15 +234,15 @@ function saidToCustomer(facts: Facts, { seq, by = 0, text, at, audience, externa
   if (audience !== undefined && audience !== "all") return facts;
   const who = facts.here.get(by);
   const next = { ...facts, closesAt: null, last: { seq, text, at, by, ...(new_text && { new_text }) } };
-  if (by === facts.customer && by) return { ...next, since: facts.since ?? at };
-  // What a flow or a bot says answers nobody who waits for a person.
-  return external || who?.role === "agent" || who?.role === "supervisor" ? { ...next, since: null, overdue: null } : facts;
+  if (by === facts.customer && by) return next;
+  // What a flow or a bot says meets no deadline.
+  return external || who?.role === "agent" || who?.role === "supervisor" ? { ...next, overdue: null } : facts;
 }
 
 function noticed(facts: Facts, event: EventOf<"notice">): Facts {
   const { by = 0 } = event;
   if (event.kind === "read") return by === facts.me && by ? { ...facts, read: Math.max(facts.read, event.read) } : facts;
-  // The customer's wait began with the pending attachment.
+  // The file has been shown since it was pending.
   if (event.kind === "file" && event.attachment)
     return facts.last?.text ? facts : withLastText(facts, event.attachment, event.name);
   if (event.kind === "file") return said(facts, { ...event, type: "message", text: event.name });

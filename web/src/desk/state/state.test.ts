@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Event } from "../../api/index.ts";
 import { commandOf, pressed } from "../commands/keys.ts";
-import { type Facts, follow, NOTHING } from "./facts.ts";
+import { type Facts, follow, NOTHING, withWait } from "./facts.ts";
 import { arrange, hold } from "./order.ts";
 import { isSame } from "./past.ts";
 
@@ -26,21 +26,18 @@ const BEGUN: Loose[] = [
 const say = (by: number, audience: unknown = "all"): Loose => ({ type: "message", by, audience, text: "x" });
 
 describe("who waits", () => {
-  test("a customer waits from the beginning until a person answers, whatever a flow says", () => {
-    expect(factsOf(...BEGUN).since).toBe(at(0));
-    expect(factsOf(...BEGUN, say(3)).since).toBeNull();
+  test("the server decides, whatever was written last", () => {
+    expect(withWait(factsOf(...BEGUN, say(3)), at(2)).since).toBe(at(2));
+    expect(withWait(factsOf(...BEGUN, say(3), say(1)), null).since).toBeNull();
   });
 
-  test("a word to colleagues answers no customer", () => {
-    expect(factsOf(...BEGUN, say(3, "staff")).since).toBe(at(0));
-  });
-
-  test("the first of several questions counts", () => {
-    expect(factsOf(...BEGUN, say(3), say(1), say(1)).since).toBe(at(7));
+  test("in the inbox, its latest report does", () => {
+    const facts = factsOf(...BEGUN, { type: "inbox_changed", state: "open", waiting_since: at(2) });
+    expect(withWait(facts, null).since).toBe(at(2));
   });
 
   test("nobody waits in a chat that is over", () => {
-    const facts = factsOf(...BEGUN, { type: "closed", why: "asked" });
+    const facts = withWait(factsOf(...BEGUN, { type: "closed", why: "asked" }), at(2));
     expect([facts.since, facts.phase]).toEqual([null, "wrap-up"]);
   });
 });

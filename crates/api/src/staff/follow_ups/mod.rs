@@ -50,7 +50,7 @@ struct FollowUpItem<'a> {
     nick: &'a str,
     service: &'a str,
     reason: ReasonJson,
-    /// When it was listed.
+    /// Since when the customer has been waiting. Below storage level 6, when it was listed.
     since: Moment,
     head: RecordHead<'a>,
 }

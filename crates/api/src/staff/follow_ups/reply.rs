@@ -116,7 +116,8 @@ fn prepare<'a>(
     }
     let (who, id) = (caller.acting(Permission::Write)?, key.id(shared, None)?);
     let start = first_message(&shared.center(), caller, summary, body)?;
-    Ok(Request { shared, who, id, may_be_retry: key.0.is_some(), start })
+    let waiting_since = summary.head.open_follow_up().map(|entry| entry.since);
+    Ok(Request { shared, who, id, may_be_retry: key.0.is_some(), start, waiting_since })
 }
 
 async fn reply(
@@ -192,7 +193,7 @@ async fn start_next(
     if head.ended.is_none() {
         return Ok(Started::Open(head.id));
     }
-    let reopened = Reopened { thread: head.thread.unwrap_or(head.id), reopens: head.id, last_agent: None };
+    let reopened = Reopened { last_agent: None, ..head.continuation() };
     caller.inbox(&request.start.birth.unit)?;
     request.create(*next, Some(Box::new(reopened)), None).await
 }

@@ -57,7 +57,14 @@ pub(super) async fn on_channel(
     let mut address = address(&center, channel, &required("to", body.to.clone())?)?;
     let thread = compose::prepare(&caller, &center, (&name, channel), &mut address, &mut body).await?;
     let start = parse(body, channel, unit, &who)?;
-    let request = Request { shared, who, id: key.id(shared, None)?, may_be_retry: key.0.is_some(), start };
+    let request = Request {
+        shared,
+        who,
+        id: key.id(shared, None)?,
+        may_be_retry: key.0.is_some(),
+        start,
+        waiting_since: None,
+    };
     let started = request.on_channel(caller.inbox(unit)?, (&name, channel), &address, &thread).await?;
     if let (Started::New(session, _), Some(forward)) = (&started, &thread.forward)
         && let Err(problem) = forward.copy_files(&request.who, *session).await
@@ -187,6 +194,8 @@ pub(in crate::staff) struct Request<'a> {
     /// Whether the client chose the id.
     pub may_be_retry: bool,
     pub start: StartOnChannel,
+    /// The wait of the follow-up that it replies to, which need not be the last conversation of the thread.
+    pub waiting_since: Option<holdfast_base::types::Time>,
 }
 
 impl Request<'_> {
@@ -245,6 +254,9 @@ impl Request<'_> {
     ) -> Result<Started, Problem> {
         let mut start = self.start.clone();
         (start.birth.reopened, start.birth.channel) = (reopened, channel);
+        if let Some(reopened) = &mut start.birth.reopened {
+            reopened.waiting_since = reopened.waiting_since.into_iter().chain(self.waiting_since).min();
+        }
         match self.ask(session, start).await {
             Err(RequestError::Refused(Refusal::SessionOpen)) => Ok(Started::Open(session)),
             result => Ok(Started::New(session, result?)),

@@ -1,18 +1,37 @@
 //! Applies events to the inbox state. Messages, snoozes and wakes change it at once, and `settle` then reports
-//! the result in an `InboxChanged`, which adds what depends on the configuration.
+//! the result in an `InboxChanged`, which adds the customer's wait and what depends on the configuration.
 
 use holdfast_base::limits;
-use holdfast_base::types::AgentId;
+use holdfast_base::types::{AgentId, Time};
 
 use crate::session::event::{
     Actor, Event, EventKind, InboxChanged, InboxWait, InboxWhy, OnDue, Target, UnparkWhy,
 };
-use crate::session::follow_up::turns::Turn;
+use crate::session::waiting::{Trust, Wait};
 use crate::session::{Inbox, Mark, Mentioned, ParkStage, Parking, Phase, Session};
 
+/// What an event must change for the inbox to report it.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct InboxFacts {
+    wait: Option<Wait>,
+    silent_since: Option<Time>,
+    failed_replies: usize,
+}
+
 impl Session {
-    /// Runs last. `has_failed` tells whether the event reported an undelivered reply.
-    pub(super) fn apply_inbox(&mut self, event: &Event, has_failed: bool) {
+    pub(super) fn inbox_facts(&self) -> InboxFacts {
+        if self.inbox.current.is_none() {
+            return InboxFacts::default();
+        }
+        InboxFacts {
+            wait: self.waits.wait(Trust::None),
+            silent_since: self.waits.silent_since(),
+            failed_replies: self.failed_replies(),
+        }
+    }
+
+    /// Runs last.
+    pub(super) fn apply_inbox(&mut self, event: &Event, before: InboxFacts) {
         let mark = Mark { at: event.at, seq: event.seq };
         if let EventKind::Note { mentions, .. } = &event.what {
             mentions.iter().for_each(|agent| self.add_mention(agent, mark));
@@ -21,24 +40,31 @@ impl Session {
         } else if let EventKind::InboxChanged(changed) = &event.what {
             return self.apply_inbox_changed(changed, mark);
         }
+        let after = self.inbox_facts();
         let Some(mut inbox) = self.inbox.current.take() else { return };
         if let EventKind::Transferred(Target::Step { returns, .. }) = &event.what {
             self.pull.return_to = inbox.assignee.take().filter(|_| *returns);
             (self.park.current, self.inbox.unreported) = (None, None);
-            return;
+            return self.update_deadline_start();
         }
         if matches!(event.what, EventKind::Closed { .. }) {
             (self.park.current, self.inbox.unreported) = (None, None);
             self.count_agent(self.agent_behind(&event.by));
         } else if self.phase == Phase::Online {
-            let why = self.change_inbox(&mut inbox, event, has_failed);
+            let why = self.change_inbox(&mut inbox, event, before, after);
             self.inbox.unreported = self.inbox.unreported.or(why);
         }
         self.inbox.current = Some(inbox);
     }
 
     /// Returns the cause, if the change must be reported.
-    fn change_inbox(&mut self, inbox: &mut Inbox, event: &Event, has_failed: bool) -> Option<InboxWhy> {
+    fn change_inbox(
+        &mut self,
+        inbox: &mut Inbox,
+        event: &Event,
+        before: InboxFacts,
+        after: InboxFacts,
+    ) -> Option<InboxWhy> {
         let mark = Mark { at: event.at, seq: event.seq };
         if matches!(event.what, EventKind::Parked(_)) {
             (inbox.open, inbox.wait, inbox.unread) = (None, None, None);
@@ -46,7 +72,7 @@ impl Session {
         }
         if let EventKind::Unparked(unparked) = &event.what {
             (inbox.open, inbox.assigned) = (Some(mark), mark);
-            inbox.start_wait(mark, false);
+            inbox.need_attention(mark);
             if unparked.why != UnparkWhy::Pull {
                 inbox.unread = Some(mark);
             }
@@ -57,38 +83,44 @@ impl Session {
             let is_assignee = inbox.assignee.as_ref() == Some(&seen.agent);
             return inbox.unread.take_if(|it| is_assignee && it.seq <= seen.through).map(|_| InboxWhy::Read);
         }
-        if matches!(event.what, EventKind::ResendRequested(_)) {
-            return inbox.wait.take_if(|wait| !wait.is_customers).map(|_| InboxWhy::Replied);
-        }
         if matches!(event.what, EventKind::Queued { .. }) {
             inbox.assigned = mark;
         }
-        let before = (inbox.wait, inbox.unread.is_some(), inbox.assigned);
-        let why = match self.turn_of(event) {
-            Some(Turn::Reply) => {
-                self.apply_inbox_reply(inbox, event, mark);
-                InboxWhy::Replied
-            }
-            Some(Turn::Remark) => InboxWhy::Message,
-            Some(Turn::Request) => {
-                inbox.start_wait(mark, true);
-                InboxWhy::Message
-            }
-            None if !has_failed => return None,
-            turn @ (Some(Turn::Retraction) | None) => {
-                inbox.start_wait(mark, turn.is_some());
-                InboxWhy::Failed
-            }
-        };
-        if why != InboxWhy::Replied {
-            inbox.unread = Some(mark);
+        let shown = (inbox.wait, inbox.unread.is_some(), inbox.assigned);
+        let has_grown = after.wait.is_some_and(|wait| before.wait.is_none_or(|it| wait.since < it.since))
+            || after.silent_since.is_some_and(|since| before.silent_since.is_none_or(|it| since < it));
+        let is_reply = self.is_persons_reply(event);
+        let is_resend = matches!(event.what, EventKind::ResendRequested(_));
+        if is_reply || is_resend || before.wait.is_some() && after.wait.is_none() {
+            inbox.wait.take_if(|wait| !wait.is_customers);
         }
-        (before != (inbox.wait, inbox.unread.is_some(), inbox.assigned)).then_some(why)
+        let why = if is_reply {
+            self.apply_inbox_reply(inbox, event, mark);
+            InboxWhy::Replied
+        } else if self.is_customers_content(event) {
+            inbox.unread = Some(mark);
+            InboxWhy::Message
+        } else if has_grown || after.failed_replies > before.failed_replies {
+            inbox.unread = Some(mark);
+            InboxWhy::Failed
+        } else if is_resend || after.failed_replies < before.failed_replies {
+            InboxWhy::Replied
+        } else if before.wait != after.wait {
+            InboxWhy::Message
+        } else {
+            return None;
+        };
+        // This also ends a snooze.
+        if why == InboxWhy::Failed || why == InboxWhy::Message && has_grown {
+            inbox.need_attention(mark);
+        }
+        let has_changed = shown != (inbox.wait, inbox.unread.is_some(), inbox.assigned)
+            || inbox.open.is_some() && (before.wait, before.silent_since) != (after.wait, after.silent_since);
+        has_changed.then_some(why)
     }
 
     fn apply_inbox_reply(&mut self, inbox: &mut Inbox, event: &Event, mark: Mark) {
         let author = self.agent_behind(&event.by);
-        inbox.wait = None;
         if inbox.assignee.is_none() && author.is_some() {
             (inbox.assignee, inbox.assigned) = (author.clone(), mark);
         }
@@ -120,6 +152,10 @@ impl Session {
         self.inbox.unreported = None;
         if before.is_none() && changed.is_open {
             self.pause_as_open(mark);
+        }
+        if before.is_none() {
+            self.waits.missed_from = None;
+            self.update_deadline_start();
         }
         if before.is_none() || changed.wait.is_none() {
             (self.deadlines.overdue, self.deadlines.reported) = (None, false);
@@ -172,10 +208,8 @@ impl Session {
 }
 
 impl Inbox {
-    /// A customer's wait replaces any other, and is never restarted.
-    fn start_wait(&mut self, mark: Mark, is_customers: bool) {
-        if self.wait.is_none_or(|wait| is_customers && !wait.is_customers) {
-            self.wait = Some(InboxWait::starting(mark.at, is_customers));
-        }
+    /// Starts a wait without a deadline. The next report replaces it if the customer waits.
+    fn need_attention(&mut self, mark: Mark) {
+        self.wait.get_or_insert(InboxWait::starting(mark.at, false));
     }
 }

@@ -21,9 +21,10 @@ impl Session {
         self.apply_kind(event);
         self.apply_center(event);
         self.apply_messaging(event);
-        let failed = self.failed_replies();
+        let (before, had_reply) = (self.inbox_facts(), self.waits.replied_at().is_some());
         self.apply_follow_up(event);
-        self.apply_inbox(event, self.failed_replies() > failed);
+        self.apply_deadlines(event, had_reply);
+        self.apply_inbox(event, before);
     }
 
     fn apply_kind(&mut self, event: &Event) {

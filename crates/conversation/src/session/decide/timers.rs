@@ -3,7 +3,7 @@
 
 use holdfast_base::limits;
 use holdfast_base::types::{Audience, PartyId, Role, Seq, Time};
-use holdfast_config::center::{ServiceText, Timers};
+use holdfast_config::center::{OnUnanswered, ServiceText, Timers};
 
 use super::DecisionBuilder;
 use super::custom_flow::Move;
@@ -217,9 +217,21 @@ impl Session {
             if let Some(at) = self.wait_ends_at(None, rules).filter(|_| may_end) {
                 each(at, Due::LongestWait);
             }
-        } else {
+        } else if !self.waits_for_person(rules) {
             self.idle_deadlines(presence, rules, each);
         }
+    }
+
+    /// Whether an asynchronous customer waits for a person who has the conversation. That is not idleness,
+    /// unless `on_unanswered` says so.
+    fn waits_for_person(&self, rules: &DecisionContext<'_>) -> bool {
+        let is_closed_by_rule =
+            self.deadlines.unanswered && rules.service.timers.on_unanswered == OnUnanswered::Close;
+        self.is_asynchronous(rules.service)
+            && !is_closed_by_rule
+            && self.has_customer()
+            && self.present.iter().any(|here| here.serves() && here.is_person())
+            && self.awaits_answer(rules.service)
     }
 
     /// The silence until the idle alert, and the time from the last alert to the close.

@@ -1,18 +1,57 @@
 //! The events and the act of the list "Needs follow-up".
 
-use holdfast_base::codec::{Row, not_redacted};
-use holdfast_base::types::SessionId;
+use holdfast_base::codec::{DecodeError, Decoded, Field, Fields, Row, Store, Writer, not_redacted};
+use holdfast_base::types::{SessionId, Time};
 
 /// The storage level from which conversations are listed.
 pub const FOLLOW_UP_LEVEL: u32 = 4;
+/// The storage level from which a close stores the customer's wait, and the next conversation inherits it.
+pub const WAITING_LEVEL: u32 = 6;
 
 /// Whether a chat closed with a question that nobody dealt with. It is stored, so that neither an upgrade nor
 /// a later change of the rule lists old conversations.
-#[rustfmt::skip]
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    #[store(0)] Answered,
-    #[store(1)] Unanswered,
+    Answered,
+    Unanswered,
+    /// From level 6 on. A later edit or the loss of the answer lists it after all.
+    AnsweredSoFar,
+    /// From level 6 on, with the start of the wait.
+    UnansweredSince(Time),
+}
+
+/// A number, followed by the time if there is one.
+impl Field<Store> for Verdict {
+    const WIDTH: u64 = 2;
+
+    fn put(&self, row: &mut Writer<'_, Store>, key: u64) {
+        match self {
+            Self::Answered => row.u64(key, 0),
+            Self::Unanswered => row.u64(key, 1),
+            Self::AnsweredSoFar => row.u64(key, 2),
+            Self::UnansweredSince(since) => {
+                row.u64(key, 3);
+                row.put(key + 1, since);
+            }
+        }
+    }
+
+    fn get(row: &Fields<'_, Store>, key: u64) -> Decoded<Self> {
+        match row.get::<u64>(key)? {
+            0 => Ok(Self::Answered),
+            1 => Ok(Self::Unanswered),
+            2 => Ok(Self::AnsweredSoFar),
+            3 => row.get(key + 1).map(Self::UnansweredSince),
+            value => Err(DecodeError::Unknown { field: key, value }),
+        }
+    }
+
+    fn level(&self) -> u32 {
+        match self {
+            Self::Answered | Self::Unanswered => 0,
+            Self::AnsweredSoFar | Self::UnansweredSince(_) => WAITING_LEVEL,
+        }
+    }
 }
 
 /// The conversation no longer needs a follow-up.
@@ -33,4 +72,4 @@ impl FollowUpResolved {
     }
 }
 
-not_redacted!(FollowUpResolved);
+not_redacted!(FollowUpResolved, Verdict);

@@ -52,7 +52,8 @@ pub struct InboxWait {
     pub unattended_at: Time,
     #[store(3)]
     pub due: Time,
-    /// Whether a customer's message is unanswered. Otherwise a wake or a failed delivery started it.
+    /// Whether the customer has heard nothing since their message, so that `due` is a deadline. Otherwise they
+    /// were promised an answer, or a wake or a failed delivery started it.
     #[store(4)]
     pub is_customers: bool,
 }

@@ -85,6 +85,18 @@ pub struct Reopened {
     pub reopens: SessionId,
     #[row(5)]
     pub last_agent: Option<AgentId>,
+    /// Since when the customer has been waiting, if that conversation needs a follow-up.
+    #[store(6, level = 6)]
+    #[peer(6)]
+    pub waiting_since: Option<Time>,
+}
+
+impl Reopened {
+    /// A link that inherits nothing.
+    #[must_use]
+    pub const fn new(thread: SessionId, reopens: SessionId) -> Self {
+        Self { thread, reopens, last_agent: None, waiting_since: None }
+    }
 }
 
 not_redacted!(Parked, Unparked, Reopened);

@@ -106,8 +106,9 @@ impl Session {
         self.data.contains_key(lookup::KEY)
     }
 
-    /// Tracks a message, file or URL of a bot or an API key, before it counts as a reply.
-    pub(super) fn track_bot_content(&mut self, event: &Event, text: Option<&str>) {
+    /// Tracks a message, file or URL of a bot or an API key, before it counts as a reply. Returns what it
+    /// reads like.
+    pub(super) fn track_bot_content(&mut self, event: &Event, text: Option<&str>) -> BotReply {
         let question = self.question().filter(|question| question.seq == event.seq);
         let follows_article = self.has_lookup()
             && question.is_some_and(|it| it.choices.iter().map(|(id, _)| id.as_str()).eq(HELPED_CHOICES));
@@ -130,6 +131,7 @@ impl Session {
         } else {
             exchange.bot.on_reply(reply);
         }
+        if follows_article { BotReply::Answer } else { reply }
     }
 
     /// Tracks what a bot reports about its own work.

@@ -2,11 +2,12 @@
 
 use std::collections::VecDeque;
 
-use holdfast_base::types::{Audience, Seq};
+use holdfast_base::types::{Audience, Seq, Time};
 
 use super::Author;
-use crate::session::Session;
 use crate::session::event::{DeliveryOutcome, Event, EventKind, Notice, ReceiptStatus, TargetId, TargetKind};
+use crate::session::waiting::Loss;
+use crate::session::{Deferral, Session};
 
 /// The automatic messages and the failed replies that are remembered. An older message counts as a reply.
 const REMEMBERED: usize = 32;
@@ -23,35 +24,75 @@ impl Session {
                 remember(&mut self.follow_up.automatic, event.seq);
             }
             EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Failed => {
-                self.track_failure(record.target, record.seq);
+                self.track_failure(record.target, record.seq, event.at);
             }
             EventKind::DeliveryStatus(receipt) if receipt.status == ReceiptStatus::Failed => {
-                self.track_failure(receipt.target, receipt.seq);
+                self.track_failure(receipt.target, receipt.seq, event.at);
             }
             // A receipt may show that a message whose outcome was unknown has arrived.
             EventKind::DeliveryStatus(_) => {
                 let outbox = self.messaging.delivery.outbox.as_deref();
                 let tracked = |seq: &Seq| outbox.and_then(|outbox| outbox.find(*seq));
                 self.follow_up.failed.retain(|seq| tracked(seq).is_none_or(|it| it.failed_part.is_some()));
+                self.restore_answers();
             }
-            EventKind::ResendRequested(resend) => self.follow_up.failed.retain(|seq| *seq != resend.seq),
+            EventKind::ResendRequested(resend) => {
+                self.follow_up.failed.retain(|seq| *seq != resend.seq);
+                self.restore_answers();
+            }
+            EventKind::DeliveryRecorded(record)
+                if record.outcome == DeliveryOutcome::Skipped
+                    && self.kind_of(record.target) == Some(TargetKind::Channel) =>
+            {
+                self.waits.lose(record.seq, Loss::Withdrawn);
+            }
             EventKind::DeliveryRecorded(record) if record.outcome == DeliveryOutcome::Sent => {
-                self.follow_up.has_email_failed &= self.kind_of(record.target) != Some(TargetKind::Email);
+                let kind = self.kind_of(record.target);
+                if kind == Some(TargetKind::Email) {
+                    self.follow_up.has_email_failed = false;
+                    self.restore_answers();
+                } else if kind == Some(TargetKind::Channel) && !record.more {
+                    self.waits.note_sent(record.seq, event.seq);
+                }
             }
             EventKind::Back(party) if self.follow_up.customer == Some(*party) => {
                 (self.follow_up.has_email_failed, self.follow_up.has_unseen_reply) = (false, false);
+                self.restore_answers();
             }
             _ => {}
         }
     }
 
-    fn track_failure(&mut self, target: TargetId, message: Seq) {
+    fn restore_answers(&mut self) {
+        self.waits.restore(|seq| self.follow_up.failed.contains(&seq));
+    }
+
+    /// Whether the web customer is away and gets no notification. Staff who reply from the list know that.
+    pub(super) fn is_out_of_reach(&self) -> bool {
+        let customer = self.follow_up.customer.and_then(|party| self.find(party));
+        customer.is_some_and(|here| here.away.is_some() && !self.can_be_notified(here.party.id))
+            && self.channel().is_none()
+            && self.deferral() != Some(Deferral::Reply)
+    }
+
+    /// Whether a web customer never saw the reply. Without an address, the reply to a left message can only wait
+    /// in the widget.
+    pub(super) fn is_reply_unseen(&self) -> bool {
+        self.follow_up.has_unseen_reply
+            && (self.follow_up.has_vanished || self.has_email_bounced() || self.may_email_customer())
+    }
+
+    fn track_failure(&mut self, target: TargetId, message: Seq, now: Time) {
         let (kind, state) = (self.kind_of(target), &mut self.follow_up);
         match kind {
             Some(TargetKind::Channel) if !state.automatic.contains(&message) => {
                 remember(&mut state.failed, message);
+                self.waits.lose_or_restart(message, Loss::Undelivered, now);
             }
-            Some(TargetKind::Email) => state.has_email_failed = state.exchange.has_reply,
+            Some(TargetKind::Email) => {
+                state.has_email_failed = state.exchange.has_reply;
+                self.waits.lose_latest_answers();
+            }
             Some(TargetKind::Channel | TargetKind::Webhook | TargetKind::Push) | None => {}
         }
     }

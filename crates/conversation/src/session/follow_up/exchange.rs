@@ -41,22 +41,9 @@ impl Exchange {
             if failed.why == AttachmentFailure::Unavailable && Some(failed.attachment) <= self.file)
     }
 
-    /// Whatever was said before a handover, the customer now expects an agent's reply.
-    pub(super) const fn pass_to_agent(&mut self) {
-        self.awaits_agent |= !self.has_agent_reply;
-    }
-
-    /// An automatic text has announced that staff will make contact. A pending question keeps the chat open anyway,
-    /// and a bot may still answer it.
-    pub(super) fn on_promise(&mut self) {
-        if self.pending < Some(Wording::Statement) {
-            self.pass_to_agent();
-        }
-    }
-
     /// A choice is no question, and neither is a typed answer after a reply, as in a survey. Any other typed
-    /// answer may be one.
-    pub(super) fn end_question(&mut self, result: &str) {
+    /// answer may be one. Returns whether the latest message only answered the flow.
+    pub(super) fn end_question(&mut self, result: &str) -> bool {
         let is_consumed = match result {
             ANSWERED => self.has_reply && self.pending < Some(Wording::Question),
             choice => !UNANSWERED_RESULTS.contains(&choice),
@@ -66,5 +53,6 @@ impl Exchange {
         }
         self.pending.take_if(|_| is_consumed && self.is_single);
         self.is_handed_over |= result == HANDED_OVER;
+        is_consumed
     }
 }

@@ -1,13 +1,14 @@
-//! Decides whether a conversation needs a follow-up: it closed with a question that no agent or bot dealt
-//! with, or a reply could not be delivered. The rule folds over the events, including those after the close.
+//! Classifies events as requests and answers for `waiting`, and lists a conversation that closed while its
+//! customer waited, or whose reply could not be delivered. [`Exchange`] only serves to read the wording, to
+//! replay what closed below level 6, and to keep checkpoints complete for 0.5.0.
 
 mod bots;
+mod classify;
 mod deliveries;
 mod email;
 mod exchange;
 mod recipient;
 mod requests;
-pub(super) mod turns;
 mod verdict;
 mod wording;
 
@@ -27,7 +28,8 @@ use crate::session::event::{
     Actor, Event, EventKind, LeaveReason, MessageDeleted, Notice, StepState, Verdict,
 };
 use crate::session::state::messaging::email::HANDED_OVER;
-use crate::session::{Deferral, Phase, Session};
+use crate::session::waiting::TurnKind;
+use crate::session::{Phase, Session};
 
 /// The results of a flow's question that got no answer.
 const UNANSWERED_RESULTS: [&str; 6] = [OTHER, HANDED_OVER, "timeout", "left", "message", "due"];
@@ -43,7 +45,7 @@ pub struct FollowUp {
     #[store(2)]
     #[show]
     pub reason: FollowUpReason,
-    /// When it was listed.
+    /// Since when the customer waits. If it closed below level 6, or nobody waits: when it was listed.
     #[store(3)]
     pub since: Time,
     /// The event that listed it.
@@ -79,7 +81,7 @@ pub(crate) struct FollowUpState {
     /// Set at the close. A resolution changes it to `Answered`.
     #[store(2)]
     #[show]
-    verdict: Option<Verdict>,
+    verdict: Option<ClosedAs>,
     /// The first customer.
     #[store(3)]
     customer: Option<PartyId>,
@@ -163,6 +165,14 @@ struct Exchange {
     owes_reply: bool,
 }
 
+/// Whether a closed conversation has an unanswered request.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+enum ClosedAs {
+    #[store(0)] Answered,
+    #[store(1)] Unanswered,
+}
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Author {
     Customer,
@@ -188,18 +198,11 @@ impl Session {
         self.follow_up.first_reply
     }
 
-    /// A person's first reply to a verified customer's message, other than a request to wait. It also resolves
-    /// that customer's conversations in other threads.
+    /// When a person wrote the first answer that was sent to a verified customer, and the event that sent it.
+    /// It also resolves that customer's conversations in other threads.
     #[doc(hidden)]
     pub fn first_verified_answer(&self) -> Option<(Time, Seq)> {
-        self.contact.link.as_ref()?.disclosed().and(self.follow_up.first_answer)
-    }
-
-    /// Whether the chat has closed while the customer was still waiting for a first or a promised answer.
-    pub(super) fn has_closed_without_answer(&self) -> bool {
-        let FollowUpState { verdict, exchange, .. } = &self.follow_up;
-        *verdict == Some(Verdict::Unanswered)
-            && (!exchange.has_reply || exchange.is_on_hold || exchange.lacks_bot_answer())
+        self.contact.link.as_ref()?.disclosed().and(self.waits.sent_answer)
     }
 
     pub(super) const fn was_handed_over(&self) -> bool {
@@ -232,17 +235,31 @@ impl Session {
     /// Runs after the rest of the state has been updated.
     pub(super) fn apply_follow_up(&mut self, event: &Event) {
         if self.phase == Phase::Online {
+            let judged = self.follow_up.exchange.bot.answer;
             self.track_exchange(event);
             self.track_bot_result(event);
+            if self.follow_up.exchange.bot.answer != judged {
+                self.track_judgement(event);
+            }
         } else {
             self.forget_topics();
             self.track_ending(event);
         }
         self.track_deliveries(event);
         self.track_email(event);
-        let reason = self.follow_up_reason();
+        self.track_wait(event);
+        if self.waits.outlives_close {
+            let is_unanswered = self.folded_wait().is_some_and(|wait| wait.is_unanswered);
+            self.follow_up.verdict =
+                Some(if is_unanswered { ClosedAs::Unanswered } else { ClosedAs::Answered });
+        }
+        let (reason, since) = (self.follow_up_reason(), self.listed_since());
         match (reason, self.follow_up.entry.as_deref_mut().filter(|entry| entry.is_open)) {
-            (Some(reason), Some(entry)) => entry.reason = reason,
+            (Some(reason), Some(entry)) => {
+                entry.reason = reason;
+                // The time is part of the row's key, so it changes only within the decision that lists it.
+                entry.since = since.filter(|_| entry.since == event.at).unwrap_or(entry.since);
+            }
             (Some(reason), None) => self.follow_up.entry = Some(self.new_entry(event, reason)),
             (None, Some(entry)) => entry.is_open = false,
             (None, None) => {}
@@ -254,12 +271,9 @@ impl Session {
         // On a channel, a blocked sender's messages are dropped before they reach a conversation.
         let is_blocked = self.channel().is_none() && self.contact.link.as_ref().is_some_and(|it| it.blocked);
         match state.verdict.filter(|_| !is_blocked)? {
-            Verdict::Unanswered => Some(FollowUpReason::Unanswered),
-            Verdict::Answered => {
-                // Without an address, the reply to a left message can only wait in the widget.
-                let is_unseen = state.has_unseen_reply
-                    && (state.has_vanished || self.has_email_bounced() || self.may_email_customer());
-                (is_unseen || self.has_failed_reply()).then_some(FollowUpReason::Undelivered)
+            ClosedAs::Unanswered => Some(FollowUpReason::Unanswered),
+            ClosedAs::Answered => {
+                (self.is_reply_unseen() || self.has_failed_reply()).then_some(FollowUpReason::Undelivered)
             }
         }
     }
@@ -268,7 +282,7 @@ impl Session {
         Box::new(FollowUp {
             is_open: true,
             reason,
-            since: event.at,
+            since: self.listed_since().unwrap_or(event.at),
             seq: event.seq,
             nick: self.follow_up.nick.clone(),
             customer: self.follow_up.customer.filter(|_| !self.follow_up.exchange.is_removed),
@@ -283,6 +297,7 @@ impl Session {
         match &event.what {
             EventKind::Joined(party) if party.role == Role::Customer && state.customer.is_none() => {
                 (state.customer, state.nick) = (Some(party.id), party.nick.clone());
+                self.waits.is_tracked = true;
             }
             EventKind::Notice(Notice::Nick(nick))
                 if state.customer.map(Actor::Party) == Some(event.by.clone()) =>
@@ -295,7 +310,10 @@ impl Session {
             EventKind::Left { party, reason: LeaveReason::Absent, .. } => {
                 state.has_vanished |= state.customer == Some(*party);
             }
-            EventKind::AttachmentFailed(_) => state.exchange.awaits_agent |= state.exchange.loses_file(event),
+            EventKind::AttachmentFailed(_) if state.exchange.loses_file(event) => {
+                state.exchange.awaits_agent = true;
+                self.waits.hand_over(event.at);
+            }
             EventKind::Message { .. } if event.what.new_text().is_some() => {
                 self.track_content(event, event.what.main_text())
             }
@@ -304,15 +322,20 @@ impl Session {
             }
             EventKind::MessageDeleted(deleted) => self.track_deletion(deleted),
             EventKind::Transferred(_) => state.exchange.has_agent_reply = false,
-            EventKind::Queued { .. } => state.exchange.pass_to_agent(),
+            EventKind::Queued { .. } => self.pass_to_agent(event),
             // Customers see only the steps that ask them something.
             EventKind::Step { state: StepState::Done(result), .. } if event.audience == Audience::All => {
-                state.exchange.end_question(result);
+                if state.exchange.end_question(result) {
+                    self.waits.drop_request(state.exchange.written);
+                }
             }
             EventKind::Step { state: StepState::Done(result), .. } => match result.as_str() {
-                "agent" | "failed" | "full" => state.exchange.pass_to_agent(),
+                "agent" | "failed" | "full" => self.pass_to_agent(event),
                 HANDED_OVER => state.exchange.is_handed_over = true,
-                "solved" => state.exchange.awaits_agent = false,
+                "solved" => {
+                    state.exchange.awaits_agent = false;
+                    self.waits.cancel_handover();
+                }
                 _ => {}
             },
             _ => {}
@@ -335,36 +358,48 @@ impl Session {
         };
         match author {
             Author::Customer => self.track_customer_content(event, text),
-            Author::Person if is_for_customer => {
-                let is_unseen = self.is_out_of_reach();
-                let is_on_hold = text.is_some_and(|text| self.postpones_answer(text));
-                let owes_reply = text.is_some_and(|text| {
-                    is_on_hold && promises_later_reply(text)
-                        || self.follow_up.exchange.owes_reply && Wording::of(text, self) == Wording::Goodbye
-                });
-                let state = &mut self.follow_up;
-                // A reply to a mere goodbye need not be seen.
-                state.has_unseen_reply |= is_unseen && state.exchange.expects_answer();
-                state.exchange.reply(true);
-                (state.exchange.is_on_hold, state.exchange.owes_reply) = (is_on_hold, owes_reply);
-                state.exchange.bot = BotDialog::default();
-                state.first_reply.get_or_insert((event.at, event.seq));
-                if state.exchange.has_asked && !state.exchange.is_on_hold {
-                    state.first_answer.get_or_insert((event.at, event.seq));
-                }
-            }
+            Author::Person if is_for_customer => self.track_persons_content(event, text),
             Author::BotAgent | Author::Program if is_for_customer => {
-                self.track_bot_content(event, text);
+                let reply = self.track_bot_content(event, text);
                 self.follow_up.exchange.reply(author == Author::BotAgent);
+                self.track_program_reply(event, reply);
             }
             Author::Automatic
                 if is_for_customer
                     && self.follow_up.exchange.has_asked
+                    // A pending question keeps the chat open anyway, and a bot may still answer it.
+                    && self.follow_up.exchange.pending < Some(Wording::Statement)
                     && text.is_some_and(promises_contact) =>
             {
-                self.follow_up.exchange.on_promise();
+                self.pass_to_agent(event);
             }
             Author::Person | Author::BotAgent | Author::Program | Author::Automatic => {}
+        }
+    }
+
+    fn track_persons_content(&mut self, event: &Event, text: Option<&str>) {
+        let is_unseen = self.is_out_of_reach();
+        let is_on_hold = text.is_some_and(|text| self.postpones_answer(text));
+        let owes_reply = text.is_some_and(|text| {
+            is_on_hold && promises_later_reply(text)
+                || self.follow_up.exchange.owes_reply && Wording::of(text, self) == Wording::Goodbye
+        });
+        let state = &mut self.follow_up;
+        // A reply to a mere goodbye need not be seen.
+        state.has_unseen_reply |= is_unseen && state.exchange.expects_answer();
+        state.exchange.reply(true);
+        (state.exchange.is_on_hold, state.exchange.owes_reply) = (is_on_hold, owes_reply);
+        state.exchange.bot = BotDialog::default();
+        state.first_reply.get_or_insert((event.at, event.seq));
+        if state.exchange.has_asked && !state.exchange.is_on_hold {
+            state.first_answer.get_or_insert((event.at, event.seq));
+        }
+        if self.waits.is_tracked {
+            let kind = if is_on_hold || owes_reply { TurnKind::Promise } else { TurnKind::Answer };
+            self.waits.push(kind, event.seq, event.at);
+        }
+        if self.channel().is_none() || event.what.meta().is_some_and(|meta| meta.external) {
+            self.waits.note_sent(event.seq, event.seq);
         }
     }
 
@@ -372,6 +407,10 @@ impl Session {
         let wording = text.map_or(Wording::Statement, |text| Wording::of(text, self));
         if self.phase == Phase::Online {
             self.track_request(event, text, wording);
+            self.waits.written_at = Some(event.at);
+            if wording > Wording::Goodbye {
+                self.waits.push(TurnKind::Request, event.seq, event.at);
+            }
         }
         let exchange = &self.follow_up.exchange;
         let is_opening = !exchange.has_asked || exchange.has_only_greeted;
@@ -386,14 +425,6 @@ impl Session {
         if matches!(event.what, EventKind::AttachmentPending(_)) {
             state.exchange.file = Some(event.seq);
         }
-    }
-
-    /// Whether the web customer is away and gets no notification. Staff who reply from the list know that.
-    fn is_out_of_reach(&self) -> bool {
-        let customer = self.follow_up.customer.and_then(|party| self.find(party));
-        customer.is_some_and(|here| here.away.is_some() && !self.can_be_notified(here.party.id))
-            && self.channel().is_none()
-            && self.deferral() != Some(Deferral::Reply)
     }
 
     fn track_deletion(&mut self, deleted: &MessageDeleted) {
@@ -414,13 +445,18 @@ impl Session {
 
     fn track_ending(&mut self, event: &Event) {
         if let EventKind::Closed { verdict, .. } = event.what {
-            (self.follow_up.verdict, self.follow_up.exchange.pending) = (verdict, None);
+            self.follow_up.exchange.pending = None;
+            self.follow_up.verdict = verdict.map(|verdict| match verdict {
+                Verdict::Answered | Verdict::AnsweredSoFar => ClosedAs::Answered,
+                Verdict::Unanswered | Verdict::UnansweredSince(_) => ClosedAs::Unanswered,
+            });
         } else if let Some(text) = event.what.main_text() {
             if self.author(&event.by) == Author::Customer {
                 self.track_customer_content(event, Some(text));
             }
         } else if self.follow_up.exchange.loses_file(event) {
-            self.follow_up.verdict = self.follow_up.verdict.and(Some(Verdict::Unanswered));
+            self.follow_up.verdict = self.follow_up.verdict.and(Some(ClosedAs::Unanswered));
+            self.waits.demand_agent(event.at);
         } else if let EventKind::Step { step, state: StepState::Done(result) } = &event.what {
             // The customer wrote a complaint, a request, or something other than an answer to the survey.
             let is_complaint = step == survey::COMMENT
@@ -434,7 +470,8 @@ impl Session {
                 && (is_complaint || UNANSWERED_RESULTS.contains(&result.as_str()))
                 || pending == Some(Wording::Question) && (!is_single || result == ANSWERED)
             {
-                state.verdict = state.verdict.and(Some(Verdict::Unanswered));
+                state.verdict = state.verdict.and(Some(ClosedAs::Unanswered));
+                self.waits.demand_agent(event.at);
             }
         } else if let EventKind::FollowUpResolved(resolved) = &event.what {
             let entry = self.follow_up.entry.take();
@@ -442,7 +479,7 @@ impl Session {
             let state = &mut self.follow_up;
             state.entry =
                 Some(Box::new(FollowUp { is_open: false, replied_in: resolved.continuation(), ..*entry }));
-            (state.verdict, state.has_email_failed) = (Some(Verdict::Answered), false);
+            (state.verdict, state.has_email_failed) = (Some(ClosedAs::Answered), false);
             (state.has_unseen_reply, state.exchange.file) = (false, None);
             state.failed.clear();
         }

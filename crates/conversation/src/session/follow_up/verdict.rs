@@ -1,17 +1,55 @@
-//! Whether the customer of an open chat still expects to hear from staff.
+//! Reads the fold in `waiting`, and adds what depends on the configuration: the form's question, and whether a
+//! program's answer needs confirmation.
 
+use holdfast_base::types::Time;
 use holdfast_config::center::{FieldKind, Service};
 
-use super::Author;
 use super::bots::BotAnswer;
-use super::wording::Wording;
-use crate::session::event::{Actor, CloseWhy, FOLLOW_UP_LEVEL, Verdict};
-use crate::session::{DecisionContext, Deferral, Session};
+use crate::session::event::{Actor, CloseWhy, FOLLOW_UP_LEVEL, Verdict, WAITING_LEVEL};
+use crate::session::waiting::{Trust, Wait};
+use crate::session::{DecisionContext, Deferral, Phase, Session};
 
 /// Form fields that hold a question, whatever their kind. Genesys clients send `subject`.
 const QUESTION_FIELDS: [&str; 3] = ["subject", "question", "message"];
 
 impl Session {
+    /// Since when the customer of an open chat has been waiting for an answer.
+    #[must_use]
+    pub fn waiting_since(&self, service: &Service) -> Option<Time> {
+        let wait = self.wait(service, self.trust(false)).filter(|_| self.phase == Phase::Online);
+        wait.map(|wait| wait.since)
+    }
+
+    /// On email, in the inbox and after a promise, the customer relies on a person.
+    fn trust(&self, is_promised: bool) -> Trust {
+        if is_promised || self.inbox.current.is_some() || self.is_on_email() {
+            Trust::None
+        } else {
+            Trust::All
+        }
+    }
+
+    /// The wait without the form's question, which the verdict adds to the fold at the close.
+    pub(super) fn folded_wait(&self) -> Option<Wait> {
+        self.waits.wait(self.trust(false)).filter(|_| !self.follow_up.exchange.is_removed)
+    }
+
+    pub(in crate::session) fn wait(&self, service: &Service, trust: Trust) -> Option<Wait> {
+        let form =
+            self.is_form_open(service, trust).then_some(Wait { since: self.born_at, is_unanswered: true });
+        let wait = self.waits.wait(trust).into_iter().chain(form).reduce(Wait::with);
+        wait.filter(|_| !self.follow_up.exchange.is_removed)
+    }
+
+    /// Whether the customer has asked for something, and waits.
+    pub(in crate::session) fn awaits_answer(&self, service: &Service) -> bool {
+        self.waiting_since(service).is_some() && self.has_asked(service)
+    }
+
+    fn has_asked(&self, service: &Service) -> bool {
+        self.waits.has_request || self.has_form_question(service, |_| true)
+    }
+
     /// Whether the customer relies on a person's later reply, so that a bot's answer needs their confirmation.
     pub(in crate::session) fn is_reply_promised(&self, rules: &DecisionContext<'_>) -> bool {
         let (service, features) = (rules.service, rules.features());
@@ -47,59 +85,60 @@ impl Session {
     /// queue can lead back to the same question.
     pub(in crate::session) fn needs_handover(&self, service: &Service, is_promised: bool) -> bool {
         !(self.was_handed_over() && self.deferral().is_some())
-            && self.verdict(&Actor::System, CloseWhy::Idle, service, is_promised) == Verdict::Unanswered
+            && self.unanswered_since(&Actor::System, CloseWhy::Idle, service, is_promised).is_some()
     }
 
-    /// The verdict if `by` closes the chat now. `is_promised` is [`Self::is_reply_promised`].
+    /// The verdict if `by` closes the chat now. An undelivered answer is listed for that reason instead.
     pub(in crate::session) fn verdict(
+        &self,
+        by: &Actor,
+        why: CloseWhy,
+        rules: &DecisionContext<'_>,
+    ) -> Verdict {
+        let since = self.unanswered_since(by, why, rules.service, self.is_reply_promised(rules));
+        match (since, rules.has_level(WAITING_LEVEL)) {
+            (Some(since), true) => Verdict::UnansweredSince(since),
+            (None, true) => Verdict::AnsweredSoFar,
+            (Some(_), false) => Verdict::Unanswered,
+            (None, false) => Verdict::Answered,
+        }
+    }
+
+    /// The start of the wait that a close would leave unanswered. `is_promised` is [`Self::is_reply_promised`].
+    fn unanswered_since(
         &self,
         by: &Actor,
         why: CloseWhy,
         service: &Service,
         is_promised: bool,
-    ) -> Verdict {
-        let exchange = &self.follow_up.exchange;
-        // A person who closes the chat in front of the customer ends their wait.
-        let ends_hold = || self.closer(by, why) == Author::Person && self.has_customer();
-        let is_on_hold = exchange.owes_reply || exchange.is_on_hold && !ends_hold();
-        let has_form = self.has_form_question(service, |_| true);
-        let is_bot_insufficient = match exchange.bot.answer {
-            Some(BotAnswer::Missing) => is_promised || has_form || !exchange.has_only_greeted,
-            Some(BotAnswer::Given) => is_promised,
-            Some(BotAnswer::Confirmed) | None => false,
+    ) -> Option<Time> {
+        let trust = match self.trust(is_promised) {
+            Trust::None if matches!(by, Actor::Integration(_)) => Trust::Keys,
+            trust @ (Trust::All | Trust::Keys | Trust::None) => trust,
         };
+        let wait = self.wait(service, trust).filter(|wait| wait.is_unanswered && self.has_asked(service));
         // After a promise, a choice or an address is a request to be contacted. A flow that closes has served it.
         let wants_contact = if self.was_told_to_wait() {
-            exchange.has_asked || self.may_email_customer()
+            self.waits.has_request && self.channel().is_none() || self.may_email_customer()
         } else {
-            is_promised && exchange.has_asked && why != CloseWhy::Flow && self.may_email_customer()
+            is_promised && self.waits.has_request && why != CloseWhy::Flow && self.may_email_customer()
         };
-        let is_unanswered = exchange.pending >= Some(Wording::Statement)
-            || self.has_earlier_request(service, is_promised)
-            || (has_form || wants_contact) && !exchange.has_reply
-            || (has_form || exchange.has_asked)
-                && (exchange.awaits_agent || is_on_hold || is_bot_insufficient);
-        if is_unanswered && !exchange.is_removed { Verdict::Unanswered } else { Verdict::Answered }
+        let is_ignored =
+            wants_contact && !self.waits.has_answer(Trust::All) && !self.follow_up.exchange.is_removed;
+        wait.map(|wait| wait.since).or(is_ignored.then(|| self.waits.written_at.unwrap_or(self.born_at)))
     }
 
-    /// Whether a request is open that the bot's latest answer, even if confirmed, does not cover.
-    fn has_earlier_request(&self, service: &Service, is_promised: bool) -> bool {
-        let (bot, is_built_in) = (&self.follow_up.exchange.bot, self.has_lookup());
-        let Some(requests) = bot.requests.as_ref().filter(|_| bot.answer.is_some()) else { return false };
-        // The built-in bot does not read the form.
-        let is_form_unread = is_built_in && self.first_reply().is_none();
-        requests.has_missed(is_built_in)
-            || is_promised && requests.has_unconfirmed()
-            || is_form_unread && self.has_form_question(service, |text| !requests.includes(text))
-    }
-
-    fn closer(&self, by: &Actor, why: CloseWhy) -> Author {
-        match why {
-            CloseWhy::Asked => self.author(by),
-            CloseWhy::AfterLeave => {
-                self.past.back().map_or(Author::Automatic, |left| self.author(&Actor::Party(left.id)))
-            }
-            CloseWhy::Empty | CloseWhy::LongestWait | CloseWhy::Idle | CloseWhy::Flow => Author::Automatic,
+    /// Whether the pre-chat form holds a question that nobody has answered.
+    fn is_form_open(&self, service: &Service, trust: Trust) -> bool {
+        let bot = &self.follow_up.exchange.bot;
+        if self.waits.has_persons_answer() || self.waits.forgotten.0 > 0 {
+            false
+        } else if !self.waits.has_answer(trust) || bot.answer == Some(BotAnswer::Missing) {
+            self.has_form_question(service, |_| true)
+        } else {
+            // The built-in bot does not read the form.
+            let requests = bot.requests.as_ref().filter(|_| self.has_lookup());
+            requests.is_some_and(|requests| self.has_form_question(service, |text| !requests.includes(text)))
         }
     }
 

@@ -5,6 +5,7 @@ use holdfast_base::text::courtesy::{has_question_mark, is_goodbye_to, is_greetin
 use holdfast_base::text::cues::{is_promise, is_request};
 
 use crate::session::Session;
+use crate::session::waiting::Trust;
 
 /// How clearly a message needs a reply, in ascending order.
 #[rustfmt::skip]
@@ -40,7 +41,8 @@ impl Session {
     /// one who has already said what they need.
     pub(super) fn postpones_answer(&self, text: &str) -> bool {
         let exchange = &self.follow_up.exchange;
-        let is_due = exchange.has_asked && !exchange.has_only_greeted && exchange.expects_answer();
+        let is_open = exchange.expects_answer() || self.waits.wait(Trust::All).is_some();
+        let is_due = self.waits.has_request && !exchange.has_only_greeted && is_open;
         is_promise(text) || is_due && self.is_greeting(text)
     }
 }

@@ -9,6 +9,7 @@ use super::center::park::Parking;
 use super::messaging::delivery::Undelivered;
 use super::{Excerpt, Phase, Session};
 use crate::session::email::EmailLinks;
+use crate::session::event::Reopened;
 use crate::session::{FollowUp, Inbox, Mentioned};
 
 /// The state of a record.
@@ -131,6 +132,16 @@ impl Head {
     #[must_use]
     pub fn forwarded_from(&self) -> Option<SessionId> {
         self.email.as_ref()?.forwarded_from
+    }
+
+    /// What the next conversation of its thread inherits.
+    #[must_use]
+    pub fn continuation(&self) -> Reopened {
+        Reopened {
+            last_agent: self.last_agent.clone(),
+            waiting_since: self.open_follow_up().map(|entry| entry.since),
+            ..Reopened::new(self.thread.unwrap_or(self.id), self.id)
+        }
     }
 
     /// Its entry, if it is listed as needing a follow-up.

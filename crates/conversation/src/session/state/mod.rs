@@ -22,6 +22,7 @@ use holdfast_config::center::FilesSent;
 use crate::session::content::Question;
 use crate::session::event::{Actor, AfterLeave, CloseWhy, Party, SessionInit};
 use crate::session::follow_up::FollowUpState;
+use crate::session::waiting::Waits;
 
 /// The phase of an interaction.
 #[rustfmt::skip]
@@ -129,6 +130,9 @@ pub struct Session {
     pub(crate) inbox: center::inbox::InboxState,
     #[store(139, level = 5)]
     pub(crate) excerpt: Option<Box<excerpt::ExcerptState>>,
+    #[store(140, default)]
+    #[show]
+    pub(crate) waits: Waits,
 }
 
 /// The idle times of one chat, in milliseconds.
@@ -244,6 +248,7 @@ impl Session {
             follow_up: FollowUpState::default(),
             inbox: center::inbox::InboxState::default(),
             excerpt: None,
+            waits: Waits::default(),
         }
     }
 

@@ -15,6 +15,7 @@ mod property;
 mod refusals;
 mod talk;
 mod views;
+mod waiting;
 mod work;
 
 use play::{Play, Start, check};

@@ -170,6 +170,7 @@ fn full_session() -> Session {
     // The golden lines predate reply deadlines, parking and follow-ups.
     session.deadlines = Default::default();
     session.park = Default::default();
+    session.waits = Default::default();
     session.follow_up = Default::default();
     session
 }
@@ -327,6 +328,7 @@ fn session_at_level_3() -> Session {
         session.apply(&Event { seq: Seq(seq), ..event });
     }
     session.follow_up = Default::default();
+    session.waits = Default::default();
     session
 }
 

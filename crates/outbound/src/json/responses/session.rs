@@ -89,6 +89,10 @@ pub struct SessionStatus<'a> {
     #[schema(nullable = false)]
     #[doc(hidden)]
     pub identity_hash: Option<String>,
+    /// Since when the customer of an open chat has been waiting for an answer; for staff only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    waiting_since: Option<Moment>,
     /// The session's record; for staff only.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -144,6 +148,7 @@ impl<'a> SessionStatus<'a> {
             reopen: false,
             reply: summary.reply.as_ref().map(ReplyStatus::new),
             identity_hash: None,
+            waiting_since: staffing.and_then(|staffing| staffing.waiting_since).map(Moment),
             head: staff.then(|| RecordHead::new(session, &summary.head)),
         }
     }

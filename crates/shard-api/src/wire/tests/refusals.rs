@@ -100,7 +100,7 @@ pub(super) fn refusals() -> Vec<Refusal> {
         Refusal::NoIdentifier,
         Refusal::Erased,
         Refusal::Redirect(Box::new(Redirect::Continue {
-            reopened: Reopened { thread: SessionId([1; 16]), reopens: SessionId([2; 16]), last_agent: None },
+            reopened: Reopened::new(SessionId([1; 16]), SessionId([2; 16])),
             history: SendHistory { sent: 2, ..SendHistory::default() },
         })),
     ]

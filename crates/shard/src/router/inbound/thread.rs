@@ -280,7 +280,7 @@ impl Inbox {
 
     /// A conversation that existed is gone. Its id must not be used again (rule 14).
     fn skip_missing(&self, cursor: &mut Cursor) {
-        let reopened = Reopened { thread: cursor.at.thread, reopens: cursor.at.session, last_agent: None };
+        let reopened = Reopened::new(cursor.at.thread, cursor.at.session);
         self.advance(cursor, reopened, SendHistory::default());
     }
 

@@ -8,7 +8,7 @@ use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 use holdfast_conversation::contact::Link;
 use holdfast_conversation::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
 use holdfast_conversation::session::input::{Act, ActRequest};
-use holdfast_conversation::session::{Head, Session};
+use holdfast_conversation::session::{FollowUpReason, Head, Session};
 use holdfast_shard_api::api::RequestError;
 use holdfast_store::store::rows::ReadError;
 
@@ -21,7 +21,8 @@ const EARLIER_MAX: usize = 256;
 const HISTORY_MAX: usize = 10;
 const ATTEMPTS: u32 = 5;
 
-/// A person's reply. What was listed after its time needs a reply of its own.
+/// A person's reply. In its own thread it counts once it is written, because its conversation has inherited the
+/// wait. In other threads it counts once it is sent.
 struct Reply {
     services: NodeServices,
     session: SessionId,
@@ -32,6 +33,8 @@ struct Reply {
     in_thread: Option<(SessionId, Time)>,
     /// When a verified customer was answered.
     answered_at: Option<Time>,
+    /// Whether the reply has only just been published, and is not being repeated at archiving.
+    is_recent: bool,
 }
 
 impl Worker {
@@ -46,7 +49,8 @@ impl Worker {
         }
         let (services, unit) = (self.shared.services.clone(), session.unit().to_owned());
         let topic = session.channel().and_then(|origin| origin.topic.clone());
-        let reply = Reply { services, session: session.id(), unit, topic, in_thread, answered_at };
+        let is_recent = session.phase() == holdfast_conversation::session::Phase::Online;
+        let reply = Reply { services, session: session.id(), unit, topic, in_thread, answered_at, is_recent };
         self.shared.runtime.spawn(Box::pin(async move {
             for attempt in 1..=ATTEMPTS {
                 if reply.resolve_thread().await.is_ok() && reply.resolve_history().await.is_ok() {
@@ -59,18 +63,28 @@ impl Worker {
 }
 
 impl Reply {
+    /// Whether a reply at `at` resolves this conversation. What was listed later needs a reply of its own. An
+    /// undelivered reply is listed with the start of its wait, so it may have failed at any time since.
+    fn covers(&self, head: &Head, at: Time) -> bool {
+        head.open_follow_up().is_some_and(|entry| {
+            let is_known = entry.reason == FollowUpReason::Unanswered || self.is_recent || head.last_at <= at;
+            entry.since <= at && head.ended.is_some_and(|ended| ended <= at) && is_known
+        })
+    }
+
     /// Walks back until a conversation that was never listed, or that an earlier reply resolved.
     async fn resolve_thread(&self) -> Result<(), RequestError> {
         let Some((mut session, at)) = self.in_thread else { return Ok(()) };
         let heads = self.services.contacts();
         for _ in 0..EARLIER_MAX {
             let head = heads.head(session).await.map_err(|_| RequestError::Unknown)?;
+            let is_covered = head.as_ref().is_some_and(|head| self.covers(head, at));
             let entry = head.and_then(|head| head.follow_up);
             let Some(entry) = entry.filter(|entry| entry.replied_in.is_none_or(|id| id == self.session))
             else {
                 break;
             };
-            if entry.is_open && entry.since <= at {
+            if is_covered {
                 self.resolve(session, false).await?;
             }
             let Some(previous) = entry.previous else { break };
@@ -99,7 +113,7 @@ impl Reply {
                 continue;
             }
             let (head, link) = reader.head_and_link(session).await?;
-            if head.as_ref().and_then(Head::open_follow_up).is_some_and(|entry| entry.since <= at)
+            if head.as_ref().is_some_and(|head| self.covers(head, at))
                 && head.as_ref().and_then(Head::topic) == self.topic.as_deref()
                 && link.is_some_and(|link| {
                     contact.profile(link.contact).is_some() && is_same_person(&own, &link)

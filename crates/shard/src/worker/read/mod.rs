@@ -472,7 +472,7 @@ fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Su
         head: session.head(),
         parties,
         seq,
-        staffing: Staffing::of(session, reader),
+        staffing: Staffing::with_wait(session, reader, center),
         position: None,
         wait_s: None,
         data,

@@ -1,5 +1,6 @@
 //! Customers' waits in the team inbox, which are judged by their reply target and not as queue entries.
 
+use holdfast_base::types::Time;
 use holdfast_conversation::session::SPAM;
 use holdfast_conversation::session::event::{Event, EventKind, InboxWait, InboxWhy};
 use holdfast_reports::Measure;
@@ -13,10 +14,49 @@ pub(super) struct InboxWaits<'a> {
     /// Who has just replied or missed the target.
     pub agent: Option<&'a str>,
     current: Option<InboxWait>,
+    /// The start of the current reply time. After a promise it is the customer's next message.
+    from: Option<Time>,
     /// Whether the current wait has been counted as late.
     is_late: bool,
+    /// The wait that a snooze hides, if it has been counted as late.
+    hidden_late: Option<Time>,
+    /// Counted at the end, because a reply may still be canceled or fail.
+    replies: Vec<CountedReply<'a>>,
     /// Kept apart until the end, because the conversation may turn out to be spam.
     ledger: Ledger<'a>,
+}
+
+/// A reply that ended a wait.
+struct CountedReply<'a> {
+    /// The start of the wait, and of the reply time.
+    since: Time,
+    from: Time,
+    at: Time,
+    cell: Cell<'a>,
+    is_late: bool,
+}
+
+impl InboxWaits<'_> {
+    /// A wait with a deadline has started or returned.
+    fn start(&mut self, since: Time, why: Option<InboxWhy>, now: Time) {
+        self.is_late |= self.hidden_late.take() == Some(since);
+        if why == Some(InboxWhy::Failed) {
+            self.take_back_replies(since);
+        }
+        let promise = self.replies.last().filter(|reply| reply.since == since && reply.at > since);
+        self.from = promise.map(|promise| self.from.filter(|from| *from > promise.at).unwrap_or(now));
+    }
+
+    /// A wait has returned with its old time, so the replies since then no longer count. Up to 0.5.0 a lost reply
+    /// started a new wait instead.
+    fn take_back_replies(&mut self, since: Time) {
+        while let Some(reply) = self.replies.pop_if(|reply| reply.since >= since && reply.at > since) {
+            self.is_late |= reply.is_late;
+            if reply.since == since {
+                break;
+            }
+        }
+    }
 }
 
 impl Tracker<'_> {
@@ -33,6 +73,9 @@ impl Tracker<'_> {
         let changed = if let EventKind::InboxChanged(changed) = &event.what { Some(changed) } else { None };
         let next =
             changed.map_or(state.and(self.inbox.current), |it| it.wait.filter(|wait| wait.is_customers));
+        if let Some(next) = next.filter(|next| self.inbox.current.is_none_or(|it| next.since < it.since)) {
+            self.inbox.start(next.since, changed.map(|changed| changed.why), self.now);
+        }
         let Some(wait) = std::mem::replace(&mut self.inbox.current, next) else { return };
         let (inbox, now) = (&mut self.inbox, self.now);
         let cell = Cell { queue: self.queue, agent: inbox.agent, bot: None };
@@ -47,14 +90,22 @@ impl Tracker<'_> {
         let vector = inbox.ledger.at(now, cell);
         let is_counted = std::mem::take(&mut inbox.is_late);
         vector.add(Measure::InboxLate, u64::from(!is_counted && now > wait.due));
+        let is_late = is_counted || now > wait.due;
         if changed.is_some_and(|changed| changed.why == InboxWhy::Replied) {
-            vector.add(Measure::InboxReplies, 1);
-            vector.add(Measure::InboxInTime, u64::from(!is_counted && now <= wait.due));
-            self.settings.elapsed(wait.since, now).add_to(vector, Measure::InboxReplyTime);
+            let from = inbox.from.map_or(wait.since, |from| from.max(wait.since));
+            inbox.replies.push(CountedReply { since: wait.since, from, at: now, cell, is_late });
+        } else {
+            inbox.hidden_late = is_late.then_some(wait.since);
         }
     }
 
     pub(super) fn count_inbox(&mut self) {
+        for reply in std::mem::take(&mut self.inbox.replies) {
+            let vector = self.inbox.ledger.at(reply.at, reply.cell);
+            vector.add(Measure::InboxReplies, 1);
+            vector.add(Measure::InboxInTime, u64::from(!reply.is_late));
+            self.settings.elapsed(reply.from, reply.at).add_to(vector, Measure::InboxReplyTime);
+        }
         if !self.session.data().contains_key(SPAM) {
             self.ledger.merge(&self.inbox.ledger);
         }

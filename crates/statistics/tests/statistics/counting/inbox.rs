@@ -39,6 +39,20 @@ fn a_missed_target_counts_once_and_without_a_reply() {
 }
 
 #[test]
+fn a_wait_that_a_snooze_hides_is_late_only_once() {
+    play("0 phone texts Where?; 4000 eve parks; 5000 phone texts When?; 5100 eve says")
+        .expect("inbox_late=1 inbox_in_time=0 inbox_replies=1 inbox_reply=5100");
+}
+
+#[test]
+fn a_canceled_reply_does_not_count() {
+    let canceled = "0 phone texts Where?; 60 eve says; 70 eve cancels";
+    play(canceled).expect("inbox_in_time=0 inbox_replies=0");
+    play(&format!("{canceled}; 4000 eve says"))
+        .expect("inbox_late=1 inbox_in_time=0 inbox_replies=1 inbox_reply=4000");
+}
+
+#[test]
 fn spam_and_waits_that_end_early_without_a_reply_do_not_count() {
     for end in ["4000 eve discards", "60 eve concludes", "60 eve parks; 9000", "60 eve whispers"] {
         play(&format!("0 phone texts Interested?; {end}"))

@@ -19,7 +19,7 @@ main = [
 fn a_conversation_in_an_existing_thread_is_reopened() {
     let center = center("");
     let mut chat = Chat::new(&center, START);
-    chat.init.reopened = Some(Reopened { thread: ID, reopens: ID, last_agent: None }.into());
+    chat.init.reopened = Some(Reopened::new(ID, ID).into());
     let figures = chat.run("0 customer starts").figures();
     figures.expect("started=1 reopened=1 closed=0 offered=1 dispositions=0");
     assert_eq!(figures.summary().thread, Some(ID));

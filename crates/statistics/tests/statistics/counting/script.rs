@@ -229,6 +229,7 @@ impl<'a> Chat<'a> {
             "joins" => join(Audience::All),
             "monitors" => join(Audience::Supervisors),
             "parks" => Act::Park(Park::default()),
+            "cancels" => Act::Retract { seq: self.session.next_send().expect("a queued message").message },
             "tags" => {
                 Act::Tags(TagChange { of: TagScope::Conversation, add: vec![text], remove: Vec::new() })
             }

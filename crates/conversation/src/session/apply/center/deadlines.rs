@@ -1,35 +1,44 @@
-//! Tracks how long a customer has waited for a reply.
+//! Tracks the reply deadlines. Their start follows from the fold in `waiting`.
 
-use holdfast_base::types::{Audience, Role, Time, Via};
+use holdfast_base::types::{Audience, Role, Seq, Time, Via};
 
 use crate::session::Session;
 use crate::session::event::{Actor, DeadlineKind, Event, EventKind, LeaveReason, Notice, Target};
 use crate::session::state::center::deadlines::DeadlineState;
 
 impl Session {
-    #[expect(clippy::wildcard_enum_match_arm, reason = "other events neither start nor end a wait")]
-    pub(super) fn apply_deadlines(&mut self, event: &Event) {
-        let deadlines = &mut self.deadlines;
+    /// Runs after the fold. `had_reply` tells whether a person's message stood before the event.
+    pub(in crate::session::apply) fn apply_deadlines(&mut self, event: &Event, had_reply: bool) {
+        let has_reply = self.waits.replied_at().is_some();
+        if self.is_persons_reply(event) {
+            self.deadlines.end_wait();
+            self.deadlines.replied = true;
+            self.waits.counts_from.get_or_insert(self.born_at);
+        } else if has_reply != had_reply && self.waits.forgotten == Seq(0) && self.closed.is_none() {
+            // The only reply was lost or resent.
+            self.deadlines.replied = has_reply;
+        }
+        self.track_deadline_event(event);
+        self.update_deadline_start();
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern deadlines")]
+    fn track_deadline_event(&mut self, event: &Event) {
+        let is_from_agent = self.is_agents_message(event);
+        let (deadlines, counts_from) = (&mut self.deadlines, &mut self.waits.counts_from);
+        deadlines.unanswered &= !is_from_agent;
         match &event.what {
-            EventKind::Message { .. }
-            | EventKind::AttachmentPending(_)
-            | EventKind::Notice(Notice::File { meta: None, .. } | Notice::Url(_)) => {
-                self.track_message(event);
-            }
-            EventKind::Notice(Notice::File { meta: Some(meta), .. }) if meta.cc.is_some() => {
-                self.track_message(event)
-            }
             EventKind::Queued { .. } if self.closed.is_none() => {
-                if !deadlines.replied {
-                    deadlines.wait_from.get_or_insert(event.at);
-                }
+                counts_from.get_or_insert(event.at);
                 self.line.avoid.extend(deadlines.removed.take());
             }
+            // Time without a customer does not count, because there was nobody to reply to.
             EventKind::Joined(party)
                 if party.role == Role::Customer
                     && self.present.iter().filter(|here| here.party.role == Role::Customer).count() == 1 =>
             {
-                deadlines.restart(event.at);
+                deadlines.assigned_at = deadlines.assigned_at.and(Some(event.at));
+                *counts_from = counts_from.and(Some(event.at));
             }
             EventKind::Assigned { via, .. } => deadlines.assign(event.at, *via),
             EventKind::Left { reason: LeaveReason::Removed, .. } if event.by == Actor::System => {
@@ -39,37 +48,52 @@ impl Session {
                     deadlines.removed = agent.cloned();
                 }
             }
-            EventKind::ReplyDeadlineMissed(missed) => deadlines.miss(missed.kind),
-            // The flow's next queue step starts the wait for a first reply again.
+            EventKind::ReplyDeadlineMissed(missed) => {
+                deadlines.miss(missed.kind);
+                if missed.kind != DeadlineKind::Idle {
+                    self.waits.missed_from = deadlines.wait_from;
+                }
+            }
+            // The flow's next queue step starts the deadline of a first reply again.
             EventKind::Transferred(Target::Step { .. }) => {
                 deadlines.end_wait();
-                deadlines.replied = false;
+                (deadlines.replied, *counts_from) = (false, None);
             }
-            EventKind::Parked(_) | EventKind::Closed { .. } => deadlines.end_wait(),
+            EventKind::Parked(_) | EventKind::Closed { .. } => {
+                deadlines.end_wait();
+                counts_from.take_if(|_| !deadlines.replied);
+            }
+            EventKind::Unparked(_) => *counts_from = counts_from.and(Some(event.at)),
             _ => {}
         }
     }
 
-    fn track_message(&mut self, event: &Event) {
-        let Actor::Party(party) = event.by else { return };
-        let Some(sender) = self.find(party) else { return };
-        let (is_customer, serves, is_person) =
-            (sender.party.role == Role::Customer, sender.serves(), sender.is_person());
-        let is_for_customer = match event.audience {
-            Audience::All => true,
-            Audience::Only(to) => !self.is_of_staff(to),
-            Audience::Staff | Audience::Supervisors | Audience::Nobody => false,
+    /// A deadline that was reported is not reported again when its wait returns.
+    pub(in crate::session::apply) fn update_deadline_start(&mut self) {
+        let silent_since = self.waits.silent_since().filter(|_| self.closed.is_none() && !self.is_parked());
+        let start = if self.inbox.current.is_some() {
+            silent_since
+        } else {
+            silent_since.zip(self.waits.counts_from).map(|(since, earliest)| since.max(earliest))
         };
         let deadlines = &mut self.deadlines;
-        if is_customer && deadlines.replied {
-            deadlines.wait_from.get_or_insert(event.at);
-        } else if serves && is_for_customer {
-            deadlines.unanswered = false;
-            if is_person {
-                deadlines.end_wait();
-                deadlines.replied = true;
-            }
+        if std::mem::replace(&mut deadlines.wait_from, start) != start {
+            deadlines.reported = start.is_some() && start == self.waits.missed_from;
+            let kind = if deadlines.replied { DeadlineKind::NextReply } else { DeadlineKind::FirstReply };
+            let idle = deadlines.overdue.filter(|kind| *kind == DeadlineKind::Idle);
+            deadlines.overdue = deadlines.reported.then_some(kind).or(idle);
         }
+    }
+
+    /// Whether an agent, who may be a bot, wrote to the customer.
+    fn is_agents_message(&self, event: &Event) -> bool {
+        let Actor::Party(party) = event.by else { return false };
+        matches!(
+            event.what,
+            EventKind::Message { .. } | EventKind::Notice(Notice::File { .. } | Notice::Url(_))
+        ) && self.find(party).is_some_and(|sender| sender.serves())
+            && (event.audience == Audience::All
+                || matches!(event.audience, Audience::Only(to) if !self.is_of_staff(to)))
     }
 }
 
@@ -79,12 +103,6 @@ impl DeadlineState {
         self.removed = None;
         // A conference participant has been in the chat already, and owes a reply only if one is pending.
         self.unanswered = via != Via::Promoted || self.wait_from.is_some();
-    }
-
-    /// Time without a customer does not count, because there was nobody to reply to.
-    fn restart(&mut self, at: Time) {
-        self.assigned_at = self.assigned_at.and(Some(at));
-        self.wait_from = self.wait_from.and(Some(at));
     }
 
     fn miss(&mut self, kind: DeadlineKind) {

@@ -15,7 +15,6 @@ impl Session {
     pub(super) fn apply_center(&mut self, event: &Event) {
         self.apply_consult(event);
         self.apply_contact(event);
-        self.apply_deadlines(event);
         self.apply_park(event);
         self.apply_pull(event);
         self.apply_tags(event);

@@ -40,8 +40,7 @@ impl DecisionBuilder<'_> {
         if let EventKind::Closed { why, verdict } = &mut what
             && self.rules.has_level(FOLLOW_UP_LEVEL)
         {
-            let is_promised = self.state.is_reply_promised(self.rules);
-            verdict.get_or_insert_with(|| self.state.verdict(by, *why, self.rules.service, is_promised));
+            verdict.get_or_insert_with(|| self.state.verdict(by, *why, self.rules));
         }
         what
     }

@@ -62,7 +62,7 @@ impl Session {
             && !is_blocked
             && !self.is_forward()
             && self.was_served()
-            && !self.has_closed_without_answer()
+            && !self.waits.has_closed_waiting
     }
 
     /// Whether an agent or a bot has dealt with the customer.

@@ -11,7 +11,8 @@ use super::center::deadlines::after_open_time;
 use crate::session::event::{
     Actor, DeadlineKind, EventKind, InboxChanged, InboxWait, InboxWhy, OfferEnd, UnparkWhy,
 };
-use crate::session::{DecisionContext, Parking, Phase, Session};
+use crate::session::waiting::Trust;
+use crate::session::{DecisionContext, Inbox, Parking, Phase, Session};
 
 /// What must follow from the state, at once or at a deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +22,21 @@ pub(super) enum InboxMove {
     Wake,
     Report(InboxWhy),
     MissTarget,
+}
+
+/// A wait whose deadlines are not set yet.
+#[derive(Clone, Copy)]
+struct DueWait {
+    since: Time,
+    /// The start of the reply target.
+    from: Time,
+    has_deadline: bool,
+}
+
+impl DueWait {
+    fn is_reported_by(self, wait: InboxWait) -> bool {
+        wait.since == self.since && wait.is_customers == self.has_deadline
+    }
 }
 
 impl Session {
@@ -33,8 +49,63 @@ impl Session {
         match self.inbox() {
             None => self.enters_inbox_at(rules).filter(|at| *at <= self.last_at).map(|_| InboxMove::Enter),
             Some(inbox) if self.is_parked() && inbox.wait.is_some() => Some(InboxMove::Wake),
-            Some(_) => self.inbox.unreported.map(InboxMove::Report),
+            Some(inbox) => {
+                self.inbox.unreported.or_else(|| self.outdated(inbox, rules)).map(InboxMove::Report)
+            }
         }
+    }
+
+    /// Why the latest report no longer holds although no event said so, as after a change of the configuration.
+    fn outdated(&self, inbox: &Inbox, rules: &DecisionContext<'_>) -> Option<InboxWhy> {
+        inbox.open?;
+        let is_current = match self.customers_wait(rules) {
+            Some(due) => inbox.wait.is_some_and(|wait| due.is_reported_by(wait)),
+            None => inbox.wait.is_none_or(|wait| !wait.is_customers),
+        };
+        let is_orphaned = inbox.wait.is_some() && self.is_absent(inbox.assignee.as_ref(), rules);
+        if is_current {
+            (is_orphaned && inbox.unattended.is_none()).then_some(InboxWhy::Unattended)
+        } else {
+            Some(InboxWhy::Message)
+        }
+    }
+
+    /// Whether there is no assignee who could answer, so that the team must.
+    fn is_absent(&self, assignee: Option<&AgentId>, rules: &DecisionContext<'_>) -> bool {
+        assignee.is_none_or(|agent| !rules.center.is_team_member(agent, self.unit()))
+    }
+
+    fn customers_wait(&self, rules: &DecisionContext<'_>) -> Option<DueWait> {
+        let since = self.wait(rules.service, Trust::None)?.since;
+        Some(match (self.waits.silent_since(), self.waits.replied_at()) {
+            (Some(request), _) => DueWait { since, from: request.max(since), has_deadline: true },
+            // A promise has met the deadline. The team sees it again if nothing follows for another reply target.
+            (None, Some(promise)) => DueWait {
+                since,
+                from: promise.max(self.waits.counts_from.unwrap_or(promise)),
+                has_deadline: false,
+            },
+            (None, None) => DueWait { since, from: since, has_deadline: true },
+        })
+    }
+
+    /// The wait to report. `current` keeps its deadlines, unless the loss of a reply may have moved them.
+    fn inbox_wait(
+        &self,
+        current: Option<InboxWait>,
+        why: InboxWhy,
+        rules: &DecisionContext<'_>,
+    ) -> Option<InboxWait> {
+        let customers = self.customers_wait(rules);
+        let is_renewed = customers.is_some() && why == InboxWhy::Failed;
+        let of_staff = current.filter(|wait| !wait.is_customers);
+        let due = customers.or(of_staff.map(|it| DueWait {
+            since: it.since,
+            from: it.since,
+            has_deadline: false,
+        }))?;
+        let kept = current.filter(|wait| due.is_reported_by(*wait) && wait.due > wait.since && !is_renewed);
+        Some(kept.unwrap_or_else(|| self.with_deadlines(due, rules)))
     }
 
     pub(super) fn inbox_deadline(&self, rules: &DecisionContext<'_>) -> Option<(Time, InboxMove)> {
@@ -94,28 +165,30 @@ impl Session {
             is_open: !self.is_parked(),
             assignee: self.inbox_assignee().cloned(),
             is_unread: inbox.is_some_and(|it| it.unread.is_some()),
-            is_unattended: inbox.is_some_and(|it| it.unattended.is_some() && it.assignee.is_some()),
+            is_unattended: inbox.is_some_and(|it| it.unattended.is_some()),
             wait: inbox.and_then(|it| it.wait),
         }
     }
 
     /// Sets the deadlines of a new wait. They lie within the channel's reply window, if that is still open.
-    fn with_deadlines(&self, wait: InboxWait, rules: &DecisionContext<'_>) -> InboxWait {
-        if wait.due > wait.since {
-            return wait;
-        }
+    fn with_deadlines(&self, wait: DueWait, rules: &DecisionContext<'_>) -> InboxWait {
         let channel = self.channel().map(|channel| channel.name.as_str());
         let target = rules.center.reply_target(rules.service, channel);
         let window =
             channel.and_then(|name| rules.center.configured_channel(name)).and_then(Channel::reply_window);
         let end =
-            window.and_then(|it| self.send_history().window_end(it, true)).filter(|end| *end > wait.since);
+            window.and_then(|it| self.send_history().window_end(it, true)).filter(|end| *end > wait.from);
         let after = |divisor: u64| {
             let length = target / divisor;
-            let at = after_open_time(rules, wait.since, length).unwrap_or_else(|| wait.since.plus(length));
-            end.map_or(at, |end| at.min(wait.since.plus(end.since(wait.since) / divisor)))
+            let at = after_open_time(rules, wait.from, length).unwrap_or_else(|| wait.from.plus(length));
+            end.map_or(at, |end| at.min(wait.from.plus(end.since(wait.from) / divisor)))
         };
-        InboxWait { unattended_at: after(2), due: after(1), ..wait }
+        InboxWait {
+            since: wait.since,
+            unattended_at: after(2),
+            due: after(1),
+            is_customers: wait.has_deadline,
+        }
     }
 }
 
@@ -134,15 +207,11 @@ impl DecisionBuilder<'_> {
 
     fn enter_inbox(&mut self) {
         let state = &self.state;
-        let is_customers = !state.deadlines.replied || state.has_open_request();
-        // Only a chat that was answered, and then lost its agent, needs nothing.
-        let waits = is_customers || state.park.current.is_some() || state.is_in_transfer();
-        // The customer's time in the queue counts.
-        let since = state.deadlines.wait_from.filter(|_| is_customers).unwrap_or(self.now);
+        let has_woken = state.park.current.is_some();
         let entered = InboxChanged {
             assignee: state.inherited_assignee(self.rules),
-            is_unread: waits,
-            wait: waits.then(|| InboxWait::starting(since, is_customers)),
+            is_unread: has_woken || state.customers_wait(self.rules).is_some(),
+            wait: has_woken.then(|| InboxWait::starting(self.now, false)),
             ..state.inbox_report(InboxWhy::Entered)
         };
         self.withdraw(OfferEnd::Withdrawn);
@@ -168,13 +237,18 @@ impl DecisionBuilder<'_> {
         self.push_inbox(by, InboxChanged { assignee, is_unread: current.is_open && !is_own, ..current });
     }
 
-    /// Adds the deadlines, and whether it is unattended. Once its assignee has let it become so, it stays so
-    /// until the wait ends.
+    /// Adds the wait, and whether it is unattended. Once its assignee has let it become so, it stays so until
+    /// a person replies.
     fn push_inbox(&mut self, by: Actor, mut changed: InboxChanged) {
-        changed.wait = changed.wait.map(|wait| self.state.with_deadlines(wait, self.rules));
-        let is_late =
-            changed.wait.is_some_and(|wait| changed.is_unattended || wait.unattended_at <= self.now);
-        changed.is_unattended = changed.is_open && (changed.assignee.is_none() || is_late);
+        let (state, rules) = (&self.state, self.rules);
+        changed.wait = state.inbox_wait(changed.wait, changed.why, rules).filter(|_| changed.is_open);
+        let was_neglected = changed.is_unattended
+            && changed.why != InboxWhy::Replied
+            && !state.is_absent(state.inbox_assignee(), rules);
+        let is_absent = state.is_absent(changed.assignee.as_ref(), rules);
+        let needs_team =
+            changed.wait.is_some_and(|wait| was_neglected || is_absent || wait.unattended_at <= self.now);
+        changed.is_unattended = changed.is_open && (changed.assignee.is_none() || needs_team);
         self.push(by, Audience::Staff, EventKind::InboxChanged(Box::new(changed)));
     }
 }

@@ -4,7 +4,7 @@
 use holdfast_base::codec::Row;
 use holdfast_base::types::{PartyId, Seq, SessionId, Time};
 
-use crate::session::event::{ChannelEvent, ChannelEventKind, Redirect, Reopened};
+use crate::session::event::{ChannelEvent, ChannelEventKind, Redirect};
 use crate::session::{Phase, Refusal, Session};
 
 /// The nickname of a customer who gave none.
@@ -130,9 +130,7 @@ impl Session {
 
     fn closed_redirect(&self) -> Option<Redirect> {
         if self.is_final_on_channel() {
-            let thread = self.birth.as_ref().and_then(|birth| Some(birth.reopened.as_ref()?.thread));
-            let last_agent = self.last_human_agent().cloned();
-            let reopened = Reopened { thread: thread.unwrap_or(self.id), reopens: self.id, last_agent };
+            let reopened = self.head().continuation();
             return Some(Redirect::Continue { reopened, history: self.send_history() });
         }
         (!self.is_open_on_channel()).then_some(Redirect::Closed)

@@ -178,13 +178,13 @@ fn a_goodbye_is_no_question() {
 }
 
 #[test]
-fn a_promised_answer_is_due_until_a_person_gives_it_or_closes_the_chat() {
+fn a_promised_answer_is_due_until_a_person_gives_it() {
     for (script, expected) in [
         ("clock", UNANSWERED),
         ("customer says ok", UNANSWERED),
         ("customer closes", UNANSWERED),
         ("eve says it arrives tomorrow", None),
-        ("eve concludes", None),
+        ("eve concludes", UNANSWERED),
         ("customer leaves\n+1s eve concludes", UNANSWERED),
         ("eve says I will get back to you\n+1s eve says Bye\n+1s eve concludes", UNANSWERED),
     ] {

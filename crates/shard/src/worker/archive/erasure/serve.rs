@@ -59,8 +59,7 @@ fn channel_rejection(head: &Head, event: &ChannelEvent) -> Refusal {
         return Refusal::Erased;
     }
     let redirect = if is_message || matches!(event.kind, ChannelEventKind::Probe) {
-        let reopened =
-            Reopened { thread: head.thread.unwrap_or(head.id), reopens: head.id, last_agent: None };
+        let reopened = Reopened::new(head.thread.unwrap_or(head.id), head.id);
         Redirect::Continue { reopened, history: SendHistory::default() }
     } else {
         Redirect::NotFound { previous: None, is_last: false }

@@ -1,0 +1,221 @@
+//! What events mean for the fold in `waiting`, apart from the messages whose wording `track_content` reads.
+
+use holdfast_base::text::bot_reply::BotReply;
+use holdfast_base::types::{Audience, Seq, Time};
+
+use super::bots::BotAnswer;
+use super::wording::Wording;
+use super::{Author, ClosedAs};
+use crate::session::event::{Actor, Event, EventKind, Notice, Verdict};
+use crate::session::waiting::{Loss, Trust, TurnKind};
+use crate::session::{Phase, Session};
+
+impl Session {
+    /// Whether the event is a person's message, file or URL to the customer.
+    pub(in crate::session) fn is_persons_reply(&self, event: &Event) -> bool {
+        let is_content = matches!(
+            event.what,
+            EventKind::Message { .. }
+                | EventKind::AttachmentPending(_)
+                | EventKind::Notice(Notice::Url(_) | Notice::File { .. })
+        );
+        let meta = event.what.meta();
+        is_content
+            // A channel's file has counted when it was announced.
+            && meta.is_none_or(|meta| meta.attachment.is_none())
+            && self.is_addressed_to_customer(event)
+            && (self.author(&event.by) == Author::Person || meta.is_some_and(|meta| meta.external))
+    }
+
+    /// Whether the event is a customer's message, file, reaction or edit.
+    pub(in crate::session) fn is_customers_content(&self, event: &Event) -> bool {
+        self.is_customer_writing(&event.by, &event.what)
+            || matches!(event.what, EventKind::MessageEdited(_)) && self.author(&event.by) == Author::Customer
+    }
+
+    fn is_addressed_to_customer(&self, event: &Event) -> bool {
+        event.audience == Audience::All
+            || matches!(event.audience, Audience::Only(to) if !self.is_of_staff(to))
+    }
+
+    /// Whether it was transferred, and no agent has replied since.
+    pub(in crate::session) const fn is_in_transfer(&self) -> bool {
+        self.line.sent && !self.follow_up.exchange.has_agent_reply
+    }
+
+    /// The number of replies that are known to be undelivered.
+    pub(in crate::session) fn failed_replies(&self) -> usize {
+        self.follow_up.failed.len() + usize::from(self.follow_up.has_email_failed)
+    }
+
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events neither start nor end a wait")]
+    pub(super) fn track_wait(&mut self, event: &Event) {
+        match &event.what {
+            EventKind::Created(birth) => {
+                if let Some(since) = birth.reopened.as_ref().and_then(|reopened| reopened.waiting_since) {
+                    self.waits.push(TurnKind::Request, Seq(0), since);
+                }
+            }
+            // An email without new text, unless this is only a further piece of one.
+            EventKind::Message { .. }
+                if self.phase == Phase::Online
+                    && self.waits.written_at != Some(event.at)
+                    && event.what.new_text().is_none()
+                    && self.author(&event.by) == Author::Customer =>
+            {
+                self.waits.push(TurnKind::Request, event.seq, event.at);
+            }
+            EventKind::MessageEdited(edit)
+                if self.author(&event.by) == Author::Customer
+                    && Wording::of(&edit.text, self) > Wording::Goodbye =>
+            {
+                self.waits.push(TurnKind::Request, edit.seq, event.at);
+            }
+            EventKind::MessageDeleted(deleted) if !deleted.retracted => self.waits.drop_request(deleted.seq),
+            EventKind::MessageDeleted(deleted)
+                if self.is_addressed_to_customer(event)
+                    && !self.follow_up.automatic.contains(&deleted.seq) =>
+            {
+                self.waits.lose_or_restart(deleted.seq, Loss::Withdrawn, event.at);
+            }
+            EventKind::Closed { verdict, .. } => self.close_wait(event, *verdict),
+            EventKind::FollowUpResolved(_) => self.waits.dismiss(),
+            _ => {}
+        }
+    }
+
+    /// Whatever was said before a handover, the customer now expects an agent's reply. They do not learn of an
+    /// assignment in the inbox.
+    pub(super) fn pass_to_agent(&mut self, event: &Event) {
+        let exchange = &mut self.follow_up.exchange;
+        exchange.awaits_agent |= !exchange.has_agent_reply;
+        let is_served = exchange.has_agent_reply && self.deadlines.replied;
+        if !is_served && self.inbox().is_none() && (self.has_customer() || !self.customer_seen) {
+            self.waits.hand_over(event.at);
+        }
+    }
+
+    /// Tracks a message of a bot or an API key, after the dialog has judged it.
+    pub(super) fn track_program_reply(&mut self, event: &Event, reply: BotReply) {
+        let exchange = &self.follow_up.exchange;
+        let (judged, has_only_greeted) = (exchange.bot.answer, exchange.has_only_greeted);
+        if judged.is_some()
+            && exchange.has_asked
+            && !self.waits.remembers_request()
+            && !self.waits.has_persons_answer()
+        {
+            // The flow has consumed the choice with which the customer asked for this.
+            self.waits.push(TurnKind::Request, Seq(0), event.at);
+        }
+        let kind = self.program_kind(&event.by);
+        match judged {
+            _ if !self.waits.is_tracked || self.has_bot_missed_request() => {}
+            Some(BotAnswer::Missing) if has_only_greeted => self.waits.push(kind, event.seq, event.at),
+            Some(BotAnswer::Missing) => {}
+            _ if reply == BotReply::Answer => self.waits.push(kind, event.seq, event.at),
+            _ => {}
+        }
+    }
+
+    /// Follows a change in how the dialog judges the bot's answer.
+    pub(super) fn track_judgement(&mut self, event: &Event) {
+        let exchange = &self.follow_up.exchange;
+        let has_unconfirmed = exchange.bot.requests.as_ref().is_some_and(|it| it.has_unconfirmed());
+        match exchange.bot.answer.filter(|_| self.waits.is_tracked) {
+            Some(BotAnswer::Missing) if exchange.has_asked && !exchange.has_only_greeted => {
+                self.waits.reject_program();
+                if self.waits.wait(Trust::All).is_none() && self.waits.silent_since().is_some() {
+                    self.waits.push(TurnKind::Request, Seq(0), event.at);
+                }
+            }
+            Some(answer) if answer >= BotAnswer::Given && !self.has_bot_missed_request() => {
+                // Thanks confirm what was written, which does not answer a later edit.
+                if self.author(&event.by) != Author::Customer {
+                    self.waits.accept_program(self.program_kind(&event.by), event.seq, event.at);
+                }
+                if answer == BotAnswer::Confirmed && !has_unconfirmed {
+                    self.waits.confirm();
+                }
+            }
+            Some(_) | None => {}
+        }
+    }
+
+    fn has_bot_missed_request(&self) -> bool {
+        self.follow_up.exchange.bot.has_missed_request(self.has_lookup())
+    }
+
+    fn program_kind(&self, by: &Actor) -> TurnKind {
+        if matches!(by, Actor::Integration(_)) {
+            TurnKind::KeyAnswer
+        } else if self.author(by) == Author::BotAgent {
+            TurnKind::AccountAnswer
+        } else {
+            TurnKind::BotAnswer
+        }
+    }
+
+    /// Makes the fold agree with the stored verdict, which also depended on the configuration.
+    fn close_wait(&mut self, event: &Event, verdict: Option<Verdict>) {
+        if matches!(event.by, Actor::Integration(_)) {
+            self.waits.confirm_keys();
+        }
+        if self.is_reply_unseen() {
+            self.waits.lose_latest_answers();
+        }
+        let unanswered = self.folded_wait().filter(|wait| wait.is_unanswered).map(|wait| wait.since);
+        match verdict {
+            Some(Verdict::UnansweredSince(since)) if unanswered != Some(since) => {
+                self.waits.demand_agent(since)
+            }
+            Some(Verdict::Unanswered) if unanswered.is_none() => self.waits.demand_agent(event.at),
+            Some(Verdict::Answered | Verdict::AnsweredSoFar) if unanswered.is_some() => self.waits.dismiss(),
+            _ => {}
+        }
+        self.waits.has_closed_waiting = self.folded_wait().is_some();
+        self.waits.outlives_close =
+            matches!(verdict, Some(Verdict::UnansweredSince(_) | Verdict::AnsweredSoFar));
+    }
+
+    /// The time by which the list shows and sorts the wait, from level 6 on. The conversation that it was inherited
+    /// from is listed until a person writes, and stays ahead by a millisecond.
+    pub(super) fn listed_since(&self) -> Option<Time> {
+        let since = self.waits.outlives_close.then(|| self.folded_wait())??.since;
+        let inherited = self.birth.as_ref()?.reopened.as_ref().and_then(|reopened| reopened.waiting_since);
+        Some(since.plus(u64::from(inherited == Some(since) && self.first_reply().is_none())))
+    }
+
+    /// Derives the fold from the fields of 0.5.0, if that release or an earlier one wrote the checkpoint. The
+    /// answers in it are final.
+    pub(crate) fn restore_waits(&mut self) {
+        if self.waits.is_tracked || self.follow_up.customer.is_none() {
+            return;
+        }
+        let (exchange, deadlines) = (&self.follow_up.exchange, &self.deadlines);
+        let inbox = self.inbox.current.as_deref();
+        let in_inbox = inbox.and_then(|inbox| inbox.wait).filter(|wait| wait.is_customers);
+        let otherwise = if self.follow_up.first_reply.is_some() { self.last_talk } else { self.born_at };
+        let since = in_inbox.map(|wait| wait.since).or(deadlines.wait_from).unwrap_or(otherwise);
+        let waits = &mut self.waits;
+        (waits.is_tracked, waits.has_request) = (true, exchange.has_asked);
+        waits.forgotten = if exchange.has_reply { self.seq } else { Seq(0) };
+        waits.counts_from = deadlines.wait_from.or(deadlines.replied.then_some(self.born_at));
+        waits.missed_from = deadlines.reported.then_some(since);
+        waits.sent_answer = self.follow_up.first_answer;
+        waits.has_closed_waiting = self.follow_up.verdict == Some(ClosedAs::Unanswered);
+        if self.phase != Phase::Online {
+            return;
+        }
+        if in_inbox.is_some() || exchange.pending >= Some(Wording::Statement) || exchange.lacks_bot_answer() {
+            waits.push(TurnKind::Request, Seq(0), since);
+        } else if exchange.is_on_hold || exchange.owes_reply {
+            waits.push(TurnKind::Promise, Seq(0), since);
+        } else if exchange.has_asked && exchange.bot.answer == Some(BotAnswer::Given) {
+            waits.push(TurnKind::Request, Seq(0), since);
+            waits.push(TurnKind::BotAnswer, Seq(0), self.last_talk);
+        }
+        if exchange.awaits_agent && inbox.is_none() {
+            waits.hand_over(since);
+        }
+    }
+}

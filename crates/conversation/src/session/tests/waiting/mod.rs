@@ -1,0 +1,186 @@
+//! Promise P14 from the customer's side: whenever the deliveries have settled, the lists, deadlines and surveys
+//! agree with an oracle that knows only what the customer sent and received, and what staff dismissed.
+
+mod examples;
+mod oracle;
+mod setup;
+mod steps;
+mod world;
+
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+use holdfast_base::types::Time;
+use holdfast_config::center::flow::survey;
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::sample::select;
+use proptest::test_runner::{RngSeed, TestRunner};
+
+use self::oracle::Expected;
+use self::setup::{LIVE_DEADLINE, REPLY_TARGET, Setup};
+use self::steps::{STEPS, Step};
+use self::world::World;
+use crate::session::Phase;
+use crate::session::event::{CloseWhy, DeadlineKind, EventKind, HOUR, StepState};
+use crate::stored::{decode_session, encode_session};
+
+/// The milliseconds that may be added to keep a thread's entries in order. Steps are further apart.
+const THREAD_ORDER: u64 = 50;
+
+/// A step, the milliseconds before it, and which of its variants it is.
+type Move = (Step, u64, usize);
+
+fn setups() -> impl Strategy<Value = Setup> {
+    let channels = select(vec![None, Some("sms"), Some("mail")]);
+    let switches = [0.4, 0.6, 0.6, 0.4].map(prop::bool::weighted);
+    (channels, select(vec![6, 6, 6, 5]), switches).prop_map(|(channel, level, switches)| {
+        let [has_bot, has_inbox, is_async, takes_messages] = switches;
+        Setup {
+            channel,
+            level,
+            has_bot,
+            has_inbox,
+            is_async: is_async || channel == Some("mail"),
+            takes_messages,
+        }
+    })
+}
+
+fn histories() -> impl Strategy<Value = Vec<Move>> {
+    let steps: Vec<_> = STEPS.iter().flat_map(|(step, weight)| vec![*step; *weight]).collect();
+    let pause = prop_oneof![30 => Just(1_000), 4 => Just(40_000), 2 => Just(3 * HOUR), 1 => Just(200 * HOUR)];
+    vec((select(steps), pause, 0..52_usize), 0..30)
+}
+
+/// Where staff see that the customer waits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Place {
+    FollowUp,
+    NeedsReply,
+    Snoozed,
+    LiveChat,
+}
+
+fn shown(world: &World) -> Vec<(Place, Time)> {
+    let all = world.earlier.iter().chain([&world.play]);
+    let listed = all.filter_map(|play| play.session.head().open_follow_up().map(|entry| entry.since));
+    let mut shown: Vec<_> = listed.map(|since| (Place::FollowUp, since)).collect();
+    let session = &world.play.session;
+    let on_desk = session.waiting_since(&world.play.service);
+    shown.extend(match session.head().inbox {
+        _ if session.is_parked() => on_desk.map(|since| (Place::Snoozed, since)),
+        // The end of a snooze needs attention although the customer does not wait.
+        Some(inbox) if world.has_snoozed && world.oracle.wait().latest.is_none() => {
+            inbox.wait.filter(|wait| wait.is_customers).map(|wait| (Place::NeedsReply, wait.since))
+        }
+        Some(inbox) => inbox.wait.map(|wait| (Place::NeedsReply, wait.since)),
+        None => on_desk.map(|since| (Place::LiveChat, since)),
+    });
+    shown
+}
+
+fn check_lists(world: &World) -> Result<(), &'static str> {
+    let Expected { earliest, latest } = world.oracle.wait();
+    let Some((place, since)) = shown(world).into_iter().min_by_key(|(_, since)| *since) else {
+        return if latest.is_some() { Err("a waiting customer is in no list") } else { Ok(()) };
+    };
+    let shows_listing_time = place == Place::FollowUp && world.setup.level < 6;
+    match earliest {
+        None => Err("a customer who does not wait is listed"),
+        Some(earliest) if since < earliest => Err("the wait starts too early"),
+        _ if latest.is_some_and(|latest| since.since(latest) > THREAD_ORDER) && !shows_listing_time => {
+            Err("the wait starts too late")
+        }
+        _ => Ok(()),
+    }
+}
+
+/// `paused` is how long nothing has happened, if an agent was expected all that time.
+fn check_deadlines(world: &World, paused: u64) -> Result<(), &'static str> {
+    let (session, now) = (&world.play.session, world.play.now);
+    let is_overdue = session.overdue().is_some_and(|kind| kind != DeadlineKind::Idle);
+    let Expected { earliest, latest } = world.oracle.silence();
+    let must_be_overdue = match session.inbox() {
+        Some(inbox) => inbox.open.is_some() && latest.is_some_and(|since| now.since(since) > REPLY_TARGET),
+        None => {
+            let is_routed = session.expects_agent() && session.place().is_some() && !world.has_snoozed;
+            is_routed && latest.is_some() && paused > LIVE_DEADLINE
+        }
+    };
+    if must_be_overdue && session.overdue().is_none() {
+        Err("a deadline has passed unreported")
+    } else if is_overdue && earliest.is_none() && world.oracle.wait().earliest.is_none() {
+        Err("a customer who does not wait is overdue")
+    } else {
+        Ok(())
+    }
+}
+
+/// Checks a conversation that has just closed.
+fn check_close(world: &World, was_served: bool) -> Result<(), &'static str> {
+    let is_survey = |what: &EventKind| matches!(what, EventKind::Step { state: StepState::Entered(step), .. } if step.flow == survey::NAME);
+    let is_idle = world.play.session.closed.is_some_and(|closed| closed.why == CloseWhy::Idle);
+    if world.oracle.wait().latest.is_none() {
+        Ok(())
+    } else if world.play.events.iter().any(|event| is_survey(&event.what)) {
+        Err("a waiting customer is asked for a rating")
+    } else if is_idle && was_served && world.setup.is_async {
+        Err("a waiting customer's conversation closed as idle")
+    } else {
+        Ok(())
+    }
+}
+
+/// Makes a change, and checks the result.
+fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'static str> {
+    let (session, began) = (&world.play.session, world.play.now);
+    let was_open = session.phase() == Phase::Online && world.is_settled();
+    let expected_agent = session.expects_agent();
+    let was_served = session.has_customer()
+        && !session.is_parked()
+        && (session.assigned().is_some() || session.inbox().is_some());
+    change(world);
+    let is_open = world.play.session.phase() == Phase::Online;
+    if was_open && !is_open {
+        check_close(world, was_served)?;
+    }
+    if world.is_settled() {
+        check_lists(world)?;
+    }
+    if world.is_settled() && is_open {
+        check_deadlines(world, if expected_agent { world.play.now.since(began) } else { 0 })?;
+    }
+    Ok(())
+}
+
+fn play(world: &mut World, history: &[Move], mut observe: impl FnMut(&World)) -> Result<(), &'static str> {
+    let ending = [(Step::Deliver, 1_000, 0), (Step::Close, 3 * HOUR, 0), (Step::Deliver, 1_000, 0)];
+    for (step, pause, pick) in [(Step::Ask, 0, 0)].iter().chain(history).chain(&ending) {
+        checked(world, |world| world.pass(*pause))?;
+        checked(world, |world| world.perform(*step, *pick))?;
+        observe(world);
+    }
+    Ok(())
+}
+
+#[test]
+fn every_view_agrees_with_the_customer_on_whether_they_wait() {
+    let cases = if std::env::var_os("FULL_SWEEPS").is_some() { 10_000 } else { 400 };
+    let (rng_seed, failure_persistence) = (RngSeed::Fixed(14), None);
+    let config = ProptestConfig { cases, rng_seed, failure_persistence, ..ProptestConfig::default() };
+    let places = RefCell::new(BTreeSet::new());
+    let result = TestRunner::new(config).run(&(setups(), histories()), |(setup, history)| {
+        let mut world = World::new(setup);
+        let observe =
+            |world: &World| places.borrow_mut().extend(shown(world).iter().map(|(place, _)| *place));
+        let result = play(&mut world, &history, observe);
+        prop_assert_eq!(result, Ok(()), "{:?}\n{}", shown(&world), world.play.transcript());
+        let mut checkpoint = Vec::new();
+        encode_session(&world.play.session, &mut checkpoint);
+        prop_assert_eq!(decode_session(&checkpoint), Ok(world.play.session));
+        Ok(())
+    });
+    result.unwrap_or_else(|failure| panic!("{failure}"));
+    assert_eq!(places.into_inner().len(), 4, "every place must occur");
+}

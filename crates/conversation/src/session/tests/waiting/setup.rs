@@ -1,0 +1,61 @@
+//! The configurations in which a history is played.
+
+use holdfast_config::center::{Source, parse};
+
+use crate::session::event::HOUR;
+use crate::session::tests::Play;
+
+pub const REPLY_TARGET: u64 = 2 * HOUR;
+pub const LIVE_DEADLINE: u64 = 30_000;
+const CENTER: &str = r#"
+unit.main.title = "Main"
+queue.support.unit = "main"
+messaging.public_url = "https://chat.example.com"
+service.chat = { unit = "main", queue = "support", async = true }
+bot.faq = { url = "https://example.com/faq", secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA" }
+flow.main = [{ step = "robin", bot = "faq" }, { step = "agent", queue = "support" }]
+channel.sms = { kind = "twilio", service = "chat", account_sid = "AC1", auth_token = "file:a", from = "+15550100123" }
+[channel.mail]
+kind = "email"
+service = "chat"
+from = "Shop <help@example.com>"
+imap = "imaps://mail.example.com"
+smtp = "smtp://mail.example.com:587"
+password = "file:a"
+since = "2027-03-01T09:00:00Z"
+"#;
+
+#[derive(Clone, Copy, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent switches")]
+pub struct Setup {
+    /// `None` for the web.
+    pub channel: Option<&'static str>,
+    pub level: u32,
+    pub has_bot: bool,
+    pub has_inbox: bool,
+    pub is_async: bool,
+    pub takes_messages: bool,
+}
+
+pub fn new_play(setup: Setup) -> Play {
+    static PARSED: std::sync::LazyLock<holdfast_config::center::Center> =
+        std::sync::LazyLock::new(|| parse(&[Source { name: "center.toml", text: CENTER }]).unwrap());
+    let mut play = Play::new();
+    let center = &mut play.center;
+    (center.channels, center.flows) = (PARSED.channels.clone(), PARSED.flows.clone());
+    (center.bots, center.level) = (PARSED.bots.clone(), setup.level);
+    let service = &mut play.service;
+    if setup.is_async {
+        service.timers = PARSED.services["chat"].timers.clone();
+    }
+    service.flow = setup.has_bot.then(|| "main".into());
+    service.greeting = Some("Welcome".into());
+    service.asynchronous.enabled = setup.is_async;
+    service.features.inbox = Some(setup.has_inbox);
+    service.features.leave_message = Some(setup.takes_messages);
+    service.features.ask_rating = Some(true);
+    (service.reply_target, service.retract_within) = (Some(REPLY_TARGET), HOUR);
+    (service.deadlines.first_reply, service.deadlines.next_reply) =
+        (Some(LIVE_DEADLINE), Some(LIVE_DEADLINE));
+    play
+}

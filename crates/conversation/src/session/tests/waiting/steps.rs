@@ -1,0 +1,67 @@
+//! What can happen to a customer's thread. Every act belongs to a step, or is exempt for a stated reason.
+
+use crate::session::input::Act;
+
+/// Declares [`Step`], and [`STEPS`] with each step as often as its weight.
+macro_rules! steps {
+    ($($step:ident: $weight:literal),* $(,)?) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Step { $($step),* }
+
+        pub const STEPS: &[(Step, usize)] = &[$((Step::$step, $weight)),*];
+    };
+}
+
+steps! {
+    // The customer.
+    Ask: 8, Thank: 5, SendFile: 2, Edit: 2, Unsend: 2, Leave: 1, Disconnect: 2, Connect: 1,
+    // Staff.
+    Serve: 6, Decline: 1, Take: 2, Answer: 10, AnswerWithFile: 3, Promise: 4, Cancel: 6, Resend: 4, Transfer: 2,
+    Snooze: 3, Complete: 3, Close: 1, Dismiss: 1, RemoveCustomer: 1, SignOut: 1, Housekeep: 3, FollowUp: 4,
+    // Programs.
+    BotAnswers: 3, BotMisses: 3, BotHandsOver: 3, KeyAnswers: 1,
+    // The provider and the cluster.
+    Deliver: 8, Fail: 3, FailLate: 3, HoursChange: 1, Takeover: 2,
+}
+
+/// The step that is responsible for generating an act, or why none is.
+pub const fn step_of(act: &Act) -> Result<Step, &'static str> {
+    Ok(match act {
+        Act::Create { .. } | Act::ReceiveChannelEvent(_) | Act::Identified(_) => Step::Ask,
+        Act::AttachmentStored(_) | Act::AttachmentFailed(_) => Step::SendFile,
+        Act::Leave { .. } => Step::Leave,
+        Act::Accept { .. } => Step::Serve,
+        Act::Decline { .. } => Step::Decline,
+        Act::Pull(_) => Step::Take,
+        Act::Send { .. } | Act::Reply { .. } => Step::Answer,
+        Act::Notice { .. } | Act::GuardedNotice { .. } => Step::AnswerWithFile,
+        Act::Retract { .. } => Step::Cancel,
+        Act::Resend { .. } => Step::Resend,
+        Act::Transfer { .. } => Step::Transfer,
+        Act::Park(_) => Step::Snooze,
+        Act::Conclude { .. } => Step::Complete,
+        Act::Close => Step::Close,
+        Act::Dismiss { .. } | Act::ResolveFollowUp(_) => Step::Dismiss,
+        Act::Remove { .. } => Step::RemoveCustomer,
+        Act::Join { .. }
+        | Act::Typing { .. }
+        | Act::Data { .. }
+        | Act::Note { .. }
+        | Act::Mention { .. }
+        | Act::Disposition { .. }
+        | Act::Tags(_)
+        | Act::Seen
+        | Act::Consult(_)
+        | Act::EndConsult { .. }
+        | Act::RemoveFile { .. }
+        | Act::Redact { .. } => Step::Housekeep,
+        Act::StartOnChannel(_) => Step::FollowUp,
+        Act::Turn { .. } => Step::BotAnswers,
+        Act::RecordDelivery(_) => Step::Deliver,
+        Act::Answer { .. } => return Err("it only selects the flow's next step"),
+        Act::AddDeliveryTarget(_) | Act::RemoveDeliveryTarget(_) => {
+            return Err("a notification carries no answer of its own");
+        }
+        Act::StopForErasure => return Err("an erased customer is not listed"),
+    })
+}

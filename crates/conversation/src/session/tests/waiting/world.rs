@@ -1,0 +1,494 @@
+//! One customer's thread, with a mock provider and the nodes' part in continuing it. It tells the oracle what the
+//! customer sends and receives.
+
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq};
+
+use super::oracle::{Entry, Kind, Oracle};
+use super::setup::{Setup, new_play};
+use super::steps::{Step, step_of};
+use crate::session::event::*;
+use crate::session::input::{Act, ActRequest, BotAct, Input};
+use crate::session::tests::play::{Play, birth};
+use crate::session::{Effect, OutboundId, Phase, Refusal};
+
+const QUESTION: &str = "Where is my parcel?";
+const ANSWER: &str = "Your parcel arrives today at 5.";
+
+pub struct World {
+    pub setup: Setup,
+    /// The latest conversation.
+    pub play: Play,
+    pub earlier: Vec<Play>,
+    pub oracle: Oracle,
+    pub has_snoozed: bool,
+    is_connected: bool,
+}
+
+fn file() -> Notice {
+    let file = holdfast_base::types::file::FileId { key: 9, sha256: [3; 32], scanned: true }.to_string();
+    Notice::File { file, name: "a.pdf".into(), bytes: 1, mime: "application/pdf".into(), meta: None }
+}
+
+impl World {
+    pub fn new(setup: Setup) -> Self {
+        let (play, oracle) = (new_play(setup), Oracle::default());
+        Self { setup, play, earlier: Vec::new(), oracle, has_snoozed: false, is_connected: true }
+    }
+
+    /// Whether the provider has nothing left to send.
+    pub fn is_settled(&self) -> bool {
+        self.play.session.next_send().is_none()
+    }
+
+    /// Performs a step, if it is possible now. `pick` selects among its variants.
+    pub fn perform(&mut self, step: Step, pick: usize) {
+        let had_reply = self.play.session.first_reply().is_some();
+        match step {
+            Step::Ask => self.write(Some(QUESTION), Kind::Request),
+            Step::Thank => self.write(Some("Thanks!"), Kind::Thanks),
+            Step::SendFile => self.send_file(pick),
+            Step::Edit | Step::Unsend => self.amend(step, pick),
+            Step::Leave | Step::Disconnect | Step::Connect => self.move_customer(step),
+            Step::Serve => drop(self.play.script("+0s eve reserved\n+0s eve accepts\n+0s journals answer")),
+            Step::Decline => drop(self.play.script("+0s adam reserved\n+0s adam declines")),
+            Step::Take => self.take(),
+            Step::Answer | Step::AnswerWithFile | Step::Promise | Step::KeyAnswers => self.reply(step, pick),
+            Step::Cancel | Step::Resend | Step::FailLate => self.change_reply(step, pick),
+            Step::Transfer => self.transfer(pick),
+            Step::Snooze => {
+                let on_due = [OnDue::Route, OnDue::Close][pick % 2];
+                self.has_snoozed |= self.staff(Act::Park(Park { on_due, ..Park::default() }));
+            }
+            Step::Complete => drop(self.staff(Act::Conclude { disposition: None, note: None })),
+            Step::Close => drop(self.act(self.play.by("sam"), Act::Close)),
+            Step::Dismiss | Step::RemoveCustomer => self.dismiss(step, pick),
+            Step::SignOut => drop(self.play.script("+0s eve signs out")),
+            Step::Housekeep => self.housekeep(pick),
+            Step::FollowUp => self.follow_up(pick),
+            Step::BotAnswers => self.bot_turn(ANSWER, self.programs_answer(), None),
+            Step::BotMisses => self.bot_turn("What is your order number?", Kind::Filler, None),
+            Step::BotHandsOver => self.bot_turn("One moment", Kind::Filler, Some("agent")),
+            Step::Deliver => self.deliver(DeliveryOutcome::Sent),
+            Step::Fail => self.deliver([DeliveryOutcome::Failed, DeliveryOutcome::Skipped][pick % 4 / 3]),
+            Step::HoursChange => (self.play.open, self.play.closed_at) = (!self.play.open, self.play.now),
+            Step::Takeover => self.play.take_over(),
+        }
+        if !had_reply && self.play.session.first_reply().is_some() {
+            self.resolve_earlier(true);
+        }
+        self.pass(0);
+    }
+
+    /// Lets milliseconds pass, in which deliveries may expire.
+    pub fn pass(&mut self, pause: u64) {
+        let before = self.play.session.seq();
+        self.play.pass(self.play.now.plus(pause));
+        self.note_outcomes(before);
+    }
+
+    /// Returns whether the act caused an event.
+    fn act(&mut self, by: Actor, act: Act) -> bool {
+        step_of(&act).expect("an act that is generated is not exempt");
+        let before = self.play.session.seq();
+        self.play.ask_with_capacity(by, act);
+        let is_accepted = self.play.session.seq() > before;
+        if let Some(covers) = self.play.session.pending_identification() {
+            let link = Identified::unlinked(self.play.session.id(), covers);
+            self.play.ask(Actor::System, Act::Identified(link));
+        }
+        is_accepted
+    }
+
+    fn worker(&self) -> AgentId {
+        self.play.session.assigned().map_or_else(|| AgentId("eve".into()), |(agent, _)| agent.clone())
+    }
+
+    fn staff(&mut self, act: Act) -> bool {
+        self.act(Actor::Staff(self.worker()), act)
+    }
+
+    fn note(&mut self, kind: Kind, seq: Seq, exists: bool) {
+        let key = (self.earlier.len(), seq);
+        self.oracle.entries.push(Entry { kind, at: self.play.now, key, exists, is_taken_back: false });
+    }
+
+    /// The first event after `before` that carries this text, or else a file.
+    fn message_after(&self, before: Seq, text: Option<&str>) -> Option<Seq> {
+        let carries = |what: &EventKind| match what {
+            EventKind::Message { text: stored, .. } => text == Some(stored),
+            EventKind::AttachmentPending(_) | EventKind::Notice(Notice::File { .. }) => text.is_none(),
+            _ => false,
+        };
+        self.play
+            .events
+            .iter()
+            .find(|event| event.seq > before && event.audience == Audience::All && carries(&event.what))
+            .map(|event| event.seq)
+    }
+
+    fn has_asked_here(&self) -> bool {
+        self.oracle
+            .entries
+            .iter()
+            .any(|entry| entry.kind == Kind::Request && entry.key.0 == self.earlier.len())
+    }
+
+    fn channel_event(&self, kind: ChannelEventKind) -> ChannelEvent {
+        let channel = self.setup.channel.unwrap_or_default();
+        let address = if channel == "mail" { "ann@example.org" } else { "+4915112345678" };
+        ChannelEvent { address: address.into(), is_checked: true, ..ChannelEvent::new(channel, kind) }
+    }
+
+    fn receive(&mut self, event: ChannelEvent) -> bool {
+        self.act(Actor::System, Act::ReceiveChannelEvent(Box::new(event)))
+    }
+
+    fn first_birth(&self) -> SessionInit {
+        let ChannelEvent { channel: name, address, .. } = self.channel_event(ChannelEventKind::Probe);
+        let origin = ChannelOrigin { name, address, ..ChannelOrigin::default() };
+        SessionInit { channel: self.setup.channel.map(|_| Box::new(origin)), ..birth() }
+    }
+
+    /// Moves on to the thread's next conversation, and returns its initial data.
+    fn continue_thread(&mut self) -> SessionInit {
+        self.deliver(DeliveryOutcome::Sent);
+        let reopened = if self.setup.channel.is_some() {
+            self.receive(self.channel_event(ChannelEventKind::Supersede));
+            let act = Act::ReceiveChannelEvent(Box::new(self.channel_event(ChannelEventKind::Probe)));
+            let probe =
+                Input::Request(ActRequest { by: Actor::System, id: MessageId("p".into()), after: None, act });
+            let Play { session, presence, now, .. } = &self.play;
+            match session.decide(&mut presence.clone(), &probe, &self.play.rules(), *now) {
+                Err(Refusal::Redirect(redirect)) => match *redirect {
+                    Redirect::Continue { reopened, .. } => reopened,
+                    other => panic!("{other:?}"),
+                },
+                other => panic!("{other:?}"),
+            }
+        } else {
+            self.play.session.head().continuation()
+        };
+        let mut next = new_play(self.setup);
+        (next.now, next.open, self.is_connected) = (self.play.now, self.play.open, true);
+        self.earlier.push(std::mem::replace(&mut self.play, next));
+        SessionInit { reopened: Some(Box::new(reopened)), ..self.first_birth() }
+    }
+
+    fn resolve_earlier(&mut self, is_reply: bool) {
+        let replied_in = is_reply.then(|| self.play.session.id());
+        for play in self.earlier.iter_mut().filter(|play| play.session.open_follow_up().is_some()) {
+            let resolved = FollowUpResolved { replied_in, is_other_thread: false };
+            play.ask(Actor::System, Act::ResolveFollowUp(resolved));
+        }
+    }
+
+    /// The customer sends a text, or else a file.
+    fn write(&mut self, text: Option<&str>, kind: Kind) {
+        let birth = match self.play.session.phase() {
+            Phase::Unborn => Some(Box::new(self.first_birth())),
+            Phase::Online => None,
+            // Below level 6, a conversation inherits no wait.
+            Phase::Offline | Phase::Stopped if self.setup.level < 6 => return,
+            Phase::Offline | Phase::Stopped => Some(Box::new(self.continue_thread())),
+        };
+        let (before, by, is_new) = (self.play.session.seq(), self.play.by("customer"), birth.is_some());
+        if self.setup.channel.is_some() {
+            let files = if text.is_none() { vec![MediaRef::default()] } else { Vec::new() };
+            let message = ChannelMessage { text: text.unwrap_or_default().into(), files, reply_to: None };
+            self.receive(ChannelEvent { birth, ..self.channel_event(ChannelEventKind::Message(message)) });
+        } else if let Some(birth) = birth {
+            self.act(by, Act::Create { birth, customer: Some("Ann".into()), text: text.map(str::to_owned) });
+        } else if let Some(text) = text {
+            self.act(by, Act::say(text, Audience::All));
+        } else {
+            self.act(by, Act::Notice { notice: file(), audience: Audience::All });
+        }
+        if is_new {
+            self.note(Kind::PossibleRequest, Seq(0), true);
+        }
+        if let Some(seq) = self.message_after(before, text) {
+            self.note(kind, seq, true);
+        }
+    }
+
+    fn send_file(&mut self, pick: usize) {
+        let before = self.play.session.seq();
+        self.write(None, Kind::Request);
+        let Some(attachment) = self.message_after(before, None).filter(|_| self.setup.channel.is_some())
+        else {
+            return;
+        };
+        let Notice::File { file, name, bytes, mime, .. } = file() else { return };
+        let failed = AttachmentFailed { attachment, why: AttachmentFailure::Unavailable, largest: None };
+        let stored = AttachmentStored { attachment, file, name, bytes, mime };
+        let acts = [Act::AttachmentFailed(failed), Act::AttachmentStored(Box::new(stored))];
+        self.act(Actor::System, acts[pick % 2].clone());
+    }
+
+    /// One of this conversation's messages of these kinds, most often the latest.
+    fn pick_message(&self, kinds: &[Kind], pick: usize) -> Option<Seq> {
+        let own = self.oracle.entries.iter().rev().filter(|entry| entry.key.0 == self.earlier.len());
+        let mut messages =
+            own.filter(|it| kinds.contains(&it.kind) && it.key.1 > Seq(0) && !it.is_taken_back);
+        messages.nth(usize::from(pick.is_multiple_of(4))).map(|entry| entry.key.1)
+    }
+
+    fn amend(&mut self, step: Step, pick: usize) {
+        let seq = self.pick_message(&[Kind::Request, Kind::Thanks], pick);
+        let Some(seq) = seq.filter(|_| self.setup.channel.is_some()) else { return };
+        let (of, is_open) = (MessageId("own".into()), self.play.session.phase() == Phase::Online);
+        let kind = match step {
+            Step::Edit => ChannelEventKind::Edit { of, text: QUESTION.into() },
+            _ => ChannelEventKind::Unsend { of },
+        };
+        let referenced = Some(Referenced { seq, following: 0, is_customers: true });
+        let is_removed = self.play.events.iter().any(|event| {
+            matches!(event.what, EventKind::Left { party: PartyId(1), reason: LeaveReason::Removed, .. })
+        });
+        if !self.receive(ChannelEvent { referenced, ..self.channel_event(kind) }) || is_removed {
+            return;
+        }
+        let key = (self.earlier.len(), seq);
+        if step == Step::Edit {
+            let is_certain = is_open || self.setup.level >= 6;
+            self.note(if is_certain { Kind::Request } else { Kind::PossibleRequest }, seq, true);
+        } else if is_open && !self.oracle.find(key).any(|entry| entry.kind == Kind::Thanks) {
+            self.oracle.take_back(key);
+        } else {
+            // An entry of the list keeps its time, and a bot's answer its confirmation.
+            let requests = self.oracle.find(key).filter(|entry| entry.kind == Kind::Request);
+            requests.for_each(|entry| entry.kind = Kind::PossibleRequest);
+        }
+    }
+
+    fn move_customer(&mut self, step: Step) {
+        if self.setup.channel.is_some() {
+            return;
+        }
+        if step == Step::Leave {
+            self.act(self.play.by("customer"), Act::Leave { then: AfterLeave::Keep });
+        } else if self.is_connected != (step == Step::Connect) {
+            self.is_connected = step == Step::Connect;
+            self.play.script(if self.is_connected {
+                "+0s customer connects"
+            } else {
+                "+0s customer disconnects"
+            });
+        }
+    }
+
+    fn programs_answer(&self) -> Kind {
+        let expects_person = self.setup.channel == Some("mail") || self.play.session.inbox().is_some();
+        if expects_person { Kind::UnconfirmedAnswer } else { Kind::PossibleAnswer }
+    }
+
+    /// Notes a message to the customer. The widget shows it at once, and a provider when it is delivered.
+    fn note_reply(&mut self, before: Seq, text: Option<&str>, kind: Kind) {
+        let Some(seq) = self.message_after(before, text) else { return };
+        let customer = self.play.session.parties().find(|(party, _)| party.role == Role::Customer);
+        let is_present = customer.is_some() || self.play.session.phase() > Phase::Online;
+        let may_be_unseen = !self.is_connected || customer.is_some_and(|(_, is_away)| is_away);
+        let is_web = self.setup.channel.is_none();
+        if kind == Kind::Promise && !self.has_asked_here() {
+            self.note(Kind::PossibleAnswer, seq, is_web && is_present);
+            self.note(Kind::PossibleRequest, seq, true);
+        } else {
+            let kind = if kind == Kind::Answer && may_be_unseen { Kind::PossibleAnswer } else { kind };
+            self.note(if is_present { kind } else { Kind::Filler }, seq, is_web && is_present);
+        }
+    }
+
+    fn reply(&mut self, step: Step, pick: usize) {
+        let before = self.play.session.seq();
+        let (text, kind) = match step {
+            Step::AnswerWithFile => (None, Kind::Answer),
+            Step::Promise => (Some("Let me check"), Kind::Promise),
+            Step::KeyAnswers => (Some(ANSWER), self.programs_answer()),
+            _ => (Some(ANSWER), Kind::Answer),
+        };
+        let act = match text {
+            Some(text) if step == Step::Answer && pick.is_multiple_of(2) => {
+                Act::Reply { text: text.into(), rich: None, reply_to: None, cc: None, is_unguarded: true }
+            }
+            Some(text) => Act::say(text, Audience::All),
+            None if pick.is_multiple_of(2) => Act::GuardedNotice { notice: file() },
+            None => Act::Notice { notice: file(), audience: Audience::All },
+        };
+        if step == Step::KeyAnswers {
+            self.act(self.play.by("crm"), act);
+        } else if matches!(act, Act::GuardedNotice { .. }) {
+            let id = MessageId(format!("guarded-{before}"));
+            self.play.input(&Input::Request(ActRequest {
+                by: self.play.by("eve"),
+                id,
+                after: Some(before),
+                act,
+            }));
+        } else {
+            self.staff(act);
+        }
+        self.note_reply(before, text, kind);
+    }
+
+    fn bot_turn(&mut self, text: &str, kind: Kind, done: Option<&str>) {
+        let turn = self.play.session.effects().into_iter().find_map(|effect| match effect.what {
+            Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
+            _ => None,
+        });
+        let (Some((party, seq)), before) = (turn, self.play.session.seq()) else { return };
+        let (acts, done) = (vec![BotAct::Say(text.into())], done.map(str::to_owned));
+        self.act(Actor::System, Act::Turn { party, seq, acts, done });
+        self.note_reply(before, Some(text), kind);
+    }
+
+    fn deliver(&mut self, outcome: DeliveryOutcome) {
+        while let Some(next) = self.play.session.next_send() {
+            let before = self.play.session.seq();
+            let record = DeliveryRecorded::new(next.target, next.message, outcome);
+            assert!(self.act(Actor::System, Act::RecordDelivery(record)), "{}", self.play.said);
+            self.note_outcomes(before);
+        }
+    }
+
+    /// One request to the provider may carry several messages.
+    fn note_outcomes(&mut self, before: Seq) {
+        for event in self.play.events.iter().filter(|event| event.seq > before) {
+            let (seq, has_arrived) = match &event.what {
+                _ if self.setup.channel.is_none() => continue,
+                EventKind::DeliveryRecorded(record) => (record.seq, record.outcome == DeliveryOutcome::Sent),
+                EventKind::DeliveryStatus(receipt) => (receipt.seq, false),
+                _ => continue,
+            };
+            let is_listed = self.play.session.open_follow_up().is_some_and(|entry| entry.seq < event.seq);
+            let is_final = is_listed || self.setup.level < 6 && self.play.session.phase() > Phase::Online;
+            let key = (self.earlier.len(), seq);
+            self.oracle.find(key).for_each(|entry| entry.exists = has_arrived);
+            // An entry of the list keeps its time, and a released verdict stands.
+            let position = self.oracle.entries.iter().position(|entry| entry.key == key);
+            if let Some(position) = position.filter(|_| is_final && !has_arrived) {
+                let lost = self.oracle.entries[position].clone();
+                self.oracle.entries.insert(
+                    position,
+                    Entry { kind: Kind::PossibleAnswer, exists: true, key: (key.0, Seq(0)), ..lost },
+                );
+            }
+        }
+    }
+
+    fn change_reply(&mut self, step: Step, pick: usize) {
+        let kinds = [Kind::Answer, Kind::Promise, Kind::PossibleAnswer, Kind::UnconfirmedAnswer];
+        let (Some(seq), before) = (self.pick_message(&kinds, pick), self.play.session.seq()) else { return };
+        if step == Step::Resend {
+            self.staff(Act::Resend { seq });
+        } else if step == Step::Cancel {
+            if self.staff(Act::Retract { seq }) {
+                self.oracle.take_back((self.earlier.len(), seq));
+            }
+        } else if self.setup.channel.is_some() {
+            let receipt = ChannelReceipt {
+                status: ReceiptStatus::Failed,
+                of: None,
+                correlation: Some(Correlation { seq, part: 0 }),
+                watermark: None,
+                reason: None,
+                code: None,
+                retries: 0,
+            };
+            self.receive(self.channel_event(ChannelEventKind::Receipt(receipt)));
+            self.note_outcomes(before);
+        }
+    }
+
+    fn take(&mut self) {
+        let session = &self.play.session;
+        let from = session.assigned().map(|(agent, _)| agent).or(session.inbox_assignee()).cloned();
+        let is_live = session.inbox().is_none();
+        if self.act(self.play.by("sam"), Act::Pull(Pull { from, ..Pull::default() })) && is_live {
+            self.note(Kind::PossibleRequest, Seq(0), true);
+        }
+    }
+
+    fn transfer(&mut self, pick: usize) {
+        let targets = [Target::Queue("support".into()), Target::Agent(AgentId("adam".into()))];
+        let (session, is_new) = (&self.play.session, self.oracle.wait().earliest.is_none());
+        // A customer does not learn of an assignment in the inbox.
+        let is_visible = session.inbox().is_none() && session.has_customer();
+        if self.staff(Act::Transfer { target: targets[pick % 2].clone() }) && is_visible {
+            let is_certain = is_new && self.has_asked_here();
+            self.note(if is_certain { Kind::Request } else { Kind::PossibleRequest }, Seq(0), true);
+        }
+    }
+
+    /// Staff dismiss the customer in every conversation.
+    fn dismiss(&mut self, step: Step, pick: usize) {
+        let is_dismissed = if step == Step::RemoveCustomer {
+            let is_present = self.play.session.phase() == Phase::Online && self.play.session.has_customer();
+            is_present && self.act(self.play.by("sam"), Act::Remove { party: PartyId(1) })
+        } else if self.play.session.phase() == Phase::Online {
+            self.staff(Act::Dismiss { disposition: None, note: None, is_spam: pick.is_multiple_of(2) });
+            // Without a wait, it only completes the conversation.
+            self.play.session.head().follow_up.is_some()
+        } else {
+            self.staff(Act::ResolveFollowUp(FollowUpResolved { replied_in: None, is_other_thread: false }))
+        };
+        if is_dismissed {
+            self.resolve_earlier(false);
+            self.note(Kind::Dismissal, Seq(0), true);
+        }
+    }
+
+    fn follow_up(&mut self, pick: usize) {
+        if self.play.session.open_follow_up().is_none() || self.setup.level < 6 {
+            return;
+        }
+        let (text, kind) = [(ANSWER, Kind::Answer), ("Let me check", Kind::Promise)][pick % 2];
+        let (birth, nick) = (Box::new(self.continue_thread()), "Ann".into());
+        let start = StartOnChannel {
+            birth,
+            nick,
+            text: text.into(),
+            rich: None,
+            reservation: None,
+            is_follow_up: true,
+        };
+        assert!(self.staff(Act::StartOnChannel(Box::new(start))), "{}", self.play.said);
+        self.is_connected = self.setup.channel.is_some();
+        let seq = self.message_after(Seq(0), Some(text)).expect("the reply");
+        self.note(kind, seq, self.setup.channel.is_none());
+        self.resolve_earlier(true);
+    }
+
+    /// Acts that must neither start nor end a wait.
+    fn housekeep(&mut self, pick: usize) {
+        let (adam, last) = (AgentId("adam".into()), self.play.session.seq());
+        let redaction = MessageRedacted { seq: Seq(3), ranges: Vec::new(), field: None, state: Vec::new() };
+        let target = ConsultTarget::Agent(adam.clone());
+        let acts = [
+            Act::Note { text: ANSWER.into() },
+            Act::Mention { text: ANSWER.into(), agents: vec![adam] },
+            Act::say(ANSWER, Audience::Staff),
+            Act::Typing { on: true, preview: Some(ANSWER.into()) },
+            Act::Data { set: [("agent.order".into(), pick.to_string())].into(), remove: Vec::new() },
+            Act::Disposition { code: "solved".into() },
+            Act::Tags(TagChange { add: vec!["late".into()], ..TagChange::default() }),
+            Act::Seen,
+            Act::Consult(Consult {
+                target,
+                mode: holdfast_base::types::ConsultMode::Consult,
+                note: None,
+                checked: false,
+            }),
+            Act::EndConsult { consult: self.play.session.consults().first().map_or(last, |it| it.seq) },
+            Act::RemoveFile { file: self.play.session.files.back().map_or(last, |file| file.seq) },
+            Act::Redact { redaction, audience: Audience::All },
+            Act::Join {
+                role: Role::Agent,
+                nick: "EVE".into(),
+                agent: Some(self.worker()),
+                audience: Audience::Staff,
+                holder: None,
+            },
+        ];
+        self.staff(acts[pick % acts.len()].clone());
+    }
+}

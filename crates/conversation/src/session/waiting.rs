@@ -1,0 +1,312 @@
+//! The one definition of a waiting customer (promise P14): they wait since their oldest request that no standing
+//! answer follows. Requests stay in the fold after they are answered, because the answer may still be lost.
+//! `follow_up` classifies the events, and every list, deadline and verdict reads the result.
+
+use std::collections::VecDeque;
+
+use holdfast_base::codec::Row;
+use holdfast_base::types::{Seq, Time};
+
+/// The requests and answers that are remembered. Beyond that, the oldest answer is final.
+const TURNS_MAX: usize = 64;
+
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub(super) enum TurnKind {
+    /// The customer wrote something that needs an answer.
+    #[store(0)] Request,
+    /// The customer was passed on to an agent.
+    #[store(1)] Handover,
+    /// A person asked the customer to wait.
+    #[store(2)] Promise,
+    /// A person answered.
+    #[store(3)] Answer,
+    /// A bot that is signed in as an agent answered.
+    #[store(4)] AccountAnswer,
+    /// A flow's bot answered.
+    #[store(5)] BotAnswer,
+    /// An API key answered.
+    #[store(6)] KeyAnswer,
+}
+
+/// Why a message of ours does not stand.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub(super) enum Loss {
+    /// It was canceled, retracted or skipped, or turned out not to be an answer.
+    #[store(0)] Withdrawn,
+    /// It failed, bounced or was never seen. It may still arrive.
+    #[store(1)] Undelivered,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+struct Turn {
+    #[store(1)]
+    kind: TurnKind,
+    /// The message; 0 for a request that cannot be unsent.
+    #[store(2, default)]
+    seq: Seq,
+    #[store(3)]
+    at: Time,
+    #[store(4)]
+    loss: Option<Loss>,
+    /// For a request: only an agent's answer counts.
+    #[store(5)]
+    needs_agent: bool,
+    /// For a program's answer: the customer has confirmed it.
+    #[store(6)]
+    is_confirmed: bool,
+}
+
+/// Which unconfirmed answers of programs count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Trust {
+    All,
+    Keys,
+    None,
+}
+
+/// A customer's wait.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Wait {
+    pub since: Time,
+    /// False if every request has an answer that could not be delivered.
+    pub is_unanswered: bool,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub(crate) struct Waits {
+    /// Set when the first customer joins. A checkpoint of 0.5.0 or earlier lacks it.
+    #[store(1)]
+    pub(super) is_tracked: bool,
+    #[store(2)]
+    turns: VecDeque<Turn>,
+    /// The answers up to here are no longer remembered.
+    #[store(3, default)]
+    pub(super) forgotten: Seq,
+    /// Whether the customer has ever asked for anything.
+    #[store(4)]
+    pub(super) has_request: bool,
+    /// The time of the customer's latest message.
+    #[store(5)]
+    pub(super) written_at: Option<Time>,
+    /// The earliest start of a live chat's deadline. `None` before its queue entry.
+    #[store(6)]
+    pub(super) counts_from: Option<Time>,
+    /// The start of the deadline that was last reported as missed.
+    #[store(7)]
+    pub(super) missed_from: Option<Time>,
+    /// When a person wrote the first answer that was sent, and the event that sent it.
+    #[store(8)]
+    pub(super) sent_answer: Option<(Time, Seq)>,
+    #[store(10)]
+    pub(super) has_closed_waiting: bool,
+    /// Whether the fold also decides after the close, as it does from level 6 on.
+    #[store(11)]
+    pub(super) outlives_close: bool,
+}
+
+impl Turn {
+    const fn is_request(&self) -> bool {
+        matches!(self.kind, TurnKind::Request | TurnKind::Handover | TurnKind::Promise)
+    }
+
+    const fn is_by_person(&self) -> bool {
+        matches!(self.kind, TurnKind::Promise | TurnKind::Answer)
+    }
+
+    const fn is_by_program(&self) -> bool {
+        matches!(self.kind, TurnKind::AccountAnswer | TurnKind::BotAnswer | TurnKind::KeyAnswer)
+    }
+
+    /// Whether it is an answer that counts, provided that it stands.
+    fn is_answer(&self, trust: Trust) -> bool {
+        let is_trusted = trust == Trust::All || trust == Trust::Keys && self.kind == TurnKind::KeyAnswer;
+        self.kind == TurnKind::Answer || self.is_by_program() && (self.is_confirmed || is_trusted)
+    }
+}
+
+impl Waits {
+    /// The positions of the requests that no standing answer follows, newest first, each with whether an
+    /// undelivered answer follows it.
+    fn open(&self, trust: Trust) -> impl Iterator<Item = (usize, bool)> {
+        let ends_all = move |turn: &Turn| {
+            let is_agents = matches!(turn.kind, TurnKind::Answer | TurnKind::AccountAnswer);
+            is_agents && turn.loss.is_none() && turn.is_answer(trust)
+        };
+        let (mut has_bot_answer, mut has_undelivered) = (false, false);
+        let latest = self.turns.iter().enumerate().rev().take_while(move |(_, turn)| !ends_all(turn));
+        latest.filter_map(move |(position, turn)| {
+            if turn.is_answer(trust) {
+                has_bot_answer |= turn.loss.is_none();
+                has_undelivered |= turn.loss == Some(Loss::Undelivered);
+            }
+            let is_open = turn.is_request() && turn.loss.is_none() && (turn.needs_agent || !has_bot_answer);
+            is_open.then_some((position, has_undelivered))
+        })
+    }
+
+    pub(super) fn wait(&self, trust: Trust) -> Option<Wait> {
+        let waits = self.open(trust).map(|(position, has_undelivered)| Wait {
+            since: self.turns[position].at,
+            is_unanswered: !has_undelivered,
+        });
+        waits.reduce(Wait::with)
+    }
+
+    /// The oldest request that no standing message of a person follows. Deadlines count from it.
+    pub(super) fn silent_since(&self) -> Option<Time> {
+        let latest = self.turns.iter().rev().take_while(|turn| !turn.is_by_person() || turn.loss.is_some());
+        latest.filter(|turn| turn.is_request() && !turn.is_by_person()).map(|turn| turn.at).min()
+    }
+
+    /// The time of the latest standing message of a person.
+    pub(super) fn replied_at(&self) -> Option<Time> {
+        self.turns.iter().rfind(|turn| turn.is_by_person() && turn.loss.is_none()).map(|turn| turn.at)
+    }
+
+    /// Whether any answer was written and not withdrawn.
+    pub(super) fn has_answer(&self, trust: Trust) -> bool {
+        self.forgotten > Seq(0)
+            || self.turns.iter().any(|turn| turn.is_answer(trust) && turn.loss != Some(Loss::Withdrawn))
+    }
+
+    /// Whether a person's answer was written and not withdrawn.
+    pub(super) fn has_persons_answer(&self) -> bool {
+        self.turns.iter().any(|turn| turn.kind == TurnKind::Answer && turn.loss != Some(Loss::Withdrawn))
+    }
+
+    /// Whether any request is remembered, answered or not.
+    pub(super) fn remembers_request(&self) -> bool {
+        self.turns.iter().any(Turn::is_request)
+    }
+
+    pub(super) fn push(&mut self, kind: TurnKind, seq: Seq, at: Time) {
+        if self.turns.len() >= TURNS_MAX {
+            self.forget_oldest();
+        }
+        self.has_request |= kind == TurnKind::Request;
+        let needs_agent = matches!(kind, TurnKind::Handover | TurnKind::Promise);
+        self.turns.push_back(Turn { kind, seq, at, loss: None, needs_agent, is_confirmed: false });
+    }
+
+    /// Adds a request that has no message, and that only an agent can answer.
+    pub(super) fn demand_agent(&mut self, at: Time) {
+        self.push(TurnKind::Request, Seq(0), at);
+        self.turns.back_mut().into_iter().for_each(|turn| turn.needs_agent = true);
+    }
+
+    /// Makes the oldest standing answer of a person final. Without one, the oldest request takes the place of the
+    /// turn that follows it.
+    fn forget_oldest(&mut self) {
+        let answer = self.turns.iter().position(|turn| turn.kind == TurnKind::Answer && turn.loss.is_none());
+        if let Some(position) = answer {
+            self.forgotten = self.turns[position].seq;
+            self.turns.drain(..=position);
+            return;
+        }
+        let open = self.open(Trust::None).last().map_or(0, |(position, _)| position);
+        if open > 0 {
+            self.turns.pop_front();
+        } else if let (Some(next), Some(first)) = (self.turns.remove(1), self.turns.front_mut()) {
+            first.seq = Seq(0);
+            first.needs_agent |= next.needs_agent;
+        }
+    }
+
+    /// From now on, only an agent can end the wait. One starts if none runs.
+    pub(super) fn hand_over(&mut self, at: Time) {
+        let open: Vec<_> = self.open(Trust::All).collect();
+        open.iter().for_each(|(position, _)| self.turns[*position].needs_agent = true);
+        if open.is_empty() || self.silent_since().is_none() {
+            self.push(TurnKind::Handover, Seq(0), at);
+        }
+    }
+
+    /// A bot has solved the matter after all.
+    pub(super) fn cancel_handover(&mut self) {
+        self.turns.retain(|turn| turn.kind != TurnKind::Handover);
+        let requests = self.turns.iter_mut().filter(|turn| turn.kind == TurnKind::Request);
+        requests.for_each(|turn| turn.needs_agent = false);
+    }
+
+    /// The customer's message is no request after all: it was unsent, or it answered the flow.
+    pub(super) fn drop_request(&mut self, seq: Seq) {
+        self.turns.retain(|turn| turn.kind != TurnKind::Request || turn.seq != seq);
+    }
+
+    /// Returns whether the message is remembered.
+    pub(super) fn lose(&mut self, seq: Seq, loss: Loss) -> bool {
+        let own = self.turns.iter_mut().find(|it| it.seq == seq && (it.is_by_person() || it.is_by_program()));
+        own.map(|turn| turn.loss = turn.loss.filter(|it| *it == Loss::Withdrawn).or(Some(loss))).is_some()
+    }
+
+    /// Like [`Self::lose`], but an answer that is no longer remembered starts a new wait.
+    pub(super) fn lose_or_restart(&mut self, seq: Seq, loss: Loss, now: Time) {
+        if !self.lose(seq, loss) && seq <= self.forgotten && self.has_request {
+            self.demand_agent(now);
+            self.push(TurnKind::Answer, seq, now);
+            self.lose(seq, loss);
+        }
+    }
+
+    /// The undelivered messages stand again, unless they are `still_lost`.
+    pub(super) fn restore(&mut self, still_lost: impl Fn(Seq) -> bool) {
+        for turn in &mut self.turns {
+            turn.loss.take_if(|loss| *loss == Loss::Undelivered && !still_lost(turn.seq));
+        }
+    }
+
+    /// The answers since the latest request.
+    fn latest_answers(&mut self) -> impl Iterator<Item = &mut Turn> {
+        self.turns.iter_mut().rev().take_while(|turn| !turn.is_request())
+    }
+
+    /// The customer has not seen the answers to their latest request.
+    pub(super) fn lose_latest_answers(&mut self) {
+        self.latest_answers().for_each(|turn| turn.loss = turn.loss.or(Some(Loss::Undelivered)));
+    }
+
+    /// What a program wrote since the latest request has turned out not to answer it.
+    pub(super) fn reject_program(&mut self) {
+        let answers = self.latest_answers().filter(|turn| turn.is_by_program());
+        answers.for_each(|turn| turn.loss = Some(Loss::Withdrawn));
+    }
+
+    /// A program has answered the latest request, whether or not one of its messages read like an answer.
+    pub(super) fn accept_program(&mut self, kind: TurnKind, seq: Seq, at: Time) {
+        if !self.latest_answers().any(|turn| turn.is_by_program() && turn.loss != Some(Loss::Withdrawn)) {
+            self.push(kind, seq, at);
+        }
+    }
+
+    /// Confirms the programs' answers to the latest request.
+    pub(super) fn confirm(&mut self) {
+        self.latest_answers().for_each(|turn| turn.is_confirmed = turn.is_by_program());
+    }
+
+    /// An API key has closed the conversation, and so vouches for its answers.
+    pub(super) fn confirm_keys(&mut self) {
+        self.turns.iter_mut().for_each(|turn| turn.is_confirmed |= turn.kind == TurnKind::KeyAnswer);
+    }
+
+    /// Message `seq` has left with event `sent`.
+    pub(super) fn note_sent(&mut self, seq: Seq, sent: Seq) {
+        if self.sent_answer.is_none() && self.has_request {
+            let answer = self.turns.iter().rfind(|turn| turn.seq == seq && turn.kind == TurnKind::Answer);
+            self.sent_answer = answer.filter(|turn| turn.loss.is_none()).map(|turn| (turn.at, sent));
+        }
+    }
+
+    /// Staff have dismissed the wait, or another conversation has taken it over.
+    pub(super) fn dismiss(&mut self) {
+        (self.turns, self.forgotten) = (VecDeque::new(), Seq(0));
+    }
+}
+
+impl Wait {
+    /// The wait of a customer who has both.
+    pub(super) fn with(self, other: Self) -> Self {
+        Self { since: self.since.min(other.since), is_unanswered: self.is_unanswered || other.is_unanswered }
+    }
+}

@@ -1,0 +1,90 @@
+//! The job that loads the dormant conversations of an assignee who has left a unit's team. Their owners then make
+//! them unattended. One that it misses reaches the team after half of its reply target.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_base::limits;
+use holdfast_base::types::{AgentId, MessageId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::Head;
+use holdfast_conversation::session::event::{Actor, INBOX_LEVEL};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::background::{Lease, MaintenanceJob};
+use holdfast_shard_api::api::parking::Paging;
+use holdfast_shard_api::api::{RequestError, Wait};
+use holdfast_shard_api::history::list_rows::List;
+
+use crate::services::NodeServices;
+
+const ATTEMPTS: u32 = 3;
+const RETRY_AFTER: Duration = Duration::from_secs(5);
+
+pub(super) struct AbsentAssignees(pub(super) Arc<NodeServices>);
+
+impl MaintenanceJob for AbsentAssignees {
+    fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
+        let services = self.0.clone();
+        Box::pin(async move {
+            let mut before = services.centers.current();
+            loop {
+                services.centers.renewed(before.version).await;
+                let current = services.centers.current();
+                for agent in before.agents.keys().filter(|_| current.level >= INBOX_LEVEL) {
+                    release(&services, agent, &left_units(agent, &before, &current)).await;
+                }
+                before = current;
+            }
+        })
+    }
+}
+
+fn left_units(agent: &AgentId, before: &Center, current: &Center) -> Vec<String> {
+    let units = before.agents.get(agent).into_iter().flat_map(|known| &known.units);
+    let has_left =
+        |unit: &&String| before.is_team_member(agent, unit) && !current.is_team_member(agent, unit);
+    units.filter(has_left).cloned().collect()
+}
+
+async fn release(services: &NodeServices, agent: &AgentId, units: &[String]) {
+    if units.is_empty() {
+        return;
+    }
+    for _ in 0..ATTEMPTS {
+        match load_waiting(services, agent, units).await {
+            Ok(()) => return,
+            Err(error) => tracing::warn!(%error, "cannot show a former assignee's conversations to the team"),
+        }
+        services.runtime.sleep(RETRY_AFTER).await;
+    }
+}
+
+async fn load_waiting(
+    services: &NodeServices,
+    agent: &AgentId,
+    units: &[String],
+) -> Result<(), RequestError> {
+    let (reader, lists) = (services.lists(), [List::Mine(agent.clone())]);
+    let is_hidden =
+        |head: &Head| head.inbox.as_ref().is_some_and(|it| it.wait.is_some() && it.unattended.is_none());
+    let mut paging = Paging { limit: limits::RECORDS_PAGE, cursor: None };
+    loop {
+        let page = reader.page(&lists, units, &paging).await?;
+        let hidden: Vec<_> =
+            page.heads.iter().filter(|(_, head)| is_hidden(head)).map(|(id, _)| *id).collect();
+        for session in hidden {
+            // An act that changes nothing.
+            let act = Act::Data { set: BTreeMap::new(), remove: Vec::new() };
+            let request = ActRequest { by: Actor::System, id: MessageId("load".into()), after: None, act };
+            match services.local_shards.ask_session(session, request).await {
+                Ok(_) | Err(RequestError::Refused(_)) => {}
+                Err(error) => return Err(error),
+            }
+        }
+        paging.cursor = page.cursor;
+        if paging.cursor.is_none() {
+            return Ok(());
+        }
+    }
+}
