@@ -66,8 +66,7 @@ pub(super) fn parts(
         let mut journal = Journal::new(id, first.at, summary);
         let creator = if first.from == Sender::Customer { Actor::Party(CUSTOMER) } else { Actor::System };
         let data = data.iter().flat_map(|items| journal.set_data(items.clone())).collect();
-        let reopened =
-            (number > 1).then(|| Reopened { thread: id_of(1), reopens: id_of(number - 1), last_agent: None });
+        let reopened = (number > 1).then(|| Reopened::new(id_of(1), id_of(number - 1)));
         journal.create(service, creator, contact.clone(), data, reopened);
         let named = messages.iter().filter(|message| message.from == Sender::Customer).find_map(author_name);
         let nick = contact.get(NAME_ATTRIBUTE).map(String::as_str).or(named).unwrap_or("Customer");
