@@ -9,8 +9,8 @@ use regex::Regex;
 use crate::access::openapi::Api;
 use crate::access::script::Request;
 
-const OPTIONS: [&str; 9] =
-    ["each", "after_step", "weight", "on", "then", "covers", "until", "may_fail", "header"];
+const OPTIONS: [&str; 10] =
+    ["name", "each", "after_step", "weight", "on", "then", "covers", "until", "may_fail", "header"];
 
 /// The enums whose variants are acts or kinds of outbound requests.
 const ENUMS: [(&str, &str); 5] = [
@@ -35,6 +35,10 @@ pub struct Line {
 impl Line {
     pub fn has(&self, option: &str) -> bool {
         !self.request.option(option).is_empty()
+    }
+
+    pub fn name(&self) -> Option<&str> {
+        self.request.option("name").first().copied()
     }
 
     pub fn weight(&self) -> usize {

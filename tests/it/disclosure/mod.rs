@@ -6,6 +6,7 @@
 //! |---|---|
 //! | `operations.txt`, `outputs.txt`, `exempt.txt` | What is done, what is read, and what is neither |
 //! | `lines.rs` | Reads these lists, and checks that they are complete |
+//! | `scenes.txt`, `scenes.rs` | Fixed sequences, and the rule that plays every line once |
 //! | `oracle.rs` | The table, and the model of conversations and words |
 //! | `run.rs`, `variables.rs` | One seed's node, and its operations |
 //! | `reading.rs` | Reads the outputs, and asks the oracle |
@@ -16,9 +17,11 @@ mod mocks;
 mod oracle;
 mod reading;
 mod run;
+mod scenes;
 mod variables;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem::take;
 use std::ops::Range;
 use std::panic::AssertUnwindSafe;
 
@@ -28,11 +31,13 @@ use self::lines::{OPERATIONS, OUTPUTS};
 use self::oracle::{Cell, TABLE};
 use self::run::Run;
 
+/// The seeds of CI, which share the scenes.
 const SEEDS: u64 = 5;
 const NIGHTLY_SEEDS: u64 = 200;
 /// A seed often waits for the node.
 const CONCURRENT_SEEDS: usize = 3;
 const STEPS: usize = 60;
+const STEPS_AFTER_SCENES: usize = 25;
 
 /// `DISCLOSURE_SEEDS` is one seed, or a range such as `0..50`.
 fn selected_seeds() -> Option<Range<u64>> {
@@ -43,18 +48,30 @@ fn selected_seeds() -> Option<Range<u64>> {
     )
 }
 
-/// The lines and cells that a seed exercised; `None` if it found a leak.
-async fn run_seed(seed: u64) -> Option<BTreeSet<String>> {
+/// What seeds have covered.
+#[derive(Default)]
+struct Coverage {
+    exercised: BTreeSet<String>,
+    failures: BTreeMap<String, String>,
+}
+
+/// `None` if the seed found a leak.
+async fn run_seed(seed: u64) -> Option<Coverage> {
     let mut run = Run::start(seed).await;
-    for _ in 0..STEPS {
+    if seed < SEEDS {
+        run.play_share().await;
+    }
+    for _ in 0..if seed < SEEDS { STEPS_AFTER_SCENES } else { STEPS } {
         run.step().await;
     }
     run.finish().await;
-    run.leaks.is_empty().then(|| std::mem::take(&mut run.exercised))
+    run.leaks
+        .is_empty()
+        .then(|| Coverage { exercised: take(&mut run.exercised), failures: take(&mut run.failures) })
 }
 
-/// Runs all seeds, also after one has failed, and returns what they exercised.
-async fn run_seeds(seeds: Range<u64>) -> BTreeSet<String> {
+/// Runs all seeds, also after one has failed.
+async fn run_seeds(seeds: Range<u64>) -> Coverage {
     let runs = stream::iter(seeds).map(|seed| async move {
         AssertUnwindSafe(run_seed(seed)).catch_unwind().await.ok().flatten().ok_or(seed)
     });
@@ -64,7 +81,12 @@ async fn run_seeds(seeds: Range<u64>) -> BTreeSet<String> {
         failed.is_empty(),
         "the seeds {failed:?} failed, as printed above; DISCLOSURE_SEEDS=N repeats one"
     );
-    results.into_iter().flatten().flatten().collect()
+    let mut all = Coverage::default();
+    for coverage in results.into_iter().flatten() {
+        all.exercised.extend(coverage.exercised);
+        all.failures.extend(coverage.failures);
+    }
+    all
 }
 
 #[tokio::test]
@@ -74,7 +96,14 @@ async fn no_reader_receives_what_the_disclosure_table_denies() {
         return;
     }
     let count = if std::env::var_os("FULL_SWEEPS").is_some() { NIGHTLY_SEEDS } else { SEEDS };
-    let exercised = run_seeds(0..count).await;
+    let Coverage { exercised, failures } = run_seeds(0..count).await;
+    let lines = OPERATIONS.iter().chain(&*OUTPUTS).filter(|line| !line.has("may_fail"));
+    let required = lines.map(|line| line.text.as_str()).chain(scenes::scenes());
+    let missing: Vec<String> = required
+        .filter(|text| !exercised.contains(*text))
+        .map(|text| format!("{text}\n    {}", failures.get(text).map_or("", String::as_str)))
+        .collect();
+    assert!(missing.is_empty(), "these never succeeded; add a scene to scenes.txt:\n{}", missing.join("\n"));
     let is_seen = |cell: &Cell| exercised.contains(&format!("{cell:?}"));
     // A test that finds no words would pass, so each row and column must have been seen.
     for (row, column) in &TABLE.allowed {
@@ -83,10 +112,5 @@ async fn no_reader_receives_what_the_disclosure_table_denies() {
             TABLE.allowed.iter().any(|cell| cell.1 == *column && is_seen(cell)),
             "{column} received nothing"
         );
-    }
-    for line in OPERATIONS.iter().chain(&*OUTPUTS) {
-        if !line.has("may_fail") && !exercised.contains(&line.text) {
-            println!("never succeeded: {}", line.text);
-        }
     }
 }

@@ -24,15 +24,18 @@ fn requests() -> impl Iterator<Item = &'static Line> {
 }
 
 impl Run {
-    /// Access changes with each operation, so its actor tries the contact at once. One random line follows.
+    /// Access changes with each operation, so its actor tries the contact at once.
     pub async fn read_after_step(&mut self) {
         for line in requests().filter(|line| line.has("after_step")) {
             self.read(line, self.current, self.actor).await;
         }
+        self.check_outbound().await;
+    }
+
+    pub async fn read_random_line(&mut self) {
         let line = self.pick(&requests().collect::<Vec<_>>()).expect("a line");
         let staff = self.pick(&["ann", "ben", "sue"]).expect("a name");
         self.read(line, self.current, staff).await;
-        self.check_outbound().await;
     }
 
     /// Reads everything, ends all conversations, and then reads what that produces.
@@ -82,8 +85,13 @@ impl Run {
         }
     }
 
-    /// Reads one line, if it applies. `staff` reads it if it is for staff.
-    async fn read(&mut self, line: &Line, conversation: Option<usize>, staff: &'static str) -> Option<()> {
+    /// Reads one line if it applies, and returns whether that succeeded. `staff` reads it if it is for staff.
+    pub async fn read(
+        &mut self,
+        line: &Line,
+        conversation: Option<usize>,
+        staff: &'static str,
+    ) -> Option<bool> {
         if !self.applies(line, conversation) {
             return None;
         }
@@ -106,17 +114,21 @@ impl Run {
         } else {
             vec![String::new()]
         };
+        let mut has_succeeded = false;
         for text in files.iter().map(|seq| text.replace("{each_file}", seq)) {
             let response = self.send(&text, &token).await;
             self.check_response(line, &text, &reader, &response).await;
+            has_succeeded |= response.status < 300;
         }
-        Some(())
+        Some(has_succeeded)
     }
 
     pub async fn check_response(&mut self, line: &Line, request: &str, reader: &Reader, response: &Response) {
         assert!(response.status != 500, "{request}: {}", response.body);
         if response.status < 300 {
             self.exercised.insert(line.text.clone());
+        } else {
+            self.failures.insert(line.text.clone(), format!("{} {:.200}", response.status, response.body));
         }
         let mut text = format!("{}\n{}", response.headers, response.body);
         text += &self.download(&line.request.listener, &response.body).await;

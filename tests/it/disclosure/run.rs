@@ -48,13 +48,16 @@ pub struct Run {
     pub last_erasure: Option<String>,
     /// How many outbound requests have been checked.
     pub checked: usize,
-
+    /// Whether a scene is playing, in which no variable is random.
+    pub is_scripted: bool,
     /// The operations so far.
     pub history: Vec<String>,
     /// One example of each kind of leak.
     pub leaks: BTreeMap<String, String>,
-    /// The lines that succeeded, and the cells that were seen.
+    /// The lines and scenes that succeeded, and the cells that were seen.
     pub exercised: BTreeSet<String>,
+    /// Why a line or scene last failed.
+    pub failures: BTreeMap<String, String>,
 }
 
 impl Drop for Run {
@@ -104,10 +107,11 @@ impl Run {
             actor: ACTORS[0],
             last_erasure: None,
             checked: 0,
-
+            is_scripted: false,
             history: Vec::new(),
             leaks: BTreeMap::new(),
             exercised: BTreeSet::new(),
+            failures: BTreeMap::new(),
         }
     }
 
@@ -139,7 +143,7 @@ impl Run {
     /// Performs one operation, and reads what it may have changed. It usually stays with the last conversation
     /// and actor, so that longer chains of operations occur.
     pub async fn step(&mut self) {
-        let (line, mut draft) = loop {
+        let (line, draft) = loop {
             let all = 0..self.model.conversations.len();
             let present: Vec<usize> =
                 all.filter(|index| !self.model.conversations[*index].is_erased).collect();
@@ -157,6 +161,12 @@ impl Run {
                 break (line, draft);
             }
         };
+        self.perform(line, draft).await;
+        self.read_random_line().await;
+    }
+
+    /// Returns whether the node accepted the operation.
+    pub async fn perform(&mut self, line: &Line, mut draft: Draft) -> bool {
         let (name, token, reader) = match line.request.first.as_str() {
             "customer" => {
                 let token =
@@ -184,6 +194,7 @@ impl Run {
         }
         self.history.last_mut().expect("this operation").push_str(&outcome);
         self.read_after_step().await;
+        response.status < 300
     }
 
     /// Sends a line whose variables are filled in.

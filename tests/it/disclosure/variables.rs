@@ -149,7 +149,7 @@ impl Run {
         preview.json()["count"].as_u64().map(|count| count.to_string())
     }
 
-    /// `{seq.CONTENT}` is the first event that has a random word of that kind.
+    /// `{seq.CONTENT}` is the first event that has a random word of that kind, or in a scene the latest word.
     fn select(&mut self, content: &str, index: usize, draft: &mut Draft) -> Option<String> {
         let mut candidates: Vec<(usize, String)> = Vec::new();
         for event in &self.model.conversations[index].events {
@@ -162,7 +162,7 @@ impl Run {
                 }
             }
         }
-        let (word, seq) = self.pick(&candidates)?;
+        let (word, seq) = if self.is_scripted { candidates.pop()? } else { self.pick(&candidates)? };
         draft.selected = vec![word];
         Some(seq)
     }
@@ -180,11 +180,20 @@ impl Run {
         words
     }
 
+    /// From now on, each new conversation is of one customer, who has none yet.
+    pub fn use_new_customer(&mut self) {
+        self.customers = vec![self.new_address()];
+    }
+
+    fn new_address(&mut self) -> String {
+        format!("{}@example.com", self.plant("address", &mut Draft::default()))
+    }
+
     /// The address of the conversation's customer, or of a random one.
     fn address(&mut self, draft: &mut Draft) -> String {
-        while self.customers.len() < CUSTOMERS {
-            let word = self.plant("address", &mut Draft::default());
-            self.customers.push(format!("{word}@example.com"));
+        while self.customers.len() < if self.is_scripted { 1 } else { CUSTOMERS } {
+            let address = self.new_address();
+            self.customers.push(address);
         }
         if draft.address.is_none() {
             let own = draft.conversation.map(|index| self.model.conversations[index].addresses[0].clone());

@@ -1,0 +1,121 @@
+//! The part of the test that does not depend on luck. The seeds of CI share the scenes and all other lines, and
+//! play them before their random operations.
+
+use std::future::ready;
+use std::sync::LazyLock;
+
+use super::SEEDS;
+use super::lines::{self, Line, OPERATIONS, OUTPUTS};
+use super::run::Run;
+use crate::support::wait::until;
+
+static FILE: LazyLock<String> = LazyLock::new(|| lines::read("scenes.txt"));
+/// The staff who try a line that is in no scene.
+const ACTORS: [&str; 2] = ["ann", "sue"];
+
+pub fn scenes() -> impl Iterator<Item = &'static str> {
+    FILE.lines().filter_map(|line| line.strip_prefix("scene "))
+}
+
+/// The scenes that end in a conversation with the tags that a line requires.
+fn setups(line: &Line) -> Vec<&'static str> {
+    let all = FILE.lines().filter_map(|line| line.strip_prefix("setup ")?.split_once(": "));
+    let fits = |tags: &str| line.tags().all(|tag| tags.split(' ').any(|it| it == tag));
+    all.filter(|(tags, _)| fits(tags)).map(|(_, scene)| scene).collect()
+}
+
+fn all_lines() -> impl Iterator<Item = &'static Line> {
+    OPERATIONS.iter().chain(&*OUTPUTS)
+}
+
+/// `[ACTOR:]NAME[?]`
+struct Step {
+    actor: &'static str,
+    name: &'static str,
+    may_fail: bool,
+}
+
+fn steps(scene: &'static str) -> impl Iterator<Item = Step> {
+    scene.split_whitespace().map(|step| {
+        let (actor, name) = step.split_once(':').unwrap_or((ACTORS[0], step));
+        Step { actor, name: name.trim_end_matches('?'), may_fail: name.ends_with('?') }
+    })
+}
+
+fn is_in_scene(line: &Line) -> bool {
+    scenes().flat_map(steps).any(|step| !step.may_fail && line.name() == Some(step.name))
+}
+
+impl Run {
+    /// Plays this seed's share of the scenes, and of the lines that are in none.
+    pub async fn play_share(&mut self) {
+        let (first, interval) = (self.seed as usize, SEEDS as usize);
+        self.is_scripted = true;
+        for scene in scenes().skip(first).step_by(interval).collect::<Vec<_>>() {
+            self.play(scene).await;
+        }
+        let others = all_lines().filter(|line| !is_in_scene(line) && line.request.listener != "outbound");
+        for line in others.skip(first).step_by(interval).collect::<Vec<_>>() {
+            self.make_succeed(line).await;
+        }
+        self.is_scripted = false;
+    }
+
+    async fn play(&mut self, scene: &'static str) {
+        self.history.push(format!("{:3} scene {scene}", self.history.len()));
+        self.use_new_customer();
+        let source = self.model.conversations.len();
+        for Step { actor, name, may_fail } in steps(scene) {
+            if name == "source" {
+                self.current = Some(source);
+                continue;
+            }
+            let line = all_lines().find(|line| line.name() == Some(name)).expect(name);
+            if !self.attempt(line, actor).await && !may_fail {
+                let reason = self.failures.get(&line.text).cloned().unwrap_or_default();
+                self.failures.insert(scene.to_owned(), format!("{name}: {reason}"));
+                return;
+            }
+        }
+        self.exercised.insert(scene.to_owned());
+    }
+
+    /// Tries a line in the current conversation, and then in that of each fitting setup.
+    async fn make_succeed(&mut self, line: &Line) {
+        let mut setups = setups(line).into_iter();
+        loop {
+            let current = self.current.filter(|index| !self.model.conversations[*index].is_erased);
+            if line.tags().eq(["new"]) || current.is_some() && self.applies(line, current) {
+                for actor in
+                    ACTORS.into_iter().take(if line.request.first == "staff" { ACTORS.len() } else { 1 })
+                {
+                    if self.attempt(line, actor).await || line.has("may_fail") {
+                        return;
+                    }
+                }
+            }
+            let Some(setup) = setups.next() else {
+                return println!("no setup suits {}: {:?}", line.text, self.failures.get(&line.text));
+            };
+            self.play(setup).await;
+        }
+    }
+
+    /// Performs or reads a line in the current conversation, or waits for its outbound request.
+    async fn attempt(&mut self, line: &Line, actor: &'static str) -> bool {
+        self.actor = actor;
+        if line.request.listener == "outbound" {
+            let is_sent = || self.mocks.state.lock().sent.iter().any(|sent| sent.path == line.request.url);
+            until(&line.text, || ready(is_sent().then_some(()))).await;
+            return true;
+        }
+        self.failures.insert(line.text.clone(), "it does not apply, or a variable has no value".to_owned());
+        if OUTPUTS.iter().any(|output| output.text == line.text) {
+            return self.read(line, self.current, actor).await == Some(true);
+        }
+        match self.draft(line, self.current.filter(|_| !line.tags().eq(["new"]))).await {
+            Some(draft) => self.perform(line, draft).await,
+            None => false,
+        }
+    }
+}
