@@ -2,6 +2,7 @@
 //! during an upload.
 
 mod backends;
+pub mod scanning;
 mod types;
 
 use std::path::{Path, PathBuf};

@@ -7,7 +7,6 @@ use holdfast::edge::auth::token::Claim;
 use holdfast::types::{PartyId, Time};
 use holdfast_records::chats::session_id;
 use serde_json::{Value, json};
-use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpListener;
 
 use super::{admin, expect, expect_hits, expect_totals, get, post};
@@ -171,19 +170,6 @@ async fn progress_is_shown_and_an_interrupted_import_continues_without_duplicate
     expect_hits(&node, "anyone&from=2020-01-01", 300).await;
 }
 
-/// Responds as clamd does, and finds a virus in every file that contains the word.
-async fn scan(clamd: TcpListener) {
-    while let Ok((mut wire, _)) = clamd.accept().await {
-        let (mut content, _) = (Vec::new(), wire.read_exact(&mut [0; b"zINSTREAM\0".len()]).await);
-        while let Ok(length @ 1..) = wire.read_u32().await {
-            let _ = (&mut wire).take(length.into()).read_to_end(&mut content).await;
-        }
-        let is_infected = String::from_utf8_lossy(&content).contains("virus");
-        let verdict = if is_infected { "stream: Test FOUND\0" } else { "stream: OK\0" };
-        let _ = wire.write_all(verdict.as_bytes()).await;
-    }
-}
-
 #[tokio::test]
 async fn converted_files_are_subject_to_the_file_rules_and_the_scanner() {
     let clamd = TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -215,6 +201,6 @@ async fn converted_files_are_subject_to_the_file_rules_and_the_scanner() {
     };
     tokio::select! {
         () = test => {}
-        () = scan(clamd) => panic!("the scanner stopped"),
+        () = crate::files::scanning::scan(clamd, |file| String::from_utf8_lossy(file).contains("virus")) => panic!("the scanner stopped"),
     }
 }
