@@ -278,6 +278,19 @@ test("a new tab counts the reply in a completed chat, marks it as new, and does 
   await badge(other, 0);
 });
 
+test("a reply that is first read after the close is read on every device", async ({ node, tab, person }) => {
+  const ann = await aliceLeaves(node, tab);
+  await ann("messages", { text: "It ships today" });
+  await ann("conclude");
+  await isFindable(node);
+  const tablet = new Tab(await person(), tab.site);
+  await tablet.go(ALICE);
+  await badge(tablet, 1);
+  await tab.go(ALICE, OPEN);
+  await tab.sees("It ships today");
+  await badge(tablet, 0);
+});
+
 test("an ended chat gives way to the next one from another device", async ({ node, tab, person }) => {
   await aliceChats(tab);
   await tab.inFrame(async () => {

@@ -17,6 +17,8 @@ const RELEASED: u32 = 5;
 /// a type, or a type and a field number.
 const EXEMPT: &[(&str, &str)] = &[
     ("Session 140", "a checkpoint field; it is derived again after 0.5.0 has dropped it"),
+    ("Past 7", "a checkpoint field; without it, a duplicate read receipt is stored"),
+    ("Past 8", "a checkpoint field that counts for a limit"),
     ("Waits", "part of Session 140"),
     ("Turn", "part of Session 140"),
     ("TurnKind", "part of Session 140"),

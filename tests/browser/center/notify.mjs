@@ -158,9 +158,12 @@ async function story(person) {
       ...(body && { method: "POST", body: JSON.stringify(body) }),
     }).then((response) => response.text());
   const hasEvent = async (type) => (await staff("events?from=0")).includes(`"${type}"`);
-  await page.goto("about:blank");
-  await until("the customer is away", TIMEOUT_MS, () => hasEvent("away"));
+  // The closed widget stays connected on the site's next page, but the customer has not seen what it receives.
+  await page.evaluate(() => window.Holdfast.close());
+  const [socket] = await Promise.all([page.waitForEvent("websocket"), page.reload()]);
+  await socket.waitForEvent("framereceived");
   await staff("messages", { text: "It arrives today." });
+  await page.getByRole("button", { name: /Ask us \(\d\)/ }).waitFor();
 
   const payload = await until("a push message", TIMEOUT_MS, () => pushes[0]);
   const { url, ...shown } = await page.context().serviceWorkers()[0].evaluate(pushAndClick, payload);

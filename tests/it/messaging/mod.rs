@@ -20,5 +20,6 @@ mod sharing;
 mod smpp;
 pub mod support;
 mod team_inbox;
+mod unread;
 mod waiting;
 mod webhooks;

@@ -122,7 +122,7 @@ pub(super) fn ec_key() -> rcgen::KeyPair {
     rcgen::KeyPair::generate().expect("a P-256 key")
 }
 
-async fn start(tables: &str) -> Node {
+pub(super) async fn start(tables: &str) -> Node {
     Plan::new().center(&format!("{}{SERVICE}{tables}", center())).start().await
 }
 

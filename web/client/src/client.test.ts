@@ -10,8 +10,11 @@ class FakeSocket {
   readonly send = vi.fn();
   onopen?: () => void;
   onmessage?: (message: { data: string }) => void;
+  onclose?: (event: { code: number }) => void;
+  readonly url: string;
 
-  constructor() {
+  constructor(url: string) {
+    this.url = url;
     socket = this;
   }
 
@@ -266,15 +269,44 @@ test("a message that is read without a connection gets its receipt after the nex
   expect(receiptsSent()).toMatchObject([{ seq: 2 }]);
 });
 
-test("a closed chat takes no receipt, so the device remembers what was read, for all its tabs", async () => {
-  const history = [joined, reply(2), { event: { seq: 3, at: "2020-01-02T00:00:00.000Z", type: "closed" } }];
+const closedHistory = [joined, reply(2), { event: { seq: 3, at: "2020-01-02T00:00:00.000Z", type: "closed" } }];
+const requestsTo = (route: string) => fetch.mock.calls.filter(([url]) => `${url}`.includes(route));
+
+test("a reply that is read after the close gets one receipt, and is read in all tabs", async () => {
   const otherTab = await client().start();
-  socket.receive(...history);
+  socket.receive(...closedHistory);
   const chat = await client().resume();
-  socket.receive(...history);
+  socket.receive(...closedHistory);
   await advance(400);
   expect(unreadOf(otherTab)).toEqual([2]);
   chat?.markRead();
+  chat?.markRead();
   dispatchEvent(new Event("storage"));
-  expect([unreadOf(chat), unreadOf(otherTab), receiptsSent()]).toEqual([[], [], []]);
+  await advance();
+  expect([unreadOf(chat), unreadOf(otherTab)]).toEqual([[], []]);
+  expect(requestsTo("/notices").map(([, init]) => JSON.parse(`${init?.body}`))).toMatchObject([{ kind: "read", seq: 2 }]);
+});
+
+test("an ended chat asks for the receipts of other devices only while a message is unread", async () => {
+  const chat = await client().start();
+  socket.receive(...closedHistory);
+  socket.onclose?.({ code: 4002 });
+  await advance(400);
+  expect(unreadOf(chat)).toEqual([2]);
+  fetch.mockImplementation(async () => Response.json({ events: [receipt(5, 2).event] }));
+  await advance(600_000);
+  expect([unreadOf(chat), requestsTo("/events").length, requestsTo("/notices").length]).toEqual([[], 1, 0]);
+});
+
+test("the socket follows the conversation into the foreground, without a visible reconnect", async () => {
+  let isHidden = true;
+  const chat = await client({ isBackground: () => isHidden }).start();
+  socket.receive(joined);
+  const first = socket;
+  chat.checkBackground();
+  expect([socket === first, socket.url]).toEqual([true, expect.stringContaining("background=true")]);
+  isHidden = false;
+  chat.checkBackground();
+  expect(socket.url).not.toContain("background");
+  expect(chat.getSnapshot().connection).toBe("connected");
 });

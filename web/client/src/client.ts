@@ -51,7 +51,13 @@ export function createClient(options: ClientOptions): Client {
     "like localStorage or AsyncStorage",
   );
   check("crypto", crypto?.getRandomValues, "an object with getRandomValues");
-  const defaults = { fetch: globalThis.fetch, WebSocket: globalThis.WebSocket, identity: check, onRetry: check };
+  const defaults = {
+    fetch: globalThis.fetch,
+    WebSocket: globalThis.WebSocket,
+    identity: check,
+    onRetry: check,
+    isBackground: check,
+  };
   for (const key of Object.keys({ ...defaults, ...functions }) as (keyof typeof defaults)[]) {
     check(key, key in defaults, "a known option");
     check(key, typeof (functions[key] ?? defaults[key]) === "function", "a function");

@@ -25,6 +25,9 @@ const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 /** A receipt follows its message, also in a replayed history. A message counts as unread after this pause in the events. */
 const SETTLE_MS = 300;
+/** The first and the longest interval at which an ended chat with unread messages asks for other devices' receipts. */
+const RECEIPT_POLL_MS = 2000;
+const RECEIPT_POLL_MAX_MS = 60_000;
 
 export interface State {
   /** In order, with edits, retractions and redactions applied. */
@@ -83,6 +86,9 @@ export class Conversation {
   /** The last event before the latest pause. */
   private settledSeq = 0;
   private settleTimer: ReturnType<typeof setTimeout> | undefined;
+  private receiptTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The last receipt that was sent after the end. */
+  private lateRead = 0;
   /** They run in order, so that the last one counts. */
   private deviceRequests: Promise<unknown> = Promise.resolve();
 
@@ -122,6 +128,7 @@ export class Conversation {
         this.ended ||= why;
         if (why === "over") this.transcript.thread.end();
         this.stop();
+        if (why === "over") this.pollReceipts(RECEIPT_POLL_MS);
       },
     });
     store.onFailure = this.publish;
@@ -191,13 +198,18 @@ export class Conversation {
     if (this.transcript.thread.live) this.connection.transmit({ op: "typing", on, ...(on ? { preview } : {}) });
   }
 
-  /** Marks all messages as read. Without a connection, the receipt is sent later; after the end, only this device knows. */
+  /** Marks all messages as read. Without a connection, the receipt is sent later. */
   markRead(): void {
     const { thread, eventList } = this.transcript;
     const seq = eventList.filter((event) => isIncoming(event, this.party)).pop()?.seq ?? 0;
     if (seq > thread.shown) thread.shown = seq;
-    if (!this.ended) this.transcript.sendReceipt(seq);
+    this.sendReceipt(seq);
     this.recount();
+  }
+
+  /** Call it when the result of the option `isBackground` may have changed. */
+  checkBackground(): void {
+    this.connection.checkBackground();
   }
 
   /** @internal Publishes the state if the unread messages have changed, as when another tab has shown them. */
@@ -253,6 +265,8 @@ export class Conversation {
   stop(): void {
     this.isStopped = true;
     clearInterval(this.renewal);
+    clearTimeout(this.receiptTimer);
+    this.receiptTimer = undefined;
     this.connection.stop();
     this.queue.over();
     this.publish();
@@ -291,9 +305,33 @@ export class Conversation {
     this.settleTimer = setTimeout(() => {
       const { seq, shown } = this.transcript.thread;
       this.settledSeq = seq;
-      if (!this.ended && shown <= seq) this.transcript.sendReceipt(shown);
+      if (shown <= seq) this.sendReceipt(shown);
       this.recount();
     }, SETTLE_MS);
+  }
+
+  /** After the end there may be no socket, and a receipt is sent only if other devices would count a message. */
+  private sendReceipt(seq: number): void {
+    const { transcript, party } = this;
+    if (!this.ended) transcript.sendReceipt(seq);
+    if (this.ended !== "over") return;
+    // Not `markedRead`, which includes a receipt that the closing socket may have lost.
+    const read = Math.max(this.lateRead, transcript.storedRead);
+    const [first] = unreadAfter(read, withoutRetracted(transcript.eventList), party, transcript.partyMap);
+    if (!first || first.seq > seq) return;
+    this.lateRead = seq;
+    const options = { ...this.access, body: { id: `read-${seq}`, kind: "read" as const, seq }, keepalive: true };
+    this.client.call("POST /v1/sessions/{session}/notices", options).catch(() => (this.lateRead = 0));
+  }
+
+  private pollReceipts(delay: number): void {
+    this.receiptTimer = setTimeout(async () => {
+      if (!this.state.unread.length) return;
+      if (!globalThis.document?.hidden) await this.connection.fetch(0).catch(() => {});
+      if (this.receiptTimer) this.pollReceipts(Math.min(1.2 * delay, RECEIPT_POLL_MAX_MS));
+    }, delay);
+    // It must not keep a Node.js process alive.
+    Object(this.receiptTimer).unref?.();
   }
 
   /** Returns the same array while its messages are the same. */

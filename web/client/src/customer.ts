@@ -44,12 +44,17 @@ export class CustomerConnection {
   /** The number of the latest polling loop. Earlier ones end. */
   private pollLoop = 0;
   private stopped = false;
+  /** Whether the latest socket is for the background. */
+  private wasBackground = false;
 
   constructor(options: CustomerConnectionOptions) {
     const { thread, onState, onEnd } = options;
     this.options = options;
     this.socket = new ReconnectingSocket({
-      path: () => `v1/sessions/${options.session}/ws?from=${thread.from}`,
+      path: () => {
+        this.wasBackground = this.isBackground;
+        return `v1/sessions/${options.session}/ws?from=${thread.from}${this.wasBackground ? "&background=true" : ""}`;
+      },
       token: options.token,
       network: options.network,
       onFrame: (frame) => this.receive(frame),
@@ -61,7 +66,8 @@ export class CustomerConnection {
       },
       onDisconnect: () => {
         thread.disconnected();
-        onState("reconnecting");
+        // The customer should not notice a move to or from the background.
+        if (!this.hasMoved) onState("reconnecting");
       },
       onEnd: (code) => onEnd(code === 4001 ? "token" : "over"),
       onLost: (attempt) => this.onLost(attempt),
@@ -89,6 +95,18 @@ export class CustomerConnection {
 
   probe(): void {
     this.socket.probe();
+  }
+
+  checkBackground(): void {
+    if (this.hasMoved && !this.polling) this.socket.move();
+  }
+
+  private get isBackground(): boolean {
+    return !!this.options.network.options.isBackground?.();
+  }
+
+  private get hasMoved(): boolean {
+    return this.isBackground !== this.wasBackground;
   }
 
   /** Sends a write of the thread, or a typing notification, which is never retried. */
@@ -126,9 +144,10 @@ export class CustomerConnection {
     return true;
   }
 
-  private async fetch(seconds: number): Promise<void> {
+  /** Reads one page, waiting up to `seconds` for it. */
+  async fetch(seconds: number): Promise<void> {
     const { session, thread, token, network } = this.options;
-    const query = { from: thread.seq, wait: seconds, limit: 500 };
+    const query = { from: thread.seq, wait: seconds, limit: 500, background: this.isBackground || undefined };
     const options = { token: token(), path: { session }, query, timeoutMs: seconds ? POLL.timeoutMs : undefined };
     const send = () => network.call("GET /v1/sessions/{session}/events", options);
     // After a failure, other pooled connections may lead to the same hung node.

@@ -71,6 +71,8 @@ export interface NetworkOptions {
   fetch?: typeof fetch;
   WebSocket?: new (url: string, protocols: string[]) => object;
   crypto?: RandomSource;
+  /** Whether the customer cannot see the conversation now. They are then notified of its messages, although it is connected. */
+  isBackground?: () => boolean;
 }
 
 /** What the requests and sockets of one client share. */

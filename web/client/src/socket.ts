@@ -104,6 +104,11 @@ export class ReconnectingSocket {
     if (this.socket) void this.drop();
   }
 
+  /** Replaces the connection at once, because its path has changed. */
+  move(): void {
+    if (this.socket) this.migrate(this.socket, 0);
+  }
+
   private get isActive(): boolean {
     return this.options.network.isActive ?? !globalThis.document?.hidden;
   }

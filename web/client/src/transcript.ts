@@ -44,6 +44,8 @@ export class Transcript {
   readUpTo = 0;
   /** The last event that the user has read, by the receipts of all their devices. */
   markedRead = 0;
+  /** The same, without this device's receipts whose events have not arrived. */
+  storedRead = 0;
   typingMap = new Map<number, string>();
   private flushedAt = -BATCH_MS;
   private flushTimer: Timer | undefined;
@@ -142,8 +144,9 @@ export class Transcript {
       this.partyMap = new Map(this.partyMap).set(party.party, { ...party, nick: event.nick });
     }
     if (event.kind !== "read" || !event.read) return;
-    if (this.isMine(event.by)) this.markedRead = Math.max(this.markedRead, event.read);
+    if (this.isMine(event.by)) this.storedRead = Math.max(this.storedRead, event.read);
     else this.readUpTo = Math.max(this.readUpTo, event.read);
+    this.markedRead = Math.max(this.markedRead, this.storedRead);
   }
 
   clear(): void {
@@ -152,7 +155,7 @@ export class Transcript {
     this.mine.clear();
     this.answerMap = new Map();
     this.readUpTo = 0;
-    this.markedRead = 0;
+    this.markedRead = this.storedRead = 0;
     this.flush();
   }
 

@@ -9,7 +9,7 @@ export const isIncoming = (event: Event, party: number): boolean =>
 
 /**
  * The incoming messages after `read`. Answering a message or ending the chat counts as reading, as it does on
- * the server. A closed chat accepts no receipt, so the automatic messages of its end and its survey never count.
+ * the server. The automatic messages of its end and its survey never count.
  */
 export function unreadAfter(read: number, events: readonly Event[], party: number, parties: ReadonlyMap<number, Party>): Event[] {
   const closed = events.find((event) => event.type === "closed");

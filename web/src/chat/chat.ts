@@ -22,7 +22,7 @@ import { PageReporter } from "./site/currentPage.ts";
 import { draftScope, lockedFor, lockIfPrivate, mayLoad, noteNewChat } from "./site/customer.ts";
 import { appDevice, isShown, known, sitePage } from "./site/host.ts";
 import { client, newClient, store, storedVisit } from "./storage.ts";
-import { isLooking, isRecent, Unread } from "./unread.ts";
+import { isLooking, isRecent, isVisible, Unread } from "./unread.ts";
 import { viewOf } from "./view.ts";
 import { calms, Idle } from "./waiting.ts";
 
@@ -204,6 +204,7 @@ export class Chat {
     const own = newClient({
       name: this.name,
       identity: known.peek().token && !this.isInvited ? () => known.peek().token : undefined,
+      isBackground: () => !isVisible(),
       onRetry: () => (this.request.value &&= "reconnecting"),
     });
     this.client = own;
@@ -288,12 +289,13 @@ export class Chat {
     void this.enter();
   }
 
-  /** Marks the unread messages as read if the customer is looking, and otherwise announces them. */
+  /** Marks the unread messages as read if the customer is looking, and otherwise announces them. Call it when the visibility changes. */
   private updateUnread(): void {
-    const unread = this.unreadEvents.value;
-    if (!this.unread.isSeen(unread)) return this.unread.show(unread);
-    if (unread[0]) this.unread.first.value = unread[0].seq;
-    this.unread.show([]);
-    this.conversation.peek()?.markRead();
+    const [unread, conversation] = [this.unreadEvents.value, this.conversation.value];
+    const isSeen = this.unread.isSeen(unread);
+    if (isSeen && unread[0]) this.unread.first.value = unread[0].seq;
+    this.unread.show(isSeen ? [] : unread);
+    if (isSeen) conversation?.markRead();
+    conversation?.checkBackground();
   }
 }

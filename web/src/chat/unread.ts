@@ -15,7 +15,7 @@ const CLOCK_ERROR_MS = 1000;
 
 export const isRecent = ({ at }: Event): boolean => client.clock.now() - Date.parse(at) < RECENT_MS;
 
-const isVisible = (): boolean => isShown.value && !lockedFor.value && document.visibilityState === "visible";
+export const isVisible = (): boolean => isShown.value && !lockedFor.value && document.visibilityState === "visible";
 
 export const isLooking = (): boolean => isVisible() && (!!app || document.hasFocus());
 

@@ -22,6 +22,7 @@ pub(super) fn routes() -> Routes {
 /// text/event-stream` the response is SSE, and `Last-Event-ID` overrides `from`.
 #[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading",
     params(("from" = Option<u64>, Query), ("wait" = Option<u64>, Query), ("limit" = Option<usize>, Query),
+        ("background" = Option<bool>, Query, description = "The client does not show the conversation."),
         ("Last-Event-ID" = Option<u64>, Header)),
     responses((status = 200, content((PageJson = "application/json"), (StreamPayload = "text/event-stream")))))]
 async fn events(
@@ -30,8 +31,8 @@ async fn events(
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    let reader =
-        Reader { who: caller.who(), session: caller.session, until: Some(caller.expires), staff: false };
+    let who = caller.follower(&params)?;
+    let reader = Reader { who, session: caller.session, until: Some(caller.expires), staff: false };
     stream::events_for(shared.0, reader, caller.recipient, &headers, &params).await
 }
 

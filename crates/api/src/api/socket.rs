@@ -20,7 +20,8 @@ pub(super) fn routes() -> Routes {
 /// Browsers pass the subprotocols `holdfast.v1, bearer.TOKEN`. `from` is the last seq that the caller has.
 /// The API guide describes the frames.
 #[utoipa::path(get, path = "/v1/sessions/{session}/ws", tag = "reading",
-    params(("from" = Option<u64>, Query)),
+    params(("from" = Option<u64>, Query),
+        ("background" = Option<bool>, Query, description = "The client does not show the conversation.")),
     responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]
 async fn socket(
     shared: SharedState,
@@ -31,7 +32,7 @@ async fn socket(
     let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
     let from = params.from()?;
     let peer = Peer {
-        who: caller.who(),
+        who: caller.follower(&params)?,
         only: Some(caller.session),
         agent: None,
         grant: None,

@@ -25,6 +25,7 @@ use crate::http::unread::{self, Charge};
 use crate::http::{Params, wants_stream};
 use crate::live::follow::{Follower, News};
 use crate::live::paging;
+use crate::policy::client_page;
 
 /// A caller who reads a session's events.
 #[derive(Clone, Debug)]
@@ -92,10 +93,10 @@ async fn poll(
     limit: usize,
     wait: u64,
 ) -> Result<EventPage, Problem> {
-    let mut page = shared.sessions().page(reader.who.clone(), reader.session, from, limit).await?;
+    let mut page = client_page(shared, reader.who.clone(), reader.session, from, limit).await?;
     // The widget continues from its last event instead of `next`, so it would never get past an empty page.
     while page.events.is_empty() && page.more && limit == PAGE_EVENTS {
-        page = shared.sessions().page(reader.who.clone(), reader.session, page.next, limit).await?;
+        page = client_page(shared, reader.who.clone(), reader.session, page.next, limit).await?;
     }
     if wait == 0 || !page.events.is_empty() || page.more || page.phase == Phase::Stopped {
         return Ok(page);

@@ -16,8 +16,8 @@ use super::links::Recipient;
 use super::token::Claim;
 use super::{bearer, keys};
 use crate::ApiState;
-use crate::http::Address;
 use crate::http::layers::REQUEST_ID;
+use crate::http::{Address, Params};
 use crate::policy::Backend;
 use holdfast_base::types::{AgentId, PartyId, Seq, SessionId, Time};
 pub use holdfast_shard_api::password_mark;
@@ -50,6 +50,12 @@ impl Customer {
     #[must_use]
     pub const fn who(&self) -> Principal {
         Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() }
+    }
+
+    /// The identity for following the session, with the parameter `background`.
+    pub(crate) fn follower(&self, params: &Params) -> Result<Principal, Problem> {
+        let is_background = params.choice("background", &[("true", true), ("false", false)])?;
+        Ok(if is_background == Some(true) { Principal::in_background(self.party) } else { self.who() })
     }
 }
 

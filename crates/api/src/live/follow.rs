@@ -13,6 +13,7 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 use super::inbox::Inbox;
 use super::paging;
 use crate::ApiState;
+use crate::policy::client_page;
 
 /// An update from a followed session.
 #[derive(Debug)]
@@ -110,7 +111,7 @@ impl Follower {
             }
             Err(error) => return Err(error),
         };
-        let page = router.page(self.who.clone(), self.session, self.last, PAGE_EVENTS).await?;
+        let page = client_page(&self.shared, self.who.clone(), self.session, self.last, PAGE_EVENTS).await?;
         let page = paging::fit(page);
         self.last = self.last.max(page.next);
         if !page.events.is_empty() {

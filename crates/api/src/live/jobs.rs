@@ -24,7 +24,7 @@ use super::connection::AtWork;
 use super::paging;
 use crate::ApiState;
 use crate::http::unread::Account;
-use crate::policy::admit_reader;
+use crate::policy::{admit_reader, client_page};
 
 /// The interval at which a followed agent's state is polled.
 const FOLLOW_EVERY: Duration = Duration::from_secs(1);
@@ -86,11 +86,11 @@ pub fn attach(
 pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId, from: Seq) {
     let shared = Arc::clone(shared);
     jobs.push(Box::pin(async move {
-        let wait = shared.sessions().page(who, session, from, PAGE_EVENTS);
+        let state = Arc::clone(&shared);
         let (account, (sender, fetched)) = (Account::current(), oneshot::channel());
         // Jobs are not polled while a write blocks, so another task charges the page when it arrives.
         shared.runtime.spawn(Box::pin(async move {
-            let page = wait.await.map(paging::fit);
+            let page = client_page(&state, who, session, from, PAGE_EVENTS).await.map(paging::fit);
             let charge = account.charge(page.as_ref().map_or(0, paging::page_bytes));
             drop(sender.send((page, charge)));
         }));

@@ -80,18 +80,22 @@ impl ApiState {
 
 /// Whether staff or a timer closed the chat after a message that its customer has neither read nor answered.
 fn ends_unread(events: &[Arc<Event>]) -> bool {
-    let mut is_unread = false;
+    let (mut is_unread, mut is_closed) = (false, false);
     for event in events {
         let is_own = event.by == Actor::Party(CREATOR);
         match event.what {
+            EventKind::Notice(Notice::Read(_)) => is_unread &= !is_own,
+            _ if is_closed => {}
             EventKind::Left { party: CREATOR, reason: LeaveReason::Own | LeaveReason::Removed, .. } => {
                 return false;
             }
-            EventKind::Closed { .. } => return is_unread && !is_own,
+            EventKind::Closed { .. } => {
+                is_unread &= !is_own;
+                is_closed = true;
+            }
             EventKind::Message { .. } | EventKind::Notice(Notice::File { .. } | Notice::Url(_)) => {
                 is_unread = !is_own
             }
-            EventKind::Notice(Notice::Read(_)) => is_unread &= !is_own,
             _ => {}
         }
     }

@@ -2,6 +2,8 @@
 //! customer, so a thread that they started opens no history to them until that customer writes in it. The
 //! rule reads only the journals, so it also covers the conversations of earlier releases.
 
+use std::sync::Arc;
+
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{AgentId, Role, Seq, SessionId};
 use holdfast_config::center::Center;
@@ -76,6 +78,37 @@ impl Initiator {
             Self::Unknown => Some(continuing),
         }
     }
+}
+
+/// Reads a page of events for a client. The `identified` event of a reopened conversation can hold the
+/// contact's tags and previous conversation, so these are removed for an agent to whom it opens no history. The
+/// owner answers an agent's attach with `Behind` in order to send such an event through here.
+pub async fn client_page(
+    shared: &ApiState,
+    who: Principal,
+    session: SessionId,
+    from: Seq,
+    limit: usize,
+) -> Result<EventPage, RequestError> {
+    let agent = who.plain_agent().cloned();
+    let mut page = shared.sessions().page(who, session, from, limit).await?;
+    let Some(agent) = agent.filter(|_| page.events.iter().any(|event| event.shows_contact_data())) else {
+        return Ok(page);
+    };
+    // The directory has withheld them from the first conversation of a thread.
+    let is_first = matches!(&page.events[0].what, EventKind::Created(birth) if birth.reopened.is_none());
+    if is_first {
+        return Ok(page);
+    }
+    let initiator = Box::pin(Initiator::of(shared, session)).await.map_err(|_| RequestError::Unknown)?;
+    if !initiator.admits(&agent) {
+        for event in &mut page.events {
+            if let Some(cleared) = event.without_contact_data() {
+                *event = Arc::new(cleared);
+            }
+        }
+    }
+    Ok(page)
 }
 
 /// Whether a message proves that the customer takes part. In a web chat it does not, because the creator

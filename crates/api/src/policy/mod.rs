@@ -43,6 +43,7 @@ pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
 pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};
 pub(crate) use forward::Forwarded;
 pub(crate) use inbox::{InboxRow, InboxView};
+pub(crate) use initiator::client_page;
 pub use orphans::OrphanCache;
 pub(crate) use records::{ListUse, Records, ScopedSearch};
 pub(crate) use reports::Contributor;

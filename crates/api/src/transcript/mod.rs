@@ -29,6 +29,7 @@ use super::http::Params;
 use super::http::layers::StreamError;
 use super::http::unread::{self, Charge};
 use super::live::paging;
+use super::policy::client_page;
 
 /// Retries of a page after the response has begun, and the pause before each.
 const PAGE_RETRIES: usize = 5;
@@ -53,7 +54,7 @@ pub fn format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
 /// Responds with the whole transcript. The first page is fetched before the status is sent, so that a
 /// rejection gets a proper error response. A later failure aborts the body, which clients detect.
 pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
-    let first = shared.sessions().page(reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
+    let first = client_page(&shared, reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
     let first = paging::fit(first);
     let (first_charge, edits) = (unread::charge(paging::page_bytes(&first)), unread::charge(0));
     let kind = match format {
@@ -111,7 +112,7 @@ struct Pages {
 async fn later_page(shared: &ApiState, reader: &Reader, from: Seq) -> Result<EventPage, RequestError> {
     let mut retries = 0;
     loop {
-        match shared.sessions().page(reader.who.clone(), reader.session, from, PAGE_EVENTS).await {
+        match client_page(shared, reader.who.clone(), reader.session, from, PAGE_EVENTS).await {
             Err(RequestError::Unknown | RequestError::Busy { .. }) if retries < PAGE_RETRIES => retries += 1,
             result => return result,
         }

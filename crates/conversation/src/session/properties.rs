@@ -3,7 +3,7 @@
 
 use holdfast_config::center::flow::steps::OTHER;
 
-use crate::session::event::{DeliveryOutcome, EventKind, ReceiptStatus, StepState};
+use crate::session::event::{DeliveryOutcome, EventKind, Notice, ReceiptStatus, StepState};
 use crate::session::input::Act;
 use crate::session::sanitize::TextField;
 
@@ -46,6 +46,7 @@ impl Act {
     #[doc(hidden)]
     pub fn may_follow_stop(&self) -> bool {
         matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_) | Self::Seen)
+            || matches!(self, Self::Notice { notice: Notice::Read(_), .. })
             || matches!(self, Self::ReceiveChannelEvent(event) if event.kind.may_follow_stop())
     }
 

@@ -4,7 +4,7 @@
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq};
 use holdfast_config::center::Center;
 
-use crate::session::event::{Actor, Event, EventKind, LeaveReason};
+use crate::session::event::{Actor, Event, EventKind, LeaveReason, Notice};
 use crate::session::state::messaging::moderation::Retraction;
 use crate::session::{Ephemeral, Phase, Refusal, Session};
 
@@ -56,7 +56,9 @@ impl Reader {
     #[must_use]
     pub fn may_see(&self, event: &Event) -> bool {
         let is_withheld = self.withheld.iter().any(|retraction| retraction.message == event.seq);
-        if is_withheld || self.until.is_some_and(|until| event.seq > until) {
+        let is_own_receipt =
+            || matches!(event.what, EventKind::Notice(Notice::Read(_))) && self.wrote(&event.by);
+        if is_withheld || self.until.is_some_and(|until| event.seq > until && !is_own_receipt()) {
             return false;
         }
         match event.audience {
@@ -83,7 +85,7 @@ impl Reader {
         !chat_ended && self.level == Level::Customer && self.parties.contains(&party)
     }
 
-    /// Whether all that this reader may ever see is at or below `published`.
+    /// Whether all that this reader may ever see, except its own later read receipts, is at or below `published`.
     #[must_use]
     pub fn is_over(&self, published: Seq) -> bool {
         self.until.is_some_and(|until| until <= published)

@@ -16,6 +16,7 @@ pub mod overview;
 pub mod ownership;
 pub mod parking;
 pub mod place;
+mod principal;
 pub mod queues;
 pub mod request;
 pub mod staffing;
@@ -83,14 +84,15 @@ pub enum RequestError {
 
 /// The caller, as authenticated by the edge.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(reserved(7))]
 pub struct Principal {
     #[peer(1)]
     pub by: Actor,
     /// Empty for customers.
     #[peer(5)]
     pub roles: Vec<StaffRole>,
-    /// The units that staff or an integration may see. Ignored for customers.
-    #[peer(6)]
+    /// The units that staff or an integration may see. For a customer, see [`Self::in_background`].
+    #[peer(6, put = principal::put_units, get = principal::get_units)]
     pub units: Vec<String>,
 }
 

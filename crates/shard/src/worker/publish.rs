@@ -211,9 +211,8 @@ impl Worker {
                         follower.to.put(Delivery::Ended { session: id, resume: false });
                         stays = false;
                     }
-                    if let (false, Some(party)) = (stays, follower.party) {
-                        presence.handed(party, before);
-                        presence.gone(party, now);
+                    if !stays {
+                        follower.note_gone(presence, before, now);
                     }
                     stays
                 });
@@ -322,7 +321,7 @@ fn refresh_follower(follower: &mut Follower, session: &Session, presence: &mut P
     if follower.reader.is_none() {
         return;
     }
-    if let Ok(reader) = session.reader(&follower.who.by, super::read::is_supervisor(&follower.who)) {
+    if let Ok(reader) = session.reader(&follower.who.by, follower.who.is_supervisor()) {
         follower.reader = Some(reader);
     }
     let party = match &follower.who.by {

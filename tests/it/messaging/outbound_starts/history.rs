@@ -1,14 +1,14 @@
 //! A thread that an agent started opens no history to them until the customer writes in it.
 
 use holdfast_simulator::Kind;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::super::support::Harness;
 use super::{Shop, act, post, session_of};
 use crate::admin::support::admin;
 use crate::support::http::ask;
 use crate::support::wait::until;
-use crate::support::{Agent, Customer};
+use crate::support::{Agent, Customer, Socket};
 
 const CLEO: &str = "cleo@example.org";
 
@@ -102,10 +102,36 @@ async fn an_answer_from_another_address_does_not_confirm_a_typed_one() {
     assert!(!history.is_open(ann, &second).await);
 }
 
+/// The `identified` event as the agent gets it by page, transcript, SSE and socket.
+async fn identified_for(shop: &Shop, agent: &Agent, session: &str) -> Vec<Value> {
+    let is_link = |event: &&Value| event["type"] == "identified";
+    let mut found = Vec::new();
+    for path in [format!("/v1/sessions/{session}/events"), format!("/v1/records/{session}/transcript")] {
+        let page = agent.ask("GET", &path).send().await.good();
+        found.extend(page["events"].as_array().expect("events").iter().find(is_link).cloned());
+    }
+    // The stream ends after a second, because a proxy announces its timeout.
+    let stream =
+        agent.ask("GET", &format!("/v1/sessions/{session}/events")).header("accept", "text/event-stream");
+    let stream = stream.header("x-envoy-expected-rq-timeout-ms", "2000").send().await.text;
+    let data = stream.lines().filter_map(|line| serde_json::from_str(line.strip_prefix("data:")?).ok());
+    found.extend(data.collect::<Vec<Value>>().iter().find(is_link).cloned());
+    let url = format!("{}/v1/agents/me/ws?watches=1", shop.node.staff());
+    let mut socket = Socket::open(&url, &agent.token).await.expect("a socket");
+    socket.send(&json!({"op": "watch", "session": session, "from": 0})).await;
+    found.push(socket.find(|frame| Some(&frame["event"]).filter(is_link).cloned()).await);
+    assert_eq!(found.len(), 4, "{found:?} {stream}");
+    found
+}
+
 #[tokio::test]
 async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its_invitation() {
-    let shop = Shop::start("team").await;
+    let shop = Shop::start_with("team", "[tag.debtor]\n").await;
     let (history, ann) = (History::of_cleo(&shop).await, &shop.ann);
+    let contact = format!("/v1/contacts/{}", history.contact);
+    let version = shop.get(&contact).await["version"].to_string();
+    let tag = admin(&shop.node, "PATCH", &contact).header("If-Match", &version);
+    tag.json(&json!({"add_tags": ["debtor"]})).send().await.good();
     let created = post(ann, "/v1/sessions", json!({"service": "team", "contact": {"email": CLEO}})).await;
     let first = session_of(&created);
     let join = ask("POST", &format!("{}/v1/sessions/{first}/join", shop.node.public()));
@@ -117,8 +143,14 @@ async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its
     admin(&shop.node, "POST", &format!("/v1/sessions/{first}/close")).json(&json!({})).send().await.good();
     let second = session_of(&customer.ask("POST", "/reopen").json(&json!({})).send().await);
     ann.accept(&mut ann.ready().await, &second).await;
-    shop.event(&second, "identified").await;
+    assert_eq!(shop.event(&second, "identified").await["tags"], json!(["debtor"]));
     assert!(!history.is_open(ann, &second).await);
+    // The stored event has the tags, like that of every conversation that 0.5.0 reopened.
+    let colleague = Agent::sign_in(&shop.node, "ben").await;
+    let (own, other) =
+        tokio::join!(identified_for(&shop, ann, &second), identified_for(&shop, &colleague, &second));
+    assert!(own.iter().all(|it| !it.to_string().contains("debtor") && it["previous"].is_null()), "{own:?}");
+    assert!(other.iter().all(|it| it["tags"] == json!(["debtor"])), "{other:?}");
 }
 
 #[tokio::test]

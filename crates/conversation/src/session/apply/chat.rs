@@ -38,6 +38,8 @@ impl Session {
                 agent,
                 audience,
                 until: (!chat_ended).then_some(event.seq),
+                late_read: Seq(0),
+                late_receipts: 0,
             });
         }
         if let Some(own) = self.flow.as_mut().and_then(|at| at.own.as_mut()) {
@@ -79,6 +81,10 @@ impl Session {
             // Clients send read receipts automatically, so they are not activity.
             Notice::Read(seq) => {
                 self.update_party(party, |here| here.read = here.read.max(*seq));
+                if let Some(gone) = self.past.iter_mut().find(|gone| gone.id == party) {
+                    gone.late_read = gone.late_read.max(*seq);
+                    gone.late_receipts = gone.late_receipts.saturating_add(1);
+                }
                 if let Some(bot) = self.bot().filter(|bot| bot.party == party) {
                     bot.turns.retain(|turn| turn > seq);
                     bot.since = event.at;

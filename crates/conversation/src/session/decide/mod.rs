@@ -123,9 +123,7 @@ impl Session {
                 presence.seen(here.party.id, now);
             }
             messages::check_rate(presence, &caller, &request.act, rules.service.rate, now)?;
-            let unreached = self
-                .unreached(presence, now)
-                .filter(|_| caller.rank != Rank::Customer && rules.features().leave_message);
+            let unreached = self.unreached(presence, rules, now).filter(|_| caller.rank != Rank::Customer);
             match caller.joining_for(&request.act) {
                 Some(agent) => DecisionBuilder::new(self, rules, now).join_and_reply(agent, request)?,
                 None => self.dispatch(&caller, request, unreached, rules, now)?,

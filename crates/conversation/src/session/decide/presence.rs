@@ -11,6 +11,9 @@ use crate::session::event::{Actor, EventKind};
 use crate::session::properties::RateBucket;
 use crate::session::{Decision, Refusal, Session};
 
+/// The end of a connection that is open.
+pub(super) const STILL_CONNECTED: Time = Time(u64::MAX);
+
 /// The soft state of one session.
 #[derive(Clone, Debug, Default)]
 pub struct Presence {
@@ -26,6 +29,10 @@ struct Activity {
     streams: u32,
     /// The last event that was handed to the party, as of its last page or closed stream.
     handed: Seq,
+    /// Streams whose client does not show the conversation. They count neither in `streams` nor in `handed`.
+    background_streams: u32,
+    /// When such a client last closed a stream or polled.
+    background_seen: Time,
     /// When the rate-limit bucket for stored events is full again, in microseconds.
     events: u64,
     /// The same for typing indicators.
@@ -38,7 +45,7 @@ struct Activity {
 #[doc(hidden)]
 pub struct LastSeen {
     opened: Time,
-    parties: Box<[(PartyId, Time, Seq)]>,
+    parties: Box<[(PartyId, Time, Seq, Time)]>,
 }
 
 impl Presence {
@@ -51,14 +58,16 @@ impl Presence {
     /// What must be kept while the session is dormant.
     #[doc(hidden)]
     pub fn last_seen(&self) -> LastSeen {
-        let parties = self.parties.iter().map(|(party, activity)| (*party, activity.seen, activity.handed));
+        let parties = self.parties.iter().map(|(party, it)| (*party, it.seen, it.handed, it.background_seen));
         LastSeen { opened: self.opened, parties: parties.collect() }
     }
 
     /// Restores what [`Self::last_seen`] returned.
     #[doc(hidden)]
     pub fn resumed(LastSeen { opened, parties }: LastSeen) -> Self {
-        let entry = |(party, seen, handed)| (party, Activity { seen, handed, ..Activity::default() });
+        let entry = |(party, seen, handed, background_seen)| {
+            (party, Activity { seen, handed, background_seen, ..Activity::default() })
+        };
         Self { opened, typed_at: None, parties: parties.into_iter().map(entry).collect() }
     }
 
@@ -68,6 +77,9 @@ impl Presence {
         self.typed_at = self.typed_at.map(|at| at.moved(millis));
         for activity in self.parties.values_mut() {
             activity.seen = activity.seen.moved(millis);
+            if activity.background_seen > Time(0) {
+                activity.background_seen = activity.background_seen.moved(millis);
+            }
             activity.events = activity.events.saturating_add_signed(millis.saturating_mul(1_000));
             activity.typing = activity.typing.saturating_add_signed(millis.saturating_mul(1_000));
             activity.types = activity.types.map(|(before, until)| (before, until.moved(millis)));
@@ -97,6 +109,31 @@ impl Presence {
     /// The party read a page. A polling client counts as present between its polls.
     pub fn polled(&mut self, party: PartyId, now: Time) {
         self.seen(party, now.plus(limits::BETWEEN_POLLS));
+    }
+
+    /// A stream opened whose client does not show the conversation.
+    pub fn connected_in_background(&mut self, party: PartyId) {
+        let activity = self.parties.entry(party).or_default();
+        activity.background_streams = activity.background_streams.saturating_add(1);
+    }
+
+    /// Such a stream closed.
+    pub fn gone_from_background(&mut self, party: PartyId, now: Time) {
+        let activity = self.parties.entry(party).or_default();
+        activity.background_seen = activity.background_seen.max(now);
+        activity.background_streams = activity.background_streams.saturating_sub(1);
+    }
+
+    /// A client that does not show the conversation read a page.
+    pub fn polled_in_background(&mut self, party: PartyId, now: Time) {
+        self.parties.entry(party).or_default().background_seen = now.plus(limits::BETWEEN_POLLS);
+    }
+
+    /// Until when the party had a background connection: [`STILL_CONNECTED`], or `Time(0)` if it never had one.
+    pub(crate) fn background_until(&self, party: PartyId) -> Time {
+        let until =
+            |it: &Activity| if it.background_streams > 0 { STILL_CONNECTED } else { it.background_seen };
+        self.parties.get(&party).map_or(Time(0), until)
     }
 
     /// The party was handed the events up to `seq`, so no notification is sent about them.
@@ -178,7 +215,9 @@ impl Presence {
     /// Forgets parties that have left.
     pub(crate) fn prune(&mut self, session: &Session) {
         if self.parties.len() > session.present.len() + limits::PARTIES {
-            self.parties.retain(|party, activity| activity.streams > 0 || session.find(*party).is_some());
+            self.parties.retain(|party, it| {
+                it.streams > 0 || it.background_streams > 0 || session.find(*party).is_some()
+            });
         }
     }
 }

@@ -149,11 +149,14 @@ impl Session {
         if here.serves() && self.inbox().is_some() {
             return;
         }
-        if here.away.is_some_and(|away| presence.returned(party, away)) {
+        // A page view is no return, except for a customer who would otherwise be dropped.
+        let is_held =
+            |away| presence.background_until(party) > away && !self.never_leaves(here, rules.service);
+        if here.away.is_some_and(|away| presence.returned(party, away) || is_held(away)) {
             each(self.last_at, Due::Back(party));
             return;
         }
-        let Some(quiet) = presence.quiet_from(party, here.since) else { return };
+        let Some(quiet) = self.absent_from(here, presence) else { return };
         if here.is_bot_agent() {
             // A bot gets no grace period as away.
             each(quiet.plus(timers.absent_after), Due::Absent(party));

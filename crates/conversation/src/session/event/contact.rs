@@ -3,6 +3,8 @@
 use holdfast_base::codec::{Row, not_redacted};
 use holdfast_base::types::{ContactId, Disclosure, Previous, Seq, SessionId};
 
+use super::{Event, EventKind};
+
 /// The contact directory's result for a conversation. A later one replaces an earlier one.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Identified {
@@ -67,5 +69,22 @@ impl Identified {
     #[must_use]
     pub const fn is_linked(&self) -> bool {
         self.stamp > 0
+    }
+}
+
+impl Event {
+    /// An `identified` event without its copy of the contact's data; `None` for any other event.
+    #[doc(hidden)]
+    pub fn without_contact_data(&self) -> Option<Self> {
+        let EventKind::Identified(link) = &self.what else { return None };
+        let link = Identified { previous: None, tags: Vec::new(), ..link.clone() };
+        Some(Self { what: EventKind::Identified(link), ..self.clone() })
+    }
+
+    /// Whether it is an `identified` event with the contact's tags or previous conversation.
+    #[doc(hidden)]
+    pub fn shows_contact_data(&self) -> bool {
+        let EventKind::Identified(link) = &self.what else { return false };
+        !link.tags.is_empty() || link.previous.as_ref().is_some_and(|it| it.session != Previous::WITHHELD)
     }
 }

@@ -172,6 +172,11 @@ pub(crate) struct Past {
     /// The last event that a customer who left may read; `None` if the customer stayed until the chat closed.
     #[store(6)]
     pub(crate) until: Option<Seq>,
+    /// The highest read receipt since it left.
+    #[store(7, default)]
+    pub(crate) late_read: Seq,
+    #[store(8, default)]
+    pub(crate) late_receipts: u32,
 }
 
 /// When and why the chat closed.

@@ -246,7 +246,7 @@ fn customer(who: &Principal) -> Result<(), Denied> {
 }
 
 fn is_unprivileged(who: &Principal) -> bool {
-    who.roles.is_empty() && who.units.is_empty()
+    who.roles.is_empty() && (who.units.is_empty() || who.is_in_background())
 }
 
 #[cfg(test)]

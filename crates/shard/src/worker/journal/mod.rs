@@ -106,6 +106,29 @@ pub struct Follower {
     pub device: Option<String>,
 }
 
+impl Follower {
+    /// Records that its party has connected.
+    pub fn note_connected(&self, presence: &mut Presence, now: Time) {
+        match self.party {
+            Some(party) if self.who.is_in_background() => presence.connected_in_background(party),
+            Some(party) => presence.connected(party, now),
+            None => {}
+        }
+    }
+
+    /// Records that its party has disconnected, after it was sent the events up to `sent`.
+    pub fn note_gone(&self, presence: &mut Presence, sent: Seq, now: Time) {
+        match self.party {
+            Some(party) if self.who.is_in_background() => presence.gone_from_background(party, now),
+            Some(party) => {
+                presence.handed(party, sent);
+                presence.gone(party, now);
+            }
+            None => {}
+        }
+    }
+}
+
 /// An input for a journal.
 #[derive(Debug)]
 pub enum PendingInput {

@@ -14,7 +14,6 @@ use std::sync::Arc;
 use holdfast_base::limits;
 use holdfast_base::types::{JournalId, Seq};
 use holdfast_config::center::Center;
-use holdfast_config::center::StaffRole;
 use holdfast_conversation::session::event::{Actor, Event, EventKind};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Level, Phase, Reader, Refusal, Session};
@@ -120,7 +119,7 @@ impl Worker {
         if from > published && journal.gauge.is_quarantined() {
             return Err(Refusal::Stale { known: published }.into());
         }
-        if !journal.recent_covers(from) {
+        if !journal.recent_covers(from) || needs_page(journal, &who, from) {
             return Err(RequestError::Behind);
         }
         if journal.followers.len() >= limits::SESSION_FOLLOWERS {
@@ -161,10 +160,9 @@ impl Worker {
             Actor::Staff(agent) => session.party_of(agent),
             Actor::Integration(_) | Actor::System => None,
         };
-        if let Some(party) = party {
-            presence.connected(party, now);
-        }
-        journal.followers.push(Follower { to, who, known, reader: Some(reader), party, device: None });
+        let follower = Follower { to, who, known, reader: Some(reader), party, device: None };
+        follower.note_connected(presence, now);
+        journal.followers.push(follower);
         self.tick(journal);
     }
 
@@ -175,10 +173,7 @@ impl Worker {
         followers.retain(|follower| {
             let is_gone = follower.to.is(mailbox) || follower.to.is_closed();
             match (is_gone, &mut *machine) {
-                (true, Machine::Session(_, presence)) => {
-                    follower.party.into_iter().for_each(|party| presence.handed(party, published));
-                    follower.party.into_iter().for_each(|party| presence.gone(party, now))
-                }
+                (true, Machine::Session(_, presence)) => follower.note_gone(presence, published, now),
                 (true, Machine::Agent(_, presence)) => {
                     follower.device.iter().for_each(|device| presence.gone(device, now))
                 }
@@ -259,6 +254,10 @@ impl Worker {
         let (now, last) = (self.time_of(journal), last.min(journal.readable()));
         let Machine::Session(session, presence) = &mut journal.machine else { return };
         let party = match &who.by {
+            Actor::Party(party) if who.is_in_background() => {
+                presence.polled_in_background(*party, now);
+                Some(*party)
+            }
             Actor::Party(party) => {
                 presence.polled(*party, now);
                 presence.handed(*party, last);
@@ -369,9 +368,14 @@ impl Worker {
     }
 }
 
-/// Whether a caller may read what supervisors may.
-pub(super) fn is_supervisor(who: &Principal) -> bool {
-    who.roles.contains(&StaffRole::Supervisor) || who.roles.contains(&StaffRole::Admin)
+/// Whether an agent would get contact data in a reopened conversation. Their right to it depends on the
+/// earlier conversations of the thread, which the API checks when it reads a page.
+fn needs_page(journal: &OpenJournal, who: &Principal, from: Seq) -> bool {
+    let mut news =
+        journal.recent.iter().filter(|recent| recent.seq > from && recent.seq <= journal.readable());
+    who.plain_agent().is_some()
+        && news.any(|recent| matches!(&recent.item, Item::Session(event) if event.shows_contact_data()))
+        && journal.session().is_some_and(|session| session.head().thread.is_some())
 }
 
 /// Whether staff or an integration belongs to the session's unit; a customer's token names the session
@@ -389,7 +393,7 @@ fn in_unit_reader(session: &Session, who: &Principal, center: &Center) -> Result
     if !in_units(session, who) {
         return Err(Refusal::NoSession);
     }
-    session.reader_in(center, &who.by, is_supervisor(who))
+    session.reader_in(center, &who.by, who.is_supervisor())
 }
 
 fn reader(journal: &OpenJournal, who: &Principal, center: &Center) -> Result<Reader, Refusal> {

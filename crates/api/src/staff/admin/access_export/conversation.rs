@@ -6,7 +6,7 @@ use std::sync::Arc;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{PartyId, Role, Seq};
 use holdfast_conversation::session::amendments::Amendments;
-use holdfast_conversation::session::event::{Actor, Event, EventKind, Identified, Notice};
+use holdfast_conversation::session::event::{Actor, Event, EventKind, Notice};
 use holdfast_conversation::session::{Reader, Session};
 use holdfast_outbound::json::event::EventJson;
 use holdfast_outbound::json::time::Moment;
@@ -103,13 +103,6 @@ fn customer_reader(session: &Session, parties: &BTreeMap<PartyId, (Role, String)
     reader.unwrap_or_else(|| session.webhook_reader(false))
 }
 
-/// An `identified` event without its copy of the contact's data, which may be another person's.
-fn without_contact_data(event: &Event) -> Option<Event> {
-    let EventKind::Identified(link) = &event.what else { return None };
-    let link = Identified { previous: None, tags: Vec::new(), ..link.clone() };
-    Some(Event { what: EventKind::Identified(link), ..event.clone() })
-}
-
 fn uploaded(event: &Event) -> Option<(Seq, UploadedFile)> {
     let EventKind::Notice(Notice::File { file, name, bytes, mime, .. }) = &event.what else { return None };
     let may_have_links = holdfast_mail::credentials::may_occur_in_type(mime);
@@ -147,7 +140,8 @@ impl Transcript {
 
     /// An element of the array `events`, on new lines.
     pub(super) fn json_event(&self, event: &Event) -> serde_json::Result<String> {
-        let cleared = without_contact_data(event);
+        // The contact's data may be another person's.
+        let cleared = event.without_contact_data();
         let event = cleared.as_ref().unwrap_or(event);
         let json = serde_json::to_string_pretty(&EventJson::new(event, self.is_internal))?;
         Ok(json.lines().flat_map(|line| ["\n    ", line]).collect())

@@ -22,8 +22,13 @@ impl Session {
         let mut customers = std::mem::take(&mut self.messaging.notify.customers);
         customers.retain_mut(|customer| {
             let stays = customer.follow(event);
-            // No `back` follows the close, so an answer to the survey is the only sign of a return.
-            customer.is_away &= self.phase == Phase::Online || event.by != Actor::Party(customer.party);
+            // No `back` follows the close, so a receipt or an answer to the survey is the only sign of a return.
+            let has_returned = self.phase != Phase::Online && event.by == Actor::Party(customer.party);
+            if has_returned && let EventKind::Notice(Notice::Read(seq)) = event.what {
+                customer.seen = customer.seen.max(seq);
+            } else {
+                customer.is_away &= !has_returned;
+            }
             self.update_pending(customer, event);
             stays
         });

@@ -6,6 +6,7 @@ mod choices;
 mod delivery;
 mod email;
 mod inbound;
+mod late_read;
 mod moderation;
 pub(super) mod notify;
 mod sending;
@@ -65,7 +66,7 @@ impl Session {
         } else if let Act::Redact { redaction, audience } = &request.act {
             Some(self.redact(&request.by, (redaction, *audience), rules, now))
         } else {
-            None
+            self.read_late(request, rules, now).map(Ok)
         }
     }
 }

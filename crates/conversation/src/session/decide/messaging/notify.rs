@@ -6,13 +6,14 @@ use holdfast_base::text::email;
 use holdfast_base::types::{PartyId, Role, Seq, Time};
 
 use crate::contact::is_placeholder;
+use crate::session::decide::presence::STILL_CONNECTED;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
     Actor, DeliveryTarget, EventKind, MESSAGING_LEVEL, RemoveDeliveryTarget, TargetId, TargetKind,
     TargetRemoval,
 };
 use crate::session::state::messaging::notify::{PUSH_PAYLOAD, WRONG_ADDRESS};
-use crate::session::{Decision, DecisionContext, Deferral, Phase, Presence, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Deferral, Phase, Presence, Present, Refusal, Session};
 
 /// Push targets of one conversation.
 const DEVICES_MAX: usize = 3;
@@ -110,14 +111,36 @@ impl Session {
     pub(in crate::session::decide) fn unreached(
         &self,
         presence: &Presence,
+        rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<(PartyId, Seq)> {
         self.messaging.notify.customers.iter().find_map(|customer| {
             let here = self.find(customer.party).filter(|here| here.away.is_none())?;
             let handed = presence.last_handed(customer.party);
             let is_gone = presence.quiet_from(customer.party, here.since)? <= now;
-            (is_gone && customer.last_message > handed.max(here.read)).then_some((customer.party, handed))
+            let applies =
+                || rules.features().leave_message || presence.background_until(customer.party) > Time(0);
+            (is_gone && customer.last_message > handed.max(here.read) && applies())
+                .then_some((customer.party, handed))
         })
+    }
+
+    /// When a party's absence began; `None` while it is connected. A background connection counts only up to
+    /// a message of which the customer must be notified.
+    pub(in crate::session::decide) fn absent_from(
+        &self,
+        here: &Present,
+        presence: &Presence,
+    ) -> Option<Time> {
+        let party = here.party.id;
+        let quiet = presence.quiet_from(party, here.since)?;
+        let shown = presence.last_handed(party).max(here.read);
+        let has_missed_message = self.notified(party).is_some_and(|it| it.last_message > it.seen.max(shown));
+        let mut until = presence.background_until(party);
+        if has_missed_message && self.can_be_notified(party) {
+            until = until.min(self.last_talk);
+        }
+        (until != STILL_CONNECTED).then(|| quiet.max(until))
     }
 
     /// Whether a later conversation may email the first customer.

@@ -1,0 +1,106 @@
+//! What a customer has not seen: connections in the background, and receipts after the end.
+
+use std::future::ready;
+
+use serde_json::{Value, json};
+
+use super::push::{Receiver, ec_key, register, reply, start, wait_for};
+use crate::support::http::{Answer, ask};
+use crate::support::node::KEY;
+use crate::support::wait::until;
+use crate::support::{Customer, Node, Socket};
+
+const BRIEF: &str = "[service.brief]\nunit = 'demo'\nqueue = 'support'\n\
+                     timers = { absent_after = '1s', leave_after = '2s' }\n";
+
+async fn background_socket(node: &Node, customer: &Customer) -> Socket {
+    let url = format!("{}/v1/sessions/{}/ws?from=0&background=true", node.public(), customer.session);
+    let mut socket = Socket::open(&url, &customer.token).await.expect("a socket");
+    socket.joined("customer").await;
+    socket
+}
+
+async fn with_device(node: &Node, receiver: &Receiver, path: &str) -> Customer {
+    let customer = Customer::create(node, "app").await;
+    assert_eq!(register(&customer, "browser", &receiver.subscription(path)).await.status, 204);
+    customer
+}
+
+async fn pushed(receiver: &Receiver, path: &str) {
+    until(path, || ready((receiver.count(path) > 0).then_some(()))).await;
+}
+
+async fn close(node: &Node, session: &str) {
+    let url = format!("{}/v1/sessions/{session}/close", node.staff());
+    ask("POST", &url).bearer(KEY).json(&json!({})).send().await.good();
+}
+
+async fn read(customer: &Customer, id: &str, seq: u64) -> Answer {
+    customer.ask("POST", "/notices").json(&json!({"id": id, "kind": "read", "seq": seq})).send().await
+}
+
+async fn receipts(customer: &Customer) -> Vec<Value> {
+    let events = customer.events().await;
+    events.iter().filter(|event| event["kind"] == "read").map(|event| event["read"].clone()).collect()
+}
+
+#[tokio::test]
+async fn a_reply_that_only_a_background_connection_receives_is_notified() {
+    let receiver = Receiver::start().await;
+    let node = start(&receiver.web_table(&ec_key())).await;
+    for path in ["/connected", "/page-view", "/closed", "/polled"] {
+        let customer = with_device(&node, &receiver, path).await;
+        let mut socket = background_socket(&node, &customer).await;
+        reply(&node, &customer.session, json!({"text": "Unseen"})).await;
+        socket.message("Unseen").await;
+        match path {
+            "/page-view" => drop(socket),
+            "/closed" => close(&node, &customer.session).await,
+            "/polled" => {
+                customer.ask("GET", "/events?background=true").send().await.good();
+            }
+            _ => {}
+        }
+        pushed(&receiver, path).await;
+    }
+}
+
+#[tokio::test]
+async fn a_background_connection_keeps_a_customer_present_while_they_miss_no_notification() {
+    let receiver = Receiver::start().await;
+    let node = start(&format!("{BRIEF}{}", receiver.web_table(&ec_key()))).await;
+    let (notified, plain) =
+        (with_device(&node, &receiver, "/").await, Customer::create(&node, "brief").await);
+    let _sockets = [background_socket(&node, &notified).await, background_socket(&node, &plain).await];
+    reply(&node, &plain.session, json!({"text": "Unseen"})).await;
+    // This customer's timers started later.
+    wait_for(&node, &Customer::create(&node, "brief").await.session, "left", 1).await;
+    for customer in [notified, plain] {
+        let events = wait_for(&node, &customer.session, "created", 1).await;
+        assert!(events.iter().all(|event| event["type"] != "away"), "{events:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_receipt_after_the_end_reaches_the_customers_other_devices() {
+    let node = start(BRIEF).await;
+    // The second customer is dropped for absence, and may read nothing else that follows.
+    for service in ["support", "brief"] {
+        let customer = Customer::create(&node, service).await;
+        let seq = reply(&node, &customer.session, json!({"text": "Unread"})).await;
+        if service == "support" {
+            close(&node, &customer.session).await;
+        }
+        let last = wait_for(&node, &customer.session, "stopped", 1).await.len() as u64;
+        for id in ["phone", "phone", "tablet"] {
+            read(&customer, id, seq).await.good();
+        }
+        assert_eq!(receipts(&customer).await, [seq], "{service}");
+        assert_eq!(read(&customer, "future", last + 100).await.code(), "session_stopped");
+        assert_eq!(customer.send("late", "Hello?").await.code(), "session_stopped");
+        for seq in last..last + 8 {
+            read(&customer, &format!("read-{seq}"), seq).await.good();
+        }
+        assert_eq!(receipts(&customer).await.len(), 8, "{service}");
+    }
+}
