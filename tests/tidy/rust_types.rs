@@ -14,6 +14,11 @@ const RELEASED: &str = "0.5.0";
 
 /// The types that could not avoid growing since that release, and why. The changelog must name each.
 const GROWN: &[(&str, &str)] = &[
+    ("config Agent", "a section of the configuration has new keys; its `Default` still works"),
+    ("conversation InboxWhy", "an event reports that a conversation is with the bot"),
+    ("conversation Reopened", "the first event stores the inherited wait; `Reopened::new` builds it"),
+    ("conversation Verdict", "the close stores the start of the wait"),
+    ("shard-api Staffing", "only a conversation's owner builds it; its `Default` still works"),
     ("holdfast Convert", "the command line, which callers parse, has new subcommands"),
     ("store Restore", "only the metrics registry builds it"),
 ];

@@ -24,7 +24,7 @@ impl Caller {
                 new.keys.get(name).is_none_or(|key| !is_admin(&key.roles) || Some(&key.hash) != hash)
             }
             Self::Agent(id) => match new.agents.get(id) {
-                Some(agent) => !is_admin(&agent.roles),
+                Some(agent) => !is_admin(&agent.roles) || agent.disabled,
                 None if old.agents.contains_key(id) => true,
                 None => old.sign_in.iter().any(|(provider, SignIn { group, .. })| {
                     let stays = |name: &String| {
@@ -69,9 +69,10 @@ pub(crate) fn regained(old: &Center, new: &Center) -> Vec<RegainedAccess> {
             names.into_iter().filter(|(role, _)| roles.contains(role)).map(|(_, name)| name).collect();
         all.push(RegainedAccess { section, name: name.to_owned(), roles });
     };
-    for (id, agent) in &new.agents {
+    for (id, agent) in new.agents.iter().filter(|(_, agent)| !agent.disabled) {
         let before =
             old.agents.get(id).filter(|before| !before.password.is_empty() || agent.password.is_empty());
+        let before = before.filter(|before| !before.disabled);
         if gains(before.map(|before| (&before.roles[..], &before.units[..])), (&agent.roles, &agent.units)) {
             add("agent", &id.0, &agent.roles);
         }

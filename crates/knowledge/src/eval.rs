@@ -9,7 +9,7 @@ use crate::answer::{Rejection, Reply};
 use crate::article::slug;
 use crate::import::records::{self, Columns, Record};
 use crate::import::{BYTES_MAX, Cause, Skipped, Warning};
-use crate::index::{Hit, offered};
+use crate::index::{Hit, offered, only_match};
 
 const COLUMNS: &Columns = &[
     "question query frage",
@@ -117,6 +117,15 @@ impl Trial {
     fn cites_rightly(&self) -> Option<bool> {
         let Some(Generated::Reply(reply)) = &self.generated else { return None };
         Some(reply.sources.iter().any(|hit| self.is_right(hit)))
+    }
+
+    /// Whether the answer to an email rests on a right article; `None` if the bot is not sure and sends none.
+    fn answers_email_rightly(&self, threshold: u32) -> Option<bool> {
+        if self.generated.is_some() {
+            self.cites_rightly()
+        } else {
+            only_match(&self.hits, threshold).map(|hit| self.is_right(hit))
+        }
     }
 
     /// Checks the generated reply, or else what a customer gets who picks the right article.
@@ -267,5 +276,33 @@ impl fmt::Display for Report {
             .iter()
             .filter(|(_, share)| share.of > 0)
             .try_for_each(|(name, it)| writeln!(f, "{name:<18}{it}"))
+    }
+}
+
+/// How the bot does on email, where it answers only if it is sure.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct EmailReport {
+    /// Of all questions.
+    pub sure: Share,
+    /// Of those for which it is sure.
+    pub sure_and_right: Share,
+}
+
+impl EmailReport {
+    /// Sums up the trials.
+    #[must_use]
+    pub fn new(threshold: u32, trials: &[Trial]) -> Self {
+        let is_sure = |trial: &Trial| trial.answers_email_rightly(threshold).is_some();
+        Self {
+            sure: share(trials, |_| true, is_sure),
+            sure_and_right: share(trials, is_sure, |it| it.answers_email_rightly(threshold) == Some(true)),
+        }
+    }
+}
+
+impl fmt::Display for EmailReport {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{:<18}{}", "Sure (email)", self.sure)?;
+        writeln!(f, "{:<18}{}", "Sure and right", self.sure_and_right)
     }
 }

@@ -100,6 +100,13 @@ pub fn passes(hits: &[Hit], threshold: u32) -> bool {
     hits.first().is_some_and(|best| best.percent() >= threshold)
 }
 
+/// The article that reaches the threshold, if no other does.
+#[must_use]
+pub fn only_match(hits: &[Hit], threshold: u32) -> Option<&Hit> {
+    let mut matches = hits.iter().filter(|hit| hit.percent() >= threshold);
+    matches.next().filter(|_| matches.next().is_none())
+}
+
 /// The articles whose titles the bot shows: the best ones, or none if no article is near the threshold.
 #[must_use]
 pub fn offered(hits: &[Hit], threshold: u32) -> &[Hit] {

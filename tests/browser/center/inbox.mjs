@@ -68,10 +68,11 @@ class InboxUser extends DeskUser {
     await this.press(action);
   }
 
-  async assign(name, target) {
+  async assign(name, target, keptHours) {
     await this.act("Assign", name);
     await this.dialog().getByRole("combobox").fill(target);
     await this.page.keyboard.press("Enter");
+    if (keptHours) await this.dialog().getByLabel("Handover").selectOption(keptHours);
     await inspect(this.page, `inbox-assign-${target}`);
     await this.press("Assign", this.dialog());
   }
@@ -119,7 +120,7 @@ const STEPS = {
     await sue.act("Tag", "Tom Becker", "Hannah Weber");
     await sue.press("Add tag", sue.dialog());
     await sue.results("Tom Becker: Tagged Refund", "Hannah Weber: Tagged Refund");
-    await sue.assign("Tom Becker", "Ann");
+    await sue.assign("Tom Becker", "Ann", "4");
     await sue.results(/Kept for \W?Ann/);
     await sue.assign("Yuki Sato", "Support");
     await sue.results(/Transferred to \W?Support/);
@@ -252,7 +253,7 @@ const STEPS = {
     await Caller.come(node, "Ravi Rao", "Do you ship to India?", { service: "sales" });
     await sue.go("Inbox");
     await sue.go("All");
-    await sue.assign("Diego Álvarez", "Ben");
+    await sue.assign("Diego Álvarez", "Ben", "4");
     await sue.results(/Kept for \W?Ben/);
     await sue.assign("Ravi Rao", "Ben");
     await sue.results(/Queued for \W?Ben/);

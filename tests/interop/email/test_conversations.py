@@ -45,6 +45,12 @@ unit = "demo"
 queue = "support"
 async = true
 answer_bot = true
+[service.sure]
+unit = "demo"
+queue = "support"
+async = true
+answer_bot = true
+inbox = true
 [service.survey]
 unit = "demo"
 queue = "support"
@@ -101,12 +107,14 @@ LOGO = base64.b64decode("R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw==")
 
 def setUpModule():
     global servers, node, customers, ann
-    servers = unittest.enterModuleContext(MailServers(["help", "slow", "answers", "menu", "survey", "bot"]))
+    mailboxes = ["help", "slow", "answers", "sure", "menu", "survey", "bot"]
+    servers = unittest.enterModuleContext(MailServers(mailboxes))
     tables = [
         TABLES.replace("PORT", str(servers.ports["smtp"])),
         channel(servers, "help"),
         channel(servers, "slow", send_delay="2s", signature="{{ agent }}\nShop"),
         channel(servers, "answers", service="answers"),
+        channel(servers, "sure", service="sure"),
         channel(servers, "menu", service="menu"),
         channel(servers, "survey", service="survey"),
         channel(servers, "bot", service="bot", imap=f"imap://127.0.0.1:{servers.ports['imap']}"),
@@ -149,6 +157,13 @@ def answered(sender):
     session = node.session(sender)
     answer(session)
     return session, customers.wait(sender)
+
+
+def import_article():
+    article = node.directory / "returns.md"
+    article.write_text("# Return an item\nYou have 30 days.")
+    environment = {"HOLDFAST_KEY": KEY, "HOLDFAST_OPS_URL": node.addresses["ops"]}
+    subprocess.run([BINARY, "knowledge", "import", article], env=environment, check=True, capture_output=True)
 
 
 def stop(session):
@@ -349,12 +364,7 @@ class AutomaticMail(unittest.TestCase):
         self.assertEqual(customers.emails("news") + customers.emails("fake"), [])
 
     def test_the_answer_bot_sends_an_article_and_hands_over(self):
-        article = node.directory / "returns.md"
-        article.write_text("# Return an item\nYou have 30 days.")
-        environment = {"HOLDFAST_KEY": KEY, "HOLDFAST_OPS_URL": node.addresses["ops"]}
-        subprocess.run(
-            [BINARY, "knowledge", "import", article], env=environment, check=True, capture_output=True
-        )
+        import_article()
         last = None
         for text, expected in [("Return an item", "1. Return an item"), ("1", "30 days"), ("No", "")]:
             signed = f"Hello,\n\n{text}\n\nKind regards\nKim Lee\nTravel Agent"
@@ -369,6 +379,21 @@ class AutomaticMail(unittest.TestCase):
             last = until(expected, replies)[0]
         node.wait(node.session("kim"), type="queued")
         self.assertNotRegex(json.dumps(node.events(node.session("kim"))), "more detail|could not accept")
+
+    def test_with_the_inbox_the_answer_bot_answers_once_or_stays_silent(self):
+        import_article()
+        questions = [compose(sender, "How long do I have?", "Return an item") for sender in ("glad", "asks")]
+        deliver(*questions, compose("lost", "My blanket never arrived.", "Blanket"), mailbox="sure")
+        for sender, text in [("glad", "Thank you!"), ("asks", "Return an item that is used?")]:
+            reply = customers.wait(sender)
+            self.assertIn("30 days", text_of(reply))
+            node.wait(node.session(sender), type="inbox_changed", why="with_bot", unattended=True)
+            deliver(compose(sender, quoting(text, reply), "Return an item", parent=reply), mailbox="sure")
+        node.wait(node.session("glad"), type="closed")
+        self.assertNotIn(node.session("glad"), json.dumps(node.call("/v1/follow-ups", token=ann)))
+        for sender, messages in [("asks", 3), ("lost", 1)]:
+            node.wait(node.session(sender), type="inbox_changed", why="entered")
+            self.assertEqual(len(node.events(node.session(sender), type="message")), messages)
 
     def test_an_email_reaches_an_agent_if_its_sender_ignores_the_menu(self):
         deliver(compose("silent", "My frame has cracked", "Menu"), mailbox="menu")

@@ -180,11 +180,16 @@ async fn bad_requests_are_explained_and_store_nothing() {
     let node = start("").await;
     let nick = set("agent", "ann", json!({ "nick": "A" }));
     let no_admin = json!({ "edits": [{ "section": "agent", "name": "sue", "delete": true }, { "section": "key", "name": "tests", "delete": true }] });
+    let mut disabled_admin = no_admin.clone();
+    disabled_admin["edits"][0] = json!({ "section": "agent", "name": "sue", "set": { "disabled": true } });
     let short = json!({ "edits": [{ "section": "agent", "name": "ann", "password": "short" }] });
     let missing_file = set("service", "sales", json!({ "identity_key": "file:absent" }));
-    for (body, expected) in
-        [(&no_admin, "admin role"), (&short, "8 characters"), (&missing_file, "secret file")]
-    {
+    for (body, expected) in [
+        (&no_admin, "admin role"),
+        (&disabled_admin, "admin role"),
+        (&short, "8 characters"),
+        (&missing_file, "secret file"),
+    ] {
         let preview = post(&node, "/changes?dry_run=true", (1, "k"), body).await.good();
         assert!(
             preview["errors"][0]["message"].as_str().is_some_and(|text| text.contains(expected)),

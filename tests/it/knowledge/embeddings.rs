@@ -71,7 +71,9 @@ async fn the_evaluation_enforces_its_minimum_and_never_measures_a_fallback() {
     for (arguments, code, found) in [(&command[..], 1, 1), (&hybrid[..], 0, 2)] {
         let output = node.command_line(arguments).await;
         assert_eq!(output.status.code(), Some(code), "{output:?}");
-        assert_eq!(serde_json::from_slice::<Value>(&output.stdout).unwrap()["top3"]["count"], found);
+        let report: Value = serde_json::from_slice(&output.stdout).unwrap();
+        assert_eq!(report["top3"]["count"], found);
+        assert_eq!([&report["sure"]["count"], &report["sure_and_right"]["count"]], [found; 2], "{report}");
     }
     std::fs::write(&file, "question,articles\noverlong return,returns\n").unwrap();
     let output = node.command_line(&hybrid).await;

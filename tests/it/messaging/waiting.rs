@@ -1,4 +1,4 @@
-//! A customer's wait through canceled replies, the close and the thread, and when the assignee is gone.
+//! A customer's wait through canceled replies, the close and the thread, with a bot, and when the assignee is absent.
 
 use holdfast_simulator::{Fault, Kind};
 use serde_json::{Value, json};
@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use super::follow_ups::{listed, reply};
 use super::support::Harness;
 use crate::support::Agent;
+use crate::support::http::{Answer, ask};
 use crate::support::node::center;
 use crate::support::wait::until;
 
@@ -46,27 +47,105 @@ async fn a_canceled_reply_and_a_promise_keep_the_customers_wait_through_the_thre
     assert_eq!(listed(&ann, &[second]).await["entries"][0]["since"], asked);
 }
 
+/// Waits until a view has the conversation, and returns its entry.
+async fn entry_in(agent: &Agent, view: &str, session: &str) -> Value {
+    until("the conversation in the view", || async {
+        let page = agent.ask("GET", &format!("/v1/inbox?view={view}")).send().await.good();
+        page["entries"].as_array()?.iter().find(|entry| entry["session"] == session).cloned()
+    })
+    .await
+}
+
+async fn replace_in_center(harness: &Harness, old: &str, new: &str) -> Answer {
+    let active = harness.node.admin("GET", "/v1/config").send().await;
+    assert!(active.text.contains(old), "{}", active.text);
+    let request = harness.node.admin("PUT", "/v1/config").header("if-match", &active.tag);
+    request.text(active.text.replace(old, new)).send().await
+}
+
 #[tokio::test]
-async fn a_message_for_a_removed_assignee_goes_to_the_team_at_once() {
-    let demo = center();
-    let hash = demo.lines().find(|line| line.starts_with("password_hash")).expect("a password");
-    let account = format!("[agent.cy]\nnick = 'Cy'\nunits = ['demo']\nroles = ['agent']\n{hash}\n");
-    let builder = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true");
-    let harness = builder.tables(&account).start().await;
+async fn a_conversation_with_the_bot_is_listed_and_a_reply_takes_it_over() {
+    let builder = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true\nanswer_bot = true");
+    let harness = builder.start().await;
+    let (ann, phone) = (harness.ready_agent("ann").await, harness.phone(Kind::WhatsApp, 1));
+    phone.text("Hello").await;
+    let session = harness.session(&phone).await;
+    harness.received(&phone, |_| true).await;
+    let entry = entry_in(&ann, "open", &session).await;
+    assert_eq!((&entry["inbox"]["with_bot"], &entry["agent"]), (&json!(true), &Value::Null), "{entry}");
+
+    let reply = json!({"id": "a", "text": "We close at 18:00. Your card 4111 1111 1111 1111 is noted."});
+    let sent = act(&ann, &session, "messages", reply.clone()).await;
+    assert_eq!(act(&ann, &session, "messages", reply).await["seq"], sent["seq"]);
+    assert_eq!(harness.event(&session, |event| event["seq"] == sent["seq"]).await["type"], "message");
+    let entry = entry_in(&ann, "mine", &session).await;
+    assert_eq!((&entry["inbox"]["with_bot"], &entry["agent"]), (&Value::Null, &json!("ann")), "{entry}");
+    assert_eq!(ann.ask("GET", "/v1/agents/me").send().await.good()["sessions"], json!([]));
+}
+
+#[tokio::test]
+async fn the_wait_of_an_answer_that_fails_late_goes_to_the_open_conversation() {
+    let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").start().await;
     let (ann, phone) = (harness.ready_agent("ann").await, harness.phone(Kind::WhatsApp, 1));
     phone.text("Where is my parcel?").await;
-    let session = harness.session(&phone).await;
-    act(&ann, &session, "messages", json!({"text": "What is your order number?"})).await;
-    act(&ann, &session, "transfer", json!({"agent": "cy"})).await;
-    let active = harness.node.admin("GET", "/v1/config").send().await;
-    let request = harness.node.admin("PUT", "/v1/config").header("if-match", &active.tag);
-    request.text(active.text.replace(&account, "")).send().await.good();
-    phone.text("It is 4711.").await;
-    let is_for_team = |event: &Value| event["unattended"] == true && event["assignee"] == "cy";
-    harness.event(&session, is_for_team).await;
-    until("the conversation in the team's list", || async {
-        let list = ann.ask("GET", "/v1/inbox?view=unattended").send().await;
-        list.text.contains(&session).then_some(())
+    let first = harness.session(&phone).await;
+    let asked = harness.event(&first, |event| event["text"] == "Where is my parcel?").await["at"].clone();
+    harness.simulator.inject(Kind::WhatsApp, Fault::AccountErrorInReceipt, 1);
+    harness.simulator.inject(Kind::WhatsApp, Fault::LateReceipts, 1);
+    let sent = act(&ann, &first, "messages", json!({"text": "It arrives today."})).await;
+    harness.event(&first, |event| event["type"] == "delivery_recorded" && event["of"] == sent["seq"]).await;
+    act(&ann, &first, "conclude", json!({})).await;
+    phone.text("Hello?").await;
+    let second = until("the next conversation", || async {
+        harness.sessions(&phone).await.into_iter().find(|session| *session != first)
     })
     .await;
+
+    harness.simulator.release_receipts().await;
+    harness.event(&first, |event| event["type"] == "follow_up_resolved").await;
+    assert_eq!(waits(&harness, &second).await, [asked.clone(), asked]);
+    listed(&ann, &[]).await;
+}
+
+#[tokio::test]
+async fn what_waits_for_an_away_disabled_or_removed_assignee_goes_to_the_team_at_once() {
+    let demo = center();
+    let hash = demo.lines().find(|line| line.starts_with("password_hash")).expect("a password");
+    let account = |name| format!("[agent.{name}]\nnick = 'A'\nunits = ['demo']\nroles = ['agent']\n{hash}\n");
+    let names = ["away", "disabled", "removed"];
+    let builder = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true");
+    let harness = builder.tables(&names.map(account).concat()).start().await;
+    let (ann, mut sessions) = (harness.ready_agent("ann").await, Vec::new());
+    for (number, name) in (1..).zip(names) {
+        let phone = harness.phone(Kind::WhatsApp, number);
+        phone.text("Where is my parcel?").await;
+        let session = harness.session(&phone).await;
+        harness.event(&session, |event| event["why"] == "entered").await;
+        act(&ann, &session, "transfer", json!({"agent": name})).await;
+        sessions.push(session);
+    }
+
+    let away = Agent::sign_in(&harness.node, "away").await;
+    let set_away = |day: &str| away.ask("PUT", "/v1/agents/me/away").json(&json!({"until": day})).send();
+    assert_eq!(set_away("next week").await.status, 422);
+    assert_eq!(set_away("2020-01-01").await.status, 204);
+    let entry = ann.ask("GET", &format!("/v1/inbox/{}", sessions[0])).send().await.good();
+    assert_eq!(entry["inbox"]["unattended"], false);
+    assert_eq!(set_away("2099-03-01").await.status, 204);
+    let colleagues = ann.ask("GET", "/v1/colleagues?agent=away").send().await.good();
+    assert_eq!(colleagues["agents"][0]["away_until"], "2099-03-01T00:00:00.000Z");
+
+    let disabled = Agent::sign_in(&harness.node, "disabled").await;
+    replace_in_center(&harness, "[agent.disabled]\n", "[agent.disabled]\ndisabled = true\n").await.good();
+    assert_eq!(disabled.ask("GET", "/v1/agents/me").send().await.status, 401);
+    let sign_in = ask("POST", &format!("{}/v1/sign-in", harness.node.staff()));
+    assert_eq!(
+        sign_in.json(&json!({"agent": "disabled", "password": "holdfast-demo"})).send().await.status,
+        401
+    );
+
+    replace_in_center(&harness, &account("removed"), "").await.good();
+    for (session, name) in sessions.iter().zip(names) {
+        assert_eq!(entry_in(&ann, "unattended", session).await["agent"], name);
+    }
 }

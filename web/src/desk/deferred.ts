@@ -11,6 +11,7 @@ export const KeyList = deferred(async () => (await import("./commands/KeyList.ts
 export const Palette = deferred(async () => (await import("./commands/Palette.tsx")).Palette);
 
 export const ParkDialog = deferred(async () => (await import("./parking/ParkDialog.tsx")).ParkDialog);
+export const AwayDialog = deferred(async () => (await import("./list/AwayDialog.tsx")).AwayDialog);
 export const BulkBar = deferred(async () => (await import("./inbox/BulkActions.tsx")).BulkBar);
 export const Reply = deferred(async () => (await import("./followUps/Reply.tsx")).Reply);
 export const Routing = deferred(async () => (await import("../routing/Routing.tsx")).Routing);

@@ -3,7 +3,9 @@
 import { computed, signal, useComputed, useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useMemo } from "preact/hooks";
 import type { AgentChoice } from "../api/index.ts";
+import { shortDay } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
+import { clock } from "../transport/index.ts";
 import { choices, isLarge, learnChoices, searchColleagues } from "./choices.ts";
 import { type Choice, Choose } from "./parts/Choose.tsx";
 
@@ -19,6 +21,10 @@ const namesakes = computed(() => {
 /** The name in a picker, with the account if a colleague has the same one. */
 export const colleagueLabel = ({ agent, nick }: AgentChoice): string =>
   (namesakes.value.get(nick) ?? 0) > 1 ? `${nick} (${agent})` : nick || agent;
+
+/** "Away until 21 Dec"; empty for a colleague who is not away. */
+export const awayText = ({ away_until: until }: AgentChoice): string =>
+  until && Date.parse(until) > clock.now() ? tStaff("colleague.away", { day: shortDay(until) }) : "";
 
 /** Until the results arrive, Enter could choose the wrong person, so it does nothing. */
 function holdEnter(): () => void {

@@ -205,11 +205,12 @@ impl Renewal {
         Self { mark: way_mark(name), until, is_short: true }
     }
 
-    /// Whether that password is still accepted, or that identity provider still configured.
+    /// Whether that password is still accepted, or that identity provider still configured. Neither counts for a
+    /// disabled account.
     #[must_use]
     pub fn counts(&self, center: &Center, agent: &Agent) -> bool {
         let by_password = center.takes_password(agent) && self.is_by_password(agent);
-        by_password || center.sign_in.keys().any(|name| self.mark == way_mark(name))
+        by_password || !agent.disabled && center.sign_in.keys().any(|name| self.mark == way_mark(name))
     }
 
     /// Whether the sign-in used the agent's current password.

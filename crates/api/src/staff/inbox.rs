@@ -105,6 +105,10 @@ struct InboxAttention {
     waiting_since: Option<Moment>,
     #[schema(required)]
     reply_by: Option<Moment>,
+    /// Set while its flow or a bot still has it. It is then unattended only while its customer waits.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    with_bot: Option<bool>,
 }
 
 /// The backlog of the caller's units.
@@ -207,9 +211,9 @@ async fn show_inbox_entry(
 
 fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {
     let (head, live) = (&row.head, row.live.as_ref());
-    if let Some((inbox, parking)) = head.inbox.as_deref().zip(head.parking.as_deref()) {
-        let (status, at) =
-            inbox.open.map_or((InboxStatus::Parked, parking.due), |it| (InboxStatus::Open, it.at));
+    if let Some(inbox) = head.inbox.as_deref() {
+        let due = head.parking.as_ref().map_or(head.started, |parking| parking.due);
+        let (status, at) = inbox.open.map_or((InboxStatus::Parked, due), |it| (InboxStatus::Open, it.at));
         return (status, at, inbox.assignee.as_ref());
     }
     if let Some(since) = live.and_then(|line| line.waits) {
@@ -261,6 +265,7 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
             unattended: inbox.unattended.is_some(),
             waiting_since: wait.map(|wait| Moment(wait.since)),
             reply_by: wait.map(|wait| Moment(wait.due)),
+            with_bot: head.is_with_bot().then_some(true),
         }),
     }
 }

@@ -250,6 +250,7 @@ impl Center {
     pub fn takes_password(&self, agent: &Agent) -> bool {
         let only_admins = self.sign_in.values().any(|provider| provider.passwords == Passwords::Admins);
         !agent.password.is_empty()
+            && !agent.disabled
             && (!only_admins || agent.is_bot || agent.roles.contains(&StaffRole::Admin))
     }
 

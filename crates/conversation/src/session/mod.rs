@@ -75,3 +75,5 @@ pub(crate) use state::{
 };
 pub use state::{Excerpt, Head, Phase, Preview, RecordState, Session};
 pub use view::{Level, Reader};
+#[doc(hidden)]
+pub use waiting::return_wait;

@@ -2,11 +2,15 @@
 //! answer follows. Requests stay in the fold after they are answered, because the answer may still be lost.
 //! `follow_up` classifies the events, and every list, deadline and verdict reads the result.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use holdfast_base::codec::Row;
 use holdfast_base::types::{Seq, Time};
 
+use crate::session::input::Act;
+
+/// The userdata key with which the system passes a wait on to the thread's open conversation. It is not kept.
+pub(super) const RETURNED_WAIT: &str = "system.returned_wait";
 /// The requests and answers that are remembered. Beyond that, the oldest answer is final.
 const TURNS_MAX: usize = 64;
 
@@ -106,6 +110,18 @@ pub(crate) struct Waits {
     pub(super) outlives_close: bool,
 }
 
+/// The act with which the system moves a wait from an earlier conversation of the thread into the open one.
+#[doc(hidden)]
+pub fn return_wait(since: Time) -> Act {
+    Act::Data { set: BTreeMap::from([(RETURNED_WAIT.to_owned(), since.0.to_string())]), remove: Vec::new() }
+}
+
+/// The start of the wait, if this userdata is that of [`return_wait`]. Masking must leave it intact.
+pub(super) fn returned_wait(key: &str, value: &str) -> Option<Time> {
+    // Milliseconds have 13 digits until the year 2286.
+    (key == RETURNED_WAIT && value.len() <= 13).then(|| value.parse().ok().map(Time))?
+}
+
 impl Turn {
     const fn is_request(&self) -> bool {
         matches!(self.kind, TurnKind::Request | TurnKind::Handover | TurnKind::Promise)
@@ -194,6 +210,18 @@ impl Waits {
     pub(super) fn demand_agent(&mut self, at: Time) {
         self.push(TurnKind::Request, Seq(0), at);
         self.turns.back_mut().into_iter().for_each(|turn| turn.needs_agent = true);
+    }
+
+    /// Adds a request of an earlier conversation, whose answer was lost. If a later answer follows it, a new wait
+    /// starts instead, so that staff learn of the loss.
+    pub(super) fn inherit(&mut self, since: Time, now: Time) {
+        if self.forgotten == Seq(0) {
+            self.demand_agent(since.min(now));
+            self.turns.rotate_right(1);
+        }
+        if self.wait(Trust::All).is_none() {
+            self.demand_agent(now);
+        }
     }
 
     /// Makes the oldest standing answer of a person final. Without one, the oldest request takes the place of the
@@ -298,7 +326,15 @@ impl Waits {
         }
     }
 
-    /// Staff have dismissed the wait, or another conversation has taken it over.
+    /// The thread's next conversation has taken the wait over. Answered requests stay, since their answer may fail.
+    pub(super) fn pass_on(&mut self) {
+        let open: Vec<_> = self.open(Trust::None).collect();
+        for (position, _) in open {
+            self.turns.remove(position);
+        }
+    }
+
+    /// Staff have dismissed the wait, or answered in another thread.
     pub(super) fn dismiss(&mut self) {
         (self.turns, self.forgotten) = (VecDeque::new(), Seq(0));
     }

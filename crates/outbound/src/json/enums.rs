@@ -136,7 +136,8 @@ json_enums! {
     /// What changed an inbox conversation.
     InboxReasonJson(InboxWhy) as InboxReason {
         Entered = "entered", Assigned = "assigned", Message = "message", Replied = "replied",
-        Snoozed = "snoozed", Woken = "woken", Read = "read", Unattended = "unattended", Failed = "failed"
+        Snoozed = "snoozed", Woken = "woken", Read = "read", Unattended = "unattended", Failed = "failed",
+        WithBot = "with_bot", Routed = "routed"
     }
     /// What waits for an agent in the inbox.
     InboxAlertJson(InboxAlert) as InboxAlert { Unread = "unread", Mention = "mention" }

@@ -112,7 +112,7 @@ pub trait ParkingLists {
         None
     }
 
-    /// The job that shows the team what waits for an assignee whom a new configuration has removed.
+    /// The job that shows the team what waits for an assignee who is absent in a new configuration.
     fn absent_assignees_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
         None
     }

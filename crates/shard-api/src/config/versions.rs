@@ -324,7 +324,7 @@ pub async fn check(centers: &Centers, mut center: Center) -> Vec<String> {
 
 /// Whether somebody may change the configuration.
 fn has_admin(center: &Center) -> bool {
-    let agents = center.agents.values().map(|agent| &agent.roles);
+    let agents = center.agents.values().filter(|agent| !agent.disabled).map(|agent| &agent.roles);
     let groups = center.sign_in.values().flat_map(|way| way.group.values()).map(|group| &group.roles);
     let mut roles = agents.chain(center.keys.values().map(|key| &key.roles)).chain(groups);
     roles.any(|roles| roles.contains(&StaffRole::Admin))

@@ -1,12 +1,12 @@
-//! The job that loads the dormant conversations of an assignee who has left a unit's team. Their owners then make
-//! them unattended. One that it misses reaches the team after half of its reply target.
+//! The job that loads the dormant conversations of an assignee who is away or has left a unit's team. Their owners
+//! then make them unattended. One that it misses reaches the team after half of its reply target.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, MessageId};
+use holdfast_base::types::{AgentId, MessageId, Time};
 use holdfast_config::center::Center;
 use holdfast_conversation::session::Head;
 use holdfast_conversation::session::event::{Actor, INBOX_LEVEL};
@@ -32,7 +32,8 @@ impl MaintenanceJob for AbsentAssignees {
                 services.centers.renewed(before.version).await;
                 let current = services.centers.current();
                 for agent in before.agents.keys().filter(|_| current.level >= INBOX_LEVEL) {
-                    release(&services, agent, &left_units(agent, &before, &current)).await;
+                    let units = left_units(agent, &before, &current, services.runtime.now());
+                    release(&services, agent, &units).await;
                 }
                 before = current;
             }
@@ -40,10 +41,10 @@ impl MaintenanceJob for AbsentAssignees {
     }
 }
 
-fn left_units(agent: &AgentId, before: &Center, current: &Center) -> Vec<String> {
+fn left_units(agent: &AgentId, before: &Center, current: &Center, now: Time) -> Vec<String> {
     let units = before.agents.get(agent).into_iter().flat_map(|known| &known.units);
     let has_left =
-        |unit: &&String| before.is_team_member(agent, unit) && !current.is_team_member(agent, unit);
+        |unit: &&String| before.is_at_work(agent, unit, now) && !current.is_at_work(agent, unit, now);
     units.filter(has_left).cloned().collect()
 }
 
@@ -54,7 +55,9 @@ async fn release(services: &NodeServices, agent: &AgentId, units: &[String]) {
     for _ in 0..ATTEMPTS {
         match load_waiting(services, agent, units).await {
             Ok(()) => return,
-            Err(error) => tracing::warn!(%error, "cannot show a former assignee's conversations to the team"),
+            Err(error) => {
+                tracing::warn!(%error, "cannot show an absent assignee's conversations to the team")
+            }
         }
         services.runtime.sleep(RETRY_AFTER).await;
     }

@@ -124,7 +124,7 @@ fn for_agent(day: &AgentDay, (before, now): (&Center, &Center), knew: bool) -> V
         return if knew { sign_out(day) } else { Vec::new() };
     };
     let lost_role = old.filter(is_agent).is_some() && !is_agent(&new);
-    if lost_role || old.is_some_and(|old| old.password != new.password) {
+    if lost_role || new.disabled || old.is_some_and(|old| old.password != new.password) {
         return sign_out(day);
     }
     let (capacity, queues) = (new.capacity, new.serves());

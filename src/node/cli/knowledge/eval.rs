@@ -10,7 +10,7 @@ use clap::Args;
 use holdfast_config::center::integrations::{KnowledgeSettings, Model};
 use holdfast_config::center::{Center, Service};
 use holdfast_knowledge::catalog::Catalog;
-use holdfast_knowledge::eval::{self, Question, Report, Trial};
+use holdfast_knowledge::eval::{self, EmailReport, Question, Report, Trial};
 use holdfast_knowledge::import::Importer;
 use holdfast_knowledge::index::{Index, Scope};
 use holdfast_knowledge::vectors::{self, Vectors};
@@ -20,6 +20,7 @@ use holdfast_outbound::outbound::knowledge::embeddings::{BATCH, Embedder};
 use holdfast_outbound::outbound::knowledge::search::{Library, Search, generate};
 use holdfast_outbound::outbound::model::Feature;
 use holdfast_store::runtime::Real;
+use serde::Serialize;
 
 use super::{LINES, add, export, print_problems, read, wrong};
 use crate::node::cli::{Remote, Wrong};
@@ -80,6 +81,15 @@ pub struct Eval {
     node: Remote,
 }
 
+/// What the command prints.
+#[derive(Serialize)]
+struct Evaluation {
+    #[serde(flatten)]
+    chat: Report,
+    #[serde(flatten)]
+    email: EmailReport,
+}
+
 fn percent(text: &str) -> Result<f64, &'static str> {
     let number = text.trim_end_matches('%').parse::<f64>().ok();
     number.filter(|it| *it == 0.0 || (1.0..=100.0).contains(it)).ok_or("expected a percentage such as 80")
@@ -107,11 +117,14 @@ pub(super) async fn run(options: &Eval) -> anyhow::Result<Exit> {
     if options.json {
         println!("{}", serde_json::to_string_pretty(&report)?);
     } else {
-        print!("{report}");
+        print!("{}{}", report.chat, report.email);
     }
     if let Some(minimum) = options.min_top3 {
-        let reached =
-            report.top3.percent.context("no question names an article, so --min-top3 cannot be checked")?;
+        let reached = report
+            .chat
+            .top3
+            .percent
+            .context("no question names an article, so --min-top3 cannot be checked")?;
         anyhow::ensure!(reached >= minimum, "top three is {reached:.1}%, below the minimum of {minimum}%");
     }
     Ok(Exit::Stopped)
@@ -178,7 +191,7 @@ impl Eval {
         }
     }
 
-    async fn measure(&self, library: &Library, questions: Vec<Question>) -> anyhow::Result<Report> {
+    async fn measure(&self, library: &Library, questions: Vec<Question>) -> anyhow::Result<Evaluation> {
         let chat = library.outbound.model(&library.center, Some(&CHAT.to_owned()), Feature::Answer);
         let masks = ModelMasks::of(&library.center, &Service::default());
         let (mut trials, mut threshold) = (Vec::new(), 0);
@@ -206,6 +219,10 @@ impl Eval {
             threshold = found.threshold;
             trials.push(Trial { question, hits: found.hits, generated });
         }
-        Ok(Report::new(if library.vectors.is_some() { "hybrid" } else { "keywords" }, threshold, &trials))
+        let method = if library.vectors.is_some() { "hybrid" } else { "keywords" };
+        Ok(Evaluation {
+            chat: Report::new(method, threshold, &trials),
+            email: EmailReport::new(threshold, &trials),
+        })
     }
 }

@@ -246,6 +246,8 @@ export default {
   slack_url: "Slack-Webhook für neue Arbeit",
   teams_url: "Teams-Webhook für neue Arbeit",
   staff_url: "Adresse der Teamseiten",
+  away_until: "Abwesend bis",
+  disabled: "Deaktiviert",
   temporary_password: "Muss das Passwort ändern",
   text: "Text",
   texts: "Standardtexte",

@@ -246,6 +246,8 @@ export default {
   slack_url: "Slack webhook for new work",
   teams_url: "Teams webhook for new work",
   staff_url: "Address of the staff pages",
+  away_until: "Away until",
+  disabled: "Disabled",
   temporary_password: "Must change the password",
   text: "Text",
   texts: "Standard messages",

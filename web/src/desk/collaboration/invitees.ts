@@ -4,7 +4,7 @@ import type { AgentChoice, Choices, ProblemDetails } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { availableIn, isLarge, queueTitle, skillLevels } from "../../staff/choices.ts";
-import { colleagueLabel } from "../../staff/colleagues.tsx";
+import { awayText, colleagueLabel } from "../../staff/colleagues.tsx";
 import type { Choice } from "../../staff/parts/Choose.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Facts } from "../state/facts.ts";
@@ -19,7 +19,7 @@ export interface Invitee extends Choice {
 
 /** Queues, then signed-in colleagues, then the others. */
 export function transferTargets(choices: Choices | null, except = ""): Invitee[] {
-  const colleagues = (choices?.agents ?? []).filter(({ agent }) => agent !== except);
+  const colleagues = (choices?.agents ?? []).filter(({ agent, disabled }) => agent !== except && !disabled);
   const queues = (choices?.queues ?? []).map(({ queue }) => queueRow(queue, colleagues));
   colleagues.sort((a, b) => Number(isSignedOut(a)) - Number(isSignedOut(b)));
   return [...queues.map((row) => ({ ...row, status: `${row.hint} · ${row.status}` })), ...colleagues.map(colleagueRow)];
@@ -35,7 +35,7 @@ const isSignedOut = ({ state }: AgentChoice): boolean => state === "signed_out";
 export function invitees(choices: Choices | null, { unit, here }: Pick<Facts, "unit" | "here">, me: string): Invitee[] {
   const present = [...here.values()].filter(({ audience }) => audience === "all").map(({ agent }) => agent);
   const colleagues = (choices?.agents ?? []).filter(
-    ({ agent, units }) => units.includes(unit) && ![me, ...present].includes(agent),
+    ({ agent, units, disabled }) => !disabled && units.includes(unit) && ![me, ...present].includes(agent),
   );
   const queues = (choices?.queues ?? []).filter((queue) => queue.unit === unit);
   return [
@@ -52,7 +52,7 @@ function colleagueRow(colleague: AgentChoice): Invitee {
     label: colleagueLabel(colleague),
     hint: [skillLevels(skills), queues.map(queueTitle).join(", ")].filter(Boolean).join(" · "),
     target: { agent },
-    status: statusOf(colleague),
+    status: awayText(colleague) || statusOf(colleague),
     disabled: isSignedOut(colleague),
     warning: mayAccept(colleague) ? "" : tDesk("transfer.agentAway", { name: isolate(nick || agent) }),
   };

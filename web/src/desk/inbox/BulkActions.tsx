@@ -5,7 +5,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { InboxEntry } from "../../api/index.ts";
 import { asked } from "../../staff/address.ts";
 import { availableTags, choices, resultName, serviceOf, tagTitle } from "../../staff/choices.ts";
-import { useAvailability } from "../../staff/colleagues.tsx";
+import { awayText, useAvailability } from "../../staff/colleagues.tsx";
 import { customerName } from "../../staff/customerName.ts";
 import { Choose, meant } from "../../staff/parts/Choose.tsx";
 import { FormDialog } from "../../staff/parts/FormDialog.tsx";
@@ -113,9 +113,9 @@ function AssignDialog({ entries, onRun, onClose }: DialogProps) {
   const agent = choices.value?.agents.find((one) => target && "agent" in target.target && one.agent === target.target.agent);
   const routed = entries.filter(({ inbox }) => !inbox);
   const count = routed.filter(({ status }) => status !== "parked").length;
-  const chosen = useSignal<number | null>(null);
-  const acceptsAll = agent?.state === "ready" && agent.load + count <= agent.capacity;
-  const hours = agent && count > 0 ? (chosen.value ?? (acceptsAll ? 0 : 4)) : 0;
+  const chosen = useSignal(0);
+  const hours = agent && count > 0 ? chosen.value : 0;
+  const absence = agent ? awayText(agent) : "";
   return (
     <FormDialog
       title={t("assign.title", { count: entries.length })}
@@ -146,7 +146,7 @@ function AssignDialog({ entries, onRun, onClose }: DialogProps) {
       {hours > 0 && <p class="soft">{t("assign.kept")}</p>}
       {agent && count < routed.length && <p class="soft">{t("assign.hint")}</p>}
       <p class="availability" role="status">
-        {routed.length > 0 && (!agent || (count > 0 && hours === 0)) && target?.warning}
+        {absence || (routed.length > 0 && (!agent || (count > 0 && hours === 0)) && target?.warning)}
       </p>
     </FormDialog>
   );

@@ -70,12 +70,12 @@ export function matches(entry: InboxEntry, wanted: Asked): boolean {
   );
 }
 
-const GROUPS = ["queued", "live", "mentions", "waiting", "answered", "snoozed", "follow_up"] as const;
+const GROUPS = ["queued", "live", "mentions", "waiting", "bot", "answered", "snoozed", "follow_up"] as const;
 export type Group = (typeof GROUPS)[number];
 
 function groupOf(entry: InboxEntry, isMine: boolean): Group {
   if (isMine && entry.mentioned) return "mentions";
-  if (entry.status === "open") return waitingSince(entry) ? "waiting" : "answered";
+  if (entry.status === "open") return waitingSince(entry) ? "waiting" : entry.inbox?.with_bot ? "bot" : "answered";
   if (entry.status === "parked") return isMine && entry.unread ? "waiting" : "snoozed";
   if (entry.status === "follow_up") return "follow_up";
   return entry.status === "waiting" ? "queued" : "live";

@@ -3,12 +3,15 @@
  * unavailable.
  */
 
-import { choices } from "../../staff/choices.ts";
+import { useSignal } from "@preact/signals";
+import { choices, colleague, hasInbox } from "../../staff/choices.ts";
+import { awayText } from "../../staff/colleagues.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, DownIcon, EditIcon, SearchIcon } from "../../ui/index.tsx";
 import { allowNotifications } from "../alarm/index.ts";
 import { newMessageCommands } from "../commands/center.ts";
 import { keyOf } from "../commands/keys.ts";
+import { AwayDialog } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
@@ -36,7 +39,10 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
   const isSure = desk.socket.state.value === "connected" && !wanted;
   const state = (wanted ?? own?.state) === "ready" ? tDesk("own.ready") : tDesk("own.notReady");
   const reason = !isReady && own?.reason && !wanted ? `: ${reasonName(own.reason)}` : "";
-  const name = `${state}${reason}`;
+  const account = hasInbox() ? colleague(desk.agent) : undefined;
+  const absence = account ? awayText(account) : "";
+  const name = (!isReady && absence) || `${state}${reason}`;
+  const isSettingAbsence = useSignal(false);
   const toggle = () => {
     allowNotifications();
     void desk.go(isReady ? "not_ready" : "ready");
@@ -57,8 +63,14 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
               {tDesk("own.notReady")}: {reasonName(one)}
             </Button>
           ))}
+          {account && (
+            <Button bare onClick={() => (isSettingAbsence.value = true)}>
+              {absence || tDesk("away.go")}
+            </Button>
+          )}
         </Menu>
       </span>
+      {isSettingAbsence.value && <AwayDialog agent={desk.agent} onClose={() => (isSettingAbsence.value = false)} />}
       <span class="grow" />
       {newMessageCommands(desk).map(({ label, run }) => (
         <Button key={label} bare small icon={EditIcon} iconLabel={tDesk("list.compose")} onClick={run} />

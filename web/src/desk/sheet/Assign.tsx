@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import type { Operation } from "../../api/index.ts";
 import { agentName, choices, queueTitle, serviceOf } from "../../staff/choices.ts";
-import { colleagueLabel, useAvailability } from "../../staff/colleagues.tsx";
+import { awayText, colleagueLabel, useAvailability } from "../../staff/colleagues.tsx";
 import { type Choice, find } from "../../staff/parts/Choose.tsx";
 import { Menu, toggleMenu } from "../../staff/parts/Menu.tsx";
 import { Button, PersonIcon } from "../../ui/index.tsx";
@@ -26,7 +26,7 @@ function targetsOf({ inbox, unit, service }: Facts, me: string): Target[] {
   return [
     ...(from === me ? [] : [row(me, tDesk("assign.me"), "", { op: "pull", ...(from && { from }) })]),
     ...colleagues.map((one) =>
-      row(one.agent, colleagueLabel(one), one.state === "signed_out" ? tDesk("invite.signedOut") : "", {
+      row(one.agent, colleagueLabel(one), awayText(one) || (one.state === "signed_out" ? tDesk("invite.signedOut") : ""), {
         op: "transfer",
         agent: one.agent,
       }),

@@ -21,7 +21,7 @@ import { tInbox } from "../inbox/i18n.ts";
 import { Thread } from "../parking/Thread.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { isOverdue, isServing } from "../state/facts.ts";
+import { isOverdue, isServing, isWithBot } from "../state/facts.ts";
 import { view } from "../state/view.ts";
 import { Done, Next } from "./Done.tsx";
 import { describeOnDesk } from "./describe.ts";
@@ -217,6 +217,18 @@ function Notices({ desk, one }: { desk: Desk; one: Conversation }) {
           {tDesk("workbin.resume")}
         </Button>
         <Next desk={desk} one={one} />
+      </p>
+    );
+  }
+  if (isWithBot(one.facts.value)) {
+    return (
+      <p class="notice quiet">
+        <span class="grow">
+          <b>{tInbox("withBot")}.</b> {tInbox("withBot.hint")}
+        </span>
+        <Button bare small onClick={() => void desk.pull(one.session, null)}>
+          {tInbox("takeOver")}
+        </Button>
       </p>
     );
   }

@@ -66,6 +66,7 @@ export function centerChanges(facts: CenterFacts, event: EventOf<CenterEvent>, m
     case "unparked":
       return { parked: null };
     case "inbox_changed":
+      if (event.why === "routed") return { inbox: null };
       return { inbox: event, ...(event.state === "open" && { parked: null }) };
     case "seen":
       return event.agent === me && event.through >= facts.mention ? { mention: 0 } : {};

@@ -86,6 +86,9 @@ export const NOTHING: Facts = {
 /** Whether the agent answers the customer as their own, rather than as a coach or an invited colleague. */
 export const isServing = ({ phase, audience, invitedAs }: Facts): boolean => phase === "open" && audience === "all" && !invitedAs;
 
+/** Whether its flow or a bot still has it, although the team can act on it. */
+export const isWithBot = ({ inbox, isClosed }: Facts): boolean => inbox?.why === "with_bot" && !isClosed;
+
 export const isOverdue = (facts: Facts): boolean => facts.overdue !== null && isServing(facts);
 
 export const isActive = ({ phase }: Facts): boolean => phase !== "done" && phase !== "reading";

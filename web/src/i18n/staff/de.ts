@@ -142,6 +142,8 @@ const de: StaffTexts = {
   "refused.erased": "Dieses Gespräch wurde gelöscht.",
   "refused.levelTooLow": "Diese Funktion ist auf dem Server nicht aktiviert.",
   "refused.alreadyAnswered": "Nicht gesendet: Jemand aus dem Team hat gerade geantwortet. Lesen Sie zuerst diese Antwort.",
+  "colleague.away": "Abwesend bis {day}",
+  "event.waitReturned": "Das vorige Gespräch braucht wieder eine Antwort. Eine Antwort wurde womöglich nicht zugestellt.",
   "event.inInbox": "Wartet auf das Team",
   "event.folded": "{count} Ereignisse",
   "wait.seconds": "{count} s",

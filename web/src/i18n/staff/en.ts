@@ -137,6 +137,8 @@ const en = {
   "refused.erased": "This conversation was erased.",
   "refused.levelTooLow": "This feature is not enabled on the server.",
   "refused.alreadyAnswered": "Not sent: a colleague has just replied. Read their reply first.",
+  "colleague.away": "Away until {day}",
+  "event.waitReturned": "The previous conversation needs a reply again. An answer may not have been delivered.",
   "event.inInbox": "Waiting for the team",
   "event.folded": "{count} events",
   "wait.seconds": "{count} s",

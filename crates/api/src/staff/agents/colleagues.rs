@@ -10,6 +10,7 @@ use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::board::AgentRowState;
+use holdfast_outbound::json::time::Moment;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -53,6 +54,14 @@ pub(super) struct AgentChoice<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     workbin: Option<bool>,
+    /// When they return from an absence. A time in the past has no effect.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    away_until: Option<Moment>,
+    /// Set if the account is disabled.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    disabled: Option<bool>,
     #[serde(flatten)]
     status: ColleagueStatus<'a>,
 }
@@ -78,6 +87,8 @@ impl<'a> AgentChoice<'a> {
             units: &agent.units,
             queues: &agent.queues,
             workbin: None,
+            away_until: agent.returns_at().map(Moment),
+            disabled: agent.disabled.then_some(true),
             status,
         }
     }

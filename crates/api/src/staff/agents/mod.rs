@@ -1,5 +1,6 @@
 //! The signed-in agent: status, availability, and a long poll for clients without a WebSocket.
 
+mod away;
 mod choices;
 pub(crate) mod colleagues;
 mod control;
@@ -31,6 +32,7 @@ use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
     handlers![show, state, events]
+        .merge(away::routes())
         .merge(choices::routes())
         .merge(colleagues::routes())
         .merge(control::routes())

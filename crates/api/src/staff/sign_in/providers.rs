@@ -113,6 +113,10 @@ pub async fn complete_sign_in(
     let identity = shared.providers.exchange(provider, &callback, &*shared.runtime).await;
     record_health(shared, name, identity.as_ref().err());
     let agent = accounts::resolve(roster, name, provider, identity?).await?;
+    if shared.center().agents.get(&agent).is_some_and(|known| known.disabled) {
+        let detail = "This account is disabled. Ask an admin to enable it.";
+        return Err(Problem { detail: detail.into(), ..Code::SignInFailed.into() });
+    }
     let until = sign_in_end(shared, roster, &agent, device).await?;
     Ok((agent, Renewal::by_way(name, until)))
 }

@@ -38,7 +38,16 @@ impl Session {
         } else if let EventKind::Seen(seen) = &event.what {
             self.inbox.mentions.retain(|it| it.agent != seen.agent || it.mark.seq > seen.through);
         } else if let EventKind::InboxChanged(changed) = &event.what {
-            return self.apply_inbox_changed(changed, mark);
+            let with_bot = self.inbox.with_bot.take();
+            if changed.has_entered() {
+                self.apply_inbox_changed(changed, mark);
+            } else if changed.why == InboxWhy::WithBot {
+                self.inbox.with_bot = Some(Box::new(Inbox::of_bot(with_bot.as_deref(), changed.wait, mark)));
+            }
+            return;
+        } else if matches!(event.what, EventKind::Transferred(Target::Step { .. }) | EventKind::Closed { .. })
+        {
+            self.inbox.with_bot = None;
         }
         let after = self.inbox_facts();
         let Some(mut inbox) = self.inbox.current.take() else { return };
@@ -208,6 +217,13 @@ impl Session {
 }
 
 impl Inbox {
+    /// The state of a conversation that is with the bot. It is unattended while its customer waits.
+    fn of_bot(before: Option<&Self>, wait: Option<InboxWait>, mark: Mark) -> Self {
+        let listed = before.map_or(mark, |it| it.assigned);
+        let unattended = wait.map(|_| before.and_then(|it| it.unattended).unwrap_or(mark));
+        Self { assignee: None, assigned: listed, open: Some(listed), unattended, unread: None, wait }
+    }
+
     /// Starts a wait without a deadline. The next report replaces it if the customer waits.
     fn need_attention(&mut self, mark: Mark) {
         self.wait.get_or_insert(InboxWait::starting(mark.at, false));

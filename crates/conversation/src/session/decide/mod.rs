@@ -127,6 +127,9 @@ impl Session {
                 .unreached(presence, now)
                 .filter(|_| caller.rank != Rank::Customer && rules.features().leave_message);
             match caller.joining_for(&request.act) {
+                _ if self.is_taken_from_bot(&caller, &request.act) => {
+                    self.take_from_bot(request, rules, now)?
+                }
                 Some(agent) => DecisionBuilder::new(self, rules, now).join_and_reply(agent, request)?,
                 None => self.dispatch(&caller, request, unreached, rules, now)?,
             }
@@ -172,7 +175,7 @@ impl Session {
         if self.is_woken_by(&decision) {
             self.with_wake(decision, rules, now)
         } else if self.completes_message(&decision, rules) && !self.asks(rules.center)
-            || self.inbox().is_some() && !decision.drafts.is_empty()
+            || self.listing().is_some() && !decision.drafts.is_empty()
         {
             self.with_message(decision, rules, now)
         } else if self.may_answer(request, rules) && self.paused().is_none() {

@@ -98,12 +98,18 @@ pub struct Draft {
 
 impl Draft {
     /// The position of the event that a request's receipt names. It is the first, unless the author of a reply
-    /// had to join before it.
+    /// had to join before it, or the act first took the conversation from a bot.
     #[doc(hidden)]
     pub fn position_of_own(drafts: &[Self]) -> usize {
-        let joins = |first: &Self| matches!(first.what, EventKind::Joined(_) | EventKind::Left { .. });
+        let prepares = |first: &Self| {
+            use EventKind::{Concluded, InboxChanged, Joined, Left, Queued, Step};
+            matches!(
+                first.what,
+                Joined(_) | Left { .. } | Step { .. } | Queued { .. } | Concluded { .. } | InboxChanged(_)
+            )
+        };
         let own = drafts.iter().position(|draft| draft.id.is_some());
-        own.filter(|_| drafts.first().is_some_and(joins)).unwrap_or(0)
+        own.filter(|_| drafts.first().is_some_and(prepares)).unwrap_or(0)
     }
 
     /// The event with its number and time. `at` is the later of the owner's clock and the latest event's

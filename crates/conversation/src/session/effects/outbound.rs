@@ -23,6 +23,10 @@ pub(crate) const DATA: &str = "data.";
 /// The key of a stored request that holds an email's recipient.
 pub(crate) const MAIL: &str = "mail";
 
+/// Set in the data of a `knowledge` bot's turn if it must answer as to an email.
+#[doc(hidden)]
+pub const ANSWERS_EMAIL: &str = "answers_email";
+
 /// A request to an external system.
 #[derive(Clone, Debug)]
 pub enum OutboundRequest {
@@ -179,6 +183,9 @@ impl Session {
             data.retain(|key, _| !key.starts_with("staff."));
             if matches!(bot.protocol, BotProtocol::Knowledge(_)) {
                 data.insert("customer.language".to_owned(), self.language().to_owned());
+                if self.is_on_email() && self.lists_bot(rules) {
+                    data.insert(ANSWERS_EMAIL.to_owned(), String::new());
+                }
             }
             let turn = Turn {
                 name: at.name.clone(),

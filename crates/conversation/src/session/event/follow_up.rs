@@ -1,6 +1,6 @@
 //! The events and the act of the list "Needs follow-up".
 
-use holdfast_base::codec::{DecodeError, Decoded, Field, Fields, Row, Store, Writer, not_redacted};
+use holdfast_base::codec::{DecodeError, Decoded, Field, Fields, Kinds, Row, Store, Writer, not_redacted};
 use holdfast_base::types::{SessionId, Time};
 
 /// The storage level from which conversations are listed.
@@ -20,19 +20,31 @@ pub enum Verdict {
     UnansweredSince(Time),
 }
 
+impl Kinds<Store> for Verdict {
+    const KINDS: &'static [(u64, &'static str)] =
+        &[(0, "Answered"), (1, "Unanswered"), (2, "AnsweredSoFar"), (3, "UnansweredSince")];
+
+    fn kind(&self) -> u64 {
+        match self {
+            Self::Answered => 0,
+            Self::Unanswered => 1,
+            Self::AnsweredSoFar => 2,
+            Self::UnansweredSince(_) => 3,
+        }
+    }
+
+    /// The time has no number of its own; [`Field::put`] writes it after the kind.
+    fn write_fields(&self, _: &mut Writer<'_, Store>) {}
+}
+
 /// A number, followed by the time if there is one.
 impl Field<Store> for Verdict {
     const WIDTH: u64 = 2;
 
     fn put(&self, row: &mut Writer<'_, Store>, key: u64) {
-        match self {
-            Self::Answered => row.u64(key, 0),
-            Self::Unanswered => row.u64(key, 1),
-            Self::AnsweredSoFar => row.u64(key, 2),
-            Self::UnansweredSince(since) => {
-                row.u64(key, 3);
-                row.put(key + 1, since);
-            }
+        row.u64(key, self.kind());
+        if let Self::UnansweredSince(since) = self {
+            row.put(key + 1, since);
         }
     }
 

@@ -40,6 +40,18 @@ pub enum InboxWhy {
     #[store(7)] Unattended,
     /// A reply was not delivered, or was retracted.
     #[store(8)] Failed,
+    /// Its flow or a bot has it. It is listed for the team, but has not entered the inbox.
+    #[store(9, level = 6)] WithBot,
+    /// It is no longer with the bot, because it was queued for offers or parked outside the inbox.
+    #[store(10, level = 6)] Routed,
+}
+
+impl InboxChanged {
+    /// Whether the conversation is in the inbox, and not only listed while a bot has it.
+    #[must_use]
+    pub const fn has_entered(&self) -> bool {
+        !matches!(self.why, InboxWhy::WithBot | InboxWhy::Routed)
+    }
 }
 
 /// A period in which a conversation needs an action of staff. Its deadlines are fixed when it starts.

@@ -5,9 +5,9 @@ use holdfast_base::types::{Audience, Seq, Time};
 
 use super::bots::BotAnswer;
 use super::wording::Wording;
-use super::{Author, ClosedAs};
+use super::{Author, ClosedAs, FollowUp, FollowUpReason};
 use crate::session::event::{Actor, Event, EventKind, Notice, Verdict};
-use crate::session::waiting::{Loss, Trust, TurnKind};
+use crate::session::waiting::{Loss, RETURNED_WAIT, Trust, TurnKind, returned_wait};
 use crate::session::{Phase, Session};
 
 impl Session {
@@ -78,7 +78,16 @@ impl Session {
             {
                 self.waits.lose_or_restart(deleted.seq, Loss::Withdrawn, event.at);
             }
+            EventKind::Data { set, .. } if event.by == Actor::System => {
+                if let Some(since) = set.iter().find_map(|(key, value)| returned_wait(key, value)) {
+                    self.data.remove(RETURNED_WAIT);
+                    self.waits.inherit(since, event.at);
+                }
+            }
             EventKind::Closed { verdict, .. } => self.close_wait(event, *verdict),
+            EventKind::FollowUpResolved(resolved) if resolved.continuation().is_some() => {
+                self.waits.pass_on()
+            }
             EventKind::FollowUpResolved(_) => self.waits.dismiss(),
             _ => {}
         }
@@ -175,6 +184,18 @@ impl Session {
         self.waits.has_closed_waiting = self.folded_wait().is_some();
         self.waits.outlives_close =
             matches!(verdict, Some(Verdict::UnansweredSince(_) | Verdict::AnsweredSoFar));
+    }
+
+    /// Its entry, if an event after the close and after `after` has listed it, so that its thread may have
+    /// continued without the wait.
+    #[doc(hidden)]
+    pub fn late_follow_up(&self, after: Seq) -> Option<&FollowUp> {
+        let is_late = |entry: &&FollowUp| {
+            entry.seq > after
+                && self.closed.is_some_and(|closed| closed.at < self.last_at)
+                && (entry.reason == FollowUpReason::Undelivered || self.is_final_on_channel())
+        };
+        self.open_follow_up().filter(is_late)
     }
 
     /// The time by which the list shows and sorts the wait, from level 6 on. The conversation that it was inherited

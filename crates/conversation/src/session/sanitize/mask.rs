@@ -10,7 +10,7 @@ use holdfast_base::masking::{Keys, Masked, Masks};
 use super::{Text, TextField};
 use crate::session::event::Event;
 use crate::session::input::ActRequest;
-use crate::session::{Draft, email};
+use crate::session::{Draft, email, waiting};
 
 /// What was masked in an event.
 #[derive(Clone, Redacted, Default, PartialEq, Eq)]
@@ -98,7 +98,7 @@ impl Masker<'_> {
     fn map(&mut self, map: &mut BTreeMap<String, String>, of: impl Fn(&str) -> (TextField, usize)) {
         let mut keys = Keys::default();
         for (mut key, mut value) in std::mem::take(map) {
-            if email::is_link(&key, &value) {
+            if email::is_link(&key, &value) || waiting::returned_wait(&key, &value).is_some() {
                 map.insert(key, value);
                 continue;
             }

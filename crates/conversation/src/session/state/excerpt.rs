@@ -18,7 +18,7 @@ pub struct Excerpt {
     pub nick: String,
     #[store(2, level = 5)]
     pub subject: Option<String>,
-    /// Only while the conversation is in the inbox.
+    /// Only while the conversation is listed in the inbox.
     #[store(3, level = 5)]
     pub preview: Option<Preview>,
 }
@@ -50,7 +50,7 @@ fn shortened(text: &str) -> Option<String> {
 
 impl Session {
     pub(super) fn head_excerpt(&self) -> Option<Box<Excerpt>> {
-        let preview = self.excerpt.as_ref()?.preview.clone().filter(|_| self.inbox().is_some());
+        let preview = self.excerpt.as_ref()?.preview.clone().filter(|_| self.listing().is_some());
         let subject = self.data.get(SUBJECT).and_then(|subject| shortened(subject));
         Some(Box::new(Excerpt { nick: self.follow_up.nick.clone(), subject, preview }))
     }
@@ -77,7 +77,7 @@ impl Session {
         let changes_subject = matches!(&event.what, EventKind::Data { set, removed }
             if set.keys().chain(removed).any(|key| key == SUBJECT));
         let may_leave = matches!(event.what, EventKind::Transferred(_));
-        if changes_subject || (is_replaced || may_leave) && self.inbox().is_some() {
+        if changes_subject || (is_replaced || may_leave) && self.listing().is_some() {
             state.changed = event.seq;
         }
         self.excerpt = Some(state);

@@ -101,7 +101,7 @@ pub struct Head {
     /// Its entry in the list "Needs follow-up", also after it is resolved.
     #[store(100)]
     pub follow_up: Option<Box<FollowUp>>,
-    /// Set while it is in the inbox.
+    /// Set while it is in the inbox, or [with the bot](Self::is_with_bot).
     #[store(130)]
     #[show]
     pub inbox: Option<Box<Inbox>>,
@@ -132,6 +132,19 @@ impl Head {
     #[must_use]
     pub fn forwarded_from(&self) -> Option<SessionId> {
         self.email.as_ref()?.forwarded_from
+    }
+
+    /// Whether it is listed in the inbox while its flow runs. Entering the inbox pauses the flow.
+    #[must_use]
+    pub fn is_with_bot(&self) -> bool {
+        self.inbox.is_some() && !self.parking.as_deref().is_some_and(Parking::is_paused)
+    }
+
+    /// Whether staff would see a wait that it takes over: it is open, and not parked outside the inbox.
+    #[doc(hidden)]
+    pub fn can_show_wait(&self) -> bool {
+        let is_parked = self.parking.as_deref().is_some_and(Parking::is_paused);
+        self.ended.is_none() && !self.erased && (self.inbox.is_some() || !is_parked)
     }
 
     /// What the next conversation of its thread inherits.
@@ -188,7 +201,7 @@ impl Session {
             missed_deadlines: self.deadlines.missed,
             channel: self.channel().map(|channel| channel.name.clone()),
             follow_up: self.follow_up.entry.clone(),
-            inbox: self.inbox().cloned().map(Box::new),
+            inbox: self.listing().cloned().map(Box::new),
             mentions: self.inbox.mentions.clone(),
             excerpt: self.head_excerpt(),
             erased: false,

@@ -23,6 +23,7 @@ fn codes_keep_their_numbers() {
     assert_codes::<OfferEnd>("Declined=0 TimedOut=1 Withdrawn=2 AgentGone=3");
     assert_codes::<ConcludeWhy>("Done=0 Transferred=1 Left=2 TooLong=3 Parked=60");
     assert_codes::<CloseWhy>("Asked=0 AfterLeave=1 Empty=2 LongestWait=3 Idle=4 Flow=5");
+    assert_codes::<Verdict>("Answered=0 Unanswered=1 AnsweredSoFar=2 UnansweredSince=3");
     assert_codes::<StopWhy>("Done=0 TooLong=1");
     assert_codes::<GoneWhy>("Sender=0 Staff=1 Rule=2");
     assert_codes::<ReservationCommand>("Engage=0 Release=1");

@@ -315,7 +315,7 @@ impl<'a> RecordHead<'a> {
             messages: head.messages,
             queue: head.queue.as_deref(),
             parked: ParkedState::of(head),
-            inbox: head.inbox.as_deref().map(InboxState::of),
+            inbox: head.inbox.as_deref().filter(|_| !head.is_with_bot()).map(InboxState::of),
             mentions: head.mentions.iter().map(|it| it.agent.0.as_str()).collect(),
             thread: head.thread.map(|thread| thread.to_string()),
             channel: head.channel.as_deref(),

@@ -76,7 +76,7 @@ pub(super) fn reasons(head: &Head, is_staffed: impl Fn(&str) -> bool) -> Vec<(Re
     let mut all: Vec<_> =
         head.mentions.iter().map(|it| (Reason::Mention(it.agent.clone()), it.mark.at)).collect();
     let unattended = |assignee| Reason::Unattended { queue: head.queue.clone(), assignee };
-    if let Some(inbox) = &head.inbox {
+    if let Some(inbox) = head.inbox.as_ref().filter(|_| !head.is_with_bot()) {
         let unread = inbox.assignee.clone().zip(inbox.unread).filter(|_| inbox.open.is_some());
         all.extend(unread.map(|(agent, mark)| (Reason::Unread(agent), mark.at)));
         all.extend(inbox.unattended.map(|mark| (unattended(inbox.assignee.clone()), mark.at)));
@@ -96,7 +96,8 @@ impl Recipient {
         let rules = center.accounts.as_ref();
         let agents = center.agents.iter().filter(|(name, agent)| {
             let is_on = agent.notify.unwrap_or_else(|| rules.is_some_and(|rules| rules.notify));
-            is_on && center.mail.is_some() && !agent.is_bot && agent.email_address(name).is_some()
+            let is_person = !agent.is_bot && !agent.disabled;
+            is_on && center.mail.is_some() && is_person && agent.email_address(name).is_some()
         });
         let webhooks = [Self::Slack, Self::Teams].into_iter().filter(|to| to.url(center).is_some());
         agents.map(|(name, _)| Self::Agent(name.clone())).chain(webhooks).collect()

@@ -51,7 +51,8 @@ impl Hint {
         let assignee = inbox.and_then(|inbox| inbox.assignee.as_ref());
         let label = Label {
             is_inbox: inbox.is_some(),
-            queue: open.and(head.queue.as_deref()),
+            // A bot's queue has no team, so the whole unit sees what is with the bot.
+            queue: open.and(head.queue.as_deref()).filter(|_| !head.is_with_bot()),
             channel: head.channel.as_deref(),
             agent: assignee.or_else(|| parked?.agent()).cloned(),
         };

@@ -109,7 +109,7 @@ impl Worker {
     pub(in crate::worker) fn on_amendment_step(&mut self, journals: &mut Journals, step: AmendmentStep) {
         let session = match step {
             AmendmentStep::Searched(mut amendment, finding) => {
-                let session = amendment.session.id();
+                let (session, before) = (amendment.session.id(), amendment.session.seq());
                 let result = match finding {
                     // An event after `Stopped` may be that of an interrupted amendment, which must be confirmed.
                     Ok(Finding::Duplicate(receipt))
@@ -118,7 +118,11 @@ impl Worker {
                         Ok(receipt)
                     }
                     Ok(finding) => match self.plan_writes(&mut amendment, finding) {
-                        Ok((writes, receipt)) => return self.start_writes(*amendment, writes, receipt),
+                        Ok((writes, receipt)) => {
+                            // Its request to this conversation waits until the amendment is stored.
+                            self.pass_on_wait(&amendment.session, before);
+                            return self.start_writes(*amendment, writes, receipt);
+                        }
                         Err(error) => Err(error),
                     },
                     Err(error) => Err(error),

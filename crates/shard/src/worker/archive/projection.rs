@@ -181,7 +181,10 @@ impl Worker {
         if published != journal.window.last() || upto == published || journal.stage.is_leaving() {
             return;
         }
-        journal.session().into_iter().for_each(|session| self.resolve_earlier(session, upto));
+        if let Some(session) = journal.session() {
+            self.resolve_earlier(session, upto);
+            self.pass_on_wait(session, upto);
+        }
         if !is_due && !has_changed(journal) {
             journal.projection.upto = published;
             return;

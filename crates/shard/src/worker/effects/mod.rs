@@ -7,6 +7,7 @@ pub(super) mod delivery;
 mod follow_up;
 mod identify;
 mod outbound;
+mod returned_wait;
 pub(super) mod routing;
 
 use holdfast_base::limits;

@@ -71,6 +71,7 @@ impl Tracker<'_> {
         }
         // Only this event has a wait's deadline, and the reason for its end.
         let changed = if let EventKind::InboxChanged(changed) = &event.what { Some(changed) } else { None };
+        let changed = changed.filter(|changed| changed.has_entered());
         let next =
             changed.map_or(state.and(self.inbox.current), |it| it.wait.filter(|wait| wait.is_customers));
         if let Some(next) = next.filter(|next| self.inbox.current.is_none_or(|it| next.since < it.since)) {

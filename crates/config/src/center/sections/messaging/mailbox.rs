@@ -24,7 +24,7 @@ pub struct Mailbox {
     pub mail: Mail,
     /// Email that arrived before this day or time stays untouched, such as `"2027-03-01"` (UTC) or
     /// `"2027-03-01T09:00:00+01:00"`.
-    #[key(TITLE.check(check_since), required)]
+    #[key(TITLE.check(check_day_or_time), required)]
     pub since: String,
     /// The text below every reply. `{{ agent }}` stands for the name of the agent who wrote it.
     #[key(Text(limits::SAID_MAX), group = Basics)]
@@ -105,11 +105,11 @@ impl Mailbox {
     /// The time that `since` names.
     #[must_use]
     pub fn starts_at(&self) -> Time {
-        parse_since(&self.since).unwrap_or(Time(u64::MAX))
+        parse_day_or_time(&self.since).unwrap_or(Time(u64::MAX))
     }
 }
 
-fn parse_since(text: &str) -> Option<Time> {
+pub(in crate::center) fn parse_day_or_time(text: &str) -> Option<Time> {
     if !text.contains(':') {
         return start_of_day(text);
     }
@@ -119,8 +119,8 @@ fn parse_since(text: &str) -> Option<Time> {
         .map(|seconds| Time(seconds * SECOND))
 }
 
-fn check_since(text: &str) -> Result<(), &'static str> {
-    parse_since(text)
+pub(in crate::center) fn check_day_or_time(text: &str) -> Result<(), &'static str> {
+    parse_day_or_time(text)
         .map(drop)
         .ok_or("must be a day such as \"2027-03-01\", or a time such as \"2027-03-01T09:00:00Z\"")
 }

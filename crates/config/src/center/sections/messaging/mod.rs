@@ -8,6 +8,7 @@ mod push;
 
 pub use channel::{Channel, ChannelKind, ChannelTemplate, Header, OnUnknown, Provider, ReplyWindow};
 pub use mailbox::Mailbox;
+pub(super) use mailbox::{check_day_or_time, parse_day_or_time};
 pub use providers::{
     Apple, Instagram, Messenger, MetaApp, NativeContent, Open, OpenSignature, ReceiptIds, Smpp, SmsAlphabet,
     Telegram, Twilio, TwilioApiKey, Wechat, Whatsapp, X,

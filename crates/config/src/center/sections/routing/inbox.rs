@@ -1,9 +1,9 @@
 //! Who works in a unit's inbox, and how soon they should reply.
 
-use holdfast_base::types::AgentId;
+use holdfast_base::types::{AgentId, Time};
 
 use crate::center::reader::formats::HOUR;
-use crate::center::{Center, Service, StaffRole};
+use crate::center::{Agent, Center, Service, StaffRole};
 
 /// The storage level of the inbox and of mentions.
 pub const INBOX_LEVEL: u32 = 5;
@@ -13,14 +13,22 @@ const TARGET: u64 = 8 * HOUR;
 const MESSENGER_TARGET: u64 = HOUR;
 
 impl Center {
-    /// Whether this is a human agent or supervisor of the unit.
+    /// Whether this is a human agent or supervisor of the unit, and not disabled.
     #[must_use]
     pub fn is_team_member(&self, agent: &AgentId, unit: &str) -> bool {
         self.agents.get(agent).is_some_and(|known| {
             !known.is_bot
+                && !known.disabled
                 && known.units.iter().any(|own| own == unit)
                 && known.roles.iter().any(|role| matches!(role, StaffRole::Agent | StaffRole::Supervisor))
         })
+    }
+
+    /// Whether this is a member of the unit's team who is not away.
+    #[must_use]
+    pub fn is_at_work(&self, agent: &AgentId, unit: &str, now: Time) -> bool {
+        let returns_at = self.agents.get(agent).and_then(Agent::returns_at);
+        self.is_team_member(agent, unit) && returns_at.is_none_or(|at| at <= now)
     }
 
     /// The time for a reply in the inbox, in milliseconds of opening hours.

@@ -1,11 +1,13 @@
 //! `[agent.NAME]`: an agent, supervisor or admin.
 
 use holdfast_base::limits;
+use holdfast_base::types::Time;
 
 use super::accounts::check_email;
 use super::roles::{AgentRoles, StaffRole};
 use crate::center::reader::formats::{Flag, Integer, List, NonEmpty, Reference, TITLE, Text};
 use crate::center::reader::{Requirement, Section, Table};
+use crate::center::sections::messaging::{check_day_or_time, parse_day_or_time};
 use crate::center::sections::routing::skill::{SkillLevels, skill_levels};
 use crate::center::values::LEVEL_2_AGENT_NAME;
 
@@ -56,6 +58,13 @@ pub struct Agent {
     /// Whether `password_hash` is a temporary password, which the agent must change before doing anything else.
     #[key(Flag)]
     pub temporary_password: bool,
+    /// The day or time of the agent's return, such as `"2027-03-01"` (UTC) or `"2027-03-01T09:00:00+01:00"`.
+    /// Until then, the team sees at once what waits for them in the inbox.
+    #[key(TITLE.check(check_day_or_time), group = Basics)]
+    pub away_until: Option<String>,
+    /// Signs the agent out and rejects further sign-ins. The team sees at once what waits for them in the inbox.
+    #[key(Flag, group = Basics)]
+    pub disabled: bool,
     /// The hash of the password that the agent chose in place of the configured one. It is not in the file.
     #[key(skip)]
     pub own_password: Option<String>,
@@ -88,10 +97,16 @@ impl Agent {
         self.temporary_password && self.own_password.is_none()
     }
 
-    /// The queues from which the agent is offered customers: none without the role `agent`.
+    /// The time that `away_until` names, which may be in the past.
+    #[must_use]
+    pub fn returns_at(&self) -> Option<Time> {
+        parse_day_or_time(self.away_until.as_deref()?)
+    }
+
+    /// The queues from which the agent is offered customers: none without the role `agent`, or if disabled.
     #[must_use]
     pub fn serves(&self) -> &[String] {
-        if self.roles.contains(&StaffRole::Agent) { &self.queues } else { &[] }
+        if self.roles.contains(&StaffRole::Agent) && !self.disabled { &self.queues } else { &[] }
     }
 }
 

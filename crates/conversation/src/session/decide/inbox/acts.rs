@@ -32,7 +32,7 @@ impl Session {
         }
         let completes = matches!(request.act, Act::Conclude { .. } | Act::Dismiss { .. });
         let is_behind = request.after.is_some_and(|after| self.park.customer_wrote > after);
-        if completes && is_behind && self.inbox().is_some() { Err(Refusal::UnreadMessages) } else { Ok(()) }
+        if completes && is_behind && self.listing().is_some() { Err(Refusal::UnreadMessages) } else { Ok(()) }
     }
 
     fn check_unanswered(&self, caller: &Caller<'_>, after: Option<Seq>) -> Result<(), Refusal> {

@@ -1,6 +1,7 @@
 //! The team inbox: when a conversation enters it, and the timers that keep it from being forgotten.
 
 mod acts;
+mod bots;
 mod mentions;
 
 use holdfast_base::types::{AgentId, Audience, Role, Time};
@@ -18,6 +19,10 @@ use crate::session::{DecisionContext, Inbox, Parking, Phase, Session};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum InboxMove {
     Enter,
+    /// How it is listed while a bot has it has changed.
+    ReportBot,
+    /// The customer has waited with the bot for half of the reply target.
+    LeaveBot,
     /// A wait has started while it was snoozed.
     Wake,
     Report(InboxWhy),
@@ -47,7 +52,10 @@ impl Session {
 
     pub(super) fn inbox_move(&self, rules: &DecisionContext<'_>) -> Option<InboxMove> {
         match self.inbox() {
-            None => self.enters_inbox_at(rules).filter(|at| *at <= self.last_at).map(|_| InboxMove::Enter),
+            None if self.enters_inbox_at(rules).is_some_and(|at| at <= self.last_at) => {
+                Some(InboxMove::Enter)
+            }
+            None => self.is_bot_report_due(rules).then_some(InboxMove::ReportBot),
             Some(inbox) if self.is_parked() && inbox.wait.is_some() => Some(InboxMove::Wake),
             Some(inbox) => {
                 self.inbox.unreported.or_else(|| self.outdated(inbox, rules)).map(InboxMove::Report)
@@ -62,17 +70,18 @@ impl Session {
             Some(due) => inbox.wait.is_some_and(|wait| due.is_reported_by(wait)),
             None => inbox.wait.is_none_or(|wait| !wait.is_customers),
         };
-        let is_orphaned = inbox.wait.is_some() && self.is_absent(inbox.assignee.as_ref(), rules);
         if is_current {
-            (is_orphaned && inbox.unattended.is_none()).then_some(InboxWhy::Unattended)
+            let is_hidden = inbox.wait.is_some() && inbox.unattended.is_none();
+            (is_hidden && self.is_absent(inbox.assignee.as_ref(), rules, self.last_at))
+                .then_some(InboxWhy::Unattended)
         } else {
             Some(InboxWhy::Message)
         }
     }
 
     /// Whether there is no assignee who could answer, so that the team must.
-    fn is_absent(&self, assignee: Option<&AgentId>, rules: &DecisionContext<'_>) -> bool {
-        assignee.is_none_or(|agent| !rules.center.is_team_member(agent, self.unit()))
+    fn is_absent(&self, assignee: Option<&AgentId>, rules: &DecisionContext<'_>, now: Time) -> bool {
+        assignee.is_none_or(|agent| !rules.center.is_at_work(agent, self.unit(), now))
     }
 
     fn customers_wait(&self, rules: &DecisionContext<'_>) -> Option<DueWait> {
@@ -110,7 +119,8 @@ impl Session {
 
     pub(super) fn inbox_deadline(&self, rules: &DecisionContext<'_>) -> Option<(Time, InboxMove)> {
         let Some(inbox) = self.inbox() else {
-            return self.enters_inbox_at(rules).map(|at| (at, InboxMove::Enter));
+            let from_bot = || self.leaves_bot_at(rules).map(|at| (at, InboxMove::LeaveBot));
+            return self.enters_inbox_at(rules).map(|at| (at, InboxMove::Enter)).or_else(from_bot);
         };
         let wait = inbox.wait.filter(|_| inbox.open.is_some())?;
         if inbox.unattended.is_none() {
@@ -195,7 +205,9 @@ impl Session {
 impl DecisionBuilder<'_> {
     pub(super) fn move_inbox(&mut self, next: InboxMove) {
         match next {
-            InboxMove::Enter => self.enter_inbox(),
+            InboxMove::Enter => self.enter_inbox(self.state.inherited_assignee(self.rules)),
+            InboxMove::ReportBot => self.report_bot(),
+            InboxMove::LeaveBot => self.leave_bot(self.state.inherited_assignee(self.rules)),
             InboxMove::Wake => self.unpark(&Actor::System, UnparkWhy::Due),
             InboxMove::Report(why) => self.push_inbox(Actor::System, self.state.inbox_report(why)),
             InboxMove::MissTarget if self.state.deadlines.replied => {
@@ -205,11 +217,11 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    fn enter_inbox(&mut self) {
+    fn enter_inbox(&mut self, assignee: Option<AgentId>) {
         let state = &self.state;
         let has_woken = state.park.current.is_some();
         let entered = InboxChanged {
-            assignee: state.inherited_assignee(self.rules),
+            assignee,
             is_unread: has_woken || state.customers_wait(self.rules).is_some(),
             wait: has_woken.then(|| InboxWait::starting(self.now, false)),
             ..state.inbox_report(InboxWhy::Entered)
@@ -244,8 +256,8 @@ impl DecisionBuilder<'_> {
         changed.wait = state.inbox_wait(changed.wait, changed.why, rules).filter(|_| changed.is_open);
         let was_neglected = changed.is_unattended
             && changed.why != InboxWhy::Replied
-            && !state.is_absent(state.inbox_assignee(), rules);
-        let is_absent = state.is_absent(changed.assignee.as_ref(), rules);
+            && !state.is_absent(state.inbox_assignee(), rules, self.now);
+        let is_absent = state.is_absent(changed.assignee.as_ref(), rules, self.now);
         let needs_team =
             changed.wait.is_some_and(|wait| was_neglected || is_absent || wait.unattended_at <= self.now);
         changed.is_unattended = changed.is_open && (changed.assignee.is_none() || needs_team);

@@ -75,6 +75,9 @@ pub(crate) struct InboxState {
     /// The latest reply of any other author.
     #[store(7)]
     pub(crate) other_reply: Option<Seq>,
+    /// How it is listed while its flow or a bot has it.
+    #[store(8, level = 6)]
+    pub(crate) with_bot: Option<Box<Inbox>>,
 }
 
 not_redacted!(Mark, Inbox, Mentioned);
@@ -86,16 +89,26 @@ impl Session {
         self.inbox.current.as_deref().filter(|_| self.phase == Phase::Online)
     }
 
+    /// How the team's lists show it while its flow or a bot has it.
+    pub(crate) fn with_bot(&self) -> Option<&Inbox> {
+        self.inbox.with_bot.as_deref().filter(|_| self.phase == Phase::Online)
+    }
+
+    /// Its state in the team's lists: in the inbox, or with the bot.
+    pub(crate) fn listing(&self) -> Option<&Inbox> {
+        self.inbox().or_else(|| self.with_bot())
+    }
+
     /// The mentions that their agents have not seen.
     #[must_use]
     pub fn mentions(&self) -> &[Mentioned] {
         &self.inbox.mentions
     }
 
-    /// Whether it is in an inbox in which this agent may read and act.
+    /// Whether it is listed in an inbox in which this agent may read and act.
     #[must_use]
     pub fn is_inbox_member(&self, center: &Center, agent: &AgentId) -> bool {
-        self.inbox().is_some() && center.is_team_member(agent, self.unit())
+        self.listing().is_some() && center.is_team_member(agent, self.unit())
     }
 
     pub(crate) fn inbox_assignee(&self) -> Option<&AgentId> {

@@ -1,14 +1,15 @@
 //! The histories in which 0.5.0 lost a customer or restarted their wait, and what moves between releases.
 
 use holdfast_base::codec::{Row, Store};
+use holdfast_base::types::AgentId;
 
-use super::setup::Setup;
+use super::setup::{REPLY_TARGET, Setup};
 use super::steps::Step::{
     self, Answer, AnswerWithFile, Ask, BotAnswers, BotHandsOver, BotMisses, Cancel, Complete, Deliver, Edit,
-    Fail, FailLate, FollowUp, Promise, Snooze, Take, Thank,
+    Fail, FailEarlier, FailLate, FollowUp, Promise, Serve, Snooze, Take, Thank, Transfer,
 };
 use super::world::World;
-use crate::session::event::{Event, HOUR};
+use crate::session::event::Event;
 use crate::stored::{decode_event, decode_session, encode_event, encode_session};
 
 const INBOX: Setup = Setup {
@@ -31,7 +32,7 @@ fn played(setup: Setup, steps: &[Step]) -> World {
 
 #[test]
 fn the_wait_keeps_its_time_until_an_answer_stands() {
-    let histories: [(bool, &[Step]); 10] = [
+    let histories: [(bool, &[Step]); 11] = [
         (true, &[BotAnswers, Deliver, Edit, Thank]),
         (true, &[BotMisses, Deliver, Take, Answer, Cancel]),
         (true, &[BotHandsOver, Deliver, Answer, Cancel]),
@@ -42,15 +43,51 @@ fn the_wait_keeps_its_time_until_an_answer_stands() {
         (false, &[Snooze, Ask]),
         (false, &[Answer, Fail]),
         (false, &[Answer, Deliver, FailLate]),
+        (false, &[Answer, Deliver, Complete, Ask, FailEarlier]),
     ];
     for (has_bot, steps) in histories {
         let setup = Setup { has_bot, ..INBOX };
         let World { play: last, earlier, .. } = played(setup, steps);
         let asked = earlier.first().unwrap_or(&last).session.born_at();
         assert_eq!(last.session.waiting_since(&last.service), Some(asked), "{steps:?}");
-        let history: Vec<_> = steps.iter().map(|step| (*step, HOUR, 1)).collect();
+        let history: Vec<_> = steps.iter().map(|step| (*step, 60_000, 1)).collect();
         assert_eq!(super::play(&mut World::new(setup), &history, |_| {}), Ok(()), "{steps:?}");
     }
+}
+
+#[test]
+fn the_team_takes_over_from_the_bot_with_any_act_or_after_half_the_target() {
+    let setup = Setup { has_bot: true, ..INBOX };
+    for step in [Answer, AnswerWithFile, Take, Transfer, Snooze, Complete] {
+        let mut world = played(setup, &[BotMisses]);
+        assert!(world.play.session.head().is_with_bot());
+        world.perform(step, 1);
+        world.perform(BotAnswers, 1);
+        let session = &world.play.session;
+        assert!(session.inbox.current.is_some() && session.flow_bot().is_none(), "{step:?}");
+        assert_eq!((session.assigned(), session.head().is_with_bot()), (None, false), "{step:?}");
+    }
+    let mut world = played(setup, &[BotAnswers]);
+    let asked = world.play.session.born_at();
+    world.play.pass(asked.plus(REPLY_TARGET / 2 - 1));
+    assert!(world.play.session.head().is_with_bot());
+    world.pass(1);
+    assert_eq!(world.play.session.inbox().and_then(|inbox| inbox.wait).map(|wait| wait.since), Some(asked));
+    assert!(played(Setup { level: 5, ..setup }, &[BotMisses]).play.session.head().inbox.is_none());
+}
+
+#[test]
+fn a_takeover_releases_a_bot_account() {
+    let mut world = World::new(INBOX);
+    world.play.center.agents.get_mut(&AgentId("eve".into())).unwrap().is_bot = true;
+    for step in [Ask, Serve] {
+        world.perform(step, 1);
+    }
+    assert!(world.play.session.head().is_with_bot(), "{}", world.play.transcript());
+    world.perform(Take, 1);
+    let session = &world.play.session;
+    assert_eq!((session.assigned(), session.inbox_assignee()), (None, Some(&AgentId("sam".into()))));
+    assert!(!session.served_but(None) && session.queue().is_none());
 }
 
 #[test]

@@ -58,6 +58,7 @@ fn histories() -> impl Strategy<Value = Vec<Move>> {
 enum Place {
     FollowUp,
     NeedsReply,
+    WithBot,
     Snoozed,
     LiveChat,
 }
@@ -70,6 +71,7 @@ fn shown(world: &World) -> Vec<(Place, Time)> {
     let on_desk = session.waiting_since(&world.play.service);
     shown.extend(match session.head().inbox {
         _ if session.is_parked() => on_desk.map(|since| (Place::Snoozed, since)),
+        Some(inbox) if session.head().is_with_bot() => inbox.wait.map(|wait| (Place::WithBot, wait.since)),
         // The end of a snooze needs attention although the customer does not wait.
         Some(inbox) if world.has_snoozed && world.oracle.wait().latest.is_none() => {
             inbox.wait.filter(|wait| wait.is_customers).map(|wait| (Place::NeedsReply, wait.since))
@@ -93,6 +95,24 @@ fn check_lists(world: &World) -> Result<(), &'static str> {
             Err("the wait starts too late")
         }
         _ => Ok(()),
+    }
+}
+
+/// Whether the team sees what nobody else will answer.
+fn check_team(world: &World) -> Result<(), &'static str> {
+    let (Setup { channel, level, has_inbox, .. }, session) = (world.setup, &world.play.session);
+    let Some(inbox) = session.head().inbox else {
+        let must_be_listed = channel.is_some() && has_inbox && level >= 6 && session.has_customer();
+        return if must_be_listed { Err("a channel conversation is not in the inbox") } else { Ok(()) };
+    };
+    let is_at_work = |agent| world.play.center.is_at_work(agent, "main", world.play.now);
+    if inbox.wait.is_some() && inbox.unattended.is_none() && !inbox.assignee.as_ref().is_some_and(is_at_work)
+    {
+        Err("the team does not see a wait that has no assignee at work")
+    } else if session.assigned().is_some() {
+        Err("an inbox conversation uses capacity")
+    } else {
+        Ok(())
     }
 }
 
@@ -148,6 +168,9 @@ fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'s
     if world.is_settled() {
         check_lists(world)?;
     }
+    if is_open {
+        check_team(world)?;
+    }
     if world.is_settled() && is_open {
         check_deadlines(world, if expected_agent { world.play.now.since(began) } else { 0 })?;
     }
@@ -182,5 +205,5 @@ fn every_view_agrees_with_the_customer_on_whether_they_wait() {
         Ok(())
     });
     result.unwrap_or_else(|failure| panic!("{failure}"));
-    assert_eq!(places.into_inner().len(), 4, "every place must occur");
+    assert_eq!(places.into_inner().len(), 5, "every place must occur");
 }

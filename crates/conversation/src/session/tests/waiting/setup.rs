@@ -12,7 +12,9 @@ unit.main.title = "Main"
 queue.support.unit = "main"
 messaging.public_url = "https://chat.example.com"
 service.chat = { unit = "main", queue = "support", async = true }
-bot.faq = { url = "https://example.com/faq", secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA" }
+bot.faq.url = "https://example.com/faq"
+bot.faq.secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+bot.faq.answer_within = "2m"
 flow.main = [{ step = "robin", bot = "faq" }, { step = "agent", queue = "support" }]
 channel.sms = { kind = "twilio", service = "chat", account_sid = "AC1", auth_token = "file:a", from = "+15550100123" }
 [channel.mail]

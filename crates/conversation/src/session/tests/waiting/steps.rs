@@ -18,10 +18,11 @@ steps! {
     // Staff.
     Serve: 6, Decline: 1, Take: 2, Answer: 10, AnswerWithFile: 3, Promise: 4, Cancel: 6, Resend: 4, Transfer: 2,
     Snooze: 3, Complete: 3, Close: 1, Dismiss: 1, RemoveCustomer: 1, SignOut: 1, Housekeep: 3, FollowUp: 4,
+    Absent: 2,
     // Programs.
     BotAnswers: 3, BotMisses: 3, BotHandsOver: 3, KeyAnswers: 1,
     // The provider and the cluster.
-    Deliver: 8, Fail: 3, FailLate: 3, HoursChange: 1, Takeover: 2,
+    Deliver: 8, Fail: 3, FailLate: 3, FailEarlier: 3, HoursChange: 1, Takeover: 2,
 }
 
 /// The step that is responsible for generating an act, or why none is.

@@ -1,6 +1,8 @@
 //! The bot that answers from public articles. It keeps no state: the choices of its last message say what it
 //! has asked, and every message has a choice that leads to a person.
 
+mod email;
+
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -12,7 +14,7 @@ use holdfast_config::center::{Center, Label};
 use holdfast_conversation::session::content::{Content, Question, Rich};
 use holdfast_conversation::session::input::BotAct;
 use holdfast_conversation::session::lookup::{self, Lookup, Outcome};
-use holdfast_conversation::session::outbound::{EntryKind, TranscriptEntry, Turn};
+use holdfast_conversation::session::outbound::{ANSWERS_EMAIL, EntryKind, TranscriptEntry, Turn};
 use holdfast_knowledge::eval::Generated;
 use holdfast_knowledge::index::Scope;
 use holdfast_knowledge::texts::{self, Texts};
@@ -167,6 +169,7 @@ impl Reply {
 impl Dialog<'_> {
     async fn respond(&self) -> Result<Answer, Failure> {
         let Reply(acts, done) = match self.turn.message() {
+            _ if self.turn.data.contains_key(ANSWERS_EMAIL) => self.respond_to_email().await?,
             None if self.turn.waiting == 0 => self.welcome(),
             Some(message) if message.role == Role::Customer => {
                 let message = self.opening_question(message).await?.unwrap_or(message);
@@ -256,9 +259,7 @@ impl Dialog<'_> {
         let Self { context, library, turn, texts, .. } = *self;
         let mut search = Search::new(Feature::Lookup, self.scope.clone());
         search.within = search.within.min(context.request.within / 4);
-        let service = library.center.services.get(&context.request.service);
-        let model =
-            self.bot.answer_model.as_ref().or(service.and_then(|service| service.answer_model.as_ref()));
+        let model = self.answer_model();
         let transcript = &turn.transcript[..turn.transcript.partition_point(|it| it.seq <= question.seq)];
         let denies =
             self.has_offered() && search_key(&question.text).starts_with(&(search_key(texts.no) + " "));
@@ -290,9 +291,17 @@ impl Dialog<'_> {
             }
             None | Some(_) => (Outcome::Offered, self.offer(&found)),
         };
+        Ok(reply.recording(Some(self.lookup(outcome, question, &found))))
+    }
+
+    fn answer_model(&self) -> Option<&String> {
+        let service = self.library.center.services.get(&self.context.request.service);
+        self.bot.answer_model.as_ref().or(service.and_then(|service| service.answer_model.as_ref()))
+    }
+
+    fn lookup(&self, outcome: Outcome, question: &TranscriptEntry, found: &Found) -> Lookup {
         let articles = found.hits.iter().map(|hit| (hit.article().id.clone(), hit.percent())).collect();
-        let version = library.index.version();
-        Ok(reply.recording(Some(Lookup { outcome, question: question.seq, version, articles })))
+        Lookup { outcome, question: question.seq, version: self.library.index.version(), articles }
     }
 
     fn has_asked(&self, id: &str) -> bool {

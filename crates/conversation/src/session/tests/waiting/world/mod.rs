@@ -1,6 +1,8 @@
 //! One customer's thread, with a mock provider and the nodes' part in continuing it. It tells the oracle what the
 //! customer sends and receives.
 
+mod surroundings;
+
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq};
 
 use super::oracle::{Entry, Kind, Oracle};
@@ -70,6 +72,8 @@ impl World {
             Step::BotHandsOver => self.bot_turn("One moment", Kind::Filler, Some("agent")),
             Step::Deliver => self.deliver(DeliveryOutcome::Sent),
             Step::Fail => self.deliver([DeliveryOutcome::Failed, DeliveryOutcome::Skipped][pick % 4 / 3]),
+            Step::FailEarlier => self.fail_earlier(),
+            Step::Absent => self.change_account(pick),
             Step::HoursChange => (self.play.open, self.play.closed_at) = (!self.play.open, self.play.now),
             Step::Takeover => self.play.take_over(),
         }
@@ -169,6 +173,7 @@ impl World {
             self.play.session.head().continuation()
         };
         let mut next = new_play(self.setup);
+        next.center.agents.clone_from(&self.play.center.agents);
         (next.now, next.open, self.is_connected) = (self.play.now, self.play.open, true);
         self.earlier.push(std::mem::replace(&mut self.play, next));
         SessionInit { reopened: Some(Box::new(reopened)), ..self.first_birth() }
@@ -385,16 +390,7 @@ impl World {
                 self.oracle.take_back((self.earlier.len(), seq));
             }
         } else if self.setup.channel.is_some() {
-            let receipt = ChannelReceipt {
-                status: ReceiptStatus::Failed,
-                of: None,
-                correlation: Some(Correlation { seq, part: 0 }),
-                watermark: None,
-                reason: None,
-                code: None,
-                retries: 0,
-            };
-            self.receive(self.channel_event(ChannelEventKind::Receipt(receipt)));
+            self.receive(self.failure_of(seq));
             self.note_outcomes(before);
         }
     }
@@ -402,7 +398,7 @@ impl World {
     fn take(&mut self) {
         let session = &self.play.session;
         let from = session.assigned().map(|(agent, _)| agent).or(session.inbox_assignee()).cloned();
-        let is_live = session.inbox().is_none();
+        let is_live = session.listing().is_none();
         if self.act(self.play.by("sam"), Act::Pull(Pull { from, ..Pull::default() })) && is_live {
             self.note(Kind::PossibleRequest, Seq(0), true);
         }
@@ -412,7 +408,7 @@ impl World {
         let targets = [Target::Queue("support".into()), Target::Agent(AgentId("adam".into()))];
         let (session, is_new) = (&self.play.session, self.oracle.wait().earliest.is_none());
         // A customer does not learn of an assignment in the inbox.
-        let is_visible = session.inbox().is_none() && session.has_customer();
+        let is_visible = session.listing().is_none() && session.has_customer();
         if self.staff(Act::Transfer { target: targets[pick % 2].clone() }) && is_visible {
             let is_certain = is_new && self.has_asked_here();
             self.note(if is_certain { Kind::Request } else { Kind::PossibleRequest }, Seq(0), true);
@@ -438,7 +434,8 @@ impl World {
     }
 
     fn follow_up(&mut self, pick: usize) {
-        if self.play.session.open_follow_up().is_none() || self.setup.level < 6 {
+        let is_member = self.play.center.is_team_member(&self.worker(), "main");
+        if self.play.session.open_follow_up().is_none() || self.setup.level < 6 || !is_member {
             return;
         }
         let (text, kind) = [(ANSWER, Kind::Answer), ("Let me check", Kind::Promise)][pick % 2];
@@ -456,39 +453,5 @@ impl World {
         let seq = self.message_after(Seq(0), Some(text)).expect("the reply");
         self.note(kind, seq, self.setup.channel.is_none());
         self.resolve_earlier(true);
-    }
-
-    /// Acts that must neither start nor end a wait.
-    fn housekeep(&mut self, pick: usize) {
-        let (adam, last) = (AgentId("adam".into()), self.play.session.seq());
-        let redaction = MessageRedacted { seq: Seq(3), ranges: Vec::new(), field: None, state: Vec::new() };
-        let target = ConsultTarget::Agent(adam.clone());
-        let acts = [
-            Act::Note { text: ANSWER.into() },
-            Act::Mention { text: ANSWER.into(), agents: vec![adam] },
-            Act::say(ANSWER, Audience::Staff),
-            Act::Typing { on: true, preview: Some(ANSWER.into()) },
-            Act::Data { set: [("agent.order".into(), pick.to_string())].into(), remove: Vec::new() },
-            Act::Disposition { code: "solved".into() },
-            Act::Tags(TagChange { add: vec!["late".into()], ..TagChange::default() }),
-            Act::Seen,
-            Act::Consult(Consult {
-                target,
-                mode: holdfast_base::types::ConsultMode::Consult,
-                note: None,
-                checked: false,
-            }),
-            Act::EndConsult { consult: self.play.session.consults().first().map_or(last, |it| it.seq) },
-            Act::RemoveFile { file: self.play.session.files.back().map_or(last, |file| file.seq) },
-            Act::Redact { redaction, audience: Audience::All },
-            Act::Join {
-                role: Role::Agent,
-                nick: "EVE".into(),
-                agent: Some(self.worker()),
-                audience: Audience::Staff,
-                holder: None,
-            },
-        ];
-        self.staff(acts[pick % acts.len()].clone());
     }
 }
