@@ -53,9 +53,14 @@ kind = "telegram"
 service = "support"
 token = "1:key"
 api_url = "http://127.0.0.1:1"
+[service.team]
+unit = "demo"
+queue = "support"
+async = true
+inbox = true
 [channel.mail]
 kind = "email"
-service = "support"
+service = "team"
 from = "help@shop.test"
 imap = "imap://127.0.0.1:IMAP?tls=none"
 smtp = "smtp://127.0.0.1:IMAP"
@@ -73,6 +78,19 @@ class DamagedMailbox(socketserver.StreamRequestHandler):
             self.wfile.write(b"* SEARCH 1\r\n" * (b"SEARCH" in line) + line.split()[0] + b" OK done\r\n")
 
 
+def merge(staff):
+    start = {"channel": "mail", "to": "kim@example.org", "text": "Hello"}
+    source, target = (
+        staff.request("POST /v1/sessions", KEY, 201, json=start | {"subject": subject}).json()["session"]
+        for subject in ("Lid", "Pot")
+    )
+    staff.request(f"POST /v1/sessions/{source}/merge", KEY, 422, json={"into": source, "after": 1})
+    staff.request(f"POST /v1/sessions/{source}/merge", KEY, json={"into": target, "after": 1})
+    for session in (source, target):
+        staff.request(f"GET /v1/sessions/{session}", KEY)
+        staff.request(f"GET /v1/sessions/{session}/events", KEY)
+
+
 def channel_status(documents):
     imap = socketserver.ThreadingTCPServer(("127.0.0.1", 0), DamagedMailbox)
     threading.Thread(target=imap.serve_forever, daemon=True).start()
@@ -81,6 +99,7 @@ def channel_status(documents):
         node(documents, STATUS_CONFIGURATION.replace("IMAP", str(imap.server_address[1]))) as listeners,
     ):
         assert listeners["staff"].request("GET /v1/channels/mail/review", KEY).json()["emails"]
+        merge(listeners["staff"])
         imap.shutdown()
         channel, _ = listeners["staff"].request("GET /v1/channels", KEY).json()["channels"]
         assert (channel["name"], channel["status"]) == ("bot", "ok"), channel

@@ -16,6 +16,12 @@ const RELEASED: u32 = 5;
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
 const EXEMPT: &[(&str, &str)] = &[
+    ("Completing", "part of an event of level 6"),
+    ("CompleteAs", "part of an event of level 6"),
+    ("Linked", "part of an event of level 6"),
+    ("LinkKind", "part of an event of level 6"),
+    ("CorrectionState", "part of Session 160, which has level 6"),
+    ("Completion", "part of Session 160, which has level 6"),
     ("Session 140", "a checkpoint field; it is derived again after 0.5.0 has dropped it"),
     ("Waits", "part of Session 140"),
     ("Turn", "part of Session 140"),

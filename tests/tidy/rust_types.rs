@@ -14,6 +14,12 @@ const RELEASED: &str = "0.5.0";
 
 /// The types that could not avoid growing since that release, and why. The changelog must name each.
 const GROWN: &[(&str, &str)] = &[
+    ("conversation Act", "it carries the corrections, which are variants of the new `Correction`"),
+    ("conversation EmailLinks", "a head stores its merges; its `Default` still works"),
+    ("conversation EventKind", "the journal stores undoable completions and links"),
+    ("conversation Redirect", "a merged conversation sends its email to the target"),
+    ("conversation Refusal", "an undo can be too late"),
+    ("outbound Code", "undo and merge have their own errors"),
     ("config Agent", "a section of the configuration has new keys; its `Default` still works"),
     ("conversation InboxWhy", "an event reports that a conversation is with the bot"),
     ("conversation Reopened", "the first event stores the inherited wait; `Reopened::new` builds it"),

@@ -184,6 +184,9 @@ fn texts(event: &EventKind) -> Vec<&str> {
         | EventKind::FollowUpResolved(_)
         | EventKind::InboxChanged(_)
         | EventKind::Seen(_)
+        | EventKind::Completing(_)
+        | EventKind::CompletionCanceled
+        | EventKind::Linked(_)
         | EventKind::DeliveryTargetAdded(_)
         | EventKind::DeliveryTargetRemoved(_)
         | EventKind::DeliveryRecorded(_)

@@ -15,7 +15,7 @@ use tokio::sync::{Mutex, OnceCell};
 use crate::api::{LegalHold, LegalHolds, NewLegalHold, PlacedHold};
 use crate::hold_list::{ActiveHolds, ROWS_LEVEL};
 use crate::rows::{Hold, HoldChange, HoldTarget, Rule, Scope, State, Subject};
-use crate::threads::{End, Member, thread_of};
+use crate::threads::{End, thread_of};
 use crate::{Privacy, PrivacyError, Requester, Result, text, try_concurrently};
 
 impl HoldTarget {
@@ -205,8 +205,8 @@ impl<'a> Coverage<'a> {
         }
     }
 
-    /// Whether a hold names the conversation's service, a conversation of its thread, or the contact of one. A
-    /// forward is also covered with its source.
+    /// Whether a hold names the conversation's service, a conversation of its thread, or the contact of one.
+    /// Merged threads count as one, and a forward is also covered with its source.
     pub async fn covers_session(&self, session: SessionId) -> Result<bool> {
         if self.holds.is_empty() {
             return Ok(false);
@@ -249,7 +249,10 @@ impl<'a> Coverage<'a> {
     }
 
     async fn covers_rest_of_thread(&self, checked: &Head) -> Result<bool> {
-        for Member { head, .. } in self.privacy.thread_members(checked, End::Stored).await? {
+        let members = self.privacy.thread_members(checked, End::Stored).await?;
+        let mut heads: Vec<Head> = members.into_iter().map(|member| member.head).collect();
+        heads.extend(self.privacy.merged_with(heads.clone(), End::Stored).await?);
+        for head in heads {
             let session = head.id;
             if session != checked.id
                 && !head.erased

@@ -14,6 +14,7 @@
 //! | `contact_holds` | The changes to contacts that a hold forbids |
 //! | `threads` | Reads the conversations of a thread |
 //! | `forwards` | Links forwards and their sources, also after one has expired |
+//! | `merges` | The threads that merges connect |
 //! | `requests` | Previews, accepts and lists erasure requests; exports and restores them |
 //! | `retention` | When a period takes effect; status and estimates |
 //! | `certificate` | Signs and verifies certificates |
@@ -29,6 +30,7 @@ mod forwards;
 mod hold_list;
 mod holds;
 mod job;
+mod merges;
 mod orphaned_holds;
 mod requests;
 mod retention;

@@ -100,7 +100,10 @@ impl Conversation {
 
     /// Whether an agent of its unit may change it.
     pub fn is_writable_by(&self, agent: &str) -> bool {
-        self.record["inbox"].is_object() || self.agents.contains(agent)
+        // A completion that can still be undone hides the inbox state.
+        let is_completing =
+            self.record["ended"].is_null() && self.events.iter().any(|it| it["type"] == "completing");
+        self.record["inbox"].is_object() || is_completing || self.agents.contains(agent)
     }
 }
 
@@ -196,6 +199,26 @@ impl Model {
         covered
     }
 
+    /// Whether each conversation is one of these, or in a thread that merges connect with one.
+    fn with_merged(&self, mut covered: Vec<bool>) -> Vec<bool> {
+        let all = &self.conversations;
+        let is_merge = |source: &Conversation, other: &Conversation| {
+            !source.is_erased
+                && self.thread_of(other).any(|it| !it.is_erased && source.record["merged_into"] == it.session)
+        };
+        let are_linked = |one: &Conversation, other: &Conversation| {
+            self.thread_of(one).any(|it| is_merge(it, other))
+                || self.thread_of(other).any(|it| is_merge(it, one))
+        };
+        while let Some(next) = (0..all.len()).find(|next| {
+            !covered[*next]
+                && (0..all.len()).any(|known| covered[known] && are_linked(&all[known], &all[*next]))
+        }) {
+            covered[next] = true;
+        }
+        covered
+    }
+
     /// Redacts a word or deletes its file. A forwarded file stays.
     pub fn redact(&mut self, word: usize, conversation: usize) {
         let mut covered: Vec<bool> = (0..self.conversations.len()).map(|it| it == conversation).collect();
@@ -214,14 +237,14 @@ impl Model {
         }
     }
 
-    /// Erases a conversation's thread, or all threads of its contact, with their forwards.
+    /// Erases a conversation's thread, or all threads of its contact, with their merges and forwards.
     pub fn erase(&mut self, conversation: usize, is_whole_contact: bool) {
         let target = self.conversations[conversation].clone();
         let is_named = |other: &Conversation| {
             other.thread() == target.thread() || (is_whole_contact && other.contact() == target.contact())
         };
         let named: Vec<bool> = self.conversations.iter().map(is_named).collect();
-        let erased = self.with_forwards(named.clone());
+        let erased = self.with_forwards(self.with_merged(named.clone()));
         self.conversations
             .iter_mut()
             .zip(&erased)

@@ -99,6 +99,17 @@ impl Run {
                     self.model.conversations.iter().filter(|other| other.contact() == conversation.contact());
                 self.pick(&all.map(|other| other.session.clone()).collect::<Vec<_>>())?
             }
+            "mergeable" => {
+                let others = self.model.conversations.iter().enumerate().filter(|(other, it)| {
+                    let tags = self.model.tags(*other);
+                    *other != index
+                        && !it.is_erased
+                        && it.contact() == conversation.contact()
+                        && tags.contains(&"open")
+                        && tags.contains(&"email")
+                });
+                self.pick(&others.map(|(_, other)| other.session.clone()).collect::<Vec<_>>())?
+            }
             "last_seq" => conversation.events.last()?["seq"].to_string(),
             "last_public_seq" => {
                 public().rfind(|event| STREAMED.iter().any(|kind| event["type"] == *kind))?["seq"].to_string()

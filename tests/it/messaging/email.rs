@@ -138,7 +138,10 @@ fn the_stored_fields_of_threads_stay_readable() {
         (decode_session(&golden("thread-checkpoint")).ok() != Some(session))
             .then(|| format!("thread-checkpoint {row:02x?}")),
         mismatch("cc", &meta),
-        mismatch("links", &email::EmailLinks { topic, forwarded_from, forwards: vec![copy] }),
+        mismatch(
+            "links",
+            &email::EmailLinks { topic, forwarded_from, forwards: vec![copy], ..Default::default() },
+        ),
         mismatch("flags", &StoredFlags { automatic, ..StoredFlags::default() }),
     ];
     assert_eq!(mismatches, [None, None, None, None]);

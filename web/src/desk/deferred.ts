@@ -14,6 +14,8 @@ export const ParkDialog = deferred(async () => (await import("./parking/ParkDial
 export const AwayDialog = deferred(async () => (await import("./list/AwayDialog.tsx")).AwayDialog);
 export const BulkBar = deferred(async () => (await import("./inbox/BulkActions.tsx")).BulkBar);
 export const Reply = deferred(async () => (await import("./followUps/Reply.tsx")).Reply);
+export const AfterClose = deferred(async () => (await import("./corrections/AfterClose.tsx")).AfterClose);
+export const MergeDialog = deferred(async () => (await import("./corrections/MergeDialog.tsx")).MergeDialog);
 export const Routing = deferred(async () => (await import("../routing/Routing.tsx")).Routing);
 export const Finder = deferred(async () => (await import("./search/index.ts")).Finder);
 export const ItemSheet = deferred(async () => (await import("./search/index.ts")).ItemSheet);

@@ -136,6 +136,9 @@ export const hasLevel3 = (): boolean => choices.value?.contacts === true;
 /** Whether the server can redact more than messages and notes. */
 export const canRedactFields = (): boolean => choices.value?.redact_fields === true;
 
+/** Whether the server has undo, merges, late notes and reopening without a message. */
+export const hasCorrections = (): boolean => choices.value?.corrections === true;
+
 export const channelOf = (channel: string): ChannelChoice | undefined =>
   choices.value?.channels?.find((one) => one.channel === channel);
 

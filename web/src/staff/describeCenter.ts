@@ -36,6 +36,12 @@ export function describeCenter(event: Event, model: ConversationView): string | 
       return event.assignee ? tStaff("event.assigned", { agent: agentName(event.assignee) }) : tStaff("event.inInbox");
     case "seen":
       return null;
+    case "completing":
+      return tStaff(event.outcome === "spam" ? "event.completingSpam" : "event.completing", { name: actorName(event, model) });
+    case "completion_canceled":
+      return event.by_staff ? tStaff("event.undone", { name: actorName(event, model) }) : tStaff("event.keptOpen");
+    case "linked":
+      return event.relation === "redirected" ? null : tStaff(`event.linked.${event.relation}`, { name: actorName(event, model) });
     case "tags_changed": {
       const changes = [...event.added.map((tag) => `+${tagTitle(tag)}`), ...event.removed.map((tag) => `−${tagTitle(tag)}`)];
       return tStaff(event.of === "contact" ? "event.contactTags" : "event.tags", { changes: changes.join(", ") });

@@ -218,6 +218,7 @@ export const PersonIcon = /* @__PURE__ */ icon(() => (
   </>
 ));
 export const ReplyIcon = /* @__PURE__ */ icon(() => <path d="M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5" />);
+export const MergeIcon = /* @__PURE__ */ icon(() => <path d="M3.5 2.5v2L8 9v4.5M12.5 2.5v2L8 9M5.5 11 8 13.5l2.5-2.5" />);
 export const BlockIcon = /* @__PURE__ */ icon(() => (
   <>
     <circle cx="8" cy="8" r="5.75" />

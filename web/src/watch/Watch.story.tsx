@@ -78,6 +78,7 @@ choices.value = {
   tags: [],
   contacts: true,
   redact_fields: true,
+  corrections: true,
 };
 const supervisor = new SupervisorState({ token: "", agent: "sue" });
 

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
+use axum::Json;
 use axum::extract::{FromRequestParts, Path, RawPathParams, State};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::types::{MessageId, PartyId, Seq, SessionId};
-use holdfast_conversation::session::event::MESSAGING_LEVEL;
+use holdfast_conversation::session::event::{Correction, MESSAGING_LEVEL};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::refusal::Refusal;
 use holdfast_outbound::decisions::Decision;
@@ -28,9 +29,9 @@ use crate::staff::lookup::resolve_target;
 type Result<T = Response> = std::result::Result<T, Problem>;
 
 /// A caller who may write to the session in the path: staff or an integration if `STAFF`, else its customer.
-#[derive(Debug)]
 pub struct Author<const STAFF: bool> {
     who: Principal,
+    staff: Option<Caller>,
     session: SessionId,
 }
 
@@ -40,12 +41,12 @@ impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for Author<STAFF> {
     async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self> {
         if !STAFF {
             let customer = Customer::from_request_parts(parts, shared).await?;
-            return Ok(Self { who: customer.who(), session: customer.session });
+            return Ok(Self { who: customer.who(), staff: None, session: customer.session });
         }
         let caller = Caller::from_request_parts(parts, shared).await?;
         let Session(session) = Session::from_request_parts(parts, shared).await?;
         let who = caller.acting(Permission::Write)?;
-        Ok(Self { who, session })
+        Ok(Self { who, staff: Some(caller), session })
     }
 }
 
@@ -64,7 +65,14 @@ pub async fn perform<const STAFF: bool, B: ActBody>(
     let id = key.id(&shared, id.as_deref())?;
     // The error for an unknown target suggests names, which a customer must not see.
     let act = if STAFF { resolve_target(&shared.center(), &author.who, act?)? } else { act? };
-    ops::write(&shared, author.who, author.session, (id, after), act).await
+    let late = author.staff.zip(Correction::late(&act));
+    match (ops::write(&shared, author.who, author.session, (id.clone(), after), act).await, late) {
+        (Err(problem), Some((caller, late))) if problem.code == Code::SessionStopped => {
+            let receipt = Box::pin(caller.amend(author.session, id.clone(), late)).await?;
+            Ok(Json(Written::new(&id, None, &receipt)).into_response())
+        }
+        (result, _) => result,
+    }
 }
 
 /// Send a typing indicator

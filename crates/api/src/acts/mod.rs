@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use axum::routing::{MethodRouter, post};
 use holdfast_conversation::session::input::Act;
-use holdfast_outbound::json::acts::{ActBody, consult, messaging, park, pull, tags};
+use holdfast_outbound::json::acts::{ActBody, complete, consult, messaging, park, pull, tags};
 use holdfast_outbound::json::bodies;
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::schema::{self, Schemas};
@@ -40,7 +40,7 @@ pub const ACTS: &[ActRoute] = &[
     for_everyone::<bodies::Data>("data", "data", "Change userdata"),
     for_everyone::<bodies::Leave>("leave", "leave", "Leave the session"),
     for_everyone::<bodies::Close>("close", "close", "End the chat"),
-    for_staff::<bodies::Conclude>(
+    for_staff::<complete::Conclude>(
         "conclude",
         "conclude",
         "Complete wrap-up\n\nCloses the chat if it is still open and no other agent is in it. Also works \
@@ -60,7 +60,7 @@ pub const ACTS: &[ActRoute] = &[
         "pull",
         "Take a conversation without an offer\n\nFrom a queue that allows it, from a workbin or, for a \
          supervisor, from another agent. The caller must be signed in and have free capacity, except in \
-         the team inbox, where any agent of the unit may take it.",
+         the team inbox, where any agent of the unit may take it. It also undoes an `undoable` completion.",
     ),
     for_staff::<park::Park>("park", "park", "Park the conversation in a workbin"),
     for_staff::<tags::Tags>("tags", "tags", "Add and remove tags"),

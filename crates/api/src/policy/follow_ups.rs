@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use holdfast_base::types::{AgentId, MessageId, SessionId};
+use holdfast_base::types::{AgentId, MessageId, SessionId, Time};
 use holdfast_conversation::session::Refusal;
-use holdfast_conversation::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
+use holdfast_conversation::session::event::{Actor, EventKind, FOLLOW_UP_LEVEL, FollowUpResolved};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::parking::{Paging, UnitList};
@@ -185,6 +185,30 @@ impl ListedConversation<'_> {
             end.next = self.next_in_thread(end.next).await?;
         }
         Err(Code::ReopenExpired.into())
+    }
+
+    /// The conversation into which the end of its thread was merged, unless that was erased.
+    pub async fn merge_target(&self, end: &ThreadEnd) -> Result<Option<SessionId>, Problem> {
+        let Some(target) = end.last.head.merged_into() else { return Ok(None) };
+        match self.caller.router.summary(reader(self.caller), target).await {
+            Err(RequestError::Refused(Refusal::Erased | Refusal::NoSession)) => Ok(None),
+            found => Ok(found.map(|_| Some(target))?),
+        }
+    }
+
+    /// The start of the wait, if staff dismissed it. Only the journal tells that from an answer elsewhere.
+    pub async fn dismissed_wait(&self) -> Result<Option<Time>, Problem> {
+        let head = &self.summary.head;
+        let Some(entry) = head.follow_up.as_deref().filter(|entry| !entry.is_open) else { return Ok(None) };
+        let scan = self.caller.router.journals().scan(head.id).await.map_err(|_| Code::Unknown)?;
+        let (scan, mut is_dismissed) = (scan.ok_or(Code::SessionErased)?, false);
+        let visits = scan.for_each(|event| {
+            if let EventKind::FollowUpResolved(resolved) = &event.what {
+                is_dismissed = resolved.replied_in.is_none();
+            }
+        });
+        visits.await.map_err(|_| Code::Unknown)?;
+        Ok(is_dismissed.then_some(entry.since))
     }
 
     /// The agent who chose the customer of the thread, unless that customer has written since.

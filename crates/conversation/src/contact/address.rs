@@ -103,6 +103,16 @@ impl ChannelAddress {
         (split_service(rest).map_or(rest, |(_, email)| email), is_verified)
     }
 
+    /// Whether two email threads have the same address and verification, and strangers do not share it.
+    #[must_use]
+    pub fn is_same_sender(one: &str, other: &str) -> bool {
+        let ((email, is_verified), (other_email, is_other_verified)) =
+            (Self::split_email(one), Self::split_email(other));
+        email.eq_ignore_ascii_case(other_email)
+            && is_verified == is_other_verified
+            && Self::shared_sender(one).or_else(|| Self::shared_sender(other)).is_none()
+    }
+
     /// The service of an email thread, unless it is the channel's.
     #[must_use]
     pub fn email_service(address: &str) -> Option<&str> {

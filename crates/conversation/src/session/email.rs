@@ -76,6 +76,10 @@ pub const TOPIC: &str = "email.topic";
 /// The fact of an email that may answer one in another person's thread: the conversation that a reply token
 /// names, or empty. It is not stored.
 pub const PARENT: &str = "email.parent";
+/// The fact with the conversation of an email's reply token, whoever sent it. It is not stored.
+pub const CITES: &str = "email.cites";
+/// The fact of a note with the conversation that its email was meant for. Such a note needs an answer.
+pub const MEANT_FOR: &str = "email.meant_for";
 /// The fact of an email that belongs in its parent's thread or nowhere: [`OWN_COPY`] or empty.
 pub const NO_CUSTOMER: &str = "email.no_customer";
 /// It was sent from our own address in a mail program.
@@ -101,6 +105,11 @@ pub struct EmailLinks {
     /// Session ids. A link is stored before its conversation, which therefore may not exist.
     #[store(3, level = 5)]
     pub forwards: Vec<String>,
+    #[store(4, level = 6)]
+    pub merged_into: Option<SessionId>,
+    /// Session ids. A merge counts only if that conversation's `merged_into` confirms it.
+    #[store(5, level = 6)]
+    pub merged_from: Vec<String>,
 }
 
 /// The entries of a list that is separated by commas.

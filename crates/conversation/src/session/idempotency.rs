@@ -13,7 +13,8 @@ use holdfast_base::types::{AgentId, Audience, PartyId, ReservationId, Seq, Time,
 
 use crate::session::content::{Rich, Template};
 use crate::session::event::{
-    Actor, Consult, Event, EventKind, Notice, OfferEnd, SessionInit, StartOnChannel, TagChange,
+    Actor, Consult, Correction, Event, EventKind, LinkKind, Notice, OfferEnd, SessionInit, StartOnChannel,
+    TagChange,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
@@ -204,7 +205,8 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::Consult(consult) => same_consult(consult, kind, masked),
         Act::EndConsult { consult } => ends_consult(*consult, kind),
         Act::Pull(_) => {
-            matches!(kind, Kind::Assigned { .. } | Kind::InboxChanged(_)) || starts_handover(kind)
+            matches!(kind, Kind::Assigned { .. } | Kind::InboxChanged(_) | Kind::CompletionCanceled)
+                || starts_handover(kind)
         }
         Act::Park(_) => matches!(kind, Kind::Note { .. } | Kind::Parked(_)) || starts_handover(kind),
         Act::Tags(change) => matches!(kind, Kind::TagsChanged(stored) if is_part_of(stored, change)),
@@ -220,11 +222,32 @@ fn same_content(act: &Act, event: &Event) -> bool {
         // It has no content.
         Act::StopForErasure => true,
         Act::StartOnChannel(start) => same_start(start, event),
+        Act::Correct(correction) => same_correction(correction, event),
         // The node derives these ids itself, and a provider may change the content of a redelivery.
         Act::ReceiveChannelEvent(_)
         | Act::RecordDelivery(_)
         | Act::AttachmentStored(_)
         | Act::AttachmentFailed(_) => true,
+    }
+}
+
+fn same_correction(correction: &Correction, event: &Event) -> bool {
+    let kind = &event.what;
+    match correction {
+        Correction::Complete { .. } => {
+            concludes(kind, event.masked > 0)
+                || starts_handover(kind)
+                || matches!(kind, EventKind::Completing(_) | EventKind::FollowUpResolved(_))
+        }
+        Correction::LateNote { text } => same_note(text, &[], event),
+        Correction::LateTags(change) => {
+            matches!(kind, EventKind::TagsChanged(stored) if is_part_of(stored, change))
+        }
+        Correction::Reopen { .. } => matches!(kind, EventKind::Created(_)),
+        Correction::Link(link) => matches!(kind, EventKind::Linked(stored) if stored.kind == link.kind),
+        Correction::Merge(merge) => {
+            matches!(kind, EventKind::Linked(link) if link.kind == LinkKind::MergedInto && link.session == merge.into)
+        }
     }
 }
 

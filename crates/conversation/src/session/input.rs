@@ -8,9 +8,9 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId,
 
 use crate::session::content::Rich;
 use crate::session::event::{
-    Actor, AfterLeave, AttachmentFailed, AttachmentStored, ChannelEvent, Consult, DeliveryRecorded,
-    DeliveryTarget, Event, FollowUpResolved, Identified, MessageRedacted, Notice, Park, Pull,
-    RemoveDeliveryTarget, ReservationCommand, SessionInit, StartOnChannel, TagChange, Target,
+    Actor, AfterLeave, AttachmentFailed, AttachmentStored, ChannelEvent, Consult, Correction,
+    DeliveryRecorded, DeliveryTarget, Event, FollowUpResolved, Identified, MessageRedacted, Notice, Park,
+    Pull, RemoveDeliveryTarget, ReservationCommand, SessionInit, StartOnChannel, TagChange, Target,
 };
 
 /// An input of the session's state machine.
@@ -198,6 +198,8 @@ pub enum Act {
     /// Sends a notice to the customer, unless a colleague has replied since `after`.
     #[peer(134)]
     GuardedNotice { #[peer(18)] notice: Notice },
+    #[peer(160)]
+    Correct(#[peer(160)] Correction),
     /// Ends the conversation at once, because it is about to be erased.
     #[peer(244)]
     StopForErasure,
@@ -246,7 +248,9 @@ impl Act {
         match self {
             Self::Create { birth, .. } => Some(birth),
             Self::ReceiveChannelEvent(event) => event.birth.as_deref(),
-            Self::StartOnChannel(start) => Some(&start.birth),
+            Self::StartOnChannel(start) | Self::Correct(Correction::Reopen { start, .. }) => {
+                Some(&start.birth)
+            }
             _ => None,
         }
     }
@@ -256,7 +260,9 @@ impl Act {
         match self {
             Self::Create { birth, .. } => Some(birth),
             Self::ReceiveChannelEvent(event) => event.birth.as_deref_mut(),
-            Self::StartOnChannel(start) => Some(&mut start.birth),
+            Self::StartOnChannel(start) | Self::Correct(Correction::Reopen { start, .. }) => {
+                Some(&mut start.birth)
+            }
             _ => None,
         }
     }

@@ -3,7 +3,7 @@
 
 use holdfast_config::center::flow::steps::OTHER;
 
-use crate::session::event::{DeliveryOutcome, EventKind, ReceiptStatus, StepState};
+use crate::session::event::{Correction, DeliveryOutcome, EventKind, ReceiptStatus, StepState};
 use crate::session::input::Act;
 use crate::session::sanitize::TextField;
 
@@ -46,6 +46,7 @@ impl Act {
     #[doc(hidden)]
     pub fn may_follow_stop(&self) -> bool {
         matches!(self, Self::Redact { .. } | Self::ResolveFollowUp(_) | Self::Seen)
+            || matches!(self, Self::Correct(Correction::LateNote { .. } | Correction::LateTags(_)))
             || matches!(self, Self::ReceiveChannelEvent(event) if event.kind.may_follow_stop())
     }
 
@@ -65,6 +66,9 @@ impl Act {
             | Self::Conclude { .. }
             | Self::Mention { .. }
             | Self::Dismiss { .. }
+            | Self::Correct(
+                Correction::Complete { .. } | Correction::LateNote { .. } | Correction::LateTags(_),
+            )
             | Self::Seen
             | Self::Answer { .. }
             | Self::Turn { .. }
@@ -87,6 +91,7 @@ impl Act {
             | Self::EndConsult { .. }
             | Self::Park(_)
             | Self::StartOnChannel(_)
+            | Self::Correct(Correction::Reopen { .. } | Correction::Link(_) | Correction::Merge(_))
             | Self::Transfer { .. } => (AfterClose::Rejected, None),
         };
         ActProperties { after_close, rate_limit }
@@ -114,6 +119,9 @@ impl EventKind {
             | Self::FollowUpResolved(_)
             | Self::InboxChanged(_)
             | Self::Seen(_)
+            | Self::Completing(_)
+            | Self::CompletionCanceled
+            | Self::Linked(_)
             | Self::ReplyDeadlineMissed(_) => (true, None),
             // A question in place of a survey answer lists the conversation for a follow-up.
             Self::Step { state, .. } => (matches!(state, StepState::Done(result) if result == OTHER), None),

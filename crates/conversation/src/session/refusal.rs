@@ -142,6 +142,9 @@ pub enum Refusal {
     #[error("a colleague has replied since the last event that the caller knows")]
     #[peer(130)]
     AlreadyAnswered,
+    #[error("the conversation has closed, so it is too late for that")]
+    #[peer(160)]
+    AlreadyClosed,
     #[error("the conversation was erased")]
     #[peer(244)]
     Erased,

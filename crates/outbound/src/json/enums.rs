@@ -4,9 +4,9 @@ use holdfast_base::types::{Audience, ConsultMode, InboxAlert, PartyId, Role, Via
 use holdfast_config::center::StaffRole;
 use holdfast_conversation::session::content::{FieldInput, Kind};
 use holdfast_conversation::session::event::{
-    AfterLeave, AttachmentFailure, CloseWhy, ConcludeWhy, ConsultEnd, DeadlineKind, DeliveryOutcome,
-    DeliveryReason, GoneWhy, InboxWhy, LeaveReason, OfferEnd, OnDue, ReceiptStatus, StopWhy, TagScope,
-    TargetKind, TargetRemoval, UnparkWhy,
+    AfterLeave, AttachmentFailure, CloseWhy, CompleteAs, ConcludeWhy, ConsultEnd, DeadlineKind,
+    DeliveryOutcome, DeliveryReason, GoneWhy, InboxWhy, LeaveReason, LinkKind, OfferEnd, OnDue,
+    ReceiptStatus, StopWhy, TagScope, TargetKind, TargetRemoval, UnparkWhy,
 };
 use holdfast_conversation::session::{Phase, RecordState};
 use serde::{Deserialize, Serialize};
@@ -138,6 +138,13 @@ json_enums! {
         Entered = "entered", Assigned = "assigned", Message = "message", Replied = "replied",
         Snoozed = "snoozed", Woken = "woken", Read = "read", Unattended = "unattended", Failed = "failed",
         WithBot = "with_bot", Routed = "routed"
+    }
+    /// What a completion does about a customer who waits. `done` lists them for a follow-up.
+    CompleteAsJson(CompleteAs) as CompletionOutcome { Done = "done", Dismissed = "dismissed", Spam = "spam" }
+    /// What a linked conversation is to this one.
+    LinkKindJson(LinkKind) as LinkKind {
+        MergedFrom = "merged_from", MergedInto = "merged_into", ForwardAnswered = "forward_answered",
+        Reopens = "reopens", Redirected = "redirected"
     }
     /// What waits for an agent in the inbox.
     InboxAlertJson(InboxAlert) as InboxAlert { Unread = "unread", Mention = "mention" }

@@ -152,6 +152,10 @@ impl Privacy {
             RequestTarget::Session { .. } => BTreeSet::new(),
             RequestTarget::Contact { .. } => self.complete_threads(&mut candidates).await?,
         };
+        let known = candidates.values().map(|candidate| candidate.head.clone()).collect();
+        for head in self.merged_with(known, End::Newest).await? {
+            candidates.entry(head.id).or_insert(Candidate { head, is_verified: false, is_excluded: false });
+        }
         let forwards = self.add_forwards(&mut candidates).await?;
         for session in excluded {
             let problem =

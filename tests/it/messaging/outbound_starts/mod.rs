@@ -1,5 +1,7 @@
 //! Conversations that staff start: what they open to the agent, and what becomes of a forward.
 
+mod answers;
+mod corrections;
 mod forwards;
 mod history;
 mod limits;
@@ -110,16 +112,26 @@ impl Shop {
 
     /// Delivers an authenticated email, and returns the conversation that gets it.
     async fn receive(&self, from: &str, headers: &str, text: &str) -> String {
+        self.receive_with("pass", from, headers, text).await
+    }
+
+    /// The same with any result of the DMARC check. The email may become a note.
+    async fn receive_with(&self, dmarc: &str, from: &str, headers: &str, text: &str) -> String {
         let id = text.replace(' ', ".");
         let email = format!(
-            "Authentication-Results: mx.example.com; dmarc=pass header.from=example.org\r\nFrom: {from}\r\n\
+            "Authentication-Results: mx.example.com; dmarc={dmarc} header.from=example.org\r\nFrom: {from}\r\n\
              To: help@example.com\r\nMessage-ID: <{id}@example.org>\r\n{headers}\r\n\r\n{text}\r\n"
         );
         assert_eq!(ask("POST", &self.inbox).json(&json!(email)).send().await.status, 200);
         until(text, || async {
             for record in self.get("/v1/records").await["records"].as_array()? {
                 let session = record["session"].as_str()?;
-                if self.events(session).await.iter().any(|event| event["text"] == text) {
+                if self
+                    .events(session)
+                    .await
+                    .iter()
+                    .any(|event| event["text"].as_str().is_some_and(|it| it.ends_with(text)))
+                {
                     return Some(session.to_owned());
                 }
             }
@@ -130,9 +142,35 @@ impl Shop {
 
     /// Answers the sent email that has the text `original`.
     async fn answer(&self, from: &str, original: &str, text: &str) -> String {
+        self.receive(from, &self.reply_headers(original).await, text).await
+    }
+
+    async fn reply_headers(&self, original: &str) -> String {
         let email = self.sent(original).await;
         let id = email.split_whitespace().skip_while(|word| *word != "Message-ID:").nth(1).expect("an id");
-        self.receive(from, &format!("Subject: Re: Your email\r\nIn-Reply-To: {id}"), text).await
+        format!("Subject: Re: Your email\r\nIn-Reply-To: {id}")
+    }
+
+    /// Waits until the record has this state.
+    async fn record_in(&self, session: &str, state: &str) -> Value {
+        let path = format!("/v1/records/{session}");
+        until(state, || async { Some(self.get(&path).await).filter(|record| record["state"] == state) }).await
+    }
+
+    /// The conversations that an erasure covers, and whether each is held.
+    async fn covered(&self, target: &Value) -> BTreeMap<String, bool> {
+        let preview =
+            admin(&self.node, "POST", "/v1/admin/erasures?dry_run=true").json(target).send().await.good();
+        let entry = |it: &Value| (it["session"].as_str().expect("a session").to_owned(), it["held"] == true);
+        preview["conversations"].as_array().expect("conversations").iter().map(entry).collect()
+    }
+
+    async fn erase(&self, mut target: Value, count: usize) {
+        (target["reference"], target["confirmed_count"]) = (json!("R"), json!(count));
+        let erasure = admin(&self.node, "POST", "/v1/admin/erasures").json(&target).send().await.good();
+        let path = format!("/v1/admin/erasures/{}", erasure["id"].as_str().expect("an id"));
+        until("the erasure", || async { (self.get(&path).await["status"] == "complete").then_some(()) })
+            .await;
     }
 
     /// Waits for a sent email with this text.

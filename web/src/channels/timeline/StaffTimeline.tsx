@@ -6,6 +6,7 @@ import { useCallback, useMemo } from "preact/hooks";
 import { type ConversationModel, type DescribeEvent, Timeline } from "../../conversation/index.ts";
 import { originalNotice, whisperLabel } from "../../conversation/staff.ts";
 import type { StaffConversationModel } from "../../conversation/staffModel.ts";
+import type { RowProps } from "../../conversation/timeline/Timeline.tsx";
 import { displayTitle } from "../../i18n/names.ts";
 import { describeWithNames } from "../../staff/describe.ts";
 import { useResource } from "../../staff/requests.ts";
@@ -15,6 +16,7 @@ import { mayRedact, type Redactable, RedactDialog } from "../redaction/RedactDia
 import { readChannel } from "../session.ts";
 import { authorOrApp, describeMessaging } from "./describe.ts";
 import { Entry, EntryContext, type EntryOptions } from "./Entry.tsx";
+import { type LinkedRow, useLinked, withLinked } from "./linked.ts";
 import { foldRoutine } from "./routine.ts";
 import { viewOf } from "./view.ts";
 
@@ -27,10 +29,12 @@ interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts" | "hasSe
   unread?: number | undefined;
   /** Further rows to render, for a page that scrolls to earlier events. */
   pinned?: number;
+  /** The conversation that opens the customer's other ones to the reader. */
+  through?: string | undefined;
   children?: ComponentChildren;
 }
 
-export function StaffTimeline({ model, describe = describeWithNames, canWrite, onQuote, Below, ...rest }: StaffTimelineProps) {
+export function StaffTimeline({ model, describe = describeWithNames, canWrite, onQuote, Below, through = "", ...rest }: StaffTimelineProps) {
   const { session } = model;
   const { channel } = viewOf(model).value;
   const events = useMemo(() => computed(() => viewOf(model).value.events), [model]);
@@ -44,6 +48,7 @@ export function StaffTimeline({ model, describe = describeWithNames, canWrite, o
   const { data } = useResource(async () => (channel ? readChannel(session) : null), `${session} ${channel}`);
   const lacksReceipts = data.value?.capabilities != null && !data.value.receipts;
   const hasSendDelay = data.value?.kind === "email";
+  const linked = useLinked(model, through);
   const redacting = useSignal<{ model: StaffConversationModel; message: Redactable } | null>(null);
   const onRedact = mayRedact(model) ? (message: Redactable) => (redacting.value = { model, message }) : undefined;
   return (
@@ -52,8 +57,8 @@ export function StaffTimeline({ model, describe = describeWithNames, canWrite, o
         {...rest}
         model={model}
         events={events}
-        Row={Entry}
-        fold={foldRoutine}
+        Row={OwnOrLinked}
+        fold={(rows) => foldRoutine(withLinked(rows, linked.value))}
         describe={describeAll}
         author={authorOrApp}
         whisper={(row, of) => whisperLabel(row.event, of)}
@@ -61,6 +66,20 @@ export function StaffTimeline({ model, describe = describeWithNames, canWrite, o
       />
       {redacting.value && <RedactDialog {...redacting.value} onClose={() => (redacting.value = null)} />}
     </EntryContext.Provider>
+  );
+}
+
+/** A linked conversation is only read here. */
+function OwnOrLinked(props: RowProps) {
+  const { linked }: LinkedRow = props.row;
+  if (!linked) return <Entry {...props} />;
+  return (
+    <div class="linked-entry">
+      {linked.label && <p class="small-text soft">{linked.label}</p>}
+      <EntryContext.Provider value={{}}>
+        <Entry {...props} model={linked.model} />
+      </EntryContext.Provider>
+    </div>
   );
 }
 

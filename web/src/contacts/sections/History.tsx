@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { ContactItem, HistoryEntry, RecordHead } from "../../api/index.ts";
 import { ChannelBadge, ChannelIcon } from "../../channels/index.ts";
 import { Linked } from "../../conversation/index.ts";
-import { fullTime, shortDay } from "../../i18n/index.ts";
+import { fullTime, isolate, shortDay } from "../../i18n/index.ts";
 import { agentName, resultName, serviceTitle } from "../../staff/choices.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction } from "../../staff/requests.ts";
@@ -64,8 +64,8 @@ export function History({ contact, session, selected, onOpen }: HistoryProps) {
 type ConversationProps = { entry: HistoryEntry; record: RecordHead } & Pick<HistoryProps, "selected" | "onOpen">;
 
 function Conversation({ entry, record, selected, onOpen }: ConversationProps) {
-  const { session, service, disposition, last_agent: agent, channel } = record;
-  const text = [serviceTitle(service), disposition && resultName(disposition), agent && agentName(agent)]
+  const { session, service, disposition, last_agent: agent, channel, subject } = record;
+  const text = [subject ? isolate(subject) : serviceTitle(service), disposition && resultName(disposition), agent && agentName(agent)]
     .filter(Boolean)
     .join(", ");
   return (
@@ -73,7 +73,7 @@ function Conversation({ entry, record, selected, onOpen }: ConversationProps) {
       <ChannelIcon channel={channel} size="small" />
       <span class="cut">
         {isOpen(entry) && <b>{tContact("history.open")} </b>}
-        <ChannelBadge channel={channel} bare /> {text}
+        {!subject && <ChannelBadge channel={channel} bare />} {text}
       </span>
       <When at={entry.at} />
     </button>

@@ -14,7 +14,7 @@ import { transferTargets } from "../collaboration/invitees.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
-import { type Action, addTag, assign, type Bulk, close, markSpam, onCurrent, take } from "./actions.ts";
+import { type Action, addTag, assign, type Bulk, close, markSpam, onCurrent, reopen, take, undo } from "./actions.ts";
 import { isFiltered } from "./entries.ts";
 import { tInbox as t } from "./i18n.ts";
 
@@ -67,7 +67,7 @@ export function BulkBar({ desk }: { desk: Desk }) {
         </div>
       )}
       {open && <open.Dialog entries={open.entries} onRun={run} onClose={() => setOpen(null)} />}
-      <Results bulk={bulk} />
+      <Results bulk={bulk} onChange={() => desk.lists.refresh()} />
     </>
   );
 }
@@ -192,10 +192,15 @@ function CloseDialog({ entries, onRun, onClose }: DialogProps) {
 }
 
 /** It takes the focus, because the button that started the action is now disabled. */
-function Results({ bulk }: { bulk: Bulk }) {
+function Results({ bulk, onChange }: { bulk: Bulk; onChange: () => void }) {
   const box = useRef<HTMLElement>(null);
   const [total, results] = [bulk.total.value, bulk.results.value];
   const [done, failed] = [results.filter(({ isDone }) => isDone), results.filter(({ isDone }) => !isDone)];
+  const remedy = results.find((result) => result.remedy)?.remedy;
+  const takeBack = () => {
+    const entries = results.filter((result) => result.remedy === remedy).map(({ entry }) => entry);
+    void bulk.run(entries, remedy === "undo" ? undo : reopen).then(onChange);
+  };
   useLayoutEffect(() => {
     if (document.activeElement?.matches("body, .list-tools button")) box.current?.focus();
   }, [results]);
@@ -208,6 +213,11 @@ function Results({ bulk }: { bulk: Bulk }) {
             ? t("results.running", { number: results.length + 1, total })
             : t("results.done", { done: done.length, total })}
         </b>
+        {remedy && (
+          <Button small disabled={bulk.isRunning} onClick={takeBack}>
+            {t(remedy)}
+          </Button>
+        )}
         <Button
           bare
           small

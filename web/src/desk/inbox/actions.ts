@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import type { InboxEntry, ProblemDetails } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { agentName, tagTitle } from "../../staff/choices.ts";
+import { agentName, hasCorrections, tagTitle } from "../../staff/choices.ts";
 import { callStaff, retryStaff } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, uid } from "../../transport/index.ts";
@@ -12,7 +12,12 @@ import type { Invitee } from "../collaboration/invitees.ts";
 import { tInbox as t } from "./i18n.ts";
 
 /** Resolves to the text of its result. */
-export type Action = (entry: InboxEntry) => Promise<string>;
+export type Action = (entry: InboxEntry) => Promise<string | Undoable>;
+
+/** The result of a completion that can still be undone. */
+interface Undoable {
+  text: string;
+}
 
 const request = <Body>({ session }: InboxEntry, body: Body) => ({ path: { session }, body: { id: uid(), ...body } });
 
@@ -64,6 +69,14 @@ export const addTag =
     return t("done.tagged", { name: tagTitle(tag) });
   };
 
+/** Resolves to whether it can be undone. */
+async function conclude(entry: InboxEntry, body: { disposition?: string; spam?: boolean }): Promise<boolean> {
+  await requireUnchanged(entry);
+  const undoable = !!entry.inbox && hasCorrections();
+  await retryStaff("POST /v1/sessions/{session}/conclude", request(entry, { ...body, ...(undoable && { undoable }) }));
+  return undoable;
+}
+
 export const close =
   (disposition: string): Action =>
   async (entry) => {
@@ -71,17 +84,24 @@ export const close =
       await retryStaff("POST /v1/follow-ups/{session}/dismiss", { path: { session: entry.session } });
       return t("done.dismissed");
     }
-    await requireUnchanged(entry);
-    await retryStaff("POST /v1/sessions/{session}/conclude", request(entry, disposition ? { disposition } : {}));
+    if (await conclude(entry, disposition ? { disposition } : {})) return { text: t("done.closed") };
     const state = await stateOf(entry).catch(() => null);
     return t(state?.state === "online" ? "done.left" : "done.closed");
   };
 
 export const markSpam: Action = async (entry) => {
   if (entry.status === "follow_up") return close("")(entry);
-  await requireUnchanged(entry);
-  await retryStaff("POST /v1/sessions/{session}/conclude", request(entry, { spam: true }));
-  return t("done.spam");
+  return (await conclude(entry, { spam: true })) ? { text: t("done.spam") } : t("done.spam");
+};
+
+export const undo: Action = async (entry) => {
+  await retryStaff("POST /v1/sessions/{session}/pull", request(entry, {}));
+  return t("done.undone");
+};
+
+export const reopen: Action = async ({ session }) => {
+  await retryStaff("POST /v1/records/{session}/reopen", { path: { session }, header: { "Idempotency-Key": uid() }, body: {} });
+  return t("done.undone");
 };
 
 /** A search result lacks the current state of its conversation. */
@@ -110,6 +130,8 @@ interface Result {
   entry: InboxEntry;
   isDone: boolean;
   text: string;
+  /** What can take the action back: `undo` a completion, or `reopen` if the undo was too late. */
+  remedy?: "undo" | "reopen" | undefined;
 }
 
 /** The selection, and the results of the last action on it. */
@@ -139,10 +161,12 @@ export class Bulk {
     this.total.value = entries.length;
     for (const entry of entries) {
       const result = await action(entry).then(
-        (text) => ({ entry, isDone: true, text }),
-        (problem) => ({
+        (done): Result =>
+          typeof done === "string" ? { entry, isDone: true, text: done } : { entry, isDone: true, ...done, remedy: "undo" },
+        (problem): Result => ({
           entry,
           isDone: false,
+          remedy: problem instanceof Problem && problem.code === "already_closed" ? "reopen" : undefined,
           text: problem instanceof Outdated ? problem.message : problemText(problem, explain),
         }),
       );

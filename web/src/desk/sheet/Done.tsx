@@ -5,13 +5,13 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { FollowUpReach } from "../../api/index.ts";
 import { dayAndTime, isolate } from "../../i18n/index.ts";
-import { hasLevel3, resultName } from "../../staff/choices.ts";
+import { hasCorrections, hasLevel3, resultName } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { callStaff, isSupervisor, way } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
 import { useAction, useResource } from "../../staff/requests.ts";
 import { Button } from "../../ui/index.tsx";
-import { Reply } from "../deferred.ts";
+import { AfterClose, Reply } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import { ownerOf } from "../list/EntryRow.tsx";
@@ -27,7 +27,7 @@ interface DoneProps {
 }
 
 export function Done({ desk, one }: DoneProps) {
-  const { phase, isClosed, audience, invitedAs, service } = one.facts.value;
+  const { phase, isClosed, audience, invitedAs, service, completing, inbox } = one.facts.value;
   if (phase === "taking") return <p class="done">{tDesk("done.taking", { name: isolate(one.name) })}</p>;
   if (phase === "wrap-up" && audience === "all" && !invitedAs) {
     return (
@@ -37,13 +37,29 @@ export function Done({ desk, one }: DoneProps) {
       </div>
     );
   }
-  if (isClosed) return <Closed desk={desk} one={one} />;
+  if (completing) {
+    return (
+      <Footer key="completing" desk={desk} one={one} text={t(completing.outcome === "spam" ? "done.spam" : "done.closed")}>
+        <Button disabled={desk.pulling.value.has(one.session)} onClick={() => void desk.pull(one.session, inbox?.assignee)}>
+          {t("undo")}
+        </Button>
+      </Footer>
+    );
+  }
+  if (isClosed) {
+    return (
+      <>
+        {hasCorrections() && <AfterClose desk={desk} one={one} />}
+        <Closed desk={desk} one={one} />
+      </>
+    );
+  }
   return service ? <Elsewhere desk={desk} one={one} /> : null;
 }
 
 function Closed({ desk, one }: DoneProps) {
   const path = { session: one.session };
-  const { disposition, phase } = one.facts.value;
+  const { disposition, phase, mergedInto } = one.facts.value;
   const { error, run } = useAction();
   const reach = useSignal<FollowUpReach | null>(null);
   // A change of the number may mean that a colleague has resolved this one.
@@ -64,6 +80,13 @@ function Closed({ desk, one }: DoneProps) {
         problem={problem.value?.details}
         onClose={() => desk.choose(null)}
       />
+    );
+  }
+  if (mergedInto) {
+    return (
+      <Footer desk={desk} one={one} text={t("done.merged")}>
+        {!desk.only && <Button onClick={() => desk.choose(mergedInto)}>{t("merge.open")}</Button>}
+      </Footer>
     );
   }
   if (reach.value) return <Reply desk={desk} {...path} reach={reach.value} isReopening onClose={() => (reach.value = null)} />;

@@ -5,9 +5,9 @@ import { SUBJECT } from "../../channels/email.ts";
 import { startableChannels, tChannel } from "../../channels/index.ts";
 import { channelName } from "../../channels/session.ts";
 import { openingOf } from "../../channels/timeline/opening.ts";
-import { choices, hasLevel3 } from "../../staff/choices.ts";
+import { channelOf, choices, hasCorrections, hasLevel3 } from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
-import { AddPersonIcon, BlockIcon, Button, DeskIcon, MailIcon, RightIcon } from "../../ui/index.tsx";
+import { AddPersonIcon, BlockIcon, Button, DeskIcon, MailIcon, MergeIcon, RightIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import { tInbox } from "../inbox/i18n.ts";
 import { Park } from "../parking/Park.tsx";
@@ -71,6 +71,16 @@ export function Header({ desk, one, onPerson }: { desk: Desk; one: Conversation;
             icon={MailIcon}
             iconLabel={tChannel("email.forward")}
             onClick={() => (desk.newMessage.value = forward)}
+          />
+        )}
+        {serves && inbox && hasCorrections() && channelOf(forward.channel)?.kind === "email" && (
+          <Button
+            bare
+            small
+            icon={MergeIcon}
+            iconLabel={tInbox("merge")}
+            title={tInbox("merge.title")}
+            onClick={() => (one.dialog.value = "merge")}
           />
         )}
         {serves && inbox && <Assign one={one} me={desk.agent} />}

@@ -40,7 +40,7 @@ function Transcript({ session, through }: { session: string; through?: string })
     return () => model.peek()?.dispose();
   }, [session]);
   return model.value ? (
-    <StaffTimeline model={model.value} describe={describeOnDesk} />
+    <StaffTimeline model={model.value} describe={describeOnDesk} through={through} />
   ) : (
     <p class="roll waits" role="status">
       {trouble.value || tDesk("past.loads")}

@@ -7,15 +7,16 @@ import { Pending, TypingIndicator, Uploads } from "../../conversation/index.ts";
 import { clockTime, dayAndTime, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { asked } from "../../staff/address.ts";
-import { availableTags, channelOf, queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { availableTags, channelOf, hasCorrections, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { isLeftMessage } from "../../staff/deferral.ts";
 import { describeWithNames } from "../../staff/describe.ts";
-import { asOf, isCurrent, now, waitTime } from "../../staff/index.ts";
+import { asOf, isCurrent, now, retryStaff, waitTime } from "../../staff/index.ts";
 import { Tags } from "../../staff/parts/Tags.tsx";
-import type { OutboxEntry } from "../../transport/index.ts";
+import { problemText } from "../../staff/requests.ts";
+import { type OutboxEntry, uid } from "../../transport/index.ts";
 import { Button, EyeOffIcon, MailIcon, OfflineIcon, WarningIcon } from "../../ui/index.tsx";
 import { colleagueErrorText } from "../collaboration/invitees.ts";
-import { InviteDialog, Matches, ParkDialog, Routing, Translation } from "../deferred.ts";
+import { InviteDialog, Matches, MergeDialog, ParkDialog, Routing, Translation } from "../deferred.ts";
 import { tDesk } from "../i18n.ts";
 import { tInbox } from "../inbox/i18n.ts";
 import { Thread } from "../parking/Thread.tsx";
@@ -90,7 +91,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
         {channel?.kind === "email" && <bdi class="address cut">{bareAddress(channel.address)}</bdi>}
         {isLeftMessage(data) && <span class="left-message">{tDesk("sheet.leftMessage")}</span>}
         <span class="soft cut">{where.join(", ")}</span>
-        <ConversationTags one={one} />
+        <ConversationTags desk={desk} one={one} />
         <span class="grow" />
         {replyDue && <span class="soft">{tDesk("sheet.replyDue", { due: dayAndTime(replyDue) })}</span>}
       </div>
@@ -107,6 +108,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
           Below={one.hasModel ? Translation : undefined}
           unread={one.fresh.value}
           pinned={one.pinned.value}
+          through={one.through}
         >
           <TypingIndicator model={model} />
           <Pending
@@ -126,6 +128,9 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
       {phase === "done" && one.isHeld && <Finish one={one} />}
       {serves && one.dialog.value === "invite" && <InviteDialog one={one} onClose={closeDialog} />}
       {serves && one.dialog.value === "park" && <ParkDialog one={one} onClose={closeDialog} />}
+      {serves && channel && one.dialog.value === "merge" && (
+        <MergeDialog desk={desk} one={one} address={channel.address} onClose={closeDialog} />
+      )}
       {one.dialog.value === "routing" && <Routing session={one.session} name={name} onClose={closeDialog} />}
     </section>
   );
@@ -157,9 +162,14 @@ function useQuestionInView(one: Conversation): void {
   }, [seq]);
 }
 
-function ConversationTags({ one }: { one: Conversation }) {
-  const { tags, unit, phase } = one.facts.value;
-  const canEdit = phase === "open" || phase === "wrap-up";
+function ConversationTags({ desk, one }: { desk: Desk; one: Conversation }) {
+  const { tags, unit, phase, isClosed, completing } = one.facts.value;
+  const canEdit = phase === "open" || phase === "wrap-up" || !!completing;
+  // The socket does not change an archived conversation.
+  const amend = (change: { add?: string[]; remove?: string[] }) =>
+    retryStaff("POST /v1/sessions/{session}/tags", { path: { session: one.session }, body: { id: uid(), ...change } })
+      .then(() => one.readLateEvents())
+      .catch((problem) => (desk.trouble.value = problemText(problem)));
   return (
     <Tags
       id={TAGS}
@@ -167,7 +177,7 @@ function ConversationTags({ one }: { one: Conversation }) {
       addLabel={tDesk("tags.add")}
       tags={tags}
       available={availableTags(unit)}
-      onChange={canEdit ? (change) => one.request({ op: "tags", ...change }) : undefined}
+      onChange={canEdit ? (change) => one.request({ op: "tags", ...change }) : isClosed && hasCorrections() ? amend : undefined}
     />
   );
 }

@@ -20,6 +20,10 @@ export interface CenterFacts {
   parked: EventOf<"parked"> | null;
   /** Its state in the team inbox. The last one stays after the close. */
   inbox: EventOf<"inbox_changed"> | null;
+  /** Set while a completion can be undone. */
+  completing: EventOf<"completing"> | null;
+  /** The conversation that continues it after a merge. */
+  mergedInto: string;
   /** The `seq` of a note that mentions the agent, until they have seen it. */
   mention: number;
   /** A mentioned agent may write notes without joining. */
@@ -35,6 +39,8 @@ export const NO_CENTER_FACTS: CenterFacts = {
   invitedAs: null,
   parked: null,
   inbox: null,
+  completing: null,
+  mergedInto: "",
   mention: 0,
   wasMentioned: false,
   tags: [],
@@ -70,6 +76,12 @@ export function centerChanges(facts: CenterFacts, event: EventOf<CenterEvent>, m
       return { inbox: event, ...(event.state === "open" && { parked: null }) };
     case "seen":
       return event.agent === me && event.through >= facts.mention ? { mention: 0 } : {};
+    case "completing":
+      return { completing: event };
+    case "completion_canceled":
+      return { completing: null };
+    case "linked":
+      return event.relation === "merged_into" ? { mergedInto: event.linked_session } : {};
     case "tags_changed": {
       if (event.of === "contact") return {};
       return { tags: [...new Set([...facts.tags, ...event.added])].filter((tag) => !event.removed.includes(tag)) };

@@ -3,12 +3,12 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import type { Event, Operation, RecordHead } from "../../api/index.ts";
 import { type ConversationModel, draft, messageText } from "../../conversation/index.ts";
-import { serviceOf } from "../../staff/choices.ts";
+import { hasCorrections, serviceOf } from "../../staff/choices.ts";
 import { customerName, givenName } from "../../staff/customerName.ts";
 import { DEFERRED } from "../../staff/deferral.ts";
 import { mayBeErasure } from "../../staff/erasures.ts";
 import { callStaff, type StaffSocket } from "../../staff/index.ts";
-import { recordModel } from "../../staff/record.ts";
+import { readEvents, recordModel } from "../../staff/record.ts";
 import { clock, type OutboxEntry, type Store, uid } from "../../transport/index.ts";
 import { type Facts, follow, isActive, isServing, NOTHING, withAccess, withWait } from "./facts.ts";
 import type { Rechecks } from "./recheck.ts";
@@ -29,7 +29,7 @@ type CompleteOptions = Omit<Extract<Operation, { op: "conclude" }>, "op">;
  */
 export type Source = "assigned" | "own" | "visit" | "record";
 
-const CHANGES_LISTS: readonly Event["type"][] = ["inbox_changed", "closed", "parked", "tags_changed", "transferred"];
+const CHANGES_LISTS: readonly Event["type"][] = ["inbox_changed", "completing", "completion_canceled", "closed", "parked", "tags_changed", "transferred"];
 
 interface Owner {
   socket: Pick<StaffSocket, "open">;
@@ -51,7 +51,7 @@ export class Conversation {
   readonly fresh = signal<number | undefined>(undefined);
   /** An earlier conversation of the same customer, which is shown in place of this one. */
   readonly past = signal<RecordHead | null>(null);
-  readonly dialog = signal<"invite" | "park" | "template" | "routing" | null>(null);
+  readonly dialog = signal<"invite" | "park" | "template" | "routing" | "merge" | "note" | null>(null);
   readonly source: Signal<Source>;
   /** Further rows that the timeline renders, to reach a match of the search. */
   readonly pinned = signal(0);
@@ -175,7 +175,14 @@ export class Conversation {
 
   /** In the inbox, the server rejects this too after an unseen message. */
   complete({ after = this.lastShown, ...options }: CompleteOptions = {}): void {
-    this.request({ op: "conclude", ...(this.facts.peek().inbox && { after }), ...options });
+    const inInbox = this.facts.peek().inbox && { after, ...(hasCorrections() && { undoable: true }) };
+    this.request({ op: "conclude", ...inInbox, ...options });
+  }
+
+  /** Shows what was added after the close, when no stream delivers it. */
+  async readLateEvents(): Promise<void> {
+    for (const event of await readEvents(this.session)) if (event.seq > this.lastShown) this.model.receive({ event });
+    this.model.flush();
   }
 
   /** Snoozes or completes once the message and any files are stored. If one is rejected, the conversation stays open. */

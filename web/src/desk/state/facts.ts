@@ -95,7 +95,7 @@ export const isActive = ({ phase }: Facts): boolean => phase !== "done" && phase
 
 /** Everyone in the team can work on an inbox conversation without joining it. */
 export function withAccess(facts: Facts, isVisit: boolean): Facts {
-  if (facts.inbox) return { ...facts, phase: facts.isClosed ? "done" : "open", audience: "all", invitedAs: null };
+  if (facts.inbox) return { ...facts, phase: facts.isClosed || facts.completing ? "done" : "open", audience: "all", invitedAs: null };
   return isVisit && (facts.phase === "taking" || facts.phase === "done") ? { ...facts, phase: "reading" } : facts;
 }
 
@@ -154,7 +154,7 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
       return { ...facts, disposition: event.code };
     case "closed": {
       const phase = facts.phase === "open" ? "wrap-up" : facts.phase;
-      return { ...facts, isClosed: true, phase, since: null, closesAt: null, parked: null, overdue: null };
+      return { ...facts, isClosed: true, phase, since: null, closesAt: null, parked: null, overdue: null, completing: null };
     }
     case "concluded": {
       const next = event.agent === facts.assigned ? { ...facts, assigned: "" } : facts;
@@ -172,6 +172,9 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "unparked":
     case "inbox_changed":
     case "seen":
+    case "completing":
+    case "completion_canceled":
+    case "linked":
     case "tags_changed":
     case "follow_up_resolved":
     case "reply_deadline_missed":

@@ -22,6 +22,8 @@ const KEYS: Partial<Record<ErrorCode, Parameters<typeof tStaff>[0]>> = {
   at_capacity: "refused.atCapacity",
   already_assigned: "refused.alreadyAssigned",
   already_answered: "refused.alreadyAnswered",
+  already_closed: "refused.alreadyClosed",
+  different_customer: "refused.differentCustomer",
   already_invited: "refused.alreadyInvited",
   no_consult: "refused.noConsult",
   not_async: "refused.notAsync",

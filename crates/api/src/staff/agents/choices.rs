@@ -34,6 +34,8 @@ struct Choices<'a> {
     contacts: bool,
     /// Whether texts other than messages and notes can be redacted, which requires storage level 4.
     redact_fields: bool,
+    /// Whether undo, merges, late notes and reopening without a message work, which requires storage level 6.
+    corrections: bool,
     /// The caller's units.
     units: Vec<UnitChoice<'a>>,
     /// Their queues.
@@ -221,6 +223,7 @@ fn choices<'a>(center: &'a Center, units: &[String]) -> Choices<'a> {
         tags: tags(center, units),
         contacts: center.level >= holdfast_conversation::contact::LEVEL,
         redact_fields: center.level >= holdfast_conversation::session::redaction::FIELD_LEVEL,
+        corrections: center.level >= holdfast_conversation::session::event::CORRECTIONS_LEVEL,
         units: of_units().map(|(unit, known)| UnitChoice { unit, title: &known.title }).collect(),
         queues: queues
             .map(|(queue, known)| QueueChoice {

@@ -10,7 +10,9 @@ use axum::response::{IntoResponse, Response};
 use holdfast_config::center::Center;
 use holdfast_conversation::contact::signed;
 use holdfast_conversation::session::email::STARTED_BY;
-use holdfast_conversation::session::event::{Actor, Reopened, SessionInit, StartOnChannel};
+use holdfast_conversation::session::event::{
+    Actor, CORRECTIONS_LEVEL, Reopened, SessionInit, StartOnChannel,
+};
 use holdfast_conversation::session::input::Act;
 use holdfast_outbound::json::acts::messaging;
 use holdfast_outbound::json::errors::{Code, Problem};
@@ -73,6 +75,9 @@ async fn reply_to_follow_up(
 ) -> Result<Response, Problem> {
     let (listed, center) = (caller.listed(session).await?, shared.center());
     let request = prepare(&shared, &caller, listed.summary(), &key, body)?;
+    if request.silent_tags.is_some() {
+        return Err(Problem::malformed("text", "A reply needs `text` or `template`."));
+    }
     let work = Box::pin(reply(&center, &caller, &listed, &request));
     shared.audit_change(caller.event("follow_up_reply").object(session), work).await.or_else(|problem| {
         if problem.code == Code::FollowUpResolved {
@@ -83,9 +88,10 @@ async fn reply_to_follow_up(
     })
 }
 
-/// Reopen a closed conversation with a message to its customer
+/// Reopen a closed conversation, with or without a message to its customer
 ///
 /// It works like the reply to a follow-up, for any closed conversation that the caller served or supervises.
+/// Without `text` and `template`, nothing is sent, and the new conversation inherits the tags and the wait.
 #[utoipa::path(post, path = "/v1/records/{session}/reopen", tag = "follow-ups", request_body = FollowUpReply,
     params(("Idempotency-Key" = Option<String>, Header)),
     responses((status = 201, body = FollowUpReplied), (status = 404, description = "no_session, no_channel, no_service"),
@@ -98,8 +104,19 @@ async fn reopen_record(
     Body(body): Body<FollowUpReply>,
 ) -> Result<Response, Problem> {
     let (closed, center) = (caller.reopenable(session).await?, shared.center());
-    let request = prepare(&shared, &caller, closed.summary(), &key, body)?;
-    let work = Box::pin(continue_thread(&center, &caller, &closed, &request));
+    let mut request = prepare(&shared, &caller, closed.summary(), &key, body)?;
+    if request.silent_tags.is_some() && center.level < CORRECTIONS_LEVEL {
+        return Err(Code::LevelTooLow.into());
+    }
+    let end = closed.thread_end().await?;
+    if let Some(target) = closed.merge_target(&end).await? {
+        let detail = "This conversation was merged into another one, which continues it.";
+        return Ok(located(target, Problem { detail: detail.into(), ..Code::SessionOpen.into() }));
+    }
+    if request.silent_tags.is_some() && end.last.head.id == session {
+        request.waiting_since = request.waiting_since.or(closed.dismissed_wait().await?);
+    }
+    let work = Box::pin(continue_thread(&center, &caller, &closed, &end, &request));
     shared.audit_change(caller.event("record_reopen").object(session), work).await
 }
 
@@ -115,9 +132,10 @@ fn prepare<'a>(
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
     }
     let (who, id) = (caller.acting(Permission::Write)?, key.id(shared, None)?);
+    let silent_tags = (body.text.is_none() && body.template.is_none()).then(|| summary.head.tags.clone());
     let start = first_message(&shared.center(), caller, summary, body)?;
     let waiting_since = summary.head.open_follow_up().map(|entry| entry.since);
-    Ok(Request { shared, who, id, may_be_retry: key.0.is_some(), start, waiting_since })
+    Ok(Request { shared, who, id, may_be_retry: key.0.is_some(), start, waiting_since, silent_tags })
 }
 
 async fn reply(
@@ -127,7 +145,9 @@ async fn reply(
     request: &Request<'_>,
 ) -> Result<Response, Problem> {
     match listed.summary().head.follow_up.as_ref().map(|entry| (entry.is_open, entry.replied_in)) {
-        Some((true, _)) => continue_thread(center, caller, listed, request).await,
+        Some((true, _)) => {
+            continue_thread(center, caller, listed, &listed.thread_end().await?, request).await
+        }
         Some((false, Some(session))) => {
             let started = request.find_in(session).await?.ok_or(Code::FollowUpResolved)?;
             Ok(response(center, caller, listed.summary(), &started))
@@ -140,14 +160,14 @@ async fn continue_thread(
     center: &Center,
     caller: &Caller,
     listed: &ListedConversation<'_>,
+    end: &ThreadEnd,
     request: &Request<'_>,
 ) -> Result<Response, Problem> {
-    let end = listed.thread_end().await?;
     let mut request = request.clone();
-    if let Some(agent) = listed.started_by(&end).await? {
+    if let Some(agent) = listed.started_by(end).await? {
         request.start.birth.data.insert(STARTED_BY.to_owned(), agent.0);
     }
-    let started = start_next(center, caller, &end, &request).await?;
+    let started = start_next(center, caller, end, &request).await?;
     if let Started::New(session, _) = started {
         listed.replied(end.last.head.id, session).await?;
     }
@@ -206,9 +226,6 @@ fn first_message(
     body: FollowUpReply,
 ) -> Result<StartOnChannel, Problem> {
     let rich = messaging::template(body.template, body.values, body.text.is_some())?;
-    if rich.is_none() && body.text.is_none() {
-        return Err(Problem::malformed("text", "A reply needs `text` or `template`."));
-    }
     let head = &listed.head;
     let missing = if head.channel.is_some() { Code::NoChannel } else { Code::NoService };
     let service = service::for_reply(center, caller, head).ok_or(missing)?;

@@ -4,6 +4,7 @@ pub(super) mod channel;
 pub(super) mod compose;
 mod events;
 mod files;
+mod merge;
 pub(super) mod redact;
 mod routing;
 pub(super) mod start;
@@ -39,6 +40,7 @@ pub(super) fn routes() -> Routes {
         .merge(channel::routes())
         .merge(events::routes())
         .merge(files::routes())
+        .merge(merge::routes())
         .merge(redact::routes())
         .merge(routing::routes())
 }

@@ -12,7 +12,7 @@ use holdfast_config::center::messaging::{Channel, ChannelKind};
 use holdfast_conversation::contact::{ChannelAddress, InvalidIdentifier, Policy};
 use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::event::{
-    ChannelOrigin, MESSAGING_LEVEL, Reopened, SessionInit, StartOnChannel,
+    ChannelOrigin, Correction, MESSAGING_LEVEL, Reopened, SessionInit, StartOnChannel,
 };
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::json::acts::{messaging, required};
@@ -64,6 +64,7 @@ pub(super) async fn on_channel(
         may_be_retry: key.0.is_some(),
         start,
         waiting_since: None,
+        silent_tags: None,
     };
     let started = request.on_channel(caller.inbox(unit)?, (&name, channel), &address, &thread).await?;
     if let (Started::New(session, _), Some(forward)) = (&started, &thread.forward)
@@ -196,6 +197,8 @@ pub(in crate::staff) struct Request<'a> {
     pub start: StartOnChannel,
     /// The wait of the follow-up that it replies to, which need not be the last conversation of the thread.
     pub waiting_since: Option<holdfast_base::types::Time>,
+    /// Set if it reopens a conversation without a message: the tags of that one.
+    pub silent_tags: Option<Vec<String>>,
 }
 
 impl Request<'_> {
@@ -264,7 +267,10 @@ impl Request<'_> {
     }
 
     async fn ask(&self, session: SessionId, start: StartOnChannel) -> Result<Receipt, RequestError> {
-        let act = Act::StartOnChannel(Box::new(start));
+        let act = match self.silent_tags.clone() {
+            Some(tags) => Act::Correct(Correction::Reopen { start: Box::new(start), tags }),
+            None => Act::StartOnChannel(Box::new(start)),
+        };
         let request = ActRequest { by: self.who.by.clone(), id: self.id.clone(), after: None, act };
         self.shared.sessions().perform(self.who.clone(), session, request).await
     }

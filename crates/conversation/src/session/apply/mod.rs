@@ -3,6 +3,7 @@
 
 mod center;
 mod chat;
+mod corrections;
 mod flow;
 mod inbox;
 mod messaging;
@@ -21,6 +22,7 @@ impl Session {
         self.apply_kind(event);
         self.apply_center(event);
         self.apply_messaging(event);
+        self.apply_corrections(event);
         let (before, had_reply) = (self.inbox_facts(), self.waits.replied_at().is_some());
         self.apply_follow_up(event);
         self.apply_deadlines(event, had_reply);
@@ -73,6 +75,9 @@ impl Session {
             | EventKind::FollowUpResolved(_)
             | EventKind::InboxChanged(_)
             | EventKind::Seen(_)
+            | EventKind::Completing(_)
+            | EventKind::CompletionCanceled
+            | EventKind::Linked(_)
             | messaging_event!()
             | EventKind::Unknown(_) => {}
             EventKind::FileGone { file, .. } => self.files.retain(|shared| shared.seq != *file),

@@ -314,6 +314,7 @@ impl Session {
             Act::AttachmentStored(stored) => builder.attachment_stored(caller, stored)?,
             Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
             Act::Retract { seq } => builder.retract(caller, *seq)?,
+            Act::Correct(correction) => builder.correct(caller, correction, request.after)?,
             // Decided earlier.
             Act::Send { .. }
             | Act::Reply { .. }
@@ -395,12 +396,12 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> Result<(), Refusal> {
         match self.phase {
-            Phase::Stopped => Err(Refusal::Stopped),
+            Phase::Stopped => Err(self.refusal_after_close(act)),
             Phase::Offline if matches!(caller.rank, Rank::Customer | Rank::Bot) => Err(Refusal::Closed),
             Phase::Offline => match act.properties().after_close {
                 AfterClose::Allowed => Ok(()),
                 AfterClose::DuringFollowUp if self.follows_up(rules) => Ok(()),
-                AfterClose::DuringFollowUp | AfterClose::Rejected => Err(Refusal::Closed),
+                AfterClose::DuringFollowUp | AfterClose::Rejected => Err(self.refusal_after_close(act)),
             },
             Phase::Unborn | Phase::Online => Ok(()),
         }

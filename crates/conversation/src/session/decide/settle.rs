@@ -47,6 +47,7 @@ pub(super) enum Next<'a> {
     Own(custom_flow::Move),
     Wake(WakeMove),
     Inbox(InboxMove),
+    CancelCompletion,
     Defer(Deferral),
     /// Too many messages are waiting for the channel, so the newest one fails.
     Undeliverable(Box<DeliveryRecorded>),
@@ -69,6 +70,7 @@ impl Session {
             .or_else(|| self.deferral_due(rules).map(Next::Defer))
             .or_else(|| self.step(rules).filter(|next| !self.waits_for_contact(next, rules)))
             .or_else(|| self.inbox_move(rules).map(Next::Inbox))
+            .or_else(|| self.completion()?.is_interrupted.then_some(Next::CancelCompletion))
             .or_else(|| self.email_move(rules).map(Next::Email))
     }
 
@@ -218,6 +220,7 @@ impl DecisionBuilder<'_> {
                 Next::Own(next) => self.go_on(next),
                 Next::Wake(next) => self.perform_wake(next),
                 Next::Inbox(next) => self.move_inbox(next),
+                Next::CancelCompletion => self.cancel_completion(Actor::System),
                 Next::Defer(why) => self.defer(why),
                 Next::Undeliverable(record) => self.record_delivery(*record, None),
                 Next::Email(next) => self.move_email(next),

@@ -49,6 +49,8 @@ enum Due {
     Consult,
     Park,
     Inbox(InboxMove),
+    /// A completion can no longer be undone.
+    Completion,
     Reply,
     /// The journal ends within a decision, whose remaining events are due.
     Settle,
@@ -87,6 +89,7 @@ impl Session {
             && all_here
             && due.is_none()
             && self.inbox_deadline(rules).is_none()
+            && self.completion().is_none()
     }
 
     pub(super) fn tick(&self, presence: &mut Presence, rules: &DecisionContext<'_>, now: Time) -> Decision {
@@ -120,9 +123,12 @@ impl Session {
                 if let Some((at, next)) = self.inbox_deadline(rules) {
                     each(at, Due::Inbox(next));
                 }
+                if let Some(completion) = self.completion() {
+                    each(completion.plan.closes_at, Due::Completion);
+                }
                 match (self.park_due(), self.inbox()) {
                     (Some(at), _) => each(at, Due::Park),
-                    (None, Some(inbox)) if inbox.wait.is_some() => {}
+                    (None, Some(inbox)) if inbox.wait.is_some() || self.completion().is_some() => {}
                     (None, Some(_)) => self.idle_deadlines(presence, rules, &mut each),
                     (None, None) => self.online_deadlines(presence, rules, &mut each),
                 }
@@ -345,6 +351,7 @@ impl DecisionBuilder<'_> {
             Due::Consult => self.on_consult_due(),
             Due::Park => self.on_park_due(),
             Due::Inbox(next) => self.move_inbox(next),
+            Due::Completion => self.finish_completion(),
             Due::Reply => self.on_reply_due(),
             // `settle` has done it.
             Due::Settle => {}

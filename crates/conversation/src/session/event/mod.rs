@@ -6,6 +6,7 @@
 
 mod consult;
 mod contact;
+mod correction;
 mod deadlines;
 mod follow_up;
 mod inbox;
@@ -23,6 +24,7 @@ use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, ReservationId,
 use crate::session::content::Rich;
 pub use consult::*;
 pub use contact::*;
+pub use correction::*;
 pub use deadlines::*;
 pub use follow_up::*;
 pub use inbox::*;
@@ -211,6 +213,12 @@ pub enum EventKind {
     InboxChanged(#[store(60)] Box<InboxChanged>),
     #[store(131, level = 5)]
     Seen(#[store(60)] Seen),
+    #[store(160, level = 6)]
+    Completing(#[store(60)] Completing),
+    #[store(161, level = 6)]
+    CompletionCanceled,
+    #[store(162, level = 6)]
+    Linked(#[store(60)] Linked),
     #[store(249, level = 3)]
     MessageRedacted(#[store(60)] MessageRedacted),
     /// An event of a newer release. It does not affect the state.

@@ -3,7 +3,7 @@
 use holdfast_base::codec::{Row, not_redacted};
 use holdfast_base::types::{AgentId, ReservationId, Time};
 
-use crate::session::event::{Consult, StartOnChannel, Target};
+use crate::session::event::{Consult, Correction, StartOnChannel, Target};
 use crate::session::input::Act;
 
 /// A request to assign a conversation at once: a pull, a takeover or a warm transfer.
@@ -56,6 +56,7 @@ impl Act {
             Self::Pull(_)
                 | Self::Consult(_)
                 | Self::StartOnChannel(_)
+                | Self::Correct(Correction::Reopen { .. })
                 | Self::Transfer { target: Target::Agent(_) }
         )
     }
@@ -71,6 +72,10 @@ impl Act {
             Self::Consult(consult) => Self::Consult(Consult { checked: true, ..consult }),
             Self::StartOnChannel(start) => {
                 Self::StartOnChannel(Box::new(StartOnChannel { reservation, ..*start }))
+            }
+            Self::Correct(Correction::Reopen { mut start, tags }) => {
+                start.reservation = reservation;
+                Self::Correct(Correction::Reopen { start, tags })
             }
             other => other,
         }

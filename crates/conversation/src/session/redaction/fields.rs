@@ -88,6 +88,9 @@ impl EventKind {
             | Self::FollowUpResolved(_)
             | Self::InboxChanged(_)
             | Self::Seen(_)
+            | Self::Completing(_)
+            | Self::CompletionCanceled
+            | Self::Linked(_)
             | Self::DeliveryTargetRemoved(_)
             | Self::DeliveryRecorded(_)
             | Self::DeliveryStatus(_)

@@ -60,6 +60,9 @@ impl EventKind {
             | Self::FollowUpResolved(_)
             | Self::InboxChanged(_)
             | Self::Seen(_)
+            | Self::Completing(_)
+            | Self::CompletionCanceled
+            | Self::Linked(_)
             | Self::DeliveryTargetAdded(_)
             | Self::DeliveryTargetRemoved(_)
             | Self::DeliveryRecorded(_)

@@ -12,7 +12,7 @@ pub(super) mod validate;
 use std::collections::BTreeMap;
 
 use crate::session::content::Rich;
-use crate::session::event::{Consult, Notice, Park, SessionInit};
+use crate::session::event::{Consult, Correction, Notice, Park, SessionInit};
 use crate::session::input::{Act, BotAct};
 
 /// A part of an act that contains text. Every variant is masked; the variant decides how it is normalized.
@@ -93,11 +93,15 @@ impl Act {
                 visit(TextField::Userdata, Text::Userdata(set));
                 visit(TextField::Userdata, Text::RemovedKeys(remove));
             }
-            Self::Conclude { disposition, note } | Self::Dismiss { disposition, note, is_spam: _ } => {
+            Self::Conclude { disposition, note }
+            | Self::Dismiss { disposition, note, is_spam: _ }
+            | Self::Correct(Correction::Complete { disposition, note, outcome: _ }) => {
                 disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::Line(code)));
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
             }
-            Self::Note { text } => visit(TextField::Note, Text::Lines(text)),
+            Self::Note { text } | Self::Correct(Correction::LateNote { text }) => {
+                visit(TextField::Note, Text::Lines(text))
+            }
             Self::Mention { text, agents: _ } => visit(TextField::Note, Text::Lines(text)),
             Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
             Self::Answer { keep, seq: _, result: _ } => visit(TextField::Userdata, Text::Userdata(keep)),
@@ -115,7 +119,9 @@ impl Act {
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
             }
             Self::ReceiveChannelEvent(event) => event.texts_mut(&mut visit),
-            Self::StartOnChannel(start) => start.texts_mut(&mut visit),
+            Self::StartOnChannel(start) | Self::Correct(Correction::Reopen { start, tags: _ }) => {
+                start.texts_mut(&mut visit)
+            }
             Self::AttachmentStored(stored) => visit(TextField::Notice, Text::Line(&mut stored.name)),
             Self::AddDeliveryTarget(_)
             | Self::RemoveDeliveryTarget(_)
@@ -137,6 +143,7 @@ impl Act {
             | Self::EndConsult { consult: _ }
             | Self::Pull(_)
             | Self::Tags(_)
+            | Self::Correct(Correction::LateTags(_) | Correction::Link(_) | Correction::Merge(_))
             | Self::RemoveFile { file: _ } => {}
         }
     }

@@ -7,7 +7,7 @@ use holdfast_base::masking::Masks;
 
 use super::{mask, validate};
 use crate::session::content::Rich;
-use crate::session::event::{EventKind, Notice};
+use crate::session::event::{Correction, EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
 use crate::session::redaction::may_hide;
 
@@ -29,7 +29,9 @@ fn agrees(act: &Act, stored: &EventKind) -> bool {
             same_message(text, rich.as_deref(), stored)
         }
         Act::StartOnChannel(start) => same_message(&start.text, start.rich.as_deref(), stored),
-        Act::Note { text } | Act::Mention { text, .. } => same_fields(&EventKind::note(text), stored),
+        Act::Note { text } | Act::Mention { text, .. } | Act::Correct(Correction::LateNote { text }) => {
+            same_fields(&EventKind::note(text), stored)
+        }
         Act::Notice { notice, .. } | Act::GuardedNotice { notice } => same_notice(notice, stored),
         Act::Data { set, .. } => {
             matches!(stored, EventKind::Data { set: stored, .. } if has_values(set, stored))

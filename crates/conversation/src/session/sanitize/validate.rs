@@ -7,7 +7,7 @@ use holdfast_base::limits;
 
 use crate::session::Refusal;
 use crate::session::content::Rich;
-use crate::session::event::{Actor, Consult, Notice, Park, SessionInit, TAGS_MAX, TagChange};
+use crate::session::event::{Actor, Consult, Correction, Notice, Park, SessionInit, TAGS_MAX, TagChange};
 use crate::session::input::{Act, ActRequest, BotAct};
 use crate::session::outbound::BOT_ACTS;
 use crate::session::sanitize::is_shared;
@@ -78,11 +78,15 @@ impl Sizes {
                 self.at_most("data", remove.len(), limits::DATA_KEYS)?;
                 self.data(set)
             }
-            Act::Conclude { disposition, note } | Act::Dismiss { disposition, note, .. } => {
+            Act::Conclude { disposition, note }
+            | Act::Dismiss { disposition, note, .. }
+            | Act::Correct(Correction::Complete { disposition, note, .. }) => {
                 disposition.iter().try_for_each(|code| self.name("disposition", code, limits::NAME_CHARS))?;
                 note.iter().try_for_each(|note| self.text("note", note))
             }
-            Act::Note { text } | Act::Mention { text, .. } => self.text("note", text),
+            Act::Note { text } | Act::Mention { text, .. } | Act::Correct(Correction::LateNote { text }) => {
+                self.text("note", text)
+            }
             Act::Disposition { code } => self.name("disposition", code, limits::NAME_CHARS),
             Act::Answer { keep, .. } => self.data(keep),
             Act::Turn { acts, .. } => {
@@ -97,10 +101,12 @@ impl Sizes {
             Act::Consult(Consult { note, .. }) | Act::Park(Park { note, .. }) => {
                 note.iter().try_for_each(|note| self.text("note", note))
             }
-            Act::Tags(change) => self.tags(change),
+            Act::Tags(change) | Act::Correct(Correction::LateTags(change)) => self.tags(change),
             Act::AddDeliveryTarget(target) => self.delivery_target(target),
             Act::ReceiveChannelEvent(event) => self.channel_event(event),
-            Act::StartOnChannel(start) => self.start_on_channel(start),
+            Act::StartOnChannel(start) | Act::Correct(Correction::Reopen { start, .. }) => {
+                self.start_on_channel(start)
+            }
             Act::AttachmentStored(stored) => self.name("name", &stored.name, limits::NAME_CHARS),
             Act::RemoveDeliveryTarget(_)
             | Act::RecordDelivery(_)
@@ -120,6 +126,7 @@ impl Sizes {
             | Act::Identified(_)
             | Act::EndConsult { .. }
             | Act::Pull(_)
+            | Act::Correct(Correction::Link(_) | Correction::Merge(_))
             | Act::RemoveFile { .. } => Ok(()),
         }
     }

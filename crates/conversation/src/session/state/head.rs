@@ -95,13 +95,13 @@ pub struct Head {
     #[store(70)]
     #[show]
     pub channel: Option<String>,
-    /// Set if it has an email topic or was forwarded.
+    /// Set if it has an email topic, or was forwarded or merged.
     #[store(150, level = 5)]
     pub email: Option<Box<EmailLinks>>,
     /// Its entry in the list "Needs follow-up", also after it is resolved.
     #[store(100)]
     pub follow_up: Option<Box<FollowUp>>,
-    /// Set while it is in the inbox, or [with the bot](Self::is_with_bot).
+    /// Set while it is in the inbox, or [with the bot](Self::is_with_bot), and is not being completed.
     #[store(130)]
     #[show]
     pub inbox: Option<Box<Inbox>>,
@@ -132,6 +132,12 @@ impl Head {
     #[must_use]
     pub fn forwarded_from(&self) -> Option<SessionId> {
         self.email.as_ref()?.forwarded_from
+    }
+
+    /// The conversation into which it was merged.
+    #[must_use]
+    pub fn merged_into(&self) -> Option<SessionId> {
+        self.email.as_ref()?.merged_into
     }
 
     /// Whether it is listed in the inbox while its flow runs. Entering the inbox pauses the flow.
@@ -201,7 +207,7 @@ impl Session {
             missed_deadlines: self.deadlines.missed,
             channel: self.channel().map(|channel| channel.name.clone()),
             follow_up: self.follow_up.entry.clone(),
-            inbox: self.listing().cloned().map(Box::new),
+            inbox: self.listing().filter(|_| self.completion().is_none()).cloned().map(Box::new),
             mentions: self.inbox.mentions.clone(),
             excerpt: self.head_excerpt(),
             erased: false,

@@ -133,6 +133,9 @@ pub struct Session {
     #[store(140, default)]
     #[show]
     pub(crate) waits: Waits,
+    #[store(160, level = 6)]
+    #[show]
+    pub(crate) corrections: Option<Box<center::corrections::CorrectionState>>,
 }
 
 /// The idle times of one chat, in milliseconds.
@@ -249,6 +252,7 @@ impl Session {
             inbox: center::inbox::InboxState::default(),
             excerpt: None,
             waits: Waits::default(),
+            corrections: None,
         }
     }
 

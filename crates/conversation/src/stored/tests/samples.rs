@@ -225,6 +225,17 @@ fn inbox() -> [(&'static str, Event); 3] {
     ]
 }
 
+fn corrections() -> [(&'static str, Event); 3] {
+    let link =
+        Linked { session: SessionId([2; 16]), kind: LinkKind::MergedFrom, waiting_since: Some(Time(5)) };
+    let completing = Completing { closes_at: Time(99), outcome: CompleteAs::Spam };
+    [
+        ("completing", sample(EventKind::Completing(completing))),
+        ("completion-canceled", sample(EventKind::CompletionCanceled)),
+        ("linked", sample(EventKind::Linked(link))),
+    ]
+}
+
 /// Every sample. Add new ones here: `samples` also builds the golden checkpoint, and must not change.
 fn all_samples() -> Vec<(String, Event)> {
     let plain = samples()
@@ -233,6 +244,7 @@ fn all_samples() -> Vec<(String, Event)> {
         .chain(super::level_3::events())
         .chain(follow_up())
         .chain(inbox())
+        .chain(corrections())
         .chain(super::messaging::events());
     plain.map(|(name, event)| (name.to_owned(), event)).chain(rich()).collect()
 }

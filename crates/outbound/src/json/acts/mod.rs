@@ -1,5 +1,6 @@
 //! Converts request bodies to acts, for both REST and WebSocket. The session checks limits and permissions.
 
+pub mod complete;
 pub mod consult;
 pub mod messaging;
 pub mod park;

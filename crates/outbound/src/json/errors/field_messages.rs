@@ -68,6 +68,7 @@ pub(super) fn too_large(field: &str, limit: u64) -> String {
     let (size, limit) = (exact_size(limit), thousands(limit));
     match (field, unit) {
         ("entries", _) => format!("A request can have at most {limit} entries."),
+        ("merges", _) => format!("At most {limit} conversations can be merged into one."),
         ("parties", _) => format!("This conversation already has {limit} participants."),
         ("tags", _) => format!("A conversation or contact can have at most {limit} tags."),
         ("ranges", _) => format!("A redaction can have at most {limit} ranges."),

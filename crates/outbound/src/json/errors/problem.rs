@@ -223,6 +223,7 @@ impl From<Refusal> for Problem {
             Refusal::NotAsync => Code::NotAsync,
             Refusal::UnreadMessages => Code::UnreadMessages,
             Refusal::AlreadyAnswered => Code::AlreadyAnswered,
+            Refusal::AlreadyClosed => Code::AlreadyClosed,
             Refusal::SessionOpen => Code::SessionOpen,
             Refusal::ReopenExpired => Code::ReopenExpired,
             Refusal::NoTag => Code::NoTag,

@@ -3,8 +3,9 @@
 use holdfast_base::types::routing::{Reasons, Requirements, Skills, Tier};
 use holdfast_base::types::{Previous, WorkbinId};
 use holdfast_conversation::session::event::{
-    ConsultAccepted, ConsultEnded, ConsultOfferEnded, ConsultOffered, ConsultRequested, ConsultTarget,
-    FollowUpResolved, Identified, InboxChanged, Parked, ReplyDeadlineMissed, TagChange, Unparked,
+    Completing, ConsultAccepted, ConsultEnded, ConsultOfferEnded, ConsultOffered, ConsultRequested,
+    ConsultTarget, FollowUpResolved, Identified, InboxChanged, Linked, Parked, ReplyDeadlineMissed,
+    TagChange, Unparked,
 };
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -207,5 +208,18 @@ impl<'a> From<&'a FollowUpResolved> for EventKindJson<'a> {
 impl<'a> From<&'a InboxChanged> for EventKindJson<'a> {
     fn from(event: &'a InboxChanged) -> Self {
         Self::InboxChanged { why: event.why.into(), inbox: InboxState::after(event) }
+    }
+}
+
+impl From<&Completing> for EventKindJson<'_> {
+    fn from(event: &Completing) -> Self {
+        Self::Completing { closes_at: Moment(event.closes_at), outcome: event.outcome.into() }
+    }
+}
+
+impl From<&Linked> for EventKindJson<'_> {
+    fn from(event: &Linked) -> Self {
+        let waiting_since = event.waiting_since.map(Moment);
+        Self::Linked { linked_session: event.session.to_string(), relation: event.kind.into(), waiting_since }
     }
 }

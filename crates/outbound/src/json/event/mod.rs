@@ -19,9 +19,9 @@ use self::messaging::{MessageMetaJson, TemplateJson};
 use self::notice::NoticeJson;
 use super::content::{AnswerJson, ContentJson};
 use super::enums::{
-    AfterLeaveJson, AudienceJson, CloseReasonJson, ConcludeReasonJson, ConsultEndJson, ConsultModeJson,
-    DeadlineKindJson, FileGoneReasonJson, InboxReasonJson, LeaveReasonJson, OfferEndReasonJson, OnDueJson,
-    RoleJson, StopReasonJson, TagScopeJson, UnparkReasonJson, ViaJson,
+    AfterLeaveJson, AudienceJson, CloseReasonJson, CompleteAsJson, ConcludeReasonJson, ConsultEndJson,
+    ConsultModeJson, DeadlineKindJson, FileGoneReasonJson, InboxReasonJson, LeaveReasonJson, LinkKindJson,
+    OfferEndReasonJson, OnDueJson, RoleJson, StopReasonJson, TagScopeJson, UnparkReasonJson, ViaJson,
 };
 use super::responses::inbox::InboxState;
 use super::time::Moment;
@@ -339,6 +339,22 @@ enum EventKindJson<'a> {
     Seen {
         agent: &'a str,
         through: u64,
+    },
+    /// The conversation has left the lists, and closes at `closes_at` unless that is canceled.
+    Completing {
+        closes_at: Moment,
+        outcome: CompleteAsJson,
+    },
+    /// Staff undid the completion, or something new needs their attention.
+    CompletionCanceled,
+    /// Another conversation belongs to this one.
+    Linked {
+        linked_session: String,
+        relation: LinkKindJson,
+        /// The wait that this conversation took over.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        waiting_since: Option<Moment>,
     },
     DeliveryTargetAdded(#[schema(inline)] messaging::DeliveryTargetAddedJson<'a>),
     DeliveryTargetRemoved(#[schema(inline)] messaging::DeliveryTargetRemovedJson),

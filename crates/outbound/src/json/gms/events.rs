@@ -228,6 +228,9 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         | EventKind::FollowUpResolved(_)
         | EventKind::InboxChanged(_)
         | EventKind::Seen(_)
+        | EventKind::Completing(_)
+        | EventKind::CompletionCanceled
+        | EventKind::Linked(_)
         | holdfast_conversation::session::event::messaging_event!()
         | EventKind::Unknown(_) => return None,
     })

@@ -263,6 +263,14 @@ pub struct RecordHead<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     channel: Option<&'a str>,
+    /// The first 120 characters of the subject, in a service with the team inbox.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    subject: Option<&'a str>,
+    /// The conversation that continues it after a merge.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    merged_into: Option<String>,
     /// Up to three excerpts; present in the results of a text search.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, value_type = Option<Vec<Snippet>>)]
@@ -319,6 +327,8 @@ impl<'a> RecordHead<'a> {
             mentions: head.mentions.iter().map(|it| it.agent.0.as_str()).collect(),
             thread: head.thread.map(|thread| thread.to_string()),
             channel: head.channel.as_deref(),
+            subject: head.excerpt.as_deref().and_then(|excerpt| excerpt.subject.as_deref()),
+            merged_into: head.merged_into().map(|target| target.to_string()),
             snippets: None,
             seq: None,
         }

@@ -187,6 +187,20 @@ fn inbox_acts() -> [(&'static str, Act); 5] {
     ]
 }
 
+fn corrections() -> [(&'static str, Act); 4] {
+    use holdfast_conversation::session::event::{CompleteAs, Correction, LinkKind, Linked, Merge};
+
+    let (session, waiting_since) = (holdfast_base::types::SessionId([2; 16]), Some(Time(5)));
+    let (disposition, note) = (Some("solved".into()), Some("called".into()));
+    [
+        ("complete-undoably", Correction::Complete { disposition, note, outcome: CompleteAs::Spam }),
+        ("late-note", Correction::LateNote { text: "called".into() }),
+        ("link", Correction::Link(Linked { session, kind: LinkKind::MergedFrom, waiting_since })),
+        ("merge-into", Correction::Merge(Merge { into: session, waiting_since, is_dry_run: true })),
+    ]
+    .map(|(name, correction)| (name, Act::Correct(correction)))
+}
+
 pub(super) fn an_ask(act: Act) -> ActRequest {
     ActRequest { by: Actor::Party(PartyId(1)), id: MessageId("m-1".into()), after: Some(Seq(8)), act }
 }
@@ -197,6 +211,7 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
         .into_iter()
         .chain(contact_center_acts())
         .chain(inbox_acts())
+        .chain(corrections())
         .chain(holdfast_conversation::samples::messaging::acts())
         .map(|(name, act)| (format!("ask-{name}"), an_ask(act)))
         .collect();

@@ -85,6 +85,7 @@ pub(super) fn refusals() -> Vec<Refusal> {
         Refusal::NotAsync,
         Refusal::UnreadMessages,
         Refusal::AlreadyAnswered,
+        Refusal::AlreadyClosed,
         Refusal::SessionOpen,
         Refusal::ReopenExpired,
         Refusal::NoTag,

@@ -213,6 +213,7 @@ impl PeerRights {
             | Act::Note { .. }
             | Act::Mention { .. }
             | Act::Dismiss { .. }
+            | Act::Correct(_)
             | Act::Seen
             | Act::GuardedNotice { .. }
             | Act::Disposition { .. }

@@ -11,6 +11,7 @@ use holdfast_shard_api::api::{Principal, RequestError, Summary};
 use holdfast_store::store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
 
 use super::Inbox;
+use super::parent::Parent;
 use super::thread::Submission;
 
 pub(super) const UNMATCHED: Acknowledged = Acknowledged::Dropped(DropReason::Unmatched);
@@ -22,8 +23,9 @@ impl Inbox {
         &self,
         rows: &[AddressRows],
         message: &mut Submission,
+        parents: &[Parent],
     ) -> Result<Option<Acknowledged>, RequestError> {
-        if let Some(acknowledged) = self.join_parent(message).await? {
+        if let Some(acknowledged) = self.join_parent(message, parents).await? {
             return Ok(Some(acknowledged));
         }
         let web = message.event.facts.remove(email::WEB_SESSION).and_then(|id| SessionId::parse(&id));

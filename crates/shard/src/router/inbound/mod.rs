@@ -6,6 +6,7 @@
 //! | `convert` | Bounds a provider's event, and derives its ids |
 //! | `consent` | Opt-outs and their keywords |
 //! | `email` | Replies to resume emails, and automatic replies |
+//! | `linked` | Emails for a merged conversation, and answers to a forward |
 //! | `parent` | Emails in the thread of another person than their sender |
 //! | `thread` | Walks a thread until a conversation takes the event |
 //! | `receive` | The steps for each kind of event, and the rows that follow |
@@ -13,6 +14,7 @@
 mod consent;
 mod convert;
 mod email;
+mod linked;
 mod parent;
 mod receive;
 mod thread;
@@ -49,6 +51,8 @@ struct Inbox {
     kind: ChannelKind,
     service: String,
     unit: String,
+    /// The merges through which the email has been passed on.
+    merges: usize,
 }
 
 for_node_routers!(impl ChannelInbox for Router {
@@ -180,7 +184,16 @@ impl Inbox {
         let unit = center.services.get(&channel.service).ok_or(Refusal::NoChannel)?.unit.clone();
         let book = AddressBook::new(node.rows.clone(), node.hasher.clone());
         let (kind, service) = (channel.kind(), channel.service.clone());
-        Ok(Self { node, send: router.sender(), book, channel: name.to_owned(), kind, service, unit })
+        Ok(Self {
+            node,
+            send: router.sender(),
+            book,
+            channel: name.to_owned(),
+            kind,
+            service,
+            unit,
+            merges: 0,
+        })
     }
 
     fn parse(&self, address: &str) -> Option<ChannelAddress> {

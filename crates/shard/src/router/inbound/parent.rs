@@ -13,10 +13,12 @@ use super::email::UNMATCHED;
 use super::thread::Submission;
 
 /// A conversation that has an email which the new one refers to.
-struct Parent {
-    session: SessionId,
-    address: String,
-    topic: Option<String>,
+pub(super) struct Parent {
+    pub(super) session: SessionId,
+    pub(super) address: String,
+    pub(super) topic: Option<String>,
+    /// Set if it is a forward.
+    pub(super) source: Option<SessionId>,
 }
 
 impl Parent {
@@ -45,10 +47,12 @@ impl Inbox {
     pub(super) async fn join_parent(
         &self,
         message: &mut Submission,
+        parents: &[Parent],
     ) -> Result<Option<Acknowledged>, RequestError> {
-        let Some(named) = message.event.facts.remove(email::PARENT) else { return Ok(None) };
+        if message.event.facts.remove(email::PARENT).is_none() {
+            return Ok(None);
+        }
         let role = message.event.facts.remove(email::NO_CUSTOMER);
-        let parents = self.parents(SessionId::parse(&named), message).await?;
         let recipients = message.event.data.get(email::CC).map_or("", String::as_str);
         let answered =
             parents.iter().find(|parent| email::addresses(recipients).any(|it| parent.has_customer(it)));
@@ -64,16 +68,15 @@ impl Inbox {
         Ok((acknowledged != UNMATCHED || role.is_some()).then_some(acknowledged))
     }
 
-    /// The conversation of the reply token, and then those of the references, latest first.
-    async fn parents(
-        &self,
-        named: Option<SessionId>,
-        message: &Submission,
-    ) -> Result<Vec<Parent>, RequestError> {
+    /// The conversation of the reply token. If the email may join another person's thread, those of its
+    /// references follow, latest first.
+    pub(super) async fn parents(&self, message: &mut Submission) -> Result<Vec<Parent>, RequestError> {
+        let cited = message.event.facts.remove(email::CITES);
+        let facts = &message.event.facts;
+        let named = cited.as_ref().or_else(|| facts.get(email::PARENT)).and_then(|id| SessionId::parse(id));
+        let references = facts.get(email::REFERENCES).filter(|_| facts.contains_key(email::PARENT));
         let mut reads = Vec::new();
-        for id in
-            message.event.facts.get(email::REFERENCES).map_or("", String::as_str).split_whitespace().rev()
-        {
+        for id in references.map_or("", String::as_str).split_whitespace().rev() {
             reads.push(self.book.parent(&self.channel, id));
         }
         let stored = try_join_all(reads).await?;
@@ -81,35 +84,52 @@ impl Inbox {
         sessions.dedup();
         let mut parents = Vec::new();
         for session in sessions {
-            let Some(summary) = self.summary_of(session).await? else { continue };
-            let topic = summary.head.topic().map(str::to_owned);
-            parents.extend(summary.staffing.channel.map(|state| Parent {
-                session,
-                address: state.address,
-                topic,
-            }));
+            parents.extend(self.parent(session).await?);
         }
         Ok(parents)
     }
 
+    /// `None` if the conversation does not exist, was erased or is not on a channel.
+    pub(super) async fn parent(&self, session: SessionId) -> Result<Option<Parent>, RequestError> {
+        let Some(summary) = self.summary_of(session).await? else { return Ok(None) };
+        let (topic, source) = (summary.head.topic().map(str::to_owned), summary.head.forwarded_from());
+        Ok(summary.staffing.channel.map(|state| Parent { session, address: state.address, topic, source }))
+    }
+
     async fn store_echo(&self, parent: &Parent, mut echo: Submission) -> Result<Acknowledged, RequestError> {
-        let (mut inbox, addresses) = (self.clone(), [parent.address.clone()]);
-        inbox.book.set_topic(parent.topic.clone());
         if let ChannelEventKind::Message(message) = echo.event.kind {
             echo.event.kind = ChannelEventKind::Echo { message, correlation: None };
         }
-        (echo.event.address, echo.event.nick) = (parent.address.clone(), None);
+        echo.event.nick = None;
         echo.event.data.retain(|key, _| key == email::SUBJECT);
-        let rows = inbox.read(&addresses).await?;
-        (echo.event.opted_out, echo.event.consent_at) =
+        self.append_to(parent, echo).await
+    }
+
+    /// Appends an email to the parent's thread, whose address then gets the replies.
+    pub(super) async fn append_to(
+        &self,
+        parent: &Parent,
+        mut message: Submission,
+    ) -> Result<Acknowledged, RequestError> {
+        let (mut inbox, addresses) = (self.clone(), [parent.address.clone()]);
+        inbox.book.set_topic(parent.topic.clone());
+        let (rows, event) = (inbox.read(&addresses).await?, &mut message.event);
+        event.address.clone_from(&parent.address);
+        event.is_checked = false;
+        event.facts.remove(email::PARENT);
+        (event.opted_out, event.consent_at) =
             rows.first().map(|it| (it.flags.opted_out, it.flags.consent_at)).unwrap_or_default();
         let mut cursor = inbox.start(&rows).ok_or(RequestError::Unknown)?;
-        inbox.append(&mut cursor, echo, &addresses).await
+        let acknowledged = inbox.append(&mut cursor, message, &addresses).await?;
+        if !matches!(acknowledged, Acknowledged::Dropped(_)) {
+            inbox.store_latest(&rows, &addresses, cursor.at).await?;
+        }
+        Ok(acknowledged)
     }
 }
 
 /// The email under a line that names its sender, unless it already is a note.
-fn note(mut submission: Submission) -> Submission {
+pub(super) fn note(mut submission: Submission) -> Submission {
     let event = &mut submission.event;
     let (address, is_verified) = ChannelAddress::split_email(&event.address);
     if !event.is_note()

@@ -3,6 +3,7 @@
 
 use holdfast_base::types::Time;
 use holdfast_conversation::contact::{Change, ChangeRequest, ContactRequest, Policy};
+use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::ChannelEventKind;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{
@@ -12,6 +13,8 @@ use holdfast_shard_api::api::request::Request;
 use holdfast_store::store::addresses::{AddressRows, Latest, event_id};
 
 use super::consent::{self, Signal};
+use super::email::UNMATCHED;
+use super::parent::Parent;
 use super::thread::Submission;
 use super::{ADDRESSES_MAX, Inbox};
 
@@ -93,10 +96,34 @@ impl Inbox {
 
     async fn receive_message(
         &self,
-        mut customer: Customer,
+        customer: Customer,
         mut message: Submission,
     ) -> Result<Acknowledged, RequestError> {
-        if let Some(acknowledged) = self.divert_email(&customer.rows, &mut message).await? {
+        let parents = self.parents(&mut message).await?;
+        let answered = parents.first().filter(|_| !message.event.facts.contains_key(email::NO_CUSTOMER));
+        let Some((forward, source)) = answered.and_then(|parent| Some((parent, parent.source?))) else {
+            return self.store_message(customer, message, &parents).await;
+        };
+        let (id, is_automatic) = (message.id.clone(), message.event.is_automatic_reply());
+        let mut acknowledged = Box::pin(self.store_in_forward(forward, &message)).await?;
+        if acknowledged == UNMATCHED {
+            acknowledged = self.store_message(customer, message, &parents).await?;
+        }
+        if let Acknowledged::Stored(Some(session)) | Acknowledged::Duplicate(session) = acknowledged
+            && !is_automatic
+        {
+            self.report_answer(source, session, &id).await?;
+        }
+        Ok(acknowledged)
+    }
+
+    async fn store_message(
+        &self,
+        mut customer: Customer,
+        mut message: Submission,
+        parents: &[Parent],
+    ) -> Result<Acknowledged, RequestError> {
+        if let Some(acknowledged) = self.divert_email(&customer.rows, &mut message, parents).await? {
             return Ok(acknowledged);
         }
         let email_id = self.citable_id(&message);

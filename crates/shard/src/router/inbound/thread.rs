@@ -18,9 +18,10 @@ use holdfast_store::store::addresses::{AddressRows, Latest};
 use holdfast_store::store::erasure::message_ids;
 
 use super::Inbox;
+use super::email::UNMATCHED;
 
 /// Requests for one event in one direction. `latest` is rarely more than one conversation behind.
-const STEPS_MAX: usize = 256;
+pub(super) const STEPS_MAX: usize = 256;
 /// Earlier conversations that are searched for the message of a receipt, an edit or an unsend.
 const EARLIER_MAX: usize = 16;
 /// How often, and after how many milliseconds, an event is submitted again while a send is in flight.
@@ -139,6 +140,13 @@ impl Inbox {
                 Step::Redirect(Redirect::Continue { reopened, history }) => {
                     self.advance(cursor, reopened, history);
                 }
+                Step::Redirect(Redirect::Merged { into, reopened, history }) => {
+                    let acknowledged = self.store_in_merged(cursor.at.session, into, message.clone()).await?;
+                    if acknowledged != UNMATCHED {
+                        return Ok(acknowledged);
+                    }
+                    self.advance(cursor, reopened, history);
+                }
                 Step::Missing if cursor.inherits.is_none() => self.skip_missing(cursor),
                 Step::Missing | Step::Redirect(Redirect::NotFound { .. } | Redirect::Sending) => break,
             }
@@ -218,6 +226,7 @@ impl Inbox {
             match self.submit(session, change).await? {
                 Step::Done(acknowledged) => return Ok(acknowledged),
                 Step::Redirect(Redirect::Continue { .. }) => session = successor(&self.node.hasher, session),
+                Step::Redirect(Redirect::Merged { into, .. }) => session = into,
                 Step::Redirect(_) | Step::Missing => break,
             }
         }
@@ -258,7 +267,11 @@ impl Inbox {
                 Step::Redirect(
                     Redirect::NotFound { previous: Some(previous), .. } | Redirect::CheckPrevious(previous),
                 ) => session = previous,
-                Step::Redirect(Redirect::NotFound { previous: None, .. } | Redirect::Continue { .. })
+                Step::Redirect(
+                    Redirect::NotFound { previous: None, .. }
+                    | Redirect::Continue { .. }
+                    | Redirect::Merged { .. },
+                )
                 | Step::Missing => break,
                 Step::Done(_) | Step::Redirect(_) => return Err(RequestError::Unknown),
             }

@@ -226,6 +226,9 @@ impl TranscriptBuilder {
             | EventKind::FollowUpResolved(_)
             | EventKind::InboxChanged(_)
             | EventKind::Seen(_)
+            | EventKind::Completing(_)
+            | EventKind::CompletionCanceled
+            | EventKind::Linked(_)
             | holdfast_conversation::session::event::messaging_event!()
             | EventKind::Unknown(_) => return None,
         };

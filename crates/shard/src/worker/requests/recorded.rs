@@ -2,8 +2,8 @@
 //! it is an amendment.
 
 use holdfast_base::types::JournalId;
+use holdfast_conversation::session::Session;
 use holdfast_conversation::session::input::ActRequest;
-use holdfast_conversation::session::{Refusal, Session};
 use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_shard_api::history::{idempotency, reading};
 
@@ -23,7 +23,11 @@ impl Worker {
         let shared = self.shared.clone();
         self.wait(async move {
             let found = original_result(&shared, (&session, parts), (&who, &request)).await;
-            reply.give(found.and_then(|receipt| receipt.ok_or(Refusal::Stopped.into())));
+            reply.give(
+                found.and_then(|receipt| {
+                    receipt.ok_or_else(|| session.refusal_after_close(&request.act).into())
+                }),
+            );
             Completion::Nothing
         });
     }

@@ -204,6 +204,9 @@ impl<'a> Tracker<'a> {
             | EventKind::FollowUpResolved(_)
             | EventKind::InboxChanged(_)
             | EventKind::Seen(_)
+            | EventKind::Completing(_)
+            | EventKind::CompletionCanceled
+            | EventKind::Linked(_)
             | EventKind::Unknown(_) => {}
         }
     }

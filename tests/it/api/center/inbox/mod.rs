@@ -1,5 +1,6 @@
 //! The pages of the inbox and of the contact directory are complete, and take few consecutive store reads.
 
+mod interrupted;
 mod rounds;
 mod waiting;
 

@@ -13,6 +13,8 @@ export default {
   agent_state: "Verfügbarkeit eines Agenten geändert",
   customer_block: "Kunden gesperrt",
   customer_unblock: "Kunden entsperrt",
+  "record_amend": "Archiviertes Gespräch um Notiz oder Tag ergänzt",
+  "record_merge": "Zwei Gespräche zusammengeführt",
   record_reopen: "Gespräch wieder geöffnet",
   follow_up_reply: "Rückmeldung gesendet",
   follow_up_dismiss: "Rückmeldung verworfen",

@@ -13,6 +13,8 @@ export default {
   agent_state: "Changed an agent's availability",
   customer_block: "Blocked a customer",
   customer_unblock: "Unblocked a customer",
+  "record_amend": "Added a note or tag to an archived conversation",
+  "record_merge": "Merged two conversations",
   record_reopen: "Reopened a conversation",
   follow_up_reply: "Replied to a follow-up",
   follow_up_dismiss: "Dismissed a follow-up",

@@ -23,8 +23,10 @@ pub const CUSTOMER_EVENT_TYPES: [&str; 18] = [
 ];
 
 /// The types that only staff see.
-pub const STAFF_EVENT_TYPES: [&str; 29] = [
+pub const STAFF_EVENT_TYPES: [&str; 32] = [
     "assigned",
+    "completing",
+    "completion_canceled",
     "concluded",
     "consult_accepted",
     "consult_ended",
@@ -40,6 +42,7 @@ pub const STAFF_EVENT_TYPES: [&str; 29] = [
     "follow_up_resolved",
     "identified",
     "inbox_changed",
+    "linked",
     "note",
     "offer_ended",
     "offered",

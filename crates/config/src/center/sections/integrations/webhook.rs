@@ -54,6 +54,8 @@ impl Subscription {
         {
             if matches!(name, "inbox_changed" | "seen") {
                 table.at("events").require_level(crate::center::INBOX_LEVEL);
+            } else if matches!(name, "completing" | "completion_canceled" | "linked") {
+                table.at("events").require_level(6);
             }
             if !STAFF_EVENT_TYPES.contains(&name) {
                 let hint = hint(name, CUSTOMER_EVENT_TYPES.into_iter().chain(STAFF_EVENT_TYPES));

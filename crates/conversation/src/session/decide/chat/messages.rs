@@ -138,7 +138,7 @@ impl Session {
         }
         let agent = caller.agent.ok_or(Refusal::NotInSession)?;
         let assigned = self.line.work.as_ref().is_some_and(|work| work.agent == *agent);
-        let served = self.phase == Phase::Offline && self.has_served(agent);
+        let served = self.phase >= Phase::Offline && self.has_served(agent);
         if assigned || served { Ok(()) } else { Err(Refusal::NotInSession) }
     }
 

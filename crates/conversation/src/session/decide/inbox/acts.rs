@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use holdfast_base::limits;
-use holdfast_base::types::{AgentId, Audience, Seq};
+use holdfast_base::types::{AgentId, Audience, Seq, SessionId};
 
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{
-    AfterLeave, EventKind, FollowUpResolved, INBOX_LEVEL, InboxWhy, LeaveReason, Notice, Pull, Target,
-    UnparkWhy,
+    Actor, AfterLeave, Correction, EventKind, FollowUpResolved, INBOX_LEVEL, InboxWhy, LeaveReason, Notice,
+    Pull, Target, UnparkWhy,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Phase, Refusal, SPAM, Session};
@@ -30,7 +30,10 @@ impl Session {
         if matches!(request.act, Act::Reply { is_unguarded: false, .. } | Act::GuardedNotice { .. }) {
             return self.check_unanswered(caller, request.after);
         }
-        let completes = matches!(request.act, Act::Conclude { .. } | Act::Dismiss { .. });
+        let completes = matches!(
+            request.act,
+            Act::Conclude { .. } | Act::Dismiss { .. } | Act::Correct(Correction::Complete { .. })
+        );
         let is_behind = request.after.is_some_and(|after| self.park.customer_wrote > after);
         if completes && is_behind && self.listing().is_some() { Err(Refusal::UnreadMessages) } else { Ok(()) }
     }
@@ -105,6 +108,12 @@ impl DecisionBuilder<'_> {
             // It entered the inbox while capacity was reserved, which only a rejection releases.
             return Err(Refusal::NoOffer);
         }
+        let is_undo = self.state.completion().is_some_and(|completion| completion.by == caller.by_name());
+        self.cancel_completion(caller.by_name());
+        if is_undo {
+            // It keeps the assignee.
+            return Ok(());
+        }
         let current = self.state.inbox_assignee();
         if current.is_some() && current != Some(agent) && current != pull.from.as_ref() {
             return Err(Refusal::AlreadyAssigned);
@@ -158,16 +167,25 @@ impl DecisionBuilder<'_> {
     ) -> Result<(), Refusal> {
         self.assignment_for(caller)?;
         if is_spam {
-            let code = self.disposition_code(SPAM_CODE).unwrap_or_else(|_| SPAM_CODE.to_owned());
-            self.push(caller.by.clone(), caller.staff_audience(), EventKind::Disposition { code });
-            let set = BTreeMap::from([(SPAM.to_owned(), "true".to_owned())]);
-            self.system(Audience::Staff, EventKind::Data { set, removed: Vec::new() });
+            self.mark_spam(caller.by.clone(), caller.staff_audience());
         }
         self.conclude(caller, disposition, note)?;
-        if self.state.phase == Phase::Offline && self.state.open_follow_up().is_some() {
-            let resolved = FollowUpResolved { replied_in: None, is_other_thread: false };
-            self.push(caller.by_name(), Audience::Staff, EventKind::FollowUpResolved(resolved));
-        }
+        self.drop_follow_up(caller.by_name(), None);
         Ok(())
+    }
+
+    pub(super) fn mark_spam(&mut self, by: Actor, audience: Audience) {
+        let code = self.disposition_code(SPAM_CODE).unwrap_or_else(|_| SPAM_CODE.to_owned());
+        self.push(by, audience, EventKind::Disposition { code });
+        let set = BTreeMap::from([(SPAM.to_owned(), "true".to_owned())]);
+        self.system(Audience::Staff, EventKind::Data { set, removed: Vec::new() });
+    }
+
+    /// Resolves the follow-up that the close has caused, as dismissed or as moved to another thread.
+    pub(super) fn drop_follow_up(&mut self, by: Actor, moved_to: Option<SessionId>) {
+        if self.state.phase == Phase::Offline && self.state.open_follow_up().is_some() {
+            let resolved = FollowUpResolved { replied_in: moved_to, is_other_thread: moved_to.is_some() };
+            self.push(by, Audience::Staff, EventKind::FollowUpResolved(resolved));
+        }
     }
 }

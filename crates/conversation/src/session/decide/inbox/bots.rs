@@ -6,7 +6,7 @@ use holdfast_config::center::flow::steps::{Step, StepAction};
 use super::DueWait;
 use crate::session::decide::{Caller, DecisionBuilder};
 use crate::session::event::{
-    ConcludeWhy, EventKind, InboxChanged, InboxWait, InboxWhy, Target, WAITING_LEVEL,
+    ConcludeWhy, Correction, EventKind, InboxChanged, InboxWait, InboxWhy, Target, WAITING_LEVEL,
 };
 use crate::session::input::{Act, ActRequest};
 use crate::session::state::messaging::email::HANDED_OVER;
@@ -74,6 +74,7 @@ impl Session {
                     | Act::Park(_)
                     | Act::Conclude { .. }
                     | Act::Dismiss { .. }
+                    | Act::Correct(Correction::Complete { .. })
                     | Act::Join { audience: Audience::All, .. }
             )
         };

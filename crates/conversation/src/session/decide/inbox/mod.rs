@@ -2,6 +2,8 @@
 
 mod acts;
 mod bots;
+mod completion;
+mod corrections;
 mod mentions;
 
 use holdfast_base::types::{AgentId, Audience, Role, Time};

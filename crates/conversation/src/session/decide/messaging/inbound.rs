@@ -2,16 +2,16 @@
 //! message that an event refers to.
 
 use holdfast_base::limits;
-use holdfast_base::types::{Audience, MessageId, PartyId, Seq, Time};
+use holdfast_base::types::{Audience, MessageId, PartyId, Seq, SessionId, Time};
 
 use super::choices::Reading;
 use super::email::mark_new_text;
 use crate::session::content::Rich;
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, AttachmentPending, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelReceipt, CloseWhy,
-    DeliveryTarget, EventKind, MediaRef, MessageDeleted, MessageEdited, MessageMeta, Notice, OnDue,
-    OptOutChanged, Parked, Reaction, ReceiptStatus, following_id,
+    Actor, AttachmentPending, CORRECTIONS_LEVEL, ChannelEvent, ChannelEventKind, ChannelMessage,
+    ChannelReceipt, CloseWhy, DeliveryTarget, EventKind, LinkKind, Linked, MediaRef, MessageDeleted,
+    MessageEdited, MessageMeta, Notice, OnDue, OptOutChanged, Parked, Reaction, ReceiptStatus, following_id,
 };
 use crate::session::input::ActRequest;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
@@ -38,7 +38,7 @@ impl Session {
         let mut builder = DecisionBuilder::new(self, rules, now);
         match (&event.kind, reading) {
             (ChannelEventKind::Message(message), None) if event.is_note() => {
-                builder.email_note(event, message)
+                builder.email_note(event, message)?;
             }
             (_, Some(reading)) => builder.customer_message(&request.id, event, reading)?,
             (ChannelEventKind::Message(automatic), None) => {
@@ -141,8 +141,14 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    /// Stores another person's email and its files for staff only.
-    fn email_note(&mut self, event: &ChannelEvent, message: &ChannelMessage) {
+    /// Stores another person's email and its files for staff only. In a forward's thread, it may start a
+    /// conversation.
+    fn email_note(&mut self, event: &ChannelEvent, message: &ChannelMessage) -> Result<(), Refusal> {
+        if self.state.phase == Phase::Unborn {
+            self.open_on_channel(&Actor::System, event)?;
+            self.keep(event.data.clone());
+            self.start_in_inbox();
+        }
         let meta = MessageMeta { external: true, ..MessageMeta::default() };
         for what in content(&message.text, None, &message.files, meta) {
             if let EventKind::Message { text, .. } = what {
@@ -156,11 +162,13 @@ impl DecisionBuilder<'_> {
                 );
             }
         }
-        self.flag_inbox();
-        // Outside the inbox, nobody would see it.
-        if self.state.is_parked() && self.state.inbox().is_none() {
-            self.wake_by_message();
+        let meant_for = event.facts.get(email::MEANT_FOR).and_then(|id| SessionId::parse(id));
+        if let Some(session) = meant_for.filter(|_| self.rules.has_level(CORRECTIONS_LEVEL)) {
+            let link = Linked { session, kind: LinkKind::Redirected, waiting_since: Some(self.now) };
+            self.system(Audience::Staff, EventKind::Linked(link));
         }
+        self.call_attention();
+        Ok(())
     }
 
     /// Creates the conversation if necessary, brings its opt-out up to date, and returns the customer.

@@ -17,7 +17,7 @@ use crate::session::event::{Actor, EventKind, RemoveDeliveryTarget};
 use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Refusal, Session};
 
-/// Events after `Stopped`, each of which may be a part of the record. Edits may use only the first half.
+/// Events after `Stopped`, each of which may be a part of the record. People may use only the first half.
 const LATE_EVENTS_MAX: u64 = 1_024;
 
 impl Session {
@@ -27,8 +27,9 @@ impl Session {
         let (Some(stopped), Some(first)) = (self.stopped_seq(), decision.drafts.first()) else {
             return Ok(decision);
         };
-        let is_edit = matches!(first.what, EventKind::MessageEdited(_));
-        let limit = if is_edit { LATE_EVENTS_MAX / 2 } else { LATE_EVENTS_MAX };
+        let is_by_person =
+            matches!(first.what, EventKind::MessageEdited(_)) || matches!(act, Act::Correct(_));
+        let limit = if is_by_person { LATE_EVENTS_MAX / 2 } else { LATE_EVENTS_MAX };
         let is_limited = act.may_follow_stop() && !matches!(act, Act::Redact { .. });
         if is_limited && self.seq.0 - stopped.0 >= limit {
             return Err(Refusal::TooLarge { field: "events", limit });
@@ -62,6 +63,8 @@ impl Session {
             Some(self.stop_for_erasure(&request.by, rules, now))
         } else if let Act::StartOnChannel(start) = &request.act {
             Some(self.start_on_channel(request, start, rules, now))
+        } else if let Act::Correct(correction) = &request.act {
+            self.correct_in_any_phase(request, correction, rules, now)
         } else if let Act::Redact { redaction, audience } = &request.act {
             Some(self.redact(&request.by, (redaction, *audience), rules, now))
         } else {

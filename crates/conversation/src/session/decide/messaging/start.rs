@@ -6,16 +6,16 @@ use holdfast_base::types::{AgentId, Audience, Time, Via};
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
-    Actor, Demand, EventKind, InboxWhy, OnDue, Parked, PullReservation, StartOnChannel, StepState,
+    Actor, Correction, Demand, EventKind, InboxWhy, OnDue, Parked, PullReservation, StartOnChannel, StepState,
 };
-use crate::session::input::ActRequest;
+use crate::session::input::{Act, ActRequest};
 use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
 
 /// The step of the default flow in which an agent has the conversation.
 const AGENT_STEP: &str = "agent";
 
 impl Session {
-    pub(super) fn start_on_channel(
+    pub(in crate::session::decide) fn start_on_channel(
         &self,
         request: &ActRequest,
         start: &StartOnChannel,
@@ -44,7 +44,11 @@ impl Session {
         if let (Actor::Staff(agent), true) = (&request.by, start.is_follow_up) {
             builder.join_as_staff(agent, Audience::All);
         }
-        builder.first_message(request, start)?;
+        if let Act::Correct(Correction::Reopen { tags, .. }) = &request.act {
+            builder.resume_previous(&request.by, tags);
+        } else {
+            builder.first_message(request, start)?;
+        }
         if let Actor::Staff(agent) = &request.by {
             builder.assign_to_starter(agent, start.reservation)?;
         } else {

@@ -114,15 +114,7 @@ impl DecisionBuilder<'_> {
         if let (Some(bot), Some(work)) = (bot, &work) {
             return self.conclude_bot(caller, (bot.party.id, work.clone()), disposition, note);
         }
-        let disposition = disposition.map(|code| self.disposition_code(code)).transpose()?;
-        note.map_or(Ok(()), |note| validate::text("note", note))?;
-        let audience = caller.staff_audience();
-        if let Some(code) = disposition {
-            self.push(caller.by.clone(), audience, EventKind::Disposition { code });
-        }
-        if let Some(text) = note {
-            self.push(caller.by.clone(), audience, EventKind::note(text));
-        }
+        self.record_wrap_up(caller, disposition, note)?;
         let assignee = work.as_ref().map(|(agent, _)| agent).or(caller.agent).cloned();
         if let Some((agent, reservation)) = work {
             let what = EventKind::Concluded { reservation, agent, why: ConcludeWhy::Done };
@@ -140,6 +132,24 @@ impl DecisionBuilder<'_> {
                     EventKind::Closed { why: CloseWhy::Asked, verdict: None },
                 ),
             }
+        }
+        Ok(())
+    }
+
+    pub(in crate::session::decide) fn record_wrap_up(
+        &mut self,
+        caller: &Caller<'_>,
+        disposition: Option<&str>,
+        note: Option<&str>,
+    ) -> Result<(), Refusal> {
+        let disposition = disposition.map(|code| self.disposition_code(code)).transpose()?;
+        note.map_or(Ok(()), |note| validate::text("note", note))?;
+        let audience = caller.staff_audience();
+        if let Some(code) = disposition {
+            self.push(caller.by.clone(), audience, EventKind::Disposition { code });
+        }
+        if let Some(text) = note {
+            self.push(caller.by.clone(), audience, EventKind::note(text));
         }
         Ok(())
     }

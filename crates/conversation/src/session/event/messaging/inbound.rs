@@ -206,6 +206,9 @@ pub enum Redirect {
     /// The response to a request in flight may bring the unknown id.
     #[peer(5)]
     Sending,
+    /// As `Continue`, but the message belongs to the thread of the conversation that this one was merged into.
+    #[peer(6)]
+    Merged { #[peer(2)] into: SessionId, #[peer(3)] reopened: Reopened, #[peer(4, default)] history: SendHistory },
 }
 
 impl ChannelEventKind {

@@ -2,6 +2,7 @@
 
 pub(crate) mod consult;
 pub(crate) mod contact;
+pub(crate) mod corrections;
 pub(crate) mod deadlines;
 pub(crate) mod deferral;
 pub(crate) mod inbox;

@@ -152,6 +152,8 @@ impl Session {
             topic: self.channel().and_then(|origin| origin.topic.clone()),
             forwarded_from: self.channel().and_then(|origin| origin.forwarded_from),
             forwards: self.messaging.forwards.clone(),
+            merged_into: self.merged_into(),
+            merged_from: self.merged_from().to_vec(),
         };
         (links != email::EmailLinks::default()).then(|| Box::new(links))
     }

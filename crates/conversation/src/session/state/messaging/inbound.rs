@@ -110,6 +110,7 @@ impl Session {
                 let unchecked = self.previous_for(event, now).filter(|_| !event.is_checked);
                 return unchecked
                     .map(Redirect::CheckPrevious)
+                    .or_else(|| self.merged_redirect())
                     .or_else(|| self.closed_redirect().filter(|_| !answers_survey));
             }
             ChannelEventKind::Probe => return self.closed_redirect(),
@@ -126,6 +127,11 @@ impl Session {
         let is_receipt = matches!(event.kind, ChannelEventKind::Receipt(_));
         let previous = self.predecessor().filter(|_| !is_receipt || now < self.born_at.plus(RECEIPTS_WITHIN));
         (!is_found).then(|| not_found(previous))
+    }
+
+    fn merged_redirect(&self) -> Option<Redirect> {
+        let into = self.merged_into()?;
+        Some(Redirect::Merged { into, reopened: self.head().continuation(), history: self.send_history() })
     }
 
     fn closed_redirect(&self) -> Option<Redirect> {

@@ -77,6 +77,9 @@ fn what(what: &EventKind) -> String {
         EventKind::FollowUpResolved(_) => "follow-up resolved".into(),
         EventKind::InboxChanged(changed) => format!("inbox {:?}", changed.why),
         EventKind::Seen(_) => "seen".into(),
+        EventKind::Completing(it) => format!("completing {:?} at {}", it.outcome, stamp(it.closes_at)),
+        EventKind::CompletionCanceled => "completion canceled".into(),
+        EventKind::Linked(it) => format!("linked {:?}", it.kind),
         messaging_event!() => messaging(what),
         EventKind::Unknown(_) => "later".into(),
     }

@@ -12,7 +12,7 @@ use super::world::World;
 use crate::session::event::Event;
 use crate::stored::{decode_event, decode_session, encode_event, encode_session};
 
-const INBOX: Setup = Setup {
+pub(super) const INBOX: Setup = Setup {
     channel: Some("mail"),
     level: 6,
     has_bot: false,
@@ -21,7 +21,7 @@ const INBOX: Setup = Setup {
     takes_messages: false,
 };
 
-fn played(setup: Setup, steps: &[Step]) -> World {
+pub(super) fn played(setup: Setup, steps: &[Step]) -> World {
     let mut world = World::new(setup);
     for step in [Ask].iter().chain(steps) {
         world.play.pass(world.play.now.plus(60_000));

@@ -1,6 +1,7 @@
 //! Promise P14 from the customer's side: whenever the deliveries have settled, the lists, deadlines and surveys
 //! agree with an oracle that knows only what the customer sent and received, and what staff dismissed.
 
+mod corrections;
 mod examples;
 mod oracle;
 mod setup;
@@ -102,7 +103,11 @@ fn check_lists(world: &World) -> Result<(), &'static str> {
 fn check_team(world: &World) -> Result<(), &'static str> {
     let (Setup { channel, level, has_inbox, .. }, session) = (world.setup, &world.play.session);
     let Some(inbox) = session.head().inbox else {
-        let must_be_listed = channel.is_some() && has_inbox && level >= 6 && session.has_customer();
+        let must_be_listed = channel.is_some()
+            && has_inbox
+            && level >= 6
+            && session.has_customer()
+            && session.completion().is_none();
         return if must_be_listed { Err("a channel conversation is not in the inbox") } else { Ok(()) };
     };
     let is_at_work = |agent| world.play.center.is_at_work(agent, "main", world.play.now);

@@ -1,5 +1,6 @@
 //! What can happen to a customer's thread. Every act belongs to a step, or is exempt for a stated reason.
 
+use crate::session::event::Correction;
 use crate::session::input::Act;
 
 /// Declares [`Step`], and [`STEPS`] with each step as often as its weight.
@@ -18,7 +19,7 @@ steps! {
     // Staff.
     Serve: 6, Decline: 1, Take: 2, Answer: 10, AnswerWithFile: 3, Promise: 4, Cancel: 6, Resend: 4, Transfer: 2,
     Snooze: 3, Complete: 3, Close: 1, Dismiss: 1, RemoveCustomer: 1, SignOut: 1, Housekeep: 3, FollowUp: 4,
-    Absent: 2,
+    Absent: 2, CompleteLater: 4, Undo: 3, Reopen: 2, MergeIn: 2, MergeAway: 1,
     // Programs.
     BotAnswers: 3, BotMisses: 3, BotHandsOver: 3, KeyAnswers: 1,
     // The provider and the cluster.
@@ -41,6 +42,10 @@ pub const fn step_of(act: &Act) -> Result<Step, &'static str> {
         Act::Transfer { .. } => Step::Transfer,
         Act::Park(_) => Step::Snooze,
         Act::Conclude { .. } => Step::Complete,
+        Act::Correct(Correction::Complete { .. }) => Step::CompleteLater,
+        Act::Correct(Correction::Reopen { .. }) => Step::Reopen,
+        Act::Correct(Correction::Link(_)) => Step::MergeIn,
+        Act::Correct(Correction::Merge(_)) => Step::MergeAway,
         Act::Close => Step::Close,
         Act::Dismiss { .. } | Act::ResolveFollowUp(_) => Step::Dismiss,
         Act::Remove { .. } => Step::RemoveCustomer,
@@ -51,6 +56,7 @@ pub const fn step_of(act: &Act) -> Result<Step, &'static str> {
         | Act::Mention { .. }
         | Act::Disposition { .. }
         | Act::Tags(_)
+        | Act::Correct(Correction::LateNote { .. } | Correction::LateTags(_))
         | Act::Seen
         | Act::Consult(_)
         | Act::EndConsult { .. }

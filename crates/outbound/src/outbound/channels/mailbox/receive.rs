@@ -280,6 +280,7 @@ fn forwarding_note(event: &InboundEvent, origin: &Origin<'_>, subject: &str) -> 
         facts: present([
             (keys::KIND, Some(keys::AUTOMATIC_REPLY.to_owned())),
             (keys::TOPIC, event.facts.get(keys::TOPIC).cloned()),
+            (keys::CITES, event.facts.get(keys::CITES).cloned()),
         ]),
         kind: InboundKind::Message(InboundMessage {
             text: text.trim_end().to_owned(),

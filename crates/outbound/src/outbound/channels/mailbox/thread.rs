@@ -22,9 +22,11 @@ impl Arrival<'_> {
     ) -> InboundEvent {
         let (key, headers) = (TokenKey::new(&self.secret, self.channel), &email.headers);
         // A thread continues after `inbox` is switched off.
-        event
-            .facts
-            .extend(present([(keys::TOPIC, origin.token.and_then(|token| token.topic).map(Topic::encode))]));
+        let cited = origin.token.or_else(|| key.latest(&email.tokens, None)).filter(|it| it.topic.is_some());
+        event.facts.extend(present([
+            (keys::TOPIC, origin.token.and_then(|token| token.topic).map(Topic::encode)),
+            (keys::CITES, cited.map(|token| SessionId(token.session).to_string())),
+        ]));
         if !self.has_inbox(&event) {
             return event;
         }

@@ -1,6 +1,7 @@
 //! One customer's thread, with a mock provider and the nodes' part in continuing it. It tells the oracle what the
 //! customer sends and receives.
 
+mod corrections;
 mod surroundings;
 
 use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq};
@@ -62,6 +63,11 @@ impl World {
                 self.has_snoozed |= self.staff(Act::Park(Park { on_due, ..Park::default() }));
             }
             Step::Complete => drop(self.staff(Act::Conclude { disposition: None, note: None })),
+            Step::CompleteLater => self.complete_later(pick),
+            Step::Undo => self.undo(),
+            Step::Reopen => self.reopen(),
+            Step::MergeIn => self.merge_in(pick),
+            Step::MergeAway => self.merge_away(),
             Step::Close => drop(self.act(self.play.by("sam"), Act::Close)),
             Step::Dismiss | Step::RemoveCustomer => self.dismiss(step, pick),
             Step::SignOut => drop(self.play.script("+0s eve signs out")),
@@ -88,6 +94,7 @@ impl World {
         let before = self.play.session.seq();
         self.play.pass(self.play.now.plus(pause));
         self.note_outcomes(before);
+        self.note_dismissal(before);
     }
 
     /// Returns whether the act caused an event.

@@ -69,6 +69,11 @@ impl World {
             Act::Disposition { code: "solved".into() },
             Act::Tags(TagChange { add: vec!["late".into()], ..TagChange::default() }),
             Act::Seen,
+            Act::Correct(Correction::LateNote { text: ANSWER.into() }),
+            Act::Correct(Correction::LateTags(TagChange {
+                add: vec!["late".into()],
+                ..TagChange::default()
+            })),
             Act::Consult(Consult {
                 target,
                 mode: holdfast_base::types::ConsultMode::Consult,

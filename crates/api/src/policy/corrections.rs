@@ -1,0 +1,124 @@
+//! Late notes and tags, and merges. Both are audited, and need the right to read what they change.
+
+use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::{CORRECTIONS_LEVEL, Correction, LinkKind, Linked, Merge};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_outbound::json::errors::{Code, Problem};
+use holdfast_shard_api::api::{Receipt, RequestError, Summary};
+
+use super::contacts::contact_id_of;
+use super::{Caller, Permission};
+
+/// A request to merge `source` into `target`.
+pub struct MergeRequest {
+    pub id: MessageId,
+    pub source: SessionId,
+    pub target: SessionId,
+    /// The last event of the source that the caller has read.
+    pub after: Seq,
+    /// The addresses that the caller confirms to be one person's.
+    pub confirmed: Vec<String>,
+}
+
+impl Caller {
+    /// Adds a note or changes the tags of a conversation that has stopped.
+    pub async fn amend(
+        &self,
+        session: SessionId,
+        id: MessageId,
+        late: Correction,
+    ) -> Result<Receipt, Problem> {
+        if self.shared.center().level < CORRECTIONS_LEVEL {
+            return Err(Code::SessionStopped.into());
+        }
+        let detail = if matches!(late, Correction::LateNote { .. }) { "note" } else { "tags" };
+        let work = async {
+            // An API key reads the records in which it has acted, so writing must not open one.
+            self.conversation(session).await?;
+            self.correct(session, id, None, late).await
+        };
+        self.shared.audit_change(self.event("record_amend").object(session).detail(detail), work).await
+    }
+
+    /// Merges two email conversations. The target takes over the wait before the source closes, so an
+    /// interruption leaves both open.
+    pub async fn merge(&self, request: &MergeRequest) -> Result<Receipt, Problem> {
+        if self.shared.center().level < CORRECTIONS_LEVEL {
+            return Err(Code::LevelTooLow.into());
+        }
+        let event =
+            self.event("record_merge").object(request.source).detail(format!("into {}", request.target));
+        self.shared.audit_change(event, Box::pin(self.write_merge(request))).await
+    }
+
+    async fn write_merge(&self, request: &MergeRequest) -> Result<Receipt, Problem> {
+        let source = self.conversation(request.source).await?.summary;
+        let waiting_since = source.staffing.waiting_since;
+        let close_source = |is_dry_run| {
+            let merge = Correction::Merge(Merge { into: request.target, waiting_since, is_dry_run });
+            self.correct(request.source, request.id.clone(), Some(request.after), merge)
+        };
+        let checked = close_source(true).await?;
+        if checked.repeated {
+            return Ok(checked);
+        }
+        let target = self.conversation(request.target).await?.summary;
+        self.check_pair(&source, &target, &request.confirmed).await?;
+        // A retry links again under a new id, because the target may have closed or the wait changed.
+        let link = Linked { session: request.source, kind: LinkKind::MergedFrom, waiting_since };
+        self.correct(request.target, self.shared.draw_id(), None, Correction::Link(link)).await?;
+        close_source(false).await
+    }
+
+    /// Checks that both conversations are on one channel, and have one customer.
+    async fn check_pair(
+        &self,
+        source: &Summary,
+        target: &Summary,
+        confirmed: &[String],
+    ) -> Result<(), Problem> {
+        let is_alike = source.head.channel == target.head.channel && source.head.unit == target.head.unit;
+        let channels = source.staffing.channel.as_deref().zip(target.staffing.channel.as_deref());
+        let Some((one, other)) = channels.filter(|_| is_alike) else {
+            return Err(Problem::malformed(
+                "into",
+                "`into` must be a conversation of the same channel and unit.",
+            ));
+        };
+        let addresses = [one.address.as_str(), other.address.as_str()];
+        if ChannelAddress::is_same_sender(&one.address, &other.address) {
+            return Ok(());
+        }
+        let router = &*self.router;
+        if addresses.iter().any(|address| ChannelAddress::shared_sender(address).is_some())
+            || contact_id_of(router, source.head.id).await? != contact_id_of(router, target.head.id).await?
+        {
+            return Err(Code::DifferentCustomer.into());
+        }
+        let is_confirmed = |address: &str| {
+            confirmed.iter().any(|given| given.eq_ignore_ascii_case(ChannelAddress::split_email(address).0))
+        };
+        if addresses.into_iter().all(is_confirmed) {
+            return Ok(());
+        }
+        let detail = "The addresses or their verification differ, so `confirm` must list both addresses.";
+        Err(Problem::field(Code::DifferentCustomer, "confirm", detail))
+    }
+
+    async fn correct(
+        &self,
+        session: SessionId,
+        id: MessageId,
+        after: Option<Seq>,
+        correction: Correction,
+    ) -> Result<Receipt, Problem> {
+        let who = self.acting(Permission::Write)?;
+        let request = ActRequest { by: who.by.clone(), id, after, act: Act::Correct(correction) };
+        match self.shared.sessions().ask(who, session, request).await {
+            Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped)) => Err(Code::AlreadyClosed.into()),
+            result => Ok(result?),
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! A completion that can be undone. The conversation leaves the lists at once, but nothing else changes until
+//! it closes, so an undo has nothing to restore.
+
+use holdfast_base::types::Audience;
+
+use crate::session::Refusal;
+use crate::session::decide::{Caller, DecisionBuilder};
+use crate::session::event::{
+    Actor, CORRECTIONS_LEVEL, CloseWhy, CompleteAs, Completing, EventKind, UnparkWhy,
+};
+
+/// The milliseconds in which a completion can be undone, unless an email waits longer before it is sent.
+const UNDO_WITHIN: u64 = 10_000;
+
+impl DecisionBuilder<'_> {
+    /// Outside the inbox a customer may be watching, so it completes at once.
+    pub(super) fn complete(
+        &mut self,
+        caller: &Caller<'_>,
+        disposition: Option<&str>,
+        note: Option<&str>,
+        outcome: CompleteAs,
+    ) -> Result<(), Refusal> {
+        if self.state.inbox().is_none() || !self.rules.has_level(CORRECTIONS_LEVEL) {
+            return match outcome {
+                CompleteAs::Done => self.conclude(caller, disposition, note),
+                CompleteAs::Dismissed => self.dismiss(caller, (disposition, note), false),
+                CompleteAs::Spam => self.dismiss(caller, (disposition, note), true),
+            };
+        }
+        self.assignment_for(caller)?;
+        self.record_wrap_up(caller, disposition, note)?;
+        if self.state.is_parked() {
+            self.unpark(&caller.by_name(), UnparkWhy::Pull);
+            self.settle();
+        }
+        let closes_at = self.now.plus(UNDO_WITHIN.max(self.state.email_delay().unwrap_or(0)));
+        self.push(
+            caller.by_name(),
+            Audience::Staff,
+            EventKind::Completing(Completing { closes_at, outcome }),
+        );
+        Ok(())
+    }
+
+    /// Cancels the completion, if there is one.
+    pub(in crate::session::decide) fn cancel_completion(&mut self, by: Actor) {
+        if self.state.completion().is_some() {
+            self.push(by, Audience::Staff, EventKind::CompletionCanceled);
+        }
+    }
+
+    /// Closes the conversation as its author asked.
+    pub(in crate::session::decide) fn finish_completion(&mut self) {
+        let Some(completion) = self.state.completion().cloned() else { return };
+        if completion.plan.outcome == CompleteAs::Spam {
+            self.mark_spam(completion.by.clone(), Audience::Staff);
+        }
+        let closed = EventKind::Closed { why: CloseWhy::Asked, verdict: None };
+        self.push(completion.by.clone(), Audience::All, closed);
+        if completion.plan.outcome != CompleteAs::Done {
+            self.drop_follow_up(completion.by, None);
+        }
+    }
+}

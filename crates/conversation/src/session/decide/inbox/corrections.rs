@@ -1,0 +1,139 @@
+//! Decides the corrections: late notes and tags, reopening without a message, and the two writes of a merge.
+
+use holdfast_base::types::{Audience, Seq, SessionId, Time};
+
+use crate::session::decide::{Caller, DecisionBuilder};
+use crate::session::event::{
+    Actor, CORRECTIONS_LEVEL, CloseWhy, Correction, EventKind, LinkKind, Linked, Merge, TagChange, Verdict,
+};
+use crate::session::input::ActRequest;
+use crate::session::{Decision, DecisionContext, Refusal, Session};
+
+/// The conversations that may be merged directly into one.
+const MERGED_MAX: usize = 16;
+
+impl Session {
+    /// Decides the corrections that come before the first event or after the last. `None` for the others.
+    pub(in crate::session::decide) fn correct_in_any_phase(
+        &self,
+        request: &ActRequest,
+        correction: &Correction,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Option<Result<Decision, Refusal>> {
+        let (mut builder, caller) =
+            (DecisionBuilder::new(self, rules, now), || self.caller(&request.by, rules));
+        let amended = match correction {
+            Correction::Complete { .. } => return None,
+            _ if !rules.has_level(CORRECTIONS_LEVEL) => {
+                Err(Refusal::LevelTooLow { required: CORRECTIONS_LEVEL })
+            }
+            Correction::Link(_) | Correction::Merge(_) => return None,
+            Correction::Reopen { start, .. } => {
+                return Some(self.start_on_channel(request, start, rules, now));
+            }
+            Correction::LateNote { text } => caller().and_then(|caller| builder.note(&caller, text, &[])),
+            Correction::LateTags(change) => caller().and_then(|caller| builder.change_tags(&caller, change)),
+        };
+        Some(amended.map(|()| builder.finish()))
+    }
+
+    /// A forward's thread is erased with its source and hidden from exports, so it stays apart.
+    fn check_mergeable(&self, other: SessionId) -> Result<(), Refusal> {
+        let wants = if other == self.id {
+            "must be another conversation"
+        } else if !self.is_on_email() || self.is_forward() {
+            "and this conversation must both be email conversations, and not forwards"
+        } else {
+            return Ok(());
+        };
+        Err(Refusal::Malformed { field: "into", wants })
+    }
+}
+
+impl DecisionBuilder<'_> {
+    /// `after` is the last event that the caller has seen.
+    pub(in crate::session::decide) fn correct(
+        &mut self,
+        caller: &Caller<'_>,
+        correction: &Correction,
+        after: Option<Seq>,
+    ) -> Result<(), Refusal> {
+        match correction {
+            Correction::Complete { disposition, note, outcome } => {
+                self.complete(caller, disposition.as_deref(), note.as_deref(), *outcome)
+            }
+            Correction::Link(link) => self.link(caller, *link),
+            Correction::Merge(merge) => self.merge(caller, merge, after),
+            // Decided earlier.
+            Correction::LateNote { .. } | Correction::LateTags(_) | Correction::Reopen { .. } => Ok(()),
+        }
+    }
+
+    fn link(&mut self, caller: &Caller<'_>, link: Linked) -> Result<(), Refusal> {
+        let is_answer = link.kind == LinkKind::ForwardAnswered && caller.by == Actor::System;
+        if link.kind == LinkKind::MergedFrom {
+            self.assignment_for(caller)?;
+            self.state.check_mergeable(link.session)?;
+            let sources = self.state.merged_from();
+            if sources.len() >= MERGED_MAX && !sources.contains(&link.session.to_string()) {
+                return Err(Refusal::TooLarge { field: "merges", limit: MERGED_MAX as u64 });
+            }
+        } else if !is_answer {
+            return Err(Refusal::NotAllowed);
+        }
+        self.push(caller.by_name(), Audience::Staff, EventKind::Linked(link));
+        if is_answer || link.waiting_since.is_some() {
+            self.call_attention();
+        }
+        Ok(())
+    }
+
+    /// A link counts like a message, so of merges that would form a cycle at least one is rejected.
+    fn merge(&mut self, caller: &Caller<'_>, merge: &Merge, after: Option<Seq>) -> Result<(), Refusal> {
+        self.assignment_for(caller)?;
+        self.state.check_mergeable(merge.into)?;
+        let own = self.state.waiting_since(self.rules.service);
+        let has_moved = own.is_none_or(|own| merge.waiting_since.is_some_and(|moved| moved <= own));
+        if !has_moved || self.state.park.customer_wrote > after.unwrap_or_default() {
+            return Err(Refusal::UnreadMessages);
+        }
+        if merge.is_dry_run {
+            return Ok(());
+        }
+        let link = Linked { session: merge.into, kind: LinkKind::MergedInto, waiting_since: None };
+        self.push(caller.by_name(), Audience::Staff, EventKind::Linked(link));
+        let closed = EventKind::Closed { why: CloseWhy::Asked, verdict: Some(Verdict::AnsweredSoFar) };
+        self.push(caller.by_name(), Audience::All, closed);
+        // This also prevents the survey.
+        self.system(Audience::Staff, EventKind::Superseded);
+        self.drop_follow_up(caller.by_name(), Some(merge.into));
+        Ok(())
+    }
+
+    /// Stands in for the first message of a conversation that is reopened without one.
+    pub(in crate::session::decide) fn resume_previous(&mut self, by: &Actor, tags: &[String]) {
+        if let Some(session) = self.state.predecessor() {
+            let link = Linked { session, kind: LinkKind::Reopens, waiting_since: None };
+            self.push(by.clone(), Audience::Staff, EventKind::Linked(link));
+        }
+        self.tag_automatically(by.clone(), &TagChange { add: tags.to_vec(), ..TagChange::default() });
+    }
+
+    /// Makes a conversation that no customer has started wait in the inbox, instead of running its flow.
+    pub(in crate::session::decide) fn start_in_inbox(&mut self) {
+        self.enter_inbox(self.state.inherited_assignee(self.rules));
+    }
+
+    /// Brings the conversation before staff, although its customer has not written in it.
+    pub(in crate::session::decide) fn call_attention(&mut self) {
+        if self.state.with_bot().is_some() {
+            self.leave_bot(None);
+        }
+        self.flag_inbox();
+        // Outside the inbox, nobody would see it.
+        if self.state.is_parked() && self.state.inbox().is_none() {
+            self.wake_by_message();
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! What cancels a completion, and what stops a merge.
+
+use holdfast_base::types::{MessageId, Seq, SessionId, Time};
+
+use super::examples::{INBOX, played};
+use super::steps::Step::{
+    self, Answer, Ask, Cancel, Deliver, Fail, FailLate, MergeIn, Snooze, Transfer, Undo,
+};
+use super::world::World;
+use crate::session::event::{Correction, EventKind, LinkKind, Linked, Merge};
+use crate::session::input::{Act, ActRequest, Input};
+use crate::session::{Phase, Refusal, SPAM};
+
+const AS_SPAM: usize = 1;
+
+fn decide(world: &World, after: Seq, correction: Correction) -> Result<(), Refusal> {
+    let (play, act) = (&world.play, Act::Correct(correction));
+    let request = ActRequest { by: play.by("eve"), id: MessageId("a".into()), after: Some(after), act };
+    play.session
+        .decide(&mut play.presence.clone(), &Input::Request(request), &play.rules(), play.now)
+        .map(drop)
+}
+
+fn link(number: u8) -> Correction {
+    let session = SessionId([100 + number; 16]);
+    Correction::Link(Linked { session, kind: LinkKind::MergedFrom, waiting_since: None })
+}
+
+#[test]
+fn a_completion_leaves_the_lists_at_once_and_closes_after_ten_seconds() {
+    for steps in [&[][..], &[Snooze]] {
+        let mut world = played(INBOX, steps);
+        world.perform(Step::CompleteLater, AS_SPAM);
+        let closes_at = world.play.session.completion().unwrap().plan.closes_at;
+        assert_eq!(closes_at.since(world.play.now), world.play.session.email_delay().unwrap().max(10_000));
+        world.pass(closes_at.since(world.play.now) - 1);
+        assert_eq!((world.play.session.phase(), world.play.session.head().inbox), (Phase::Online, None));
+        world.pass(1);
+        let head = world.play.session.head();
+        assert_eq!((head.disposition.as_deref(), head.open_follow_up()), (Some("spam"), None));
+        assert!(head.ended.is_some() && world.play.session.data().contains_key(SPAM));
+    }
+}
+
+#[test]
+fn an_undo_or_anything_that_needs_attention_cancels_a_completion() {
+    let cases: [(&[Step], Step); 8] = [
+        (&[], Undo),
+        (&[], Ask),
+        (&[], Answer),
+        (&[], Transfer),
+        (&[], MergeIn),
+        (&[Answer], Cancel),
+        (&[Answer], Fail),
+        (&[Answer, Deliver], FailLate),
+    ];
+    for (steps, step) in cases {
+        let mut world = played(INBOX, steps);
+        world.perform(Step::CompleteLater, AS_SPAM);
+        world.perform(step, 1);
+        world.pass(60_000);
+        let head = world.play.session.head();
+        assert!(head.inbox.is_some() && head.disposition.is_none(), "{step:?}\n{}", world.play.transcript());
+    }
+}
+
+#[test]
+fn an_undo_keeps_the_assignee_and_the_wait_and_is_no_snooze() {
+    for steps in [&[][..], &[Transfer], &[Answer]] {
+        let mut world = played(INBOX, steps);
+        let state = |world: &World| world.play.session.head().inbox.map(|inbox| (inbox.assignee, inbox.wait));
+        let before = state(&world);
+        world.perform(Step::CompleteLater, AS_SPAM);
+        world.perform(Undo, 0);
+        assert_eq!(state(&world), before, "{steps:?}");
+        assert!(!world.play.events.iter().any(|event| matches!(event.what, EventKind::Parked(_))));
+    }
+}
+
+#[test]
+fn a_source_stays_open_unless_its_whole_wait_has_moved_and_no_link_has_followed() {
+    let mut world = played(INBOX, &[]);
+    let (read, since) = (world.play.session.seq(), world.play.session.born_at());
+    let merge = |waiting_since: Option<Time>| {
+        Correction::Merge(Merge { into: SessionId([9; 16]), waiting_since, is_dry_run: false })
+    };
+    assert_eq!(decide(&world, read, merge(Some(since))), Ok(()));
+    assert_eq!(decide(&world, read, merge(None)), Err(Refusal::UnreadMessages));
+    assert_eq!(decide(&world, read, merge(Some(since.plus(1)))), Err(Refusal::UnreadMessages));
+    world.perform(MergeIn, 0);
+    assert_eq!(decide(&world, read, merge(Some(since))), Err(Refusal::UnreadMessages));
+}
+
+#[test]
+fn a_conversation_takes_sixteen_merges() {
+    let mut world = played(INBOX, &[]);
+    (0..16).for_each(|number| world.play.ask(world.play.by("eve"), Act::Correct(link(number))));
+    assert_eq!(decide(&world, Seq(0), link(3)), Ok(()), "a retry");
+    assert_eq!(decide(&world, Seq(0), link(16)), Err(Refusal::TooLarge { field: "merges", limit: 16 }));
+}

@@ -1,0 +1,80 @@
+//! Completions that can be undone, reopening without a message, and both sides of a merge.
+
+use holdfast_base::types::{MessageId, Seq, SessionId, Time};
+
+use super::{Entry, Kind, World};
+use crate::session::Phase;
+use crate::session::event::*;
+use crate::session::input::{Act, ActRequest, Input};
+
+const OTHER: SessionId = SessionId([9; 16]);
+
+impl World {
+    pub(super) fn complete_later(&mut self, pick: usize) {
+        let outcome = [CompleteAs::Done, CompleteAs::Spam, CompleteAs::Done, CompleteAs::Dismissed][pick % 4];
+        let before = self.play.session.seq();
+        self.staff(Act::Correct(Correction::Complete { disposition: None, note: None, outcome }));
+        self.note_dismissal(before);
+    }
+
+    /// A completion dismisses the customer when it closes the conversation, which may be later.
+    pub(super) fn note_dismissal(&mut self, before: Seq) {
+        let mut events = self.play.events.iter().filter(|event| event.seq > before);
+        if events.any(|event| matches!(event.what, EventKind::FollowUpResolved(_))) {
+            self.resolve_earlier(false);
+            self.note(Kind::Dismissal, Seq(0), true);
+        }
+    }
+
+    pub(super) fn undo(&mut self) {
+        if self.play.session.completion().is_some() {
+            self.staff(Act::Pull(Pull::default()));
+        }
+    }
+
+    pub(super) fn reopen(&mut self) {
+        let is_member = self.play.center.is_team_member(&self.worker(), "main");
+        if self.play.session.phase() <= Phase::Online || self.setup.level < 6 || !is_member {
+            return;
+        }
+        let (birth, nick, text) = (Box::new(self.continue_thread()), "Ann".into(), String::new());
+        let start = StartOnChannel { birth, nick, text, rich: None, reservation: None, is_follow_up: true };
+        let reopen = Correction::Reopen { start: Box::new(start), tags: Vec::new() };
+        assert!(self.staff(Act::Correct(reopen)), "{}", self.play.said);
+        self.is_connected = self.setup.channel.is_some();
+        let resolved = FollowUpResolved { replied_in: Some(self.play.session.id()), is_other_thread: false };
+        let previous = self.earlier.last_mut().expect("the reopened conversation");
+        previous.ask(Actor::System, Act::ResolveFollowUp(resolved));
+    }
+
+    /// The customer's other email is merged into this one. It arrived after the previous step, and may be answered.
+    pub(super) fn merge_in(&mut self, pick: usize) {
+        let waiting_since = (!pick.is_multiple_of(4)).then(|| Time(self.play.now.0 - 500));
+        let link = Linked { session: OTHER, kind: LinkKind::MergedFrom, waiting_since };
+        if self.staff(Act::Correct(Correction::Link(link)))
+            && let Some(at) = waiting_since
+        {
+            let key = (self.earlier.len(), Seq(0));
+            self.oracle.entries.push(Entry {
+                kind: Kind::Request,
+                at,
+                key,
+                exists: true,
+                is_taken_back: false,
+            });
+        }
+    }
+
+    /// The wait leaves this thread, which is like a dismissal.
+    pub(super) fn merge_away(&mut self) {
+        let (waiting_since, before) =
+            (self.play.session.waiting_since(&self.play.service), self.play.session.seq());
+        let act = Act::Correct(Correction::Merge(Merge { into: OTHER, waiting_since, is_dry_run: false }));
+        let (by, id) = (Actor::Staff(self.worker()), MessageId(format!("merge-{before}")));
+        self.play.input(&Input::Request(ActRequest { by, id, after: Some(before), act }));
+        if self.play.session.seq() > before && waiting_since.is_some() {
+            self.resolve_earlier(false);
+            self.note(Kind::Dismissal, Seq(0), true);
+        }
+    }
+}

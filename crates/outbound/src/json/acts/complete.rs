@@ -1,0 +1,45 @@
+//! The request body of `conclude`.
+
+use holdfast_conversation::session::event::{CompleteAs, Correction};
+use holdfast_conversation::session::input::Act;
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::{ActBody, Write};
+use crate::json::bodies;
+
+// It extends `bodies::Conclude`, which callers build and which therefore gains no field.
+/// Complete wrap-up of the interaction.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Conclude {
+    /// The caller's idempotency ID for this request.
+    id: Option<String>,
+    /// A disposition code of the service.
+    disposition: Option<String>,
+    /// A wrap-up note.
+    note: Option<String>,
+    /// The last seq that the caller has read. In the inbox, the request fails if the customer has written since.
+    after: Option<u64>,
+    /// Do not list the conversation for a follow-up, even if it is unanswered.
+    dismiss: Option<bool>,
+    /// Like `dismiss`; also sets the disposition `spam` and skips the survey. The sender is not blocked.
+    spam: Option<bool>,
+    /// In the inbox, from storage level 6 on: close it after ten seconds, in which `pull` undoes the request.
+    undoable: Option<bool>,
+}
+
+impl ActBody for Conclude {
+    fn into_write(self) -> Write {
+        let Self { id, disposition, note, after, dismiss, spam, undoable } = self;
+        if undoable != Some(true) {
+            return bodies::Conclude { id, disposition, note, after, dismiss, spam }.into_write();
+        }
+        let outcome = match (spam, dismiss) {
+            (Some(true), _) => CompleteAs::Spam,
+            (_, Some(true)) => CompleteAs::Dismissed,
+            _ => CompleteAs::Done,
+        };
+        Write { id, after, act: Ok(Act::Correct(Correction::Complete { disposition, note, outcome })) }
+    }
+}

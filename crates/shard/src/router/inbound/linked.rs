@@ -1,0 +1,118 @@
+//! The emails that belong in the thread of a linked conversation: those for a merged conversation, and the
+//! answers to a forward. An answer must stay in the forward's thread, which is erased with its source.
+
+use futures_util::future::BoxFuture;
+use holdfast_base::types::{MessageId, Seq, SessionId};
+use holdfast_conversation::contact::ChannelAddress;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::email;
+use holdfast_conversation::session::event::{Actor, CORRECTIONS_LEVEL, Correction, LinkKind, Linked};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::messaging::inbound::Acknowledged;
+use holdfast_shard_api::api::request::Request;
+use holdfast_shard_api::api::{Principal, RequestError};
+use holdfast_shard_api::history::threads::successor;
+
+use super::Inbox;
+use super::email::UNMATCHED;
+use super::parent::{Parent, note};
+use super::thread::{STEPS_MAX, Submission};
+
+/// The merges through which one email is passed on.
+const MERGES_MAX: usize = 32;
+
+impl Inbox {
+    /// Stores an email for `source` in the thread of `target`, into which that was merged. `UNMATCHED` if the
+    /// source's own thread must continue instead.
+    pub(super) fn store_in_merged(
+        &self,
+        source: SessionId,
+        target: SessionId,
+        message: Submission,
+    ) -> BoxFuture<'_, Result<Acknowledged, RequestError>> {
+        Box::pin(async move {
+            match self.parent(target).await?.filter(|_| self.merges < MERGES_MAX) {
+                Some(target) => {
+                    let inbox = Self { merges: self.merges + 1, ..self.clone() };
+                    inbox.store_with(&target, source, message).await
+                }
+                None => Ok(UNMATCHED),
+            }
+        })
+    }
+
+    /// Stores an answer in the forward's thread. `UNMATCHED` if that is the sender's own thread, or if this
+    /// is an automatic reply and no conversation is open.
+    pub(super) async fn store_in_forward(
+        &self,
+        forward: &Parent,
+        message: &Submission,
+    ) -> Result<Acknowledged, RequestError> {
+        if self.book.topic() == forward.topic.as_deref()
+            && forward.address.eq_ignore_ascii_case(&message.event.address)
+        {
+            return Ok(UNMATCHED);
+        }
+        let acknowledged = self.store_with(forward, forward.session, message.clone()).await?;
+        // An owner of an older release cannot start a conversation with a note.
+        let may_start =
+            self.node.levels.is_supported(CORRECTIONS_LEVEL) && !message.event.is_automatic_reply();
+        if acknowledged != UNMATCHED || !may_start {
+            return Ok(acknowledged);
+        }
+        let mut first = redirected_note(message.clone(), forward.session);
+        first.event.nick = Some(ChannelAddress::split_email(&forward.address).0.to_owned());
+        first.event.data.retain(|key, _| key == email::SUBJECT);
+        self.append_to(forward, first).await
+    }
+
+    /// Only the thread's own customer, with the same verification, writes a message there. Any other email is a
+    /// note in its open conversation, and so never changes who gets the replies.
+    async fn store_with(
+        &self,
+        parent: &Parent,
+        meant_for: SessionId,
+        mut message: Submission,
+    ) -> Result<Acknowledged, RequestError> {
+        message.event.birth = None;
+        if ChannelAddress::is_same_sender(&parent.address, &message.event.address)
+            && !message.event.is_automatic_reply()
+        {
+            self.append_to(parent, message).await
+        } else {
+            self.amend_open(parent.session, &redirected_note(message, meant_for)).await
+        }
+    }
+
+    /// Reports the answer `id` in the conversation `answered` to the open conversation that is or continues the
+    /// forward's source. Without one, the answer waits only in its own conversation.
+    pub(super) async fn report_answer(
+        &self,
+        mut source: SessionId,
+        answered: SessionId,
+        id: &MessageId,
+    ) -> Result<(), RequestError> {
+        if self.node.centers.current().level < CORRECTIONS_LEVEL {
+            return Ok(());
+        }
+        let link = Linked { session: answered, kind: LinkKind::ForwardAnswered, waiting_since: None };
+        let (id, act) = (MessageId(format!("answer {}", id.0)), Act::Correct(Correction::Link(link)));
+        let request = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
+        for _ in 0..STEPS_MAX {
+            let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+            match (self.send)(Request::Change { who, session: source, ask: request.clone() }).await {
+                Err(RequestError::Refused(Refusal::Closed | Refusal::Stopped | Refusal::Erased)) => {}
+                Ok(_) | Err(RequestError::Refused(Refusal::NoSession) | RequestError::Quarantined) => break,
+                Err(_) => return Err(RequestError::Unknown),
+            }
+            let target = self.summary_of(source).await?.and_then(|summary| summary.head.merged_into());
+            source = target.unwrap_or_else(|| successor(&self.node.hasher, source));
+        }
+        Ok(())
+    }
+}
+
+fn redirected_note(mut message: Submission, meant_for: SessionId) -> Submission {
+    message.event.facts.insert(email::MEANT_FOR.to_owned(), meant_for.to_string());
+    note(message)
+}

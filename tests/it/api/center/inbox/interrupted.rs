@@ -1,0 +1,229 @@
+//! The owner is killed at each store write of a merge and of an undo. A successor starts on what was stored until
+//! then. The clock is simulated.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::Body;
+use holdfast::center::StaffRole;
+use holdfast::edge;
+use holdfast::runtime::Runtime;
+use holdfast::runtime::paused::Clock;
+use holdfast::session::event::{Actor, CompleteAs, Correction, Pull};
+use holdfast::session::input::{Act, ActRequest};
+use holdfast::session::{Refusal, email};
+use holdfast::shard::api::messaging::inbound::{Acknowledged, InboundEvent, InboundKind, InboundMessage};
+use holdfast::shard::api::{Principal, Receipt, RequestError};
+use holdfast::store::rows::doubles::{Fault, Faulty, Memory};
+use holdfast::types::{AgentId, MessageId, SessionId, Time};
+use serde_json::{Value, json};
+
+use super::{Api, post, send};
+use crate::support::in_process::InProcess;
+
+/// Nothing connects to these servers.
+const TABLES: &str = r#"
+[service.team]
+unit = "demo"
+queue = "support"
+async = true
+inbox = true
+[channel.mail]
+kind = "email"
+service = "team"
+from = "help@shop.test"
+imap = "imaps://mail.shop.test"
+smtp = "smtp://mail.shop.test"
+password = "secret"
+since = "2020-01-01"
+"#;
+const START: Time = Time(1_800_000_000_000);
+
+struct Owner {
+    api: Api,
+    clock: Arc<Clock>,
+    store: Arc<Faulty<Memory>>,
+}
+
+impl Owner {
+    async fn new() -> Self {
+        let (clock, store) = (Clock::starting(START), Arc::new(Faulty::new(Arc::new(Memory::default()))));
+        let api = Api::on(InProcess::start_on(clock.clone(), store.clone()).await, TABLES).await;
+        Self { api, clock, store }
+    }
+
+    /// Runs `work` and the writes that follow its response. Returns false if it needed more than `writes`.
+    async fn completes_within(&self, writes: usize, work: impl Future<Output = ()>) -> bool {
+        self.store.after_writes(writes, Fault::Hold);
+        let work = async {
+            work.await;
+            self.pass(1).await;
+        };
+        tokio::select! {
+            biased;
+            () = self.store.holds() => false,
+            () = work => true,
+        }
+    }
+
+    /// A node on a copy of the store, which the old one's pending writes never reach.
+    async fn successor(&self) -> Self {
+        let (clock, store) = (self.clock.clone(), Arc::new(Faulty::new(self.store.inner.copy())));
+        let node = InProcess::start_on(clock.clone(), store.clone()).await;
+        let (state, router) = (node.api(), node.shards.router.clone());
+        Self {
+            api: Api { public: edge::public(state.clone()), staff: edge::staff(state, router, &[]), node },
+            clock,
+            store,
+        }
+    }
+
+    async fn pass(&self, seconds: u64) {
+        self.clock.sleep(Duration::from_secs(seconds)).await;
+    }
+
+    async fn receive(&self, from: &str, topic: &str, text: &str) -> SessionId {
+        let facts = [(email::KIND, email::PERSONAL), (email::TOPIC, topic)];
+        let event = InboundEvent {
+            addresses: vec![from.to_owned()],
+            provider_id: text.to_owned(),
+            sent_at: Some(self.clock.now()),
+            nick: None,
+            facts: facts.into_iter().map(|(key, value)| (key.to_owned(), value.to_owned())).collect(),
+            data: BTreeMap::new(),
+            kind: InboundKind::Message(InboundMessage { text: text.to_owned(), ..InboundMessage::default() }),
+        };
+        match self.api.node.shards.router.receive("mail", event).await {
+            Ok(Acknowledged::Stored(Some(session)) | Acknowledged::Duplicate(session)) => session,
+            other => panic!("{text}: {other:?}"),
+        }
+    }
+
+    async fn get(&self, path: &str) -> Value {
+        let (status, body) = send(&self.api.staff, "GET", path, Body::empty()).await;
+        assert_eq!(status, 200, "{path}: {body}");
+        body
+    }
+
+    async fn has_once(&self, session: SessionId, text: &str) -> bool {
+        let page = self.get(&format!("/v1/sessions/{session}/events")).await;
+        page["events"].as_array().expect("events").iter().filter(|event| event["text"] == text).count() == 1
+    }
+
+    /// The start of each wait in the lists of open conversations and follow-ups.
+    async fn waits(&self) -> BTreeMap<String, Value> {
+        let mut waits = BTreeMap::new();
+        for (view, since) in [("open", "/inbox/waiting_since"), ("follow_up", "/at")] {
+            for entry in
+                self.get(&format!("/v1/inbox?view={view}")).await["entries"].as_array().expect("entries")
+            {
+                waits.insert(
+                    super::text(&entry["session"]),
+                    entry.pointer(since).cloned().unwrap_or_default(),
+                );
+            }
+        }
+        waits
+    }
+
+    async fn as_ann(&self, session: SessionId, id: &str, act: Act) -> Result<Receipt, RequestError> {
+        let by = Actor::Staff(AgentId("ann".into()));
+        let who = Principal { by: by.clone(), roles: vec![StaffRole::Agent], units: vec!["demo".into()] };
+        let request = ActRequest { by, id: MessageId(id.into()), after: None, act };
+        self.api.node.shards.router.ask(who, session, request).await
+    }
+
+    async fn complete_and_undo(&self, session: SessionId) {
+        let complete = Correction::Complete { disposition: None, note: None, outcome: CompleteAs::Done };
+        self.as_ann(session, "complete", Act::Correct(complete)).await.expect("a completion");
+        self.pass(1).await;
+        self.as_ann(session, "undo", Act::Pull(Pull::default())).await.expect("an undo");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_merge_loses_no_message_or_wait_whenever_its_owner_is_killed() {
+    for writes in 0.. {
+        let old = Owner::new().await;
+        let source = old.receive("cleo@example.org", "lid", "The lid").await;
+        old.pass(5).await;
+        let target = old.receive("cleo@example.org", "pot", "The pot").await;
+        let stranger = old.receive("kim@example.org", "lid", "My lid").await;
+        old.pass(5).await;
+        let before = old.waits().await;
+        let after = old.get(&format!("/v1/sessions/{source}")).await["seq"].clone();
+        let path = format!("/v1/sessions/{source}/merge");
+        let request =
+            |into: SessionId| json!({"id": into.to_string(), "into": into.to_string(), "after": after});
+        let merge = async |owner: &Owner| drop(post(&owner.api.staff, &path, request(target)).await);
+        if old.completes_within(writes, merge(&old)).await {
+            return assert!(writes >= 4, "only {writes} writes were interrupted");
+        }
+
+        let new = old.successor().await;
+        new.pass(5).await;
+        let (since, waits) = (&before[&source.to_string()], new.waits().await);
+        let is_listed = |session: SessionId| waits.get(&session.to_string()) == Some(since);
+        assert!(is_listed(source) || is_listed(target), "after {writes} writes: {waits:?}");
+        let wrong = Body::from(request(stranger).to_string());
+        assert_eq!(send(&new.api.staff, "POST", &path, wrong).await.0, 409, "after {writes} writes");
+        merge(&new).await;
+        for _ in 0..2 {
+            assert_eq!(new.receive("cleo@example.org", "lid", "The red lid").await, target);
+        }
+        new.pass(5).await;
+        let expected = [(target, since), (stranger, &before[&stranger.to_string()])];
+        let expected = BTreeMap::from(expected.map(|(session, since)| (session.to_string(), since.clone())));
+        assert_eq!(new.waits().await, expected, "after {writes} writes");
+        for (session, text) in [(source, "The lid"), (target, "The pot"), (target, "The red lid")] {
+            assert!(new.has_once(session, text).await, "{text} after {writes} writes");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_undo_loses_no_message_or_wait_whenever_its_owner_is_killed() {
+    for writes in 0.. {
+        let old = Owner::new().await;
+        let session = old.receive("cleo@example.org", "lid", "The lid").await;
+        old.pass(5).await;
+        let before = old.waits().await;
+        assert_eq!(before.len(), 1);
+        if old.completes_within(writes, old.complete_and_undo(session)).await {
+            return assert!(writes >= 4, "only {writes} writes were interrupted");
+        }
+
+        let (retried, abandoned) = (old.successor().await, old.successor().await);
+        retried.complete_and_undo(session).await;
+        retried.pass(30).await;
+        for new in [&retried, &abandoned] {
+            assert_eq!(new.waits().await, before, "after {writes} writes");
+            assert!(new.has_once(session, "The lid").await, "after {writes} writes");
+        }
+        assert_eq!(
+            retried.get(&format!("/v1/inbox/{session}")).await["status"],
+            "open",
+            "after {writes} writes"
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_undo_after_the_close_is_too_late() {
+    let owner = Owner::new().await;
+    let session = owner.receive("cleo@example.org", "lid", "The lid").await;
+    post(
+        &owner.api.staff,
+        &format!("/v1/sessions/{session}/conclude"),
+        json!({"spam": true, "undoable": true}),
+    )
+    .await;
+    owner.pass(2).await;
+    assert_eq!(owner.waits().await, BTreeMap::new());
+    assert_eq!(owner.get(&format!("/v1/sessions/{session}")).await["state"], "online");
+    owner.pass(60).await;
+    assert_eq!(owner.waits().await, BTreeMap::new());
+    let undo = owner.as_ann(session, "undo", Act::Pull(Pull::default())).await;
+    assert_eq!(undo, Err(RequestError::Refused(Refusal::AlreadyClosed)));
+}

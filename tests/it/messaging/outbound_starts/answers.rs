@@ -1,0 +1,67 @@
+//! The answers to a forward: they wake its source, and are erased with it whoever sent them.
+
+use serde_json::{Value, json};
+
+use super::{Shop, act, session_of};
+use crate::admin::support::admin;
+use crate::support::wait::until;
+
+const MAKER: &str = "maker@example.org";
+
+/// An email and its forward. With Cc, the reply token verifies nobody.
+async fn forwarded(shop: &Shop) -> (String, String) {
+    let source = shop.receive("cleo@example.org", "Subject: Lid", "The lid is broken").await;
+    let forward = json!({"session": source, "messages": [shop.event(&source, "message").await["seq"]]});
+    let more = json!({"subject": "Fwd: Lid", "cc": ["buyer@example.org"], "forward": forward});
+    let copy = session_of(&shop.write(&shop.ann, MAKER, "Please look", more).await);
+    (source, copy)
+}
+
+#[tokio::test]
+async fn every_answer_to_a_forward_is_erased_with_its_source() {
+    let shop = Shop::start("team").await;
+    let (source, copy) = forwarded(&shop).await;
+    let (headers, mut answers) = (shop.reply_headers("Please look").await, Vec::new());
+    let senders = [("none", MAKER), ("fail", MAKER), ("pass", "colleague@example.org")];
+    for (number, (dmarc, from)) in senders.into_iter().cycle().take(6).enumerate() {
+        // The first three find the forward open.
+        if number >= 3 {
+            let open = answers.last().unwrap_or(&copy);
+            act(&shop.ann, open, "conclude", json!({"dismiss": true})).await;
+        }
+        answers.push(shop.receive_with(dmarc, from, &headers, &format!("Cleo gets lid {number}")).await);
+    }
+    let target = json!({"contact_id": shop.event(&source, "identified").await["contact_id"]});
+    let covered = shop.covered(&target).await;
+    assert!(answers.iter().all(|answer| covered.contains_key(answer)), "{answers:?} in {covered:?}");
+    let last = answers.last().expect("an answer");
+    assert_eq!(shop.get(&format!("/v1/sessions/{last}/channel")).await["address"], MAKER);
+    assert!(shop.get(&format!("/v1/sessions/{last}")).await["waiting_since"].is_string());
+    shop.erase(target, covered.len()).await;
+    for answer in &answers {
+        assert_eq!(
+            admin(&shop.node, "GET", &format!("/v1/records/{answer}/transcript")).send().await.status,
+            410
+        );
+    }
+}
+
+#[tokio::test]
+async fn an_answer_wakes_the_open_conversation_of_the_source() {
+    let shop = Shop::start("team").await;
+    let (source, copy) = forwarded(&shop).await;
+    let wakes = async |session: &str, text: &str| {
+        act(&shop.ann, session, "park", json!({})).await;
+        assert_eq!(shop.answer(MAKER, "Please look", text).await, copy);
+        let is_link =
+            |event: &Value| event["relation"] == "forward_answered" && event["linked_session"] == copy;
+        until("the link", || async { shop.events(session).await.into_iter().find(is_link) }).await;
+        let inbox = &shop.get(&format!("/v1/sessions/{session}")).await["head"]["inbox"];
+        assert!(inbox["state"] == "open" && inbox["unread"] == true, "{inbox}");
+    };
+    wakes(&source, "We will replace it").await;
+    assert!(shop.get(&format!("/v1/sessions/{copy}")).await["waiting_since"].is_string());
+    act(&shop.ann, &source, "conclude", json!({"dismiss": true})).await;
+    let next = shop.receive("cleo@example.org", "Subject: Lid", "Any news").await;
+    wakes(&next, "It has shipped").await;
+}

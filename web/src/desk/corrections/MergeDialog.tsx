@@ -1,0 +1,104 @@
+/** Merges an email conversation into another open one of the same contact. */
+
+import { useSignal } from "@preact/signals";
+import { useRef } from "preact/hooks";
+import type { RecordHead } from "../../api/index.ts";
+import { isUnverified } from "../../channels/email.ts";
+import { bareAddress, readChannel } from "../../channels/index.ts";
+import { dayAndTime, isolate } from "../../i18n/index.ts";
+import { serviceTitle } from "../../staff/choices.ts";
+import { callStaff, isSupervisor, retryStaff } from "../../staff/index.ts";
+import { FormDialog, Option } from "../../staff/parts/FormDialog.tsx";
+import { problemText, useAction, useResource } from "../../staff/requests.ts";
+import { uid } from "../../transport/index.ts";
+import { tInbox as t } from "../inbox/i18n.ts";
+import type { Conversation } from "../state/conversation.ts";
+import type { Desk } from "../state/desk.ts";
+
+import "./corrections.css";
+
+const HISTORY_ENTRIES = 50;
+
+/** The contact's other open conversations on this channel. */
+async function readTargets({ session, through, facts }: Conversation): Promise<RecordHead[]> {
+  const { link, channel } = facts.peek();
+  const options = { path: { contact: link?.contact_id ?? session }, query: { through, limit: HISTORY_ENTRIES } };
+  const { entries } = await callStaff("GET /v1/contacts/{contact}/history", options);
+  const records = entries.flatMap(({ record }) => record ?? []);
+  return records.filter((other) => other.session !== session && other.ended === null && other.channel === channel);
+}
+
+function label(address: string): string {
+  const bare = isolate(bareAddress(address));
+  return isUnverified(address) ? t("merge.unverified", { address: bare }) : bare;
+}
+
+interface MergeProps {
+  desk: Desk;
+  one: Conversation;
+  /** The address of its customer. */
+  address: string;
+  onClose: () => void;
+}
+
+export function MergeDialog({ desk, one, address, onClose }: MergeProps) {
+  const { session } = one;
+  const { busy, error, run } = useAction();
+  // The dialog covers whatever arrives while it is open.
+  const after = useRef(one.lastShown);
+  const mayRead = one.through !== "" || isSupervisor.value;
+  const targets = useResource(async () => (mayRead ? readTargets(one) : null), `${session} ${mayRead}`);
+  const chosen = useSignal("");
+  const into = chosen.value || (targets.data.value?.length === 1 && targets.data.value[0]?.session) || "";
+  const channel = useResource(async () => (into ? readChannel(into) : null), into);
+  const target = channel.data.value?.address;
+  const differs = !!target && label(target) !== label(address);
+  const confirmed = useSignal("");
+  const merge = async () => {
+    const confirm = differs ? { confirm: [address, target].map(bareAddress) } : {};
+    const body = { id: uid(), into, after: after.current, ...confirm };
+    await retryStaff("POST /v1/sessions/{session}/merge", { path: { session }, body });
+    onClose();
+    desk.choose(into);
+    desk.lists.refresh();
+  };
+  const problem = targets.problem.value ?? channel.problem.value;
+  return (
+    <FormDialog
+      title={t("merge.title")}
+      action={targets.data.value?.length ? t("merge") : undefined}
+      disabled={busy.value || !target || (differs && confirmed.value !== into)}
+      error={error.value || (problem ? problemText(problem) : "")}
+      onSubmit={() => void run(merge)}
+      onClose={onClose}
+    >
+      <p>{t(mayRead ? (targets.data.value?.length === 0 ? "merge.none" : "merge.hint") : "merge.take")}</p>
+      {!!targets.data.value?.length && (
+        <fieldset class="options" aria-label={t("merge.title")}>
+          {targets.data.value.map((other) => (
+            <Option
+              key={other.session}
+              name="into"
+              value={other.session}
+              checked={other.session === into}
+              detail={dayAndTime(other.started)}
+              onSelect={() => (chosen.value = other.session)}
+            >
+              {other.subject ?? serviceTitle(other.service)}
+            </Option>
+          ))}
+        </fieldset>
+      )}
+      {differs && (
+        <label class="merge-confirm">
+          <input
+            type="checkbox"
+            checked={confirmed.value === into}
+            onChange={({ currentTarget }) => (confirmed.value = currentTarget.checked ? into : "")}
+          />
+          {t("merge.confirm", { source: label(address), target: label(target) })}
+        </label>
+      )}
+    </FormDialog>
+  );
+}
