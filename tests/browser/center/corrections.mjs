@@ -27,7 +27,8 @@ ${text}`;
 test("an agent corrects mistakes", async ({ startNode, person }) => {
   const [{ table, env, deliver, stop }, { url, emails }] = await Promise.all([mailboxServers(test, BINARY), mailServer()]);
   const demo = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
-  const node = await startNode(demo + TABLES + table.replace(/^smtp = .*/m, `smtp = "${url}"`), env);
+  const channel = table.replace(/^smtp = .*/m, `smtp = "${url}"`).replace(/^send_delay = .*/m, `send_delay = "0s"`);
+  const node = await startNode(demo + TABLES + channel, env);
   deliver(email("Cora", "Subject: Broken lid", "The lid of order 7 is broken."));
   deliver(email("Cora", "Subject: Photo of the lid", "It has a crack on the left.", "none"));
   deliver(email("Max", "Subject: Invoice", "Please send my invoice."));
@@ -36,6 +37,12 @@ test("an agent corrects mistakes", async ({ startNode, person }) => {
   const { page } = ann;
   const [header, results] = [page.locator(".sheet > header"), page.locator(".bulk-results")];
   const row = (text) => page.locator(".line", { hasText: text });
+  // Without a page load, which would discard the results of a bulk action.
+  const visit = (url) =>
+    page.evaluate((address) => {
+      history.pushState(null, "", address);
+      dispatchEvent(new PopStateEvent("popstate"));
+    }, url);
   await ann.view("Open");
 
   await test.step("Spam is undone, also in bulk", async () => {
@@ -79,10 +86,12 @@ test("an agent corrects mistakes", async ({ startNode, person }) => {
   });
 
   await test.step("the answer to a forward appears in its source", async () => {
+    const source = page.url();
     await ann.button("Forward by email").click();
     await ann.dialog().getByLabel("To", { exact: true }).fill("maker@customer.test");
     await ann.dialog().getByRole("button", { name: "Send" }).click();
-    await page.getByRole("link", { name: "Original conversation" }).click();
+    await page.getByRole("link", { name: "Original conversation" }).waitFor();
+    await visit(source);
     const forward = () => emails.find(({ to }) => to.text.includes("maker"));
     await expect.poll(forward).toBeTruthy();
     deliver(email("Maker", `Subject: Re: Fwd: Broken lid\nIn-Reply-To: ${forward().messageId}`, "We ship a new lid today."));
@@ -92,10 +101,7 @@ test("an agent corrects mistakes", async ({ startNode, person }) => {
   });
 
   await test.step("a closed conversation takes a note and a tag, and is reopened", async () => {
-    await page.evaluate((address) => {
-      history.pushState(null, "", address);
-      dispatchEvent(new PopStateEvent("popstate"));
-    }, completed);
+    await visit(completed);
     await ann.button("Add a note").click();
     await ann.dialog().getByLabel("Internal note").fill("The invoice had the wrong address.");
     await ann.button("Add a note", ann.dialog()).click();

@@ -34,7 +34,15 @@ interface StaffTimelineProps extends Omit<EntryOptions, "lacksReceipts" | "hasSe
   children?: ComponentChildren;
 }
 
-export function StaffTimeline({ model, describe = describeWithNames, canWrite, onQuote, Below, through = "", ...rest }: StaffTimelineProps) {
+export function StaffTimeline({
+  model,
+  describe = describeWithNames,
+  canWrite,
+  onQuote,
+  Below,
+  through = "",
+  ...rest
+}: StaffTimelineProps) {
   const { session } = model;
   const { channel } = viewOf(model).value;
   const events = useMemo(() => computed(() => viewOf(model).value.events), [model]);

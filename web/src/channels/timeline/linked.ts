@@ -73,7 +73,9 @@ export function useLinked(model: ConversationModel, through: string): ReadonlySi
   useEffect(() => {
     if (!latest) return;
     const resource = new Resource(() => readLinked(model, through));
-    const unsubscribe = resource.data.subscribe((read) => void (read && (journals.value = read)));
+    const unsubscribe = resource.data.subscribe((read) => {
+      if (read) journals.value = read;
+    });
     const isMissing = () => !resource.data.peek()?.some(({ link }) => link.linked_session === latest.linked_session);
     const timer = setTimeout(() => isMissing() && void resource.load(), CONFIRM_AFTER);
     void resource.load();
@@ -87,8 +89,8 @@ export function useLinked(model: ConversationModel, through: string): ReadonlySi
 }
 
 function subjectOf(model: ConversationModel): string {
-  const values = model.events.peek().map((event) => (event.type === "data" ? event.set : event.type === "created" && event.data));
-  return values.flatMap((data) => (data && data[SUBJECT]) || []).at(0) ?? "";
+  const values = model.events.peek().map((event) => (event.type === "data" ? event.set : event.type === "created" ? event.data : undefined));
+  return values.flatMap((data) => data?.[SUBJECT] || []).at(0) ?? "";
 }
 
 function rowsOf({ link, model }: LinkedJournal): LinkedRow[] {

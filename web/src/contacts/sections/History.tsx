@@ -65,7 +65,11 @@ type ConversationProps = { entry: HistoryEntry; record: RecordHead } & Pick<Hist
 
 function Conversation({ entry, record, selected, onOpen }: ConversationProps) {
   const { session, service, disposition, last_agent: agent, channel, subject } = record;
-  const text = [subject ? isolate(subject) : serviceTitle(service), disposition && resultName(disposition), agent && agentName(agent)]
+  const text = [
+    subject ? isolate(subject) : serviceTitle(service),
+    disposition && resultName(disposition),
+    agent && agentName(agent),
+  ]
     .filter(Boolean)
     .join(", ");
   return (

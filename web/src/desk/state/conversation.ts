@@ -29,7 +29,15 @@ type CompleteOptions = Omit<Extract<Operation, { op: "conclude" }>, "op">;
  */
 export type Source = "assigned" | "own" | "visit" | "record";
 
-const CHANGES_LISTS: readonly Event["type"][] = ["inbox_changed", "completing", "completion_canceled", "closed", "parked", "tags_changed", "transferred"];
+const CHANGES_LISTS: readonly Event["type"][] = [
+  "inbox_changed",
+  "completing",
+  "completion_canceled",
+  "closed",
+  "parked",
+  "tags_changed",
+  "transferred",
+];
 
 interface Owner {
   socket: Pick<StaffSocket, "open">;

@@ -95,7 +95,8 @@ export const isActive = ({ phase }: Facts): boolean => phase !== "done" && phase
 
 /** Everyone in the team can work on an inbox conversation without joining it. */
 export function withAccess(facts: Facts, isVisit: boolean): Facts {
-  if (facts.inbox) return { ...facts, phase: facts.isClosed || facts.completing ? "done" : "open", audience: "all", invitedAs: null };
+  if (facts.inbox)
+    return { ...facts, phase: facts.isClosed || facts.completing ? "done" : "open", audience: "all", invitedAs: null };
   return isVisit && (facts.phase === "taking" || facts.phase === "done") ? { ...facts, phase: "reading" } : facts;
 }
 

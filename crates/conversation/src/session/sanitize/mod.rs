@@ -100,7 +100,7 @@ impl Act {
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
             }
             Self::Note { text } | Self::Correct(Correction::LateNote { text }) => {
-                visit(TextField::Note, Text::Lines(text))
+                visit(TextField::Note, Text::Lines(text));
             }
             Self::Mention { text, agents: _ } => visit(TextField::Note, Text::Lines(text)),
             Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
@@ -120,7 +120,7 @@ impl Act {
             }
             Self::ReceiveChannelEvent(event) => event.texts_mut(&mut visit),
             Self::StartOnChannel(start) | Self::Correct(Correction::Reopen { start, tags: _ }) => {
-                start.texts_mut(&mut visit)
+                start.texts_mut(&mut visit);
             }
             Self::AttachmentStored(stored) => visit(TextField::Notice, Text::Line(&mut stored.name)),
             Self::AddDeliveryTarget(_)

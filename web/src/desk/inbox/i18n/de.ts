@@ -119,7 +119,8 @@ const de: InboxTexts = {
   "note.text": "Interne Notiz",
   merge: "Zusammenführen",
   "merge.title": "Mit einer anderen E-Mail zusammenführen",
-  "merge.hint": "Dieses Gespräch wird geschlossen. Seine Nachrichten und spätere Antworten erscheinen im gewählten Gespräch. Das lässt sich nicht rückgängig machen.",
+  "merge.hint":
+    "Dieses Gespräch wird geschlossen. Seine Nachrichten und spätere Antworten erscheinen im gewählten Gespräch. Das lässt sich nicht rückgängig machen.",
   "merge.none": "Dieser Kunde hat auf diesem Kanal keine weitere offene E-Mail.",
   "merge.take": "Weisen Sie sich dieses Gespräch zu, um die anderen E-Mails des Kunden zu sehen.",
   "merge.confirm": "{source} und {target} sind dieselbe Person. Antworten gehen nur an {target}.",

@@ -118,7 +118,8 @@ const en = {
   "note.text": "Internal note",
   merge: "Merge",
   "merge.title": "Merge into another email",
-  "merge.hint": "This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.",
+  "merge.hint":
+    "This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.",
   "merge.none": "This customer has no other open email on this channel.",
   "merge.take": "Assign this conversation to yourself to see the customer’s other emails.",
   "merge.confirm": "{source} and {target} are the same person. Replies go only to {target}.",
