@@ -4,8 +4,10 @@
     benches/history_import.py target/release/holdfast
     benches/history_import.py target/debug/holdfast --count 1000
 
-Each size gets a new node. Exits with 1 if the larger one takes more than 12 times as long, or if a command
-needs more than twice the memory. The node's memory includes its caches and its search index. Linux only.
+Each size gets a new node. Exits with 1 if the larger one takes more than 12 times the CPU time, which other
+load hardly changes, or if a command needs more than twice the memory. The node's memory includes its caches,
+which fill up to fixed sizes. `peak_mib` includes mapped files, such as the search index; `heap_mib` does not.
+Linux only.
 """
 
 import argparse
@@ -43,6 +45,7 @@ class Usage:
     cpu_s: float
     wall_s: float
     peak_mib: float
+    heap_mib: float
 
 
 def write_history(path, count):
@@ -61,10 +64,10 @@ def write_history(path, count):
             print(json.dumps(chat), file=file)
 
 
-def peak_mib(pid):
+def memory_mib(pid, field):
     """Unlike `ru_maxrss`, this excludes the memory that a child had before `exec`. 0 after its exit."""
     lines = Path(f"/proc/{pid}/status").read_text().splitlines()
-    return sum(int(line.split()[1]) for line in lines if line.startswith("VmHWM")) / 1024
+    return sum(int(line.split()[1]) for line in lines if line.startswith(field)) / 1024
 
 
 def cpu_s(pid):
@@ -72,17 +75,19 @@ def cpu_s(pid):
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
-def run(command, directory, expected, settings=None):
-    began, peak, output = time.monotonic(), 0, directory / "output"
+def run(command, directory, expected, settings=None, observe=lambda: None):
+    began, peak, heap, output = time.monotonic(), 0, 0, directory / "output"
     with output.open("w") as file:
         process = subprocess.Popen(command, cwd=directory, env=launcher.environment(settings), stdout=file)
     while not (ended := os.wait4(process.pid, os.WNOHANG))[0]:
-        peak = max(peak, peak_mib(process.pid))
+        peak = max(peak, memory_mib(process.pid, "VmHWM"))
+        heap = max(heap, memory_mib(process.pid, "RssAnon"))
+        observe()
         time.sleep(0.01)
     _, status, usage = ended
     if status != 0 or expected not in output.read_text():
         sys.exit(f"{command} did not print {expected!r}:\n{output.read_text()}")
-    return Usage(usage.ru_utime + usage.ru_stime, time.monotonic() - began, peak)
+    return Usage(usage.ru_utime + usage.ru_stime, time.monotonic() - began, peak, heap)
 
 
 def measure(binary, count):
@@ -96,9 +101,14 @@ def measure(binary, count):
         store = launcher.cassandra(binary, "history") if os.environ.get("HOLDFAST_CASSANDRA") else {}
         with launcher.Node([binary], directory, store) as node:
             settings, pid = {"HOLDFAST_OPS_URL": node.addresses["ops"], "HOLDFAST_KEY": KEY}, node.process.pid
-            startup_s = cpu_s(pid)
-            importer = run([binary, "records", "import", "archive"], directory, f"{count} added", settings)
-            server = Usage(cpu_s(pid) - startup_s, importer.wall_s, peak_mib(pid))
+            startup_s, heaps = cpu_s(pid), []
+
+            def observe():
+                heaps.append(memory_mib(pid, "RssAnon"))
+
+            command = [binary, "records", "import", "archive"]
+            importer = run(command, directory, f"{count} added", settings, observe)
+            server = Usage(cpu_s(pid) - startup_s, importer.wall_s, memory_mib(pid, "VmHWM"), max(heaps))
     return {"converter": converter, "import command": importer, "node": server}
 
 
@@ -116,6 +126,8 @@ def main():
     commands = ("converter", "import command")
     before, after = (sum(usages[name].wall_s for name in commands) for usages in (small, large))
     print(f"{'both commands':16}{'wall_s':10}{before:10.2f}{after:10.2f}{after / before:8.2f}")
+    before, after = (sum(usage.cpu_s for usage in usages.values()) for usages in (small, large))
+    print(f"{'all processes':16}{'cpu_s':10}{before:10.2f}{after:10.2f}{after / before:8.2f}")
     grows = any(large[name].peak_mib > MEMORY_RATIO_MAX * small[name].peak_mib for name in commands)
     return int(grows or after > TIME_RATIO_MAX * before)
 
