@@ -9,6 +9,7 @@ import { callStaff } from "../../staff/index.ts";
 import { withRetry } from "../../transport/index.ts";
 import { SUBJECT } from "../email.ts";
 import { amend } from "./amendments.ts";
+import { importedData } from "./imported.ts";
 import { isSample } from "./sample.ts";
 
 export interface Opening {
@@ -28,11 +29,15 @@ const LENGTH = 200;
 
 export function openingOf(events: readonly Event[]): Opening {
   const customers = events.flatMap((event) => (event.type === "joined" && event.party.role === "customer" ? [event.party] : []));
-  const written = amend(events).events.filter((event) => messageText(event) && customers.some(({ party }) => party === event.by));
+  const messages = amend(events).events.filter(messageText);
+  const written = messages.filter((event) => customers.some(({ party }) => party === event.by));
+  const imported = importedData(events);
   // A choice from a menu says little about the question.
-  const first = written.find((event) => !("answer" in event && event.answer));
+  const question = written.find((event) => !("answer" in event && event.answer));
+  // Other systems also have conversations in which the customer never wrote.
+  const first = question ?? (imported && messages[0]);
   const data = events.map((event) => (event.type === "created" ? event.data : event.type === "data" ? event.set : undefined));
-  const subject = data.find((set) => set?.[SUBJECT])?.[SUBJECT] ?? "";
+  const subject = data.find((set) => set?.[SUBJECT])?.[SUBJECT] ?? imported?.["import.subject"] ?? "";
   const text = ((first && messageText(first)) ?? "").slice(0, LENGTH);
   return { nick: customers[0]?.nick ?? "", subject, text, isSample: isSample(events) };
 }

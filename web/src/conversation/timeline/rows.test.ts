@@ -36,6 +36,13 @@ test("a retraction takes the place of its message, also if that is no longer sen
   }
 });
 
+test("a file whose content was never stored is shown as deleted", () => {
+  const common = { at: "2026-12-24T12:00:00", audience: "all" };
+  const file = { ...common, seq: 2, type: "notice", kind: "file", name: "a.pdf", here: false };
+  const events = [file, { ...common, seq: 3, type: "file_gone", of: 2 }] as unknown as Event[];
+  expect(rows(events, { model, describe })).toMatchObject([{ kind: "day" }, { kind: "file", isGone: true }]);
+});
+
 test("the first unread event is marked once", () => {
   const list = [2, 3, 4, 5].map((seq) => message(seq, 2, "2026-12-24T12:00:00"));
   expect(rows(list, { model, describe, unread: 4 }).map((row) => row.key)).toEqual(["d2", "e2", "e3", "new", "e4", "e5"]);

@@ -43,7 +43,7 @@ function rowOf(event: Event, model: RowsOptions["model"], describe: RowsOptions[
     return { kind: "message", key: key(event), event, mine: model.isMine(event.by), last: true };
   }
   if (event.type === "notice" && event.kind === "url") return { kind: "link", key: key(event), event };
-  if (event.type === "notice" && event.kind === "file" && event.here)
+  if (event.type === "notice" && event.kind === "file" && (event.here || gone.has(event.seq)))
     return { kind: "file", key: key(event), event, isGone: gone.has(event.seq) };
   const text = describe(event);
   return text === null ? null : { kind: "line", key: key(event), event, text };

@@ -55,6 +55,7 @@ const de: StaffTexts = {
   "deferred.unstaffed": "Um eine Nachricht gebeten: kein Agent war angemeldet",
   "deferred.full": "Um eine Nachricht gebeten: die Warteschlange war voll",
   "deferred.slow": "Um eine Nachricht gebeten: die Wartezeit war lang",
+  "customer.numbered": "Kunde {number}",
   "customer.visitor": "Besucher {code}",
   "role.customer": "Kunde",
   "role.agent": "Agent",

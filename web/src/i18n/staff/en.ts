@@ -53,6 +53,7 @@ const en = {
   "deferred.unstaffed": "Asked to leave a message: no agent was signed in",
   "deferred.full": "Asked to leave a message: the queue was full",
   "deferred.slow": "Asked to leave a message: the wait was long",
+  "customer.numbered": "Customer {number}",
   "customer.visitor": "Visitor {code}",
   "role.customer": "Customer",
   "role.agent": "Agent",

@@ -3,6 +3,7 @@
 import type { FoundItem, RecordHead } from "../../../api/index.ts";
 import { labelOf } from "../../../contacts/index.ts";
 import { dayAndTime } from "../../../i18n/index.ts";
+import { tStaff } from "../../../i18n/staff.ts";
 import { asked, linkTo } from "../../../staff/address.ts";
 import { resultName } from "../../../staff/choices.ts";
 import { ExternalIcon } from "../../../ui/index.tsx";
@@ -20,8 +21,9 @@ const hasAgent = (desk: Desk, session: string): boolean =>
 export function FoundRecord({ desk, head, contribution }: { desk: Desk; head: RecordHead; contribution: string | undefined }) {
   const { contact, identity, started, disposition, snippets } = head;
   const zone = reportZone(asked.value);
+  const numbered = contact["customer"] && tStaff("customer.numbered", { number: contact["customer"] });
   const found = {
-    alias: contact["email"] || contact["phone"] || identity || Object.values(contact)[0] || "",
+    alias: contact["email"] || contact["phone"] || identity || numbered || Object.values(contact)[0] || "",
     time: zone ? timeInZone(started, zone) : dayAndTime(started),
     result: contribution || resultName(disposition ?? ""),
     snippets: !!snippets?.length && <Snippets snippets={snippets} />,

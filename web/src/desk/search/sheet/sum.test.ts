@@ -26,6 +26,21 @@ test("the summary has the wait, the duration, agents and coaches, but no silent 
   });
 });
 
+const journal = (...events: object[]) =>
+  events.map((event, n) => ({ seq: n + 1, at: at(n * 10), audience: "all", ...event }) as Event);
+const joins = (agent: string, audience: string) => ({ type: "joined", party: { role: "agent", agent, audience } });
+
+test("an agent who coaches and then serves is named once", () => {
+  expect(sum(journal(joins("ben", "staff"), joins("ben", "all")))).toMatchObject({ agents: ["ben"], coaches: [] });
+});
+
+test("an imported conversation lasts from its first message, and has no coaches", () => {
+  const created = { type: "created", data: { "import.source": "old" } };
+  const imported = journal(created, joins("kim", "staff"), joins("ben", "all"), { type: "closed", at: at(20) });
+  expect(sum(imported)).toMatchObject({ waited: null, talked: 20, agents: ["ben"], coaches: [] });
+  expect(sum(imported.map((event) => ({ ...event, at: at(0) }))).talked).toBeNull();
+});
+
 test("an unanswered customer waited until the end", () => {
   expect(sum(all.slice(0, 2))).toMatchObject({ waited: 5, talked: null, agents: [] });
 });

@@ -1,6 +1,7 @@
 /** Summarizes a conversation: its wait, its duration, and who served and coached. Pure. */
 
 import type { Event } from "../../../api/index.ts";
+import { importedData } from "../../../channels/timeline/imported.ts";
 
 export interface Sum {
   nick: string;
@@ -41,5 +42,7 @@ export function sum(events: readonly Event[]): Sum {
   const last = ended || events.at(-1)?.at || "";
   if (queued) out.waited = seconds(queued, began || last);
   if (began) out.talked = seconds(began, last);
-  return out;
+  // In an imported conversation, agents join only with their first reply, and the authors of notes are not coaches.
+  if (importedData(events)) return { ...out, talked: seconds(events[0]?.at ?? last, last) || null, coaches: [] };
+  return { ...out, coaches: out.coaches.filter((coach) => !out.agents.includes(coach)) };
 }
