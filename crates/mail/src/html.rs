@@ -1,6 +1,8 @@
 //! Converts HTML to plain text with link targets and `>` before quotes. It is not Markdown, whose escapes and
 //! emphasis marks would hide values from masking.
 
+use std::collections::BTreeSet;
+
 pub use holdfast_knowledge::html::HtmlError;
 use htmd::node::Node;
 
@@ -45,13 +47,17 @@ struct Writer {
     preformatted: usize,
     /// Where the cells of the innermost row start; `None` in a row that contains another.
     cells: Option<Vec<usize>>,
+    images: BTreeSet<String>,
 }
 
 /// The text of an HTML document.
+#[derive(Default)]
 pub struct PlainText {
     pub text: String,
     /// Whether it reached 256 KiB, after which the rest is omitted.
     pub is_cut: bool,
+    /// The `src` of each image, which the text lacks. Emoji and tracking pixels do not count.
+    pub images: BTreeSet<String>,
 }
 
 /// Converts a document or a fragment.
@@ -72,7 +78,7 @@ pub fn to_text(html: &str) -> Result<PlainText, HtmlError> {
             }
         }
     }
-    Ok(PlainText { is_cut: writer.text.len() >= TEXT_BYTES, text: writer.text })
+    Ok(PlainText { is_cut: writer.text.len() >= TEXT_BYTES, text: writer.text, images: writer.images })
 }
 
 impl Writer {
@@ -87,10 +93,20 @@ impl Writer {
             Some("blockquote") => self.cells = None,
             Some("td" | "th") => self.has_space = true,
             Some("pre") => self.preformatted += 1,
-            // Some programs send an emoji as a picture.
-            Some("img") => node.attr("alt").iter().for_each(|alt| self.write(alt)),
+            Some("img") => self.image(node),
             Some(_) => {}
             None => node.text().iter().for_each(|text| self.write(text)),
+        }
+    }
+
+    fn image(&mut self, node: &Node<'_>) {
+        let alt = node.attr("alt");
+        let alt = alt.as_deref().unwrap_or_default();
+        self.write(alt);
+        // Some programs send an emoji as a picture.
+        let is_emoji = !alt.is_ascii() && !alt.contains(char::is_alphanumeric);
+        if !is_emoji && node.attr("width").is_none_or(|width| !matches!(&*width, "0" | "1")) {
+            self.images.extend(node.attr("src").as_deref().map(str::to_owned));
         }
     }
 

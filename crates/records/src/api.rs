@@ -10,6 +10,9 @@ pub const BATCH_ENTRIES: usize = 256;
 /// The most bytes of an import request: the largest entry in Base64, after an almost full batch.
 pub const BATCH_BODY_BYTES: usize = ENTRY_BYTES / 2 * 3;
 
+/// The reason for a file that has expired, in [`EntryResult::detail`].
+pub(crate) const EXPIRED: &str = "it is past `files.keep`";
+
 /// What a run does. A comparison, which is also the dry run of an import, stores nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -104,7 +107,8 @@ pub enum Outcome {
 #[schema(as = ArchiveEntryResult)]
 pub struct EntryResult {
     pub outcome: Outcome,
-    /// The reason for a conflict, rejection or update. It contains no conversation text.
+    /// The reason for a conflict, rejection or update. Otherwise a line `ID: REASON` for each file of a
+    /// converted conversation that has expired or would be rejected. It contains no conversation text.
     pub detail: String,
     /// The ids of a conversation's files that the archive has and the file store lacks.
     pub missing_files: Vec<String>,

@@ -92,6 +92,17 @@ impl Conversation {
         })
     }
 
+    /// The notice that shares an uploaded file.
+    pub(crate) fn file_notice(&self, id: FileId) -> Option<&Notice> {
+        let (event, ..) = self.files().find(|(_, named, _)| *named == id)?;
+        if let EventKind::Notice(notice) = &event.what { Some(notice) } else { None }
+    }
+
+    /// The name under which it shares an uploaded file.
+    pub(crate) fn file_name(&self, id: FileId) -> Option<&String> {
+        if let Notice::File { name, .. } = self.file_notice(id)? { Some(name) } else { None }
+    }
+
     /// The final state, and its stored form.
     pub(crate) fn replay(&self) -> Result<(Session, Vec<u8>), Invalid> {
         let mut replay = Replay::new(self.id);

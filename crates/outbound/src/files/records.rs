@@ -14,4 +14,8 @@ impl FileStore for Files {
             found.map_err(|error| RecordsError::Unavailable(error.to_string()))
         })
     }
+
+    fn max_file_size(&self) -> u64 {
+        self.backend.max_file_size()
+    }
 }

@@ -115,6 +115,9 @@ pub(super) struct File {
     pub mime: Option<String>,
     pub bytes: Option<u64>,
     pub path: Option<String>,
+    /// Where to download it from. The converter neither opens nor stores it. An image in `html` appears as a
+    /// deleted file unless its `src` is the `url` of one of the message's files.
+    pub url: Option<String>,
 }
 
 impl fmt::Display for Id {
@@ -130,9 +133,13 @@ impl Chat {
     /// Checks the fields of a line, but not the times, texts and files of its messages.
     pub fn from_json(mut line: Value) -> Result<Self, ChatError> {
         remove_nulls(&mut line);
+        let id = || shorten(&line["id"].to_string());
+        let text = |cause: &Value| abridge(&cause.as_str().map_or_else(|| cause.to_string(), str::to_owned));
         if let Some(cause) = line.get("error") {
-            let cause = abridge(&cause.as_str().map_or_else(|| cause.to_string(), str::to_owned));
-            return Err(ChatError::Incomplete { id: shorten(&line["id"].to_string()), cause });
+            return Err(ChatError::Incomplete { id: id(), cause: text(cause) });
+        }
+        if let Some(cause) = line.get("skip") {
+            return Err(ChatError::Skipped { id: id(), cause: text(cause) });
         }
         let chat: Self = serde_path_to_error::deserialize(line).map_err(|error| {
             invalid(abridge(error.path().to_string().trim_matches('.')), abridge(&error.inner().to_string()))

@@ -6,6 +6,7 @@ use std::path::{Component, Path, PathBuf};
 
 use holdfast_base::text::normalize::lines;
 use holdfast_base::types::Time;
+use holdfast_mail::html::{PlainText, to_text};
 use jiff::Timestamp;
 use sha2::{Digest as _, Sha256};
 
@@ -13,6 +14,7 @@ use super::format::{self, At, Author, Chat, Sender};
 use super::{ChatError, Dropped, Report, Settings, invalid};
 use crate::conversation::PLAUSIBLE;
 
+const UNKNOWN_TYPE: &str = "application/octet-stream";
 const OUTSIDE: &str = "must be relative, and must not leave the directory of --files";
 
 /// A message that has a text or a file.
@@ -51,12 +53,21 @@ pub(super) fn read<'a>(
         if message.from == Sender::Agent && message.internal.is_none() {
             return Err(invalid(field("internal"), "must be true or false in an agent's message"));
         }
-        let text = text(message, report).map_err(|problem| invalid(field("html"), problem))?;
+        let PlainText { text, is_cut, mut images } =
+            text(message).map_err(|problem| invalid(field("html"), problem))?;
+        report.cut_texts += u64::from(is_cut);
         let mut files = Vec::new();
         for (index, given) in message.files.iter().flatten().enumerate() {
             let failed = |error| invalid(field(&format!("files[{index}].path")), error);
             files.push(file(given, settings, report).map_err(failed)?);
+            images.remove(given.url.as_deref().unwrap_or_default());
         }
+        files.extend(images.iter().map(|_| File {
+            name: "image",
+            mime: UNKNOWN_TYPE,
+            bytes: 0,
+            content: None,
+        }));
         if text.is_empty() && files.is_empty() {
             report.summary.count(Dropped::EmptyMessage);
             continue;
@@ -85,17 +96,17 @@ fn time(at: &At) -> Result<Time, &'static str> {
 }
 
 /// Empty if it has only whitespace.
-fn text(message: &format::Message, report: &mut Report) -> Result<String, String> {
+fn text(message: &format::Message) -> Result<PlainText, String> {
     let text = lines(message.text.as_deref().unwrap_or_default());
     let has_text = !text.trim().is_empty();
     match message.html.as_deref().filter(|html| !html.is_empty()) {
         Some(_) if has_text => Err("must be absent if the message has `text`".to_owned()),
         Some(html) => {
-            let plain = holdfast_mail::html::to_text(html).map_err(|error| error.to_string())?;
-            report.cut_texts += u64::from(plain.is_cut);
-            Ok(lines(&plain.text).trim().to_owned())
+            let plain = to_text(html).map_err(|error| error.to_string())?;
+            Ok(PlainText { text: lines(&plain.text).trim().to_owned(), ..plain })
         }
-        None => Ok(if has_text { text.into_owned() } else { String::new() }),
+        None if has_text => Ok(PlainText { text: text.into_owned(), ..PlainText::default() }),
+        None => Ok(PlainText::default()),
     }
 }
 
@@ -103,7 +114,7 @@ fn file<'a>(given: &'a format::File, settings: &Settings, report: &mut Report) -
     // Programs may save a download under its name, so it must not be a path.
     let name = given.name.rsplit(['/', '\\']).next().filter(|name| !name.trim_matches(['.', ' ']).is_empty());
     let name = name.unwrap_or("file");
-    let mime = given.mime.as_deref().unwrap_or("application/octet-stream");
+    let mime = given.mime.as_deref().unwrap_or(UNKNOWN_TYPE);
     let deleted = File { name, mime, bytes: given.bytes.unwrap_or(0), content: None };
     let Some(path) = given.path.as_deref().filter(|path| !path.is_empty()).map(Path::new) else {
         return Ok(deleted);

@@ -55,6 +55,8 @@ pub struct Report {
     pub summary: Summary,
     /// The conversations in the archive: one for each part of a line.
     pub parts: u64,
+    /// Lines with `skip`, which have neither failed nor been converted.
+    pub skipped: u64,
     pub copied_files: u64,
     /// Files with a `path` that are missing or empty.
     pub missing_files: u64,
@@ -86,6 +88,8 @@ pub enum ChatError {
     Field { field: String, problem: String },
     #[error("the conversation {id} is incomplete: {cause}")]
     Incomplete { id: String, cause: String },
+    #[error("the conversation {id} is skipped: {cause}")]
+    Skipped { id: String, cause: String },
     #[error("`id`: must be unique, but an earlier line has the same")]
     Duplicate,
     #[error(transparent)]
@@ -142,7 +146,9 @@ pub fn convert(
                 observe(&place, None);
             }
             Err(error) => {
-                conversion.report.summary.failed += 1;
+                let is_skipped = matches!(error, ChatError::Skipped { .. });
+                conversion.report.skipped += u64::from(is_skipped);
+                conversion.report.summary.failed += u64::from(!is_skipped);
                 observe(&place, Some(&error));
             }
         }

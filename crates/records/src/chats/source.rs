@@ -124,5 +124,6 @@ fn parse(line: &[u8]) -> Result<Value, ChatError> {
 /// Some vendors' conversations have `messages` too, but with other fields.
 fn resembles_chat(line: &Value) -> bool {
     let message = &line["messages"][0];
-    line["error"].is_string() || ["at", "from"].iter().any(|field| message.get(field).is_some())
+    ["error", "skip"].iter().any(|field| line[field].is_string())
+        || ["at", "from"].iter().any(|field| message.get(field).is_some())
 }

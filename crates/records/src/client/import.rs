@@ -7,11 +7,14 @@ use futures_util::StreamExt as _;
 use futures_util::stream::FuturesOrdered;
 use holdfast_base::types::SessionId;
 use holdfast_base::types::file::FileId;
+use holdfast_conversation::session::event::EventKind;
 
 use super::{Node, Observer, TransferError};
-use crate::api::{BATCH_ENTRIES, Batch, EntryResult, Outcome};
-use crate::archive::{Archive, Entries, FileName, Listed, Located};
-use crate::entry::{Kind, Section};
+use crate::Conversation;
+use crate::api::{BATCH_ENTRIES, Batch, EXPIRED, EntryResult, Outcome};
+use crate::archive::{Archive, Entries, FileName, Listed, Located, Origin};
+use crate::body::JournalBody;
+use crate::entry::{Entry, Kind, Section};
 
 /// The bytes of data after which a batch is sent.
 const BATCH_BYTES: usize = 1 << 20;
@@ -21,6 +24,12 @@ const CONCURRENT_BATCHES: usize = 3;
 const NAMED_PER_CAUSE: u64 = 20;
 /// The causes that are remembered for this.
 const CAUSES: usize = 1_000;
+/// The userdata in which the converters store a conversation's id in the other system.
+const SOURCE_IDS: [&str; 2] = ["import.id", "ucs.session_id"];
+const CONFLICT_REMEDY: &str = "\
+A conversation in conflict keeps its stored copy. If --agents, --files or --drop-data differ from its first \
+import, convert with the earlier options. If it has changed in the other system, give it a new id in the \
+input to add the new version beside the old one.";
 
 /// Why an archive is sent. The node's run decides whether anything is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,6 +54,11 @@ pub struct ImportReport {
     /// These, and all other reasons to report a failure.
     pub problems: u64,
     causes: BTreeMap<String, u64>,
+    is_converted: bool,
+    /// Files of added conversations whose content the converter did not have.
+    deleted_files: u64,
+    /// Files of added conversations that are older than `files.keep`.
+    expired_files: u64,
 }
 
 /// An entry's result, with the problems of its files.
@@ -54,6 +68,8 @@ struct Done {
     id: String,
     result: EntryResult,
     file_problems: Vec<String>,
+    /// The conversation, if it comes from another system.
+    converted: Option<Conversation>,
     /// Whether further pieces of its conversation must follow.
     continues: bool,
 }
@@ -110,6 +126,9 @@ pub async fn import(
         damaged: 0,
         problems: 0,
         causes,
+        is_converted: archive.manifest.origin == Origin::Converted,
+        deleted_files: 0,
+        expired_files: 0,
     };
     for file in &archive.manifest.files {
         Import { node, archive, observer, purpose }.file(file, &mut report).await?;
@@ -178,22 +197,43 @@ impl<N: Node> Import<'_, N> {
         }
         let mut done = Vec::new();
         for ((line, entry), result) in lines.into_iter().zip(batch.entries).zip(results) {
-            let mut file_problems = Vec::new();
+            let (converted, mut file_problems) = (self.converted(&entry), Vec::new());
             for file in &result.missing_files {
-                file_problems.extend(self.send_file(name, &entry.id, file).await?);
+                let predicted =
+                    result.detail.lines().find_map(|line| line.strip_prefix(file)?.strip_prefix(": "));
+                let problem = self.send_file(name, &entry.id, file, predicted).await?;
+                let shown = converted.as_ref().and_then(|it| it.file_name(FileId::parse(file)?));
+                let shown = shown.map(|name| format!("the file {name:?} in ")).unwrap_or_default();
+                file_problems.extend(problem.map(|problem| shown + &problem));
             }
             let continues = entry.piece().is_some_and(|piece| !piece.is_last);
-            done.push(Done { line, kind: entry.kind, id: entry.id, result, file_problems, continues });
+            done.push(Done {
+                line,
+                kind: entry.kind,
+                id: entry.id,
+                result,
+                file_problems,
+                converted,
+                continues,
+            });
         }
         Ok(done)
     }
 
-    /// Returns the problem, if there is one.
+    fn converted(&self, entry: &Entry) -> Option<Conversation> {
+        if self.archive.manifest.origin != Origin::Converted || entry.kind != Kind::Conversation {
+            return None;
+        }
+        Conversation::decode(&entry.body::<JournalBody>().ok()?).ok()
+    }
+
+    /// Returns the problem, if there is one. `predicted` is why the node expects to reject the file.
     async fn send_file(
         &self,
         name: FileName,
         session: &str,
         file: &str,
+        predicted: Option<&str>,
     ) -> Result<Option<String>, TransferError> {
         let Some((session, file)) = SessionId::parse(session).zip(FileId::parse(file)) else {
             return Ok(Some("the id of the conversation or of a file is invalid".to_owned()));
@@ -205,7 +245,7 @@ impl<N: Node> Import<'_, N> {
                 Some("the archive lacks this file".to_owned())
             }
             Purpose::Import => self.node.upload((session, file), &path).await?,
-            Purpose::DryRun => None,
+            Purpose::DryRun => predicted.map(|why| format!("it would be rejected: {why}")),
         };
         Ok(problem.map(|problem| format!("{}: {problem}", path.display())))
     }
@@ -219,7 +259,13 @@ impl ImportReport {
     }
 
     fn add(&mut self, file: FileName, done: Done, observer: &dyn Observer) {
-        let Done { line, kind, id, result, file_problems, .. } = done;
+        let Done { line, kind, id, result, file_problems, converted, .. } = done;
+        let events = || converted.iter().flat_map(|it| &it.events).map(|event| &event.what);
+        if result.outcome == Outcome::Added {
+            self.deleted_files +=
+                events().filter(|what| matches!(what, EventKind::FileGone { .. })).count() as u64;
+            self.expired_files += result.detail.lines().filter(|line| line.ends_with(EXPIRED)).count() as u64;
+        }
         *self.outcomes.entry((kind, result.outcome)).or_default() += 1;
         self.files += (result.missing_files.len() - file_problems.len()) as u64;
         self.masked += u64::from(result.masked);
@@ -244,7 +290,9 @@ impl ImportReport {
             });
             if count <= NAMED_PER_CAUSE {
                 let id: String = id.escape_debug().take(80).collect();
-                observer.problem(&format!("{file}, line {line}: {} {id}: {cause}", kind.names().0));
+                let source = events().next().and_then(source_id);
+                let source = source.map(|id| format!(" ({id:?} in the source)")).unwrap_or_default();
+                observer.problem(&format!("{file}, line {line}: {} {id}{source}: {cause}", kind.names().0));
             }
         }
     }
@@ -266,6 +314,11 @@ impl ImportReport {
     }
 }
 
+fn source_id(first: &EventKind) -> Option<&String> {
+    let EventKind::Created(init) = first else { return None };
+    SOURCE_IDS.iter().find_map(|key| init.data.get(*key))
+}
+
 impl fmt::Display for ImportReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut lines = BTreeMap::<Kind, Vec<String>>::new();
@@ -278,7 +331,12 @@ impl fmt::Display for ImportReport {
         if self.files > 0 {
             writeln!(f, "Files: {} {}", self.files, self.label(Outcome::Added))?;
         }
+        if self.is_converted && self.outcomes.contains_key(&(Kind::Conversation, Outcome::Conflict)) {
+            writeln!(f, "{CONFLICT_REMEDY}")?;
+        }
         let totals = [
+            ("Warning: files that appear as deleted, because the archive lacks them", self.deleted_files),
+            ("Warning: files that are not imported, because they are past `files.keep`", self.expired_files),
             ("Conversations in which the node hides more than the archive", self.masked),
             ("Conversations past their service's `keep`, which retention erases", self.past_keep),
             ("Damaged lines or files", self.damaged),

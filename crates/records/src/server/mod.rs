@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{JournalId, SessionId, Time};
-use holdfast_conversation::session::event::{EventKind, Notice};
+use holdfast_conversation::session::event::EventKind;
 use holdfast_privacy::{Privacy, PrivacyError};
 use holdfast_shard_api::api::background::{JournalSource, SourceError};
 use holdfast_shard_api::api::{RequestError, StaffRouter, Wait};
@@ -35,6 +35,11 @@ const CONCURRENT_ENTRIES: usize = 32;
 pub trait FileStore: Send + Sync {
     /// Whether it has the copy with this key.
     fn has(&self, session: SessionId, key: u128) -> Wait<Result<bool, RecordsError>>;
+
+    /// The most bytes of a file that it stores.
+    fn max_file_size(&self) -> u64 {
+        u64::MAX
+    }
 }
 
 /// Why a request failed. An import may have stored some of its entries.
@@ -85,12 +90,7 @@ impl Records {
 
     /// The name under which this conversation's record shares the file.
     pub async fn file_name(&self, session: SessionId, id: FileId) -> Result<Option<String>, RecordsError> {
-        let Some(outline) = self.outline(session).await? else { return Ok(None) };
-        let shared = outline.files().find(|(_, named, _)| *named == id);
-        Ok(shared.and_then(|(event, ..)| match &event.what {
-            EventKind::Notice(Notice::File { name, .. }) => Some(name.clone()),
-            _ => None,
-        }))
+        Ok(self.outline(session).await?.and_then(|outline| outline.file_name(id).cloned()))
     }
 
     async fn outline(&self, session: SessionId) -> Result<Option<Conversation>, RecordsError> {

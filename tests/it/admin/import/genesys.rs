@@ -6,8 +6,8 @@ use holdfast_records::ucs::session_id;
 use serde_json::{Value, json};
 
 use super::{admin, start};
-use crate::support::Node;
 use crate::support::wait::until;
+use crate::support::{Desk, Node};
 
 pub(super) const COMPACT: &str = include_str!("../../../../crates/records/tests/records/ucs/compact.xml");
 const MODERN: &str = include_str!("../../../../crates/records/tests/records/ucs/modern.xml");
@@ -25,6 +25,26 @@ async fn get(node: &Node, path: &str) -> Value {
 async fn listed(node: &Node, query: &str) -> Vec<Value> {
     let page = get(node, &format!("/v1/records?{query}")).await;
     page["records"].as_array().expect("records").iter().map(|record| record["session"].clone()).collect()
+}
+
+/// The checksums cover every line. They are those that release 0.5.0 writes.
+#[tokio::test]
+async fn the_converted_archive_stays_the_same_byte_for_byte() {
+    let desk = Desk::new();
+    for (name, text) in
+        [("a.xml", COMPACT), ("b.xml", MODERN), ("agents.csv", "personId,name\n2001,tom\n2002,ida\n")]
+    {
+        fs::write(desk.folder().join(name), text).unwrap();
+    }
+    desk.runs("mkdir ucs; mv ?.xml ucs").await;
+    desk.runs("holdfast records convert ucs ucs --out archive --service support --agents agents.csv").await;
+    let manifest = fs::read_to_string(desk.folder().join("archive/manifest.json")).unwrap();
+    for checksum in [
+        "46dbb6998db7cded61bef699023b5bc74a8d86f701038d8847ed6bab639f8759",
+        "357a669e8d55f61ffb2e725c54aeb45e3fdaea96d10b4fa65a57574dcb665339",
+    ] {
+        assert!(manifest.contains(checksum), "{manifest}");
+    }
 }
 
 #[tokio::test]

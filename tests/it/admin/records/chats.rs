@@ -17,7 +17,7 @@ use crate::bad::expiry::signer;
 use crate::support::http::ask;
 use crate::support::node::{KEY, Plan, center, holdfast};
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Node};
+use crate::support::{Agent, Customer, Desk, Node};
 
 /// 2020-09-13.
 const START: u64 = 1_600_000_000;
@@ -140,7 +140,7 @@ async fn a_later_run_adds_only_new_parts_and_restores_nothing_that_was_erased() 
     let mut changed = ticket(3);
     changed["messages"][1]["text"] = json!("Edited");
     convert(&node, &[changed]).await;
-    import(&node, 1, &["3 unchanged, 1 in conflict"]).await;
+    import(&node, 1, &["3 unchanged, 1 in conflict", r#"("7" in the source)"#, "give it a new id"]).await;
 }
 
 #[tokio::test]
@@ -169,6 +169,30 @@ async fn progress_is_shown_and_an_interrupted_import_continues_without_duplicate
     let report = "/v1/statistics?from=2020-09-13&to=2020-09-14&metrics=started";
     expect_totals(&node, report, &json!({"started": 300})).await;
     expect_hits(&node, "anyone&from=2020-01-01", 300).await;
+}
+
+#[tokio::test]
+async fn standard_input_is_read_and_without_a_valid_line_no_archive_is_written() {
+    let desk = Desk::new();
+    let convert = "holdfast records convert chats - --source old --service support --out archive";
+    for line in ["[]", r#"{"id": 1, "skip": "it is open"}"#] {
+        desk.runs(&format!("{convert} <<< '{line}' || code=$?; [[ $code == 1 && ! -e archive ]]")).await;
+    }
+    desk.runs(&format!("{convert} <<< '{}'; [[ -s archive/manifest.json ]]", unanswered(1))).await;
+    desk.runs("holdfast records convert schema | grep json-schema.org").await;
+}
+
+#[tokio::test]
+async fn a_file_past_its_retention_period_is_counted() {
+    let center = center().replace("[service.support]\n", "[service.support]\nfiles.keep = \"30d\"\n");
+    let node = Plan::new().center(&center).start().await;
+    fs::write(node.scratch().join("a.txt"), "A receipt").unwrap();
+    let mut chat = unanswered(1);
+    chat["messages"][0]["files"] = json!([{"name": "a.txt", "path": "a.txt"}]);
+    convert(&node, &[chat]).await;
+    for command in ["import --dry-run", "import"] {
+        expect(&node, &node.scratch().join("archive"), command, 0, &["past `files.keep`: 1"]).await;
+    }
 }
 
 /// Responds as clamd does, and finds a virus in every file that contains the word.
@@ -202,6 +226,14 @@ async fn converted_files_are_subject_to_the_file_rules_and_the_scanner() {
         chat["messages"][0]["files"] = (0..5).map(file).collect();
         let (code, output) = convert(&node, &[chat]).await;
         assert!(code == Some(0) && output.contains("copied: 4") && output.contains("deleted: 1"), "{output}");
+        let warnings = [
+            "Files: 2 to add",
+            r#"("1" in the source): the file "a.txt" in "#,
+            "would be rejected: this file type is not allowed",
+            "would be rejected: a file must be at most 1048576 bytes",
+            "appear as deleted, because the archive lacks them: 1",
+        ];
+        expect(&node, &node.scratch().join("archive"), "import --dry-run", 1, &warnings).await;
         import(&node, 1, &["Files: 1 added", "Problems: 3", "virus", "415 Unsupported", "413 Payload"]).await;
 
         let link =

@@ -9,7 +9,7 @@ CREATE TABLE inboxes (id int, name varchar);
 CREATE TABLE attachments (id int, message_id int, external_url varchar);
 CREATE TABLE active_storage_attachments (record_type varchar, record_id bigint, blob_id bigint);
 CREATE TABLE active_storage_blobs (id bigint, key varchar, filename varchar, content_type varchar, byte_size bigint);
-CREATE TABLE csat_survey_responses (conversation_id bigint, rating int);
+CREATE TABLE csat_survey_responses (conversation_id bigint, rating int, feedback_message text);
 
 INSERT INTO conversations (id, account_id, inbox_id, contact_id, display_id, status, custom_attributes, cached_label_list)
 VALUES (1, 1, 1, 1, 41, 1, '{"plan": "gold"}', 'vip, late'),
@@ -36,5 +36,5 @@ INSERT INTO users (id, name, display_name) VALUES (1, 'Ann', '');
 INSERT INTO inboxes (id, name) VALUES (1, 'Web');
 INSERT INTO attachments (id, message_id, external_url) VALUES (1, 8, NULL), (2, 8, 'https://example.com/b.png?s=1');
 INSERT INTO active_storage_attachments (record_type, record_id, blob_id) VALUES ('Attachment', 1, 1), ('User', 2, 1);
-INSERT INTO active_storage_blobs (id, key, filename, content_type, byte_size) VALUES (1, 'abcdef', 'a.pdf', 'application/pdf', 5);
-INSERT INTO csat_survey_responses (conversation_id, rating) VALUES (1, 4);
+INSERT INTO active_storage_blobs (id, key, filename, content_type, byte_size) VALUES (1, 'abcdef', 'a.txt', 'text/plain', 9);
+INSERT INTO csat_survey_responses (conversation_id, rating, feedback_message) VALUES (1, 4, 'Quick');

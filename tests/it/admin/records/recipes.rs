@@ -5,10 +5,12 @@ use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use axum::response::{Html, IntoResponse as _};
 use holdfast_testkit::programs;
 use serde_json::{Value, json};
 
 use crate::admin::support::{admin, start};
+use crate::api::outbound::{Mock, reply};
 use crate::support::node::KEY;
 use crate::support::{Desk, Node};
 
@@ -31,18 +33,25 @@ fn commands(text: &str) -> &'static str {
     blocks.find(|block| block.contains(text)).expect("a block")
 }
 
-/// Runs a recipe, and imports its complete conversations. Returns all of its lines.
-async fn follow(desk: &Desk, recipe: &str) -> Vec<Value> {
+fn copy_recipe(desk: &Desk, recipe: &str) {
     let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/recipes").join(recipe));
     let text = text.expect("the recipe");
     assert!(text.lines().count() <= 80 && PAGE.contains(&format!("{{{{#include ../recipes/{recipe}}}}}")));
     write(desk, recipe, &text);
+}
+
+/// Runs a recipe, and imports its complete conversations, which must print `texts`. Returns all of its lines.
+async fn follow(desk: &Desk, recipe: &str, texts: &[&str]) -> Vec<Value> {
+    copy_recipe(desk, recipe);
+    copy_recipe(desk, "download.sh");
     write(desk, "agents.csv", "id,name\n1,ann\n");
     desk.runs(commands(recipe)).await;
     let output = fs::read_to_string(desk.folder().join("chats.jsonl")).expect("the output");
     let complete: Vec<_> = output.lines().filter(|line| !line.contains(r#""error":"#)).collect();
     write(desk, "chats.jsonl", &complete.join("\n"));
-    desk.runs(commands("records import")).await;
+    desk.runs(&format!("{{ {} }} 2>&1 | tee printed", commands("records import"))).await;
+    let printed = fs::read_to_string(desk.folder().join("printed")).expect("the output");
+    assert!(texts.iter().all(|text| printed.contains(text)), "{texts:?} in {printed}");
     output.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
 }
 
@@ -110,36 +119,52 @@ async fn the_chatwoot_recipe_runs_on_postgresql() {
     let Some(server) = Postgres::start() else { return };
     let node = start("").await;
     let url = format!("postgresql:///postgres?user=postgres&host={}", server.directory.path().display());
-    let desk = desk(&node).set("CHATWOOT_DATABASE_URL", &url);
+    let desk = desk(&node).set("CHATWOOT_DATABASE_URL", &url).set("CHATWOOT_DIRECTORY", "chatwoot");
+    fs::create_dir_all(desk.folder().join("chatwoot/storage/ab/cd")).unwrap();
+    write(&desk, "chatwoot/storage/ab/cd/abcdef", "A receipt");
     write(&desk, "tables.sql", include_str!("chatwoot.sql"));
     desk.runs("psql -X -v ON_ERROR_STOP=1 -f tables.sql \"$CHATWOOT_DATABASE_URL\"").await;
-    let [chat, anonymous] = follow(&desk, "chatwoot.sql").await.try_into().unwrap();
+    let texts = [
+        "the conversation 42 is skipped: it is open",
+        "the conversation 44 is skipped: it has only activity",
+        "Skipped conversations: 2",
+        "Files: 1 added",
+        "the archive lacks them: 1",
+    ];
+    let [chat, _, anonymous, _] = follow(&desk, "chatwoot.sql", &texts).await.try_into().unwrap();
     let expected = [
         "customer: Grüße,\n\"a\\b\"",
         "system: Welcome",
         "bot: Rule",
         "bot: Robot",
         "agent internal: Note",
-        "agent: Reply",
+        "agent: Reply\nhttps://example.com/b.png?s=1",
     ];
     assert_eq!(messages(&chat), expected);
     let reply = &chat["messages"][5];
     assert_eq!(
         json!([chat["id"], chat["customer"]["email"], chat["tags"], chat["data"], chat["rating"]]),
-        json!([41, "kim@example.com", ["vip", "late"], {"inbox": "Web", "plan": "gold"}, 4])
+        json!([41, "kim@example.com", ["vip", "late"], {"inbox": "Web", "plan": "gold", "rating_comment": "Quick"}, 4])
     );
     assert_eq!(
         json!([reply["at"], reply["author"], reply["files"][0]["path"], reply["files"][1]["path"]]),
         json!(["2024-05-01T09:00:08.000Z", {"id": 1, "name": "Ann"}, "ab/cd/abcdef", null])
     );
     assert_eq!(messages(&anonymous), ["agent: Former agent"]);
+    let in_bucket = "psql -X -q -v account=1 -v bucket=1 -f chatwoot.sql \"$CHATWOOT_DATABASE_URL\"";
+    desk.runs(&format!(r#"{in_bucket} | grep '"path": "abcdef"'"#)).await;
+}
+
+fn can_download() -> bool {
+    programs::available("jq") && programs::available("curl")
 }
 
 #[tokio::test]
-async fn the_intercom_recipe_reads_every_part_with_a_body() {
-    if !programs::available("jq") {
+async fn the_intercom_recipe_reads_every_part_with_a_body_or_a_file() {
+    if !can_download() {
         return;
     }
+    let mock = Mock::start(|_| "A receipt".into_response()).await;
     let part = |kind: &str, author: &str, body: Option<&str>| {
         let author =
             json!({"type": author, "id": "1", "name": "Kim", "email": format!("{author}@example.com")});
@@ -152,20 +177,24 @@ async fn the_intercom_recipe_reads_every_part_with_a_body() {
             "contacts": {"contacts": [{"id": "2", "external_id": "other"}, {"id": "1", "external_id": "K-1"}]},
             "conversation_parts": {"total_count": parts.len(), "conversation_parts": parts}})
     };
-    let parts = vec![
+    let mut parts = vec![
         part("open", "lead", Some("Hi")),
         part("assignment", "admin", None),
         part("note", "admin", Some("Note")),
         part("note_and_reopen", "bot", Some("Summary")),
         part("comment", "new_kind", Some("Unknown")),
         part("close", "admin", Some("Bye")),
+        part("comment", "lead", None),
     ];
+    parts[6]["attachments"] = json!([{"name": "a.txt", "url": format!("{}/a?expires=1&key=[2]", mock.url)}]);
     let long = conversation("3", "closed", vec![parts[0].clone(); 500]);
     let all = [conversation("1", "closed", parts.clone()), conversation("2", "snoozed", parts), long];
     let node = start("").await;
     let desk = desk(&node);
     write(&desk, "conversations.json", &all.map(|it| format!("{it:#}")).concat());
-    let [chat, long] = follow(&desk, "intercom.jq").await.try_into().unwrap();
+    let texts =
+        [r#"the conversation "2" is skipped: it is snoozed"#, "Skipped conversations: 1", "Files: 1 added"];
+    let [chat, _, long] = follow(&desk, "intercom.jq", &texts).await.try_into().unwrap();
     let expected = [
         "agent: Start",
         "customer: Hi",
@@ -173,38 +202,102 @@ async fn the_intercom_recipe_reads_every_part_with_a_body() {
         "bot internal: Summary",
         "system internal: Unknown",
         "agent: Bye",
+        "customer: ",
     ];
     assert_eq!(messages(&chat), expected);
     assert_eq!(chat["customer"], json!({"name": "Kim", "email": "lead@example.com", "customer": "K-1"}));
     assert!(chat["subject"] == "Late" && long["error"].to_string().contains("500 parts"), "{chat} {long}");
 }
 
+/// It runs only the filter, so nothing is downloaded.
 #[tokio::test]
-async fn the_zendesk_recipe_keeps_private_comments_internal() {
-    if !programs::available("jq") {
+async fn the_intercom_recipe_lists_only_the_pasted_images_that_intercom_hosts() {
+    let desk = Desk::new();
+    copy_recipe(&desk, "intercom.jq");
+    let body = r#"<img alt="" src="https://downloads.intercomcdn.com/i/a.png?b=1&amp;c=2">
+        <img src="https://downloads.intercomcdn.com.example.com/b.png">"#;
+    let conversation = json!({"id": "1", "state": "closed", "source": {"id": "5", "body": body},
+        "conversation_parts": {"conversation_parts": []}});
+    write(&desk, "one.json", &conversation.to_string());
+    if desk
+        .runs("jq -c -f intercom.jq one.json | jq -c '.messages[0].files[] | [.name, .url, .path]' > listed")
+        .await
+    {
+        let expected = json!(["a.png", "https://downloads.intercomcdn.com/i/a.png?b=1&c=2", "1/source-5/0"]);
+        assert_eq!(fs::read_to_string(desk.folder().join("listed")).unwrap(), format!("{expected}\n"));
+    }
+}
+
+#[tokio::test]
+async fn a_failed_download_is_named_and_a_second_run_fetches_only_what_is_missing() {
+    if !can_download() {
         return;
     }
+    let mock = Mock::start(|request| match request.uri.as_str() {
+        "/expired" => reply(403, &json!({})),
+        "/private" | "/page" => Html("Sign in").into_response(),
+        _ => "A receipt".into_response(),
+    })
+    .await;
+    let file = |name: &str, mime: Option<&str>| json!({"path": name, "url": format!("{}/{name}", mock.url), "mime": mime});
+    let files =
+        [file("expired", None), file("private", None), file("good", None), file("page", Some("text/html"))];
+    let desk = Desk::new();
+    copy_recipe(&desk, "download.sh");
+    write(&desk, "chats.jsonl", &json!({"messages": [{"files": files}]}).to_string());
+    for _ in 0..2 {
+        desk.runs(
+            "if sh download.sh > printed 2>&1; then exit 1; fi; [[ $(ls files | xargs) == 'good page' ]]",
+        )
+        .await;
+        let printed = fs::read_to_string(desk.folder().join("printed")).unwrap();
+        let texts = ["expired: cannot download", "private: cannot download", "not be downloaded: 2"];
+        assert!(texts.iter().all(|text| printed.contains(text)), "{printed}");
+    }
+    assert_eq!(["/good", "/expired"].map(|path| mock.requests(path).len()), [1, 2]);
+}
+
+#[tokio::test]
+async fn the_zendesk_recipe_keeps_files_and_private_comments() {
+    if !can_download() {
+        return;
+    }
+    let mock = Mock::start(|request| match request.header("authorization") {
+        "" => reply(401, &json!({})),
+        _ => "A receipt".into_response(),
+    })
+    .await;
+    let url = |path: &str| format!("{}/{path}", mock.url);
+    let images = ["attachments/token/a/?name=a.txt", "attachments/token/b/?name=b.txt", "elsewhere"].map(url);
+    let pasted = images.each_ref().map(|image| format!(r#"<img src="{image}">"#)).concat();
     let comment = |author: i64, public: Option<bool>, html: &str| json!({"author_id": author, "public": public, "html_body": html, "created_at": "2024-05-01T09:00:00.000Z"});
     let ticket = |id: u32, status: &str, comments: Value| {
-        json!({"id": id, "status": status, "comments": comments, "satisfaction_rating": {"score": "bad"},
+        json!({"id": id, "status": status, "comments": comments, "satisfaction_rating": {"score": "bad", "comment": "Slow"},
+            "url": url("api/v2/tickets/1.json"),
             "requester": {"id": 36_000_000_000_005_u64, "name": "Kim", "email": "kim@example.com"},
             "collaborator": [{"id": 6, "name": "Lee", "role": "end-user"}], "custom_fields": [{"id": 9, "value": "x"}]})
     };
-    let comments = json!([
+    let mut comments = json!([
         comment(36_000_000_000_005, Some(true), "Hi"),
         comment(6, Some(true), "Me too"),
         comment(1, Some(false), "Note"),
         comment(1, None, "Unmarked"),
         comment(-1, Some(true), "Merged"),
         comment(1, Some(true), "Reply"),
+        comment(6, Some(true), &pasted),
     ]);
+    comments[6]["attachments"] = json!([{"file_name": "a.txt", "content_url": images[0]}]);
     let too_large = json!([{"error": "MaximumCommentsSizeExceeded"}]);
     let all =
         [ticket(1, "solved", comments.clone()), ticket(2, "open", comments), ticket(3, "closed", too_large)];
     let node = start("").await;
     let desk = desk(&node);
     write(&desk, "tickets.json", &all.map(|it| it.to_string()).join("\n"));
-    let [chat, large] = follow(&desk, "zendesk.jq").await.try_into().unwrap();
+    write(&desk, "zendesk.netrc", "machine 127.0.0.1 login ann@example.com/token password secret\n");
+    let texts =
+        ["the conversation 2 is skipped: its status is open", "Files: 2 added", "the archive lacks them: 1"];
+    let [chat, _, large] = follow(&desk, "zendesk.jq", &texts).await.try_into().unwrap();
+    assert_eq!(mock.requests("/").len(), 2);
     let expected = [
         "customer: Hi",
         "customer: Me too",
@@ -213,8 +306,8 @@ async fn the_zendesk_recipe_keeps_private_comments_internal() {
         "system: Merged",
         "agent: Reply",
     ];
-    assert_eq!(messages(&chat), expected);
-    assert_eq!(json!([chat["rating"], chat["data"]]), json!([1, {"field_9": "x"}]));
+    assert_eq!(messages(&chat)[..6], expected);
+    assert_eq!(json!([chat["rating"], chat["data"]]), json!([1, {"field_9": "x", "rating_comment": "Slow"}]));
     assert_eq!(large, json!({"id": 3, "error": "MaximumCommentsSizeExceeded"}));
 }
 

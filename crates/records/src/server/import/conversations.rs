@@ -3,10 +3,11 @@
 use bytes::Bytes;
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, MessageId, SessionId};
+use holdfast_config::center::Files as FileRules;
 use holdfast_config::center::messaging::ChannelKind;
 use holdfast_conversation::contact::ChannelAddress;
 use holdfast_conversation::contact::import::{ContactImport, ContactImported};
-use holdfast_conversation::session::event::{Actor, EventKind, MessageRedacted, SessionInit};
+use holdfast_conversation::session::event::{Actor, EventKind, MessageRedacted, Notice, SessionInit};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_conversation::session::{Head, Session};
 use holdfast_shard_api::api::Principal;
@@ -16,7 +17,7 @@ use holdfast_store::store::addresses::StoredFlags;
 use holdfast_store::store::reading;
 
 use super::{Failure, IN_USE, Import, Imported, difference, rejected};
-use crate::api::{EntryResult, Outcome};
+use crate::api::{EXPIRED, EntryResult, Outcome};
 use crate::body::{AddressFlags, JournalBody};
 use crate::conversation::{NAME_BYTES, encode};
 use crate::server::stored::{self, Stored};
@@ -62,7 +63,7 @@ impl Import<'_> {
         let ended = ended.or(conversation.events.last()).map(|event| event.at);
         result.past_keep =
             keep.zip(ended).is_some_and(|(keep, ended)| ended.plus(keep) <= self.records.now());
-        result.missing_files = self.missing_files(&conversation, &body.files).await?;
+        self.check_files(&conversation, &body, &mut result).await?;
         if let Some(started) = conversation.events.first().map(|created| created.at) {
             let mut followups = self.followups();
             let oldest = followups.oldest.entry(init.service.clone()).or_insert(started);
@@ -95,24 +96,43 @@ impl Import<'_> {
         Ok(Head { undelivered: Default::default(), ..session.head() })
     }
 
-    /// The archive's files that this store lacks. One that has expired is wanted only under a legal hold.
-    async fn missing_files(
+    /// Lists the archive's files that this store lacks. An expired one is wanted only under a legal hold.
+    async fn check_files(
         &self,
         conversation: &Conversation,
-        archived: &[String],
-    ) -> Result<Vec<String>, Failure> {
-        let (records, session, mut missing) = (self.records, conversation.id, Vec::new());
-        for id in archived.iter().take(FILES) {
+        body: &JournalBody,
+        result: &mut EntryResult,
+    ) -> Result<(), Failure> {
+        let (records, session, mut warnings) = (self.records, conversation.id, Vec::new());
+        for id in body.files.iter().take(FILES) {
             let Some(file) = FileId::parse(id) else { continue };
             let Some(named) = records.named_file(conversation, file) else { continue };
             let is_current = named.expires.is_none_or(|expires| expires > records.now());
-            if !records.has_file(session, file).await?
-                && (is_current || records.privacy.is_held(session).await?)
-            {
-                missing.push(id.clone());
+            if records.has_file(session, file).await? {
+                continue;
+            }
+            if is_current || records.privacy.is_held(session).await? {
+                result.missing_files.push(id.clone());
+                warnings.extend(self.admit_file(conversation, file).err().map(|why| format!("{id}: {why}")));
+            } else {
+                warnings.push(format!("{id}: {EXPIRED}"));
             }
         }
-        Ok(missing)
+        if body.identify && result.detail.is_empty() {
+            result.detail = warnings.join("\n");
+        }
+        Ok(())
+    }
+
+    /// The checks of a converted file's upload that need no content.
+    fn admit_file(&self, conversation: &Conversation, file: FileId) -> Result<(), String> {
+        let store = self.records.files.as_ref().ok_or("the node has no file store")?;
+        let service = creation(conversation).ok().and_then(|init| self.center.services.get(&init.service));
+        let mut rules = FileRules::or_default(service.and_then(|service| service.files.as_ref()), false);
+        rules.largest = rules.largest.min(store.max_file_size());
+        let Some(Notice::File { bytes, mime, .. }) = conversation.file_notice(file) else { return Ok(()) };
+        let admitted = rules.admit_size(*bytes).and_then(|()| rules.admit_type(mime));
+        admitted.map_err(|why| format!("{why}; see the service's `files`"))
     }
 
     async fn add_conversation(&self, body: &JournalBody, conversation: &mut Conversation) -> Imported {

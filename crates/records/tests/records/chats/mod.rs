@@ -198,6 +198,20 @@ fn long_texts_are_split_between_numbers_and_a_cut_is_reported() {
 }
 
 #[test]
+fn an_image_that_is_not_among_the_files_appears_as_deleted() {
+    let html = "<img src='listed?a&amp;b'><img src='other'><img src='e' alt='👍'><img src='pixel' width='1'>";
+    let listed = json!({"at": START, "from": "customer", "html": html, "files": [{"name": "a.png", "url": "listed?a&b"}]});
+    let alone = json!({"at": START, "from": "customer", "html": "<img src='data:image/png;base64,AA=='>"});
+    let (parts, report) = convert(&json!({"id": 1, "messages": [listed, alone]}));
+    let names = parts[0].events.iter().filter_map(|event| match &event.what {
+        EventKind::Notice(Notice::File { name, .. }) => Some(name.as_str()),
+        _ => None,
+    });
+    assert_eq!(names.collect::<Vec<_>>(), ["a.png", "image", "image"]);
+    assert_eq!(report.summary.dropped, [(Dropped::FileContent, 3)].into());
+}
+
+#[test]
 fn the_schema_is_complete_without_references() {
     let schema = chats::schema();
     assert!(!schema.to_string().contains("$ref"), "{schema:#}");

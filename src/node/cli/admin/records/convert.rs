@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use clap::{Args, Subcommand};
 use holdfast_outbound::files::kind::Detector;
 use holdfast_records::archive::ArchiveError;
-use holdfast_records::chats::{self, Report};
+use holdfast_records::chats::{self, Dropped, Report};
 use holdfast_records::client::Observer as _;
 use holdfast_records::ucs::{self, ConvertError, Settings, Summary, TranscriptError};
 use holdfast_spreadsheet::Encoding;
@@ -126,9 +126,12 @@ fn fatal(error: ConvertError) -> anyhow::Error {
 }
 
 fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
-    let Report { summary, parts, copied_files, missing_files, cut_texts } =
+    let Report { summary, parts, skipped, copied_files, missing_files, cut_texts } =
         convert_chats(options).map_err(fatal)?;
     let (Summary { converted, failed, .. }, out) = (&summary, options.out.display());
+    if skipped > 0 {
+        println!("Skipped conversations: {skipped}. Export open ones again after they are closed.");
+    }
     if *converted == 0 {
         println!("No conversation was converted, and {out} is unchanged.");
         return Ok(Exit::Failed);
@@ -141,7 +144,14 @@ fn run_chats(options: &Chats) -> anyhow::Result<Exit> {
         ("HTML messages whose text was cut at 256 KiB", cut_texts),
     ];
     totals.iter().filter(|(_, count)| *count > 0).for_each(|(what, count)| println!("{what}: {count}"));
+    let lacks_files = summary.dropped.contains_key(&Dropped::FileContent);
     let exit = print_details(summary, "Conversations");
+    if lacks_files {
+        println!(
+            "Warning: dropped files appear as deleted, and a later import cannot add them. To keep them, \
+             download them and convert with --files; see docs/administration/history-import.md."
+        );
+    }
     println!("Next, run `holdfast records import {out}`.");
     println!("Then delete the input and the archive, which are neither masked nor encrypted.");
     Ok(exit)
