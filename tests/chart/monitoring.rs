@@ -104,7 +104,7 @@ fn dashboards_are_rendered_unchanged() {
 
 /// The rules identify a cluster by its namespace and job.
 #[test]
-fn every_pod_is_scraped_and_the_release_is_the_job() {
+fn every_pod_is_scraped_with_the_release_as_its_job() {
     let Some(tools) = tools() else { return };
     let objects = tools.render(&["--set", "monitoring.serviceMonitor.enabled=true"]);
     let monitor = &objects.one("ServiceMonitor", "chat-holdfast")["spec"];

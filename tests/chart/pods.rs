@@ -11,7 +11,7 @@ fn for_each_pod(mut check: impl FnMut(&super::support::Pod<'_>)) {
 }
 
 #[test]
-fn every_pod_keeps_the_restricted_standard() {
+fn every_pod_meets_the_restricted_security_standard() {
     for_each_pod(|pod| {
         let (spec, own) = (&pod.spec["securityContext"], &pod.container()["securityContext"]);
         assert_eq!(spec["runAsNonRoot"], true, "{}", pod.of);
@@ -25,13 +25,13 @@ fn every_pod_keeps_the_restricted_standard() {
 
 /// The names of Kubernetes' service variables can have the same prefix as Holdfast's settings.
 #[test]
-fn no_pod_is_given_variables_of_services() {
+fn service_links_are_disabled_in_every_pod() {
     for_each_pod(|pod| assert_eq!(pod.spec["enableServiceLinks"], false, "{}", pod.of));
 }
 
 /// Helm 4 uses server-side apply, which rejects duplicate names.
 #[test]
-fn names_in_a_pod_stand_once() {
+fn names_within_a_pod_are_unique() {
     for_each_pod(|pod| {
         let container = pod.container();
         let lists = [
@@ -48,7 +48,7 @@ fn names_in_a_pod_stand_once() {
 }
 
 #[test]
-fn what_is_mounted_is_there_and_what_is_there_is_mounted() {
+fn every_mount_has_a_volume_and_every_volume_is_mounted() {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| {
         let objects = tools.render(shape);
@@ -69,7 +69,7 @@ fn what_is_mounted_is_there_and_what_is_there_is_mounted() {
 
 /// Kubernetes kills a process after the grace period, even if it still owns conversations.
 #[test]
-fn kubernetes_waits_longer_than_the_process_takes_to_end() {
+fn the_grace_period_exceeds_the_shutdown_time() {
     for_each_pod(|pod| {
         let env = list(&pod.container()["env"]);
         let Some(deadline) = env.iter().find(|set| set["name"] == "HOLDFAST_STOP__DEADLINE") else { return };
@@ -81,7 +81,7 @@ fn kubernetes_waits_longer_than_the_process_takes_to_end() {
 
 /// A restart does not help if Cassandra is unavailable or the quorum is lost.
 #[test]
-fn a_process_is_restarted_only_when_it_does_not_answer() {
+fn liveness_depends_only_on_the_process_responding() {
     for_each_pod(|pod| {
         let container = pod.container();
         if pod.is_ours() && !container["ports"].is_null() {
@@ -94,7 +94,7 @@ fn a_process_is_restarted_only_when_it_does_not_answer() {
 
 /// With its API access, a compromised pod can only patch the status of pods.
 #[test]
-fn only_nodes_of_a_cluster_speak_to_kubernetes_and_only_of_readiness() {
+fn only_cluster_nodes_get_kubernetes_api_access_and_only_to_pod_status() {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| {
         let objects = tools.render(shape);

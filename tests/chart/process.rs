@@ -57,7 +57,7 @@ fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
 }
 
 #[test]
-fn the_program_accepts_what_the_chart_sets() {
+fn the_binary_accepts_the_settings_that_the_chart_renders() {
     let Some(tools) = tools() else { return };
     let mut checked = 0;
     for_each_shape(|shape| {
@@ -88,7 +88,7 @@ fn the_program_accepts_what_the_chart_sets() {
 
 /// A path without a mount would otherwise be noticed only when the pod starts.
 #[test]
-fn every_file_that_is_named_is_mounted() {
+fn every_referenced_file_is_mounted() {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| {
         for pod in tools.render(shape).pods() {
@@ -139,7 +139,7 @@ fn every_setting_can_be_set_in_exactly_one_way() {
     assert_eq!(
         set_by_chart.difference(&known).collect::<Vec<_>>(),
         Vec::<&String>::new(),
-        "the program knows no such variables"
+        "the binary does not know these variables"
     );
     for key in KEYS {
         let by_chart = set_by_chart.contains(&key.variable()) && !in_settings.contains(key.path);

@@ -82,7 +82,7 @@ const ALONE: [(&str, &str); 10] = [
 ];
 
 #[test]
-fn what_cannot_work_is_refused_with_what_to_do() {
+fn invalid_values_are_rejected_with_the_fix() {
     let Some(tools) = tools() else { return };
     let refused = |base: &[&str], (values, says): (&str, &str)| {
         for helm in ["helm3", "helm4"] {
@@ -98,10 +98,10 @@ fn what_cannot_work_is_refused_with_what_to_do() {
 }
 
 #[test]
-fn everything_that_is_wrong_is_said_at_once() {
+fn all_errors_are_reported_together() {
     let Some(tools) = tools() else { return };
     let said =
-        tools.manifests("helm4", &chart(), &["--set", "store=cassandra"]).expect_err("nothing is named");
+        tools.manifests("helm4", &chart(), &["--set", "store=cassandra"]).expect_err("the required values are missing");
     for missing in ["cassandra.contactPoints", "cassandra.datacenter", "center.secretName"] {
         assert!(said.contains(missing), "{missing}: {said}");
     }

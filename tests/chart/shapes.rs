@@ -20,7 +20,7 @@ fn every_shape_passes_helm_lint() {
 }
 
 #[test]
-fn both_helms_render_the_same() {
+fn helm_3_and_4_render_the_same_manifests() {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| {
         let [three, four] = HELMS.map(|helm| tools.manifests(helm, &chart(), shape).expect("it renders"));
@@ -47,7 +47,7 @@ fn each_object_is_valid_for_the_oldest_and_the_newest_kubernetes() {
 }
 
 #[test]
-fn an_invalid_object_is_found() {
+fn an_invalid_object_is_detected() {
     let Some(tools) = tools() else { return };
     let route = "apiVersion: gateway.networking.k8s.io/v1\nkind: HTTPRoute\nmetadata: {name: a}\nspec: {hostname: a}\n";
     let service = "apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {port: 1}\n";

@@ -43,7 +43,7 @@ async fn served_routes(base: &str, routes: &[(&str, &str)]) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn no_listener_serves_anothers_routes() {
+async fn no_listener_serves_the_routes_of_another() {
     let node = Node::start().await;
     let none: [String; 0] = [];
     for (base, others) in [

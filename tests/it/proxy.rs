@@ -143,7 +143,7 @@ async fn a_9_mb_file_passes_through_nginx_on_both_listeners() {
 }
 
 #[tokio::test]
-async fn behind_nginx_nothing_fails() {
+async fn clients_work_behind_nginx() {
     let node = Plan::new().set("HOLDFAST_LISTEN__PROXIES", "127.0.0.1").start().await;
     let Some(nginx) = nginx(&node).await else { return };
     let body = json!({"agent": "ann", "password": PASSWORD, "device": "desk"});

@@ -31,7 +31,7 @@ const IMPURE: [&str; 13] = [
     "async fn",
 ];
 
-/// Libraries, and the only places that may name them.
+/// Libraries, and the only paths that may use them.
 const OWNED: [(&str, &[&str]); 7] = [
     // Use `holdfast_encryption::cipher`.
     ("aead::", &[]),
@@ -78,7 +78,7 @@ fn check(tree: &Tree) -> Vec<String> {
     for file in tree.server() {
         for (at, line) in file.code() {
             if let Some(word) = banned(file, line) {
-                findings.push(format!("{}:{at}: `{word}` does not belong in this room", file.path));
+                findings.push(format!("{}:{at}: `{word}` is not allowed in this module", file.path));
             }
         }
     }

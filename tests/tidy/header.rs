@@ -22,7 +22,7 @@ fn undocumented_items(file: &File) -> Vec<String> {
         let item =
             line.strip_prefix("pub ").is_some_and(|rest| ITEMS.iter().any(|item| rest.starts_with(item)));
         if item && !is_documented && !line.contains('$') {
-            findings.push(format!("{}:{}: say above it what it is: {line}", file.path, at + 1));
+            findings.push(format!("{}:{}: add a doc comment: {line}", file.path, at + 1));
         }
         attribute = line.starts_with("#[") || attribute;
         is_documented = line.starts_with("///") || is_documented && attribute;

@@ -7,7 +7,7 @@ use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Cut, Settings, there};
 use holdfast_testkit::process::State;
 use holdfast_testkit::wait::now;
 
-/// Start, stop and break real servers of Apache Cassandra on loopback addresses.
+/// Manage local Apache Cassandra servers on loopback addresses, and inject faults.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Servers listen on 127.0.0.1, .2 and .3, port 9042, and are numbered from 1. Java 17, Maven and (for `cut`)

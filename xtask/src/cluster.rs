@@ -16,7 +16,7 @@ use crate::{providers, step};
 /// The names of the keyspace and the directory are derived from this.
 const NAME: &str = "cluster";
 
-/// Start, stop and break a cluster of nodes on this machine.
+/// Manage a Holdfast cluster on this machine, and inject faults.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Each node is a process with its own directory in target/cluster. Ports are chosen at the first start and kept.
@@ -84,7 +84,7 @@ struct Up {
     program: Program,
 }
 
-/// Which program nodes run.
+/// Selects the binary that the nodes run.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Program {
     /// Use this binary instead of building one

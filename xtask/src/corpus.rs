@@ -12,7 +12,7 @@ use crate::step;
 /// The Python package with the conversations (MIT), pinned to the version whose format the converter reads.
 const PACKAGE: &str = "chitchat-dataset==0.9.0";
 
-/// Fetch 7,168 conversations of people (chitchat-dataset, MIT) and convert them for `holdfast load`.
+/// Download 7,168 human conversations (chitchat-dataset, MIT) and convert them for `holdfast load`.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Downloads the package with pip and writes corpus/chitchat.jsonl in the build directory. To replay your own

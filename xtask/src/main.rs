@@ -111,7 +111,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_command_line_fits_together() {
+    fn the_command_line_definition_is_valid() {
         Task::command().debug_assert();
     }
 
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn every_command_in_the_documents_is_taken() {
+    fn every_command_in_the_documents_parses() {
         let program = ["cargo", "xtask"];
         let refused = |name: &str, text: &str| shell::refused::<Task>(&program, (name, text));
         let paths = documents(&step::root());

@@ -11,13 +11,13 @@ use serde_json::json;
 pub enum Bound {
     /// No limit.
     None,
-    /// At least.
+    /// A lower bound, inclusive.
     Least(f64),
-    /// At most.
+    /// An upper bound, inclusive.
     Most(f64),
 }
 
-/// One figure.
+/// One measured value in a report.
 #[derive(Debug)]
 struct Line {
     name: String,

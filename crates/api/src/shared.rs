@@ -242,7 +242,7 @@ impl ApiState {
         self.streams.sockets.wait_closed(&*self.runtime, CLOSE_WITHIN * 2).await;
     }
 
-    /// Sends clients elsewhere whenever this node is isolated.
+    /// Redirects clients to other nodes whenever this node is isolated.
     pub fn watch_isolation(self: &Arc<Self>, mut isolated: watch::Receiver<bool>) {
         let shared = Arc::clone(self);
         self.runtime.spawn(Box::pin(async move {
@@ -282,7 +282,7 @@ impl Streams {
 
     /// Completes when this node is isolated.
     pub async fn until_isolated(&self) {
-        // Its sender lives as long as these streams.
+        // This cannot fail, because `self` owns the sender.
         let _ = self.isolated.subscribe().wait_for(|isolated| *isolated).await;
     }
 

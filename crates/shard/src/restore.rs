@@ -180,7 +180,7 @@ pub(crate) struct Rebased {
 impl Rows for Rebased {
     fn write(&self, mut batch: Batch) -> Pending<Result<(), WriteError>> {
         for mutation in &mut batch.mutations {
-            // Larger timestamps hold an epoch or a time, and have grown by themselves.
+            // Larger timestamps encode an epoch or a time, and so increase without this adjustment.
             if let Mutation::Put { table, timestamp, .. } | Mutation::Delete { table, timestamp, .. } =
                 mutation
                 && matches!(*table, Table::Heads | Table::Records | Table::Workbins)

@@ -113,7 +113,7 @@ mod tests {
         process.signal("CONT").unwrap();
         until(State::Running);
         process.signal("KILL").unwrap();
-        // Nobody has waited for it yet.
+        // The process has not been reaped yet, so it is a zombie.
         until(State::Gone);
         process.signal("KILL").unwrap();
         child.wait().unwrap();

@@ -29,7 +29,7 @@ pub fn target() -> PathBuf {
 }
 
 /// Runs a command, and returns how long it took. The error has the step's name and the exit status.
-#[expect(clippy::disallowed_methods, reason = "a task for people measures itself; no simulation runs it")]
+#[expect(clippy::disallowed_methods, reason = "xtask measures real time, and never runs in a simulation")]
 pub fn run(name: &str, command: &mut Command) -> anyhow::Result<Duration> {
     eprintln!("--- {name}");
     let began = Instant::now();
@@ -41,7 +41,7 @@ pub fn run(name: &str, command: &mut Command) -> anyhow::Result<Duration> {
 }
 
 /// Like [`run`], but kills the command and fails if it takes longer than `limit`.
-#[expect(clippy::disallowed_methods, reason = "a task for people measures itself; no simulation runs it")]
+#[expect(clippy::disallowed_methods, reason = "xtask measures real time, and never runs in a simulation")]
 pub fn run_within(name: &str, command: &mut Command, limit: Duration) -> anyhow::Result<Duration> {
     eprintln!("--- {name}, {} min at most", limit.as_secs() / 60);
     let began = Instant::now();

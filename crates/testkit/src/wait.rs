@@ -51,7 +51,7 @@ impl Wait {
         self.poll(what, || Ok(attempt()))
     }
 
-    /// The outer error of `check` ends the wait, and the inner one says what is still missing.
+    /// An outer error from `check` ends the wait. An inner error describes the condition that is not met yet.
     pub fn poll<T>(
         self,
         what: &str,

@@ -1,4 +1,4 @@
-# One node with a contact center of its own, reached by an Ingress.
+# One node with a custom contact center configuration, behind an Ingress.
 center: {secretName: holdfast-center}
 nodes:
   persistence: {size: 20Gi, storageClass: fast}

@@ -1,4 +1,4 @@
-# Every pool, every door by the Gateway API, everything that can be switched on.
+# Every pool and every optional feature, with all listeners routed by the Gateway API.
 store: cassandra
 cassandra:
   contactPoints: [demo-dc1-service.cassandra]

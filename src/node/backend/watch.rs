@@ -41,7 +41,7 @@ impl LastFindings {
     }
 }
 
-/// Logs what is new and sets the metric.
+/// Logs new findings, and updates their metric.
 pub(super) fn tell(last_findings: &LastFindings, findings: &[Finding]) {
     for finding in findings {
         metrics::cassandra().assumption(finding.code, finding.severity.metric_value());

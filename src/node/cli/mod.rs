@@ -367,7 +367,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
     done.map_or_else(|error| end(&error), ExitCode::from)
 }
 
-/// Prints what the contact center needs for drills.
+/// Prints the configuration that drills need.
 fn canaries(options: &DrillArgs) -> anyhow::Result<Exit> {
     let password = options.password().map_err(|error| Wrong(error.to_string()))?;
     print!("{}", drill::canaries::center(&secrets::hash(&password)?));

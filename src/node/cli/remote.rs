@@ -33,7 +33,7 @@ pub struct ErrorResponse {
     message: String,
 }
 
-/// The fields of a problem that help at a terminal.
+/// The fields of an error response that are printed.
 #[derive(Debug, Default, Deserialize)]
 struct Problem {
     #[serde(default)]

@@ -106,14 +106,14 @@ async fn open_or_create(settings: &Encryption, store: &Arc<dyn Rows>) -> Result<
         let opened = open(settings, store.clone()).await?;
         let (None, Some(source)) = (&opened.keys, KeySource::of(settings)?) else { return Ok(opened) };
         let row = KeyRow { copies: vec![source.wrap(&Key::generate()).await?] };
-        // Of several nodes one wins, and all then read its key.
+        // If several nodes race here, one wins, and all of them then read the winner's key.
         replace_key_row(&**store, None, &row).await?;
     }
 }
 
 /// Opens a store without writing to it. An empty store has no keys yet.
 pub(super) async fn open(settings: &Encryption, store: Arc<dyn Rows>) -> Result<OpenStore, KeyError> {
-    // The key row is written first, so it is read last.
+    // The key row is written before the cluster row, so it must be read after it.
     let cluster = value(store.read(slice(cluster::KEY)).await)?;
     let is_plain = cluster.as_ref().is_some_and(|row| Cluster::read(row).is_ok());
     let mut key_row = if is_plain { None } else { value(store.read(slice(ROW_KEY)).await)? };

@@ -42,7 +42,8 @@ struct Timed {
     runtime: Arc<dyn Runtime>,
     /// False while the client waits for `100 Continue`.
     is_sending: bool,
-    /// How much longer the server waits in total. Waiting uses it up, and received bytes earn it back.
+    /// The remaining time that the server will wait for the body. Waiting reduces it, and received bytes add
+    /// to it.
     credit_ms: u64,
     /// When the current wait began, and its timer.
     waiting: Option<(u64, Wait<()>)>,

@@ -49,7 +49,7 @@ pub use problem::Problem;
 /// An authenticated caller.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Person {
-    /// For the audit line: a sign-in name or the name of a key.
+    /// The sign-in name or API key name, for the audit log.
     pub name: String,
     /// Whether the caller has the admin role.
     pub admin: bool,

@@ -12,7 +12,7 @@ use tokio::net::TcpStream;
 
 use super::frame::{Frame, opcode};
 
-/// A `STARTUP` that asks for nothing but a version of CQL.
+/// A `STARTUP` frame whose only option is the CQL version.
 const STARTUP: &[u8] = b"\x00\x01\x00\x0bCQL_VERSION\x00\x053.0.0";
 
 /// A queue of held requests.

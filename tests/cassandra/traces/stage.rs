@@ -91,7 +91,7 @@ pub struct Play<'s> {
 }
 
 impl<'s> Play<'s> {
-    /// The `number`th trace of this run.
+    /// Sets up trace `number` of a test run.
     pub fn new(stage: &'s Stage, turns: &'s Turns, (run, number): (u128, u16)) -> Self {
         let id = JournalId::Session(SessionId((run ^ u128::from(number)).to_be_bytes()));
         // The generation has 30 bits, derived from `run` and `number`. The lowest four bits are left free for

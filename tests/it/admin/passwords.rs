@@ -1,4 +1,4 @@
-//! Own and temporary passwords, and signing an agent out everywhere.
+//! Passwords that agents choose, temporary passwords, and signing an agent out everywhere.
 
 use holdfast::edge::auth::password::{TemporaryPassword, temporary};
 use serde_json::json;
@@ -37,7 +37,7 @@ async fn apply(node: &Node, old: &str, new: &str) {
 }
 
 #[tokio::test]
-async fn an_own_password_ends_old_tokens_and_lasts_until_an_admin_configures_another() {
+async fn a_chosen_password_revokes_old_tokens_and_lasts_until_an_admin_configures_another() {
     let mut node = start("").await;
     let (desk, phone) =
         (Agent::sign_in(&node, "ann").await, sign_in(&node, ("ann", "phone"), PASSWORD).await);

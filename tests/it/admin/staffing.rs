@@ -1,4 +1,4 @@
-//! The warning about customers who would wait for nobody.
+//! The warning about a configuration in which no agent can serve a queue.
 
 use serde_json::{Value, json};
 

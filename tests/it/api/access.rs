@@ -1,4 +1,4 @@
-//! Access ends when the right ends: on every transport, and across restarts.
+//! Revoked rights end access immediately, on every transport and across restarts.
 
 use serde_json::{Value, json};
 

@@ -10,7 +10,7 @@ use super::super::support::{Agent, Node};
 const CHANGES: [&str; 4] = ["promote", "drain", "undrain", "remove"];
 
 #[tokio::test]
-async fn a_node_on_the_embedded_store_has_no_cluster_and_says_so() {
+async fn an_embedded_node_reports_that_it_has_no_cluster() {
     let node = Node::start().await;
     let status = node.admin("GET", "/cluster.json").send().await;
     assert_eq!((status.status, status.code().as_str()), (409, "no_cluster"), "{}", status.text);
@@ -52,7 +52,7 @@ async fn status_names_the_firing_alerts_even_without_a_report() {
 }
 
 #[tokio::test]
-async fn only_admins_reach_the_cluster() {
+async fn the_cluster_routes_require_an_admin() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let status = format!("{}/cluster.json", node.ops());

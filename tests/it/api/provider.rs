@@ -1,4 +1,4 @@
-//! Sign-in by the company's identity provider, to the first answer to a customer.
+//! Single sign-on through an identity provider, up to the agent's first reply to a customer.
 
 use serde_json::{Value, json};
 
@@ -45,7 +45,7 @@ async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restar
         (&signed["agent"], &signed["nick"], &signed["roles"]),
         (&json!("lea@example.com"), &json!("Lea"), &json!(["agent"]))
     );
-    assert_eq!(back(&node, &code, drawn).await.code(), "sign_in_failed", "a code is good once");
+    assert_eq!(back(&node, &code, drawn).await.code(), "sign_in_failed", "a code is valid only once");
 
     node.kill();
     node.start_again().await;
@@ -62,7 +62,7 @@ async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restar
 }
 
 #[tokio::test]
-async fn who_is_not_proved_or_in_no_group_stays_outside() {
+async fn unverified_users_and_users_without_a_group_are_rejected() {
     let provider = Provider::start().await;
     let node = Plan::new().center(&center(&provider)).start().await;
     let drawn = ("verifier-of-the-page", "nonce-of-the-page");
@@ -84,7 +84,7 @@ async fn who_is_not_proved_or_in_no_group_stays_outside() {
 
     let body = json!({"agent": "ann", "password": "holdfast-demo"});
     let refused = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await;
-    assert_eq!(refused.code(), "sign_in_failed", "passwords are for admins here");
+    assert_eq!(refused.code(), "sign_in_failed", "only admins may sign in with a password");
     Agent::sign_in(&node, "sue").await;
 }
 

@@ -1,5 +1,5 @@
-//! Standard responses: found while one types, in the customer's language; changed at one place, there for every desk within a second, and
-//! without a new version of the contact center.
+//! Standard responses: search while typing, selection by the customer's language, and changes that reach
+//! every desk within a second without a new configuration version.
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ const FIRST: &str = "[response.refund]\nshortcut = \"ref\"\ntext.en = \"Dear {{ 
                      text.de = \"Guten Tag {{ nick }}, Ihr Geld kommt.\"\n";
 
 #[tokio::test]
-async fn a_changed_response_reaches_every_desk_and_leaves_the_center_as_it_was() {
+async fn a_changed_response_reaches_every_desk_without_a_new_configuration_version() {
     let node = Node::start().await;
     let url = format!("{}/v1/responses", node.staff());
     let put = |base: &str, text: &str| {
@@ -93,7 +93,7 @@ async fn each_version_of_a_response_keeps_the_bytes_of_its_file() {
         write("terms.txt", terms);
         responses(&["apply", "r.toml"]).await.expect("applied");
         let first = sent(terms).await;
-        assert_eq!((first.1.as_str(), &sent(terms).await), (terms, &first), "a repeat adds nothing");
+        assert_eq!((first.1.as_str(), &sent(terms).await), (terms, &first), "a retry adds nothing");
         write("r.toml", &responses(&["show"]).await.expect("shown"));
     }
     std::fs::remove_file(node.scratch().join("terms.txt")).expect("removed");

@@ -7,7 +7,7 @@ use crate::support::customer::texts;
 use crate::support::{Agent, Customer, Node};
 
 #[tokio::test]
-async fn a_customer_and_an_agent_talk_through_a_kill() {
+async fn a_conversation_survives_a_kill() {
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;

@@ -61,7 +61,7 @@ fn free(at: &Path) -> u64 {
     stat.f_bavail * stat.f_frsize
 }
 
-/// A node whose store is on the disk.
+/// Starts a node whose store is on this disk.
 async fn node_on(disk: &Disk, more: &str) -> Node {
     let unlimited = "[service.support.limits]\nevents_per_second = 0\nburst = 0\n";
     let plan = Plan::new().center(&format!("{}\n{unlimited}{more}", center()));

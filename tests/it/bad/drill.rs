@@ -41,7 +41,7 @@ async fn a_frozen_node_resumes_by_itself() {
 }
 
 #[tokio::test]
-async fn a_node_kills_itself_and_has_lost_nothing() {
+async fn a_node_that_kills_itself_loses_nothing() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     customer.send("m1", "before").await.good();
@@ -66,7 +66,7 @@ async fn a_full_store_fault_rejects_sends_until_the_drill_ends() {
 }
 
 #[tokio::test]
-async fn a_node_is_drilled_by_one_admin_at_a_time_and_within_bounds() {
+async fn a_node_accepts_one_drill_at_a_time_and_enforces_its_limits() {
     let node = Node::start().await;
     let anybody = ask("POST", &format!("{}/v1/drill", node.ops()));
     assert_eq!(anybody.json(&json!({})).send().await.status, 401);

@@ -11,7 +11,7 @@ use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::rows::{Rows as _, Slice, Table};
 use holdfast::types::{PartyId, SessionId, Time};
 
-/// Signs as the node does, with the secret of its store. The node must be down.
+/// Signs a token with the secret from the node's store. The node must be stopped.
 pub async fn signer(node: &Node) -> Signer {
     let store = embedded::open(Options::new(node.data())).expect("the store opens");
     let slice = Slice {
@@ -37,7 +37,7 @@ fn in_millis(millis: u64) -> Time {
 }
 
 #[tokio::test]
-async fn a_token_that_expires_ends_its_socket_and_a_renewed_one_goes_on() {
+async fn an_expired_token_closes_its_socket_and_a_renewed_one_keeps_it_open() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
     customer.send("m1", "before").await.good();

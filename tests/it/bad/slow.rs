@@ -36,7 +36,7 @@ async fn send_all(page: &mut Socket, text: &str) -> u64 {
 }
 
 #[tokio::test]
-async fn a_reader_that_does_not_read_is_cut_off_and_resumes_without_loss() {
+async fn a_stalled_reader_is_disconnected_and_resumes_without_loss() {
     let unlimited = "[service.support.limits]\nevents_per_second = 0\nburst = 0\n";
     let node = Plan::new().center(&format!("{}\n{unlimited}", center())).start().await;
     let customer = Customer::create(&node, "support").await;

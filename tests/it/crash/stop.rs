@@ -40,7 +40,7 @@ async fn a_stop_is_graceful_and_loses_nothing() {
 }
 
 #[tokio::test]
-async fn sockets_and_polls_that_wait_do_not_hold_up_the_stop() {
+async fn open_sockets_and_long_polls_do_not_delay_shutdown() {
     let mut node = Plan::new().set("HOLDFAST_STOP__DEADLINE", "15s").start().await;
     let customer = Customer::create(&node, "support").await;
     let ann = Agent::sign_in(&node, "ann").await;
@@ -147,7 +147,7 @@ async fn probes_report_draining_before_the_listeners_close() {
         (answer.status == 503 && answer.json()["phase"] == "draining").then_some(())
     })
     .await;
-    // During the notice everything still works.
+    // The node keeps serving during the shutdown notice period.
     Customer::create(&node, "support").await.send("m1", "still served").await.good();
     assert_eq!(ask("GET", &format!("{}/livez", node.ops())).send().await.status, 200);
     // A second signal stops the node immediately.

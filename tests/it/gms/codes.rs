@@ -54,7 +54,7 @@ fields = [{ name = "name", label = "Name", required = true }, { name = "email", 
 }
 
 #[tokio::test]
-async fn a_hundred_wrong_keys_do_not_disturb_the_chat_that_they_name() {
+async fn a_hundred_requests_with_a_wrong_key_do_not_affect_the_chat() {
     let node = node().await;
     let (mut chat, _) = Chat::begin(&node).await;
     for number in 0..100 {

@@ -192,7 +192,7 @@ async fn cors_allows_credentials_from_any_origin() {
 }
 
 #[tokio::test]
-async fn attributes_come_back_masked_and_a_pressed_reply_answers_its_question() {
+async fn attributes_are_returned_masked_and_a_quick_reply_answers_its_question() {
     let node = node().await;
     let (mut chat, _) = Chat::begin(&node).await;
     let attributes = ("eventAttributes", r#"{"order":{"card":"4111111111111111"}}"#);

@@ -39,7 +39,7 @@ fn unpack(folder: &Path, data: &Path) {
 }
 
 #[tokio::test]
-async fn what_released_programs_ask_is_answered_as_it_was() {
+async fn requests_of_released_clients_get_unchanged_responses() {
     for folder in releases() {
         let node = plan(&folder).start().await;
         let answers = Story::read(&folder, "requests.jsonl").play(node.addresses(), &mut names()).await;
@@ -50,7 +50,7 @@ async fn what_released_programs_ask_is_answered_as_it_was() {
 }
 
 #[tokio::test]
-async fn what_released_programs_stored_opens_and_goes_on() {
+async fn stores_of_earlier_releases_open_and_keep_working() {
     for folder in releases() {
         let plan = plan(&folder);
         unpack(&folder, &plan.data());
@@ -61,7 +61,7 @@ async fn what_released_programs_stored_opens_and_goes_on() {
 }
 
 #[test]
-fn released_command_lines_settings_and_chart_values_are_known() {
+fn released_command_lines_settings_and_chart_values_are_accepted() {
     let program = Path::new(env!("CARGO_BIN_EXE_holdfast"));
     let (flags, settings) = (lists::flags(program), lists::settings(program));
     let values = lists::chart_values();

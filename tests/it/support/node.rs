@@ -135,7 +135,7 @@ impl Node {
         self.plan.directory.path()
     }
 
-    /// Where it listens.
+    /// The addresses of its listeners.
     pub fn addresses(&self) -> &Addresses {
         self.addresses.as_ref().expect("it has been ready")
     }

@@ -86,7 +86,7 @@ impl Socket {
                         return found;
                     }
                 }
-                Next::Closed(code) => panic!("closed with {code} before what was waited for"),
+                Next::Closed(code) => panic!("closed with {code} before the expected frame"),
             }
         }
     }

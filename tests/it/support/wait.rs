@@ -41,7 +41,7 @@ where
     }
 }
 
-#[expect(clippy::disallowed_methods, reason = "between two looks at a condition of another process")]
+#[expect(clippy::disallowed_methods, reason = "polls a condition of another process")]
 async fn pause() {
     tokio::time::sleep(POLL_INTERVAL).await;
 }

@@ -115,7 +115,7 @@ async fn every_text_is_returned_unchanged_on_every_surface() {
 }
 
 #[tokio::test]
-async fn every_text_comes_back_from_data_contact_notes_and_notices() {
+async fn every_text_round_trips_through_userdata_contacts_notes_and_notices() {
     let node = node().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;

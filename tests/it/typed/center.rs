@@ -65,7 +65,7 @@ async fn several_files_are_one_configuration() {
 }
 
 #[tokio::test]
-async fn a_wrong_configuration_changes_nothing() {
+async fn an_invalid_configuration_changes_nothing() {
     let node = Node::start().await;
     let wrong = "[service.claims]\nunit = \"demo\"\nqueue = \"support\"\n";
     let response = node.admin("PUT", "/v1/config").header("if-match", "1").text(wrong).send().await;
@@ -80,7 +80,7 @@ async fn a_wrong_configuration_changes_nothing() {
 }
 
 #[tokio::test]
-async fn two_people_cannot_overwrite_each_other() {
+async fn concurrent_changes_do_not_overwrite_each_other() {
     let node = Node::start().await;
     let put = |base: &'static str| node.admin("PUT", "/v1/config").header("if-match", base).text(center());
     assert_eq!(put("1").send().await.status, 200);
@@ -92,7 +92,7 @@ async fn two_people_cannot_overwrite_each_other() {
 }
 
 #[tokio::test]
-async fn only_admins_reach_it() {
+async fn the_configuration_routes_require_an_admin() {
     let node = Node::start().await;
     let url = format!("{}/v1/config", node.ops());
     assert_eq!(ask("GET", &url).send().await.status, 401);
@@ -106,7 +106,7 @@ async fn only_admins_reach_it() {
 }
 
 #[tokio::test]
-async fn it_survives_a_kill_and_changes_are_audited() {
+async fn the_configuration_survives_a_kill_and_changes_are_audited() {
     let mut node = Node::start().await;
     let response = node.admin("PUT", "/v1/config").header("if-match", "1").text(center()).send().await;
     assert_eq!(response.good()["version"], 2);

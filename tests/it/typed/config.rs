@@ -43,7 +43,7 @@ async fn the_schema_describes_each_key() {
 }
 
 #[tokio::test]
-async fn both_kinds_are_named_by_file_line_and_key() {
+async fn errors_in_both_kinds_of_configuration_name_file_line_and_key() {
     let wrong_center = center().replacen("unit = \"demo\"", "unit = \"nowhere\"", 1);
     let line = wrong_center.lines().position(|line| line == "unit = \"nowhere\"").expect("it is there") + 1;
     let (output, code) = check("\n[log]\nformat = \"xml\"\n", &wrong_center).await;
@@ -55,7 +55,7 @@ async fn both_kinds_are_named_by_file_line_and_key() {
 }
 
 #[tokio::test]
-async fn a_node_with_a_wrong_configuration_does_not_start() {
+async fn a_node_with_an_invalid_configuration_does_not_start() {
     let directory = tempfile::tempdir().expect("a directory");
     let mut command = holdfast();
     command

@@ -31,7 +31,7 @@ fn the_service_restarts_after_a_clean_exit() {
 }
 
 #[tokio::test]
-async fn systemd_understands_every_line_of_the_service() {
+async fn systemd_accepts_every_line_of_the_unit_file() {
     let home = tempfile::tempdir().expect("a folder");
     let unit = home.path().join("holdfast.service");
     std::fs::write(&unit, with_test_paths(UNIT, home.path())).expect("written");
@@ -49,7 +49,7 @@ async fn systemd_understands_every_line_of_the_service() {
 }
 
 #[tokio::test]
-async fn the_service_starts_and_ends_a_node() {
+async fn the_service_starts_and_stops_a_node() {
     let home = tempfile::tempdir().expect("a folder");
     let listens = ["public", "staff", "ops", "peer"]
         .map(|name| format!("[listen.{name}]\naddress = \"127.0.0.1:0\"\n"));

@@ -17,7 +17,7 @@ async fn the_commands_of_the_api_guide_work() {
 }
 
 #[tokio::test]
-async fn a_crm_begins_a_conversation_and_gets_its_transcript() {
+async fn a_crm_starts_a_conversation_and_gets_its_transcript() {
     let node = Node::start().await;
     let own = [
         ("http://127.0.0.1:7080", node.public()),
@@ -29,7 +29,7 @@ async fn a_crm_begins_a_conversation_and_gets_its_transcript() {
 }
 
 #[tokio::test]
-async fn a_contact_center_is_changed_and_changed_back_as_the_guide_says() {
+async fn the_guide_for_changing_and_rolling_back_a_configuration_works() {
     let node = Node::start().await;
     let desk = Desk::new().set("HOLDFAST_OPS_URL", &node.ops());
     desk.follows(include_str!("../../../docs/guides/configuration.md"), &[("hk_...", KEY)]).await;

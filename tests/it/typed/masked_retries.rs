@@ -1,4 +1,4 @@
-//! Requests under the id of a masked one.
+//! Retries of requests whose text was masked, and other requests that reuse their id.
 
 use serde_json::{Value, json};
 

@@ -28,7 +28,7 @@ fn is_in(folder: &Path, wanted: &str) -> bool {
 }
 
 #[tokio::test]
-async fn numbers_of_cards_and_accounts_are_stored_nowhere() {
+async fn card_and_account_numbers_are_never_stored() {
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;

@@ -114,7 +114,7 @@ fn the_documents_are_up_to_date() {
 }
 
 #[test]
-fn the_api_keeps_what_the_first_release_offered() {
+fn the_api_stays_compatible_with_the_first_release() {
     let released =
         [include_str!("../../golden/openapi_public.json"), include_str!("../../golden/openapi_staff.json")];
     for (old, (_, new)) in released.into_iter().zip(documents()) {

@@ -51,7 +51,7 @@ fn in_line(line: &str, program: &[&str]) -> Vec<Vec<String>> {
 }
 
 #[test]
-fn calls_are_found_where_a_shell_finds_them() {
+fn commands_are_split_as_a_shell_splits_them() {
     let text = "text holdfast a\n```sh\nA=1 holdfast b 'c d' \\\n  --e  # holdfast f\neval \"$(holdfast g)\"; holdfast h > i\nholdfast: j\n```\nholdfast k\n";
     let found = calls(&code(text), &["holdfast"]);
     let found: Vec<_> = found.iter().map(|call| call[1..].join("|")).collect();

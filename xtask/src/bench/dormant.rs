@@ -16,7 +16,7 @@ use crate::report::{Bound, Report};
 /// Two minutes after their start, the indexer and the statistics read the newest conversations once more.
 const RECHECKS_AFTER: Duration = Duration::from_secs(130);
 
-/// Sleeping sessions.
+/// Measure restart time and memory with many dormant sessions.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Number of dormant sessions

@@ -27,7 +27,7 @@ const SHARE: (f64, u64) = (1.0, 100);
 const NO_TIMERS: &str = "\n[service.default.timers]\nabsent_after = \"2000h\"\nleave_after = \"3000h\"\n\
                          longest_wait = \"4000h\"\nidle_alert_after = \"4000h\"\n";
 
-/// Sends on Cassandra beside a floor.
+/// Compare the cost of sends on Cassandra with that of a minimal program that makes the same requests.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Rounds per configuration; the medians are checked

@@ -13,10 +13,10 @@ use crate::report::{Bound, Report, median};
 /// By default, the allocator releases memory late and in huge pages, which hides a few sessions.
 const EXACT_MEMORY: [(&str, &str); 2] = [("MIMALLOC_PURGE_DELAY", "0"), ("MIMALLOC_ALLOW_THP", "0")];
 
-/// Long sessions.
+/// Measure sessions that have many events.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Sessions
+    /// Number of sessions
     #[arg(long, default_value_t = 48)]
     count: u64,
     /// Events per session

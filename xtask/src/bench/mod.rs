@@ -33,7 +33,7 @@ use crate::{machine, providers, step};
 /// The value of `--binary`.
 static BINARY: OnceLock<PathBuf> = OnceLock::new();
 
-/// Measure what the node takes of this machine.
+/// Measure a node's throughput, latency and resource use on this machine.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Each benchmark builds the release binary, prints a summary and writes all figures to target/bench/NAME.json.

@@ -15,7 +15,7 @@ use crate::report::Report;
 
 const AGENTS: u32 = 50;
 
-/// Two thousand conversations at once.
+/// Run two thousand concurrent conversations at the pace of recorded ones.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Minutes during which conversations are started

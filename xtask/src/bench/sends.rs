@@ -1,4 +1,4 @@
-//! `bench sends`: durable sends per second, beside what the disk gives and what PostgreSQL makes of it, round by round.
+//! `bench sends`: durable sends per second, compared in each round with the raw disk and with PostgreSQL.
 
 use std::process::{Child, Stdio};
 use std::time::Duration;
@@ -12,7 +12,7 @@ use super::{folder, machine};
 use crate::machine::cpu;
 use crate::report::{Bound, Report, median};
 
-/// Agents that listen.
+/// The number of agents who receive the messages.
 const AGENTS: u32 = 10;
 /// The node's own count of acknowledged sends.
 const SENDS: &str = "holdfast_sends_acknowledged_total";
@@ -40,7 +40,7 @@ pub struct Args {
     no_postgres: bool,
 }
 
-/// One round of the node.
+/// Holdfast's results in one round.
 pub struct Measured {
     /// The figures that other systems have too.
     pub round: Round,
@@ -51,7 +51,7 @@ pub struct Measured {
     memory: f64,
 }
 
-/// Measures.
+/// Runs the benchmark.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("sends");
     machine::note_load(&mut report)?;
@@ -144,7 +144,7 @@ pub fn outcome(client: Child) -> anyhow::Result<String> {
     Ok(stdout)
 }
 
-/// The number behind a label.
+/// Parses the number that follows `label` in `text`.
 pub fn after(text: &str, label: &str) -> anyhow::Result<f64> {
     let (_, rest) =
         text.split_once(label).with_context(|| format!("no {label:?} in the output of the load run"))?;

@@ -15,7 +15,7 @@ use super::{folder, machine};
 use crate::machine::settled_memory;
 use crate::report::{Bound, Report};
 
-/// Idle WebSockets.
+/// Measure the cost of idle WebSockets.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Number of WebSockets, each with its own session

@@ -35,7 +35,7 @@ text = "Hello {{1}}, we have news about your request."
 values = ["{{ nick }}"]
 "#;
 
-/// Build Holdfast, start one node with demo agents, and print where to chat.
+/// Build Holdfast, start one node with demo agents, and print its URLs.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "A new store gets a sample inbox and two weeks of history.
 Conversations are kept across runs; --fresh starts again.

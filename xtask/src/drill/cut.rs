@@ -15,7 +15,7 @@ const CQL: u16 = 9042;
 /// Matches a port as the source and as the destination.
 const BOTH: [&str; 2] = ["sport", "dport"];
 
-/// What a node is cut off from.
+/// The destination that a partition makes unreachable for a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum From {
     /// The other nodes.

@@ -35,7 +35,7 @@ use report::{chart, figures, table};
 use scenario::Scenario;
 use stage::{Played, Stage};
 
-/// Break a cluster while people chat, and measure what they notice.
+/// Inject faults into a cluster under load, and measure the effect on clients.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     #[command(subcommand)]
@@ -62,7 +62,7 @@ enum What {
     Shipped(crate::test::drill::Args),
 }
 
-/// Nodes die, stop, restart, come and go.
+/// Kill, freeze, restart, add and remove nodes, and measure the pauses.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "A pause is the time from a message's intended send time to its acknowledgement. Each session contributes its

@@ -27,7 +27,7 @@ const PRINTED_LINES: usize = 80;
 /// The time that clients need to return to their first nodes. Each checks for that request once a second.
 const RETURN_TIME: Duration = Duration::from_secs(3);
 
-/// Who they are.
+/// The options for the simulated customers and agents.
 #[derive(Debug, Clone, clap::Args)]
 pub struct People {
     /// Concurrent sessions

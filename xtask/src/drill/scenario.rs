@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use clap::ValueEnum;
 
-/// A kind of fault, or of work that an operator does.
+/// A fault or a maintenance operation that a drill performs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 pub enum Scenario {
     /// SIGKILL a follower that owns sessions
@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_those_of_the_command_line() {
+    fn names_match_the_command_line() {
         assert_eq!(Scenario::TwoInARow.name(), "two-in-a-row");
         assert_eq!(Scenario::from_str("kill-leader", false), Ok(Scenario::KillLeader));
     }

@@ -12,7 +12,7 @@ use std::path::PathBuf;
 
 use cluster::node::Node;
 
-/// Build, start and break a real Kubernetes on this machine.
+/// Manage a Kubernetes cluster on this machine, and inject faults.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Each node is a set of Linux namespaces with its own containerd, kubelet and kube-proxy; etcd and the control

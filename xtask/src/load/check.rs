@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use crate::cluster::Program;
 
-/// Judge the history that a load run wrote: was each message there once, in order, byte for byte?
+/// Check the history of a load test: every message must appear once, in order and unchanged.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "The last line is the verdict; the exit code is 1 unless it is ok.
 

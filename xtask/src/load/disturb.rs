@@ -16,7 +16,7 @@ const REST: Duration = Duration::from_secs(5);
 /// The longest permitted time without an acknowledgement while Cassandra has a quorum, in milliseconds.
 const LONGEST_GAP: u64 = 1_500;
 
-/// What is done to servers.
+/// The fault to inject into the Cassandra servers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Fault {
     /// SIGKILL one server, then restart it.
@@ -42,7 +42,7 @@ impl Fault {
     }
 }
 
-/// The disturbances of a run.
+/// The fault injection options of a run.
 #[derive(Debug, Clone, clap::Args)]
 #[group(id = "disturbances")]
 pub struct Disturb {

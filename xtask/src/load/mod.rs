@@ -19,7 +19,7 @@ use crate::{corpus, step};
 /// The longest wait for the node to be ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Play conversations of people against a node as real customers and agents, and judge what they saw.
+/// Replay recorded conversations against a node as customers and agents, and verify what they received.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Without --url, starts a temporary node with an empty store and enough agents. The last line is the verdict; the

@@ -15,7 +15,7 @@ const KEYSPACE: &str = "holdfast_load";
 /// The number of Cassandra servers.
 const SERVERS: u8 = 3;
 
-/// Where a node keeps its conversations.
+/// The store that the node uses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Kind {
     /// The embedded store.

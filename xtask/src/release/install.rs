@@ -69,7 +69,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Cargo takes Git checkouts for immutable, so it would reuse the crates that an earlier commit left here.
+/// Cargo assumes that Git checkouts never change, so it would reuse the crates that were built here for an
+/// earlier commit.
 fn forget_own_crates(profile: &Path) -> anyhow::Result<()> {
     let fingerprints = profile.join(".fingerprint");
     if !fingerprints.is_dir() {

@@ -119,7 +119,8 @@ pub struct Extras {
     pub cluster: bool,
 }
 
-/// What this machine lacks to start servers, unless that must fail the run or an existing cluster is used.
+/// The missing prerequisites for starting servers. Nothing is reported if an existing cluster is used, or if
+/// their absence must fail the run.
 pub fn missing_if_optional() -> Option<&'static str> {
     missing(Version::V5_0).filter(|_| named().is_none() && !is_required())
 }
@@ -284,7 +285,7 @@ fn binary() -> anyhow::Result<Binary> {
         path.filter(|_| target["kind"][0] == "test").map(PathBuf::from)
     };
     let mut found = messages.filter_map(|message| ours(&message));
-    found.next().map(Binary).context("cargo does not say where the tests on Cassandra are")
+    found.next().map(Binary).context("cargo did not print the path of the Cassandra test binary")
 }
 
 impl Binary {

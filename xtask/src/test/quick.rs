@@ -55,7 +55,7 @@ const OMITTED: &[&str] = &[
     "tests::power::",
     "tests::repeat::a_message_repeated_fifty",
     "tests::restarts::delivered_events",
-    "wire::tests::bounds::a_damaged",
+    "wire::tests::bounds::decoding_a_damaged",
 ];
 
 /// Builds and runs the tests, and names what only the full run covers.

@@ -15,7 +15,7 @@ fn from(creations: &Creations, address: &str) -> Result<(), Code> {
 }
 
 #[test]
-fn one_address_cannot_use_up_anothers_share() {
+fn one_address_cannot_use_up_the_quota_of_another() {
     let creations = Creations::new(Bounds { per_address: 3, per_node: 0 });
     for _ in 0..3 {
         assert_eq!(from(&creations, "192.0.2.1"), Ok(()));
@@ -38,7 +38,7 @@ fn addresses_of_one_ipv6_network_share_a_limit() {
 }
 
 #[test]
-fn loopback_counts_for_the_node_only() {
+fn loopback_is_subject_only_to_the_node_limit() {
     let creations = Creations::new(Bounds { per_address: 1, per_node: 3 });
     for address in ["127.0.0.1", "::1", "127.0.0.1"] {
         assert_eq!(from(&creations, address), Ok(()), "{address}");

@@ -13,7 +13,7 @@ use totp_rs::{Builder, Secret};
 use super::app_secret::SecretCipher;
 use super::password::readable;
 
-/// Wrong codes for one account, on all nodes together.
+/// The rate limit on wrong codes for one account, across all nodes.
 const WRONG_CODES: Failures = Failures { at_once: 5, each_ms: 300_000 };
 /// How far a request's time may lag behind that of a request which was stored before it.
 const TIME_SKEW_MS: u64 = 30_000;

@@ -75,7 +75,7 @@ fn debug_output_of_a_claim_omits_its_fields() {
 }
 
 #[test]
-fn a_browser_offers_its_token_as_a_protocol() {
+fn a_browser_sends_its_token_as_a_websocket_subprotocol() {
     let mut headers = axum::http::HeaderMap::new();
     headers.insert("sec-websocket-protocol", "holdfast.v1, bearer.abc-_1".parse().unwrap());
     assert_eq!(bearer::token(&headers), Some("abc-_1"));

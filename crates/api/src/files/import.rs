@@ -84,7 +84,8 @@ async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingF
     complete(shared, &file, stored, (upload, ground.rules.keep)).await
 }
 
-/// Tells the conversation. Unless its response shows whether the copy is used, the sweep decides that later.
+/// Reports the stored file to the conversation. If the response does not show whether the copy is used, the
+/// sweep decides that later.
 async fn complete(
     shared: &Arc<ApiState>,
     file: &NewFile,
@@ -135,7 +136,7 @@ fn classify(problem: Problem) -> ImportError {
 fn plain_name(name: &str) -> Option<String> {
     let characters: Vec<char> =
         name.rsplit(['/', '\\']).next()?.chars().filter(|c| !c.is_control()).collect();
-    // The end has the extension.
+    // Keeps the end of the name, which has the extension.
     let name: String = characters[characters.len().saturating_sub(limits::NAME_CHARS)..].iter().collect();
     Some(name.trim().to_owned()).filter(|name| name.chars().any(|c| c != '.'))
 }

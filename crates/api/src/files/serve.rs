@@ -342,7 +342,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_range_is_read_as_browsers_and_players_ask() {
+    fn range_headers_of_browsers_and_players_are_parsed() {
         for (range, read) in [
             ("bytes=0-", Some(Some((0, 100)))),
             ("bytes=10-19", Some(Some((10, 20)))),
@@ -359,7 +359,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_stays_text_in_a_header() {
+    fn a_file_name_is_escaped_in_its_header() {
         let header = disposition("Rechnung \"März\"\r\nX: 1.pdf", false);
         assert_eq!(
             header,

@@ -50,7 +50,7 @@ pub async fn forward(old: &Upstream, rest: &str, parts: &Parts, body: Bytes) -> 
     let query = parts.uri.query().map(|query| format!("?{query}")).unwrap_or_default();
     let parse = |url: String| reqwest::Url::parse(&url).map_err(|_| Code::NotFound);
     let (base, url) = (parse(format!("{}/", old.url))?, parse(format!("{}/{rest}{query}", old.url))?);
-    // Dot segments must not reach anything else on that server.
+    // Rejects paths whose dot segments would leave the base URL.
     if !url.as_str().starts_with(base.as_str()) {
         return Err(Code::NotFound.into());
     }

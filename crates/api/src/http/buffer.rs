@@ -28,7 +28,7 @@ pub async fn read(body: Body, limit: usize) -> Result<Bytes, Problem> {
 pub struct Reader {
     declared: Option<usize>,
     buffer: Buffer,
-    /// Received, but beyond what was asked for.
+    /// Bytes that were received beyond the requested length.
     unread: Bytes,
     rest: BodyDataStream,
 }

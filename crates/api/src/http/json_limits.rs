@@ -13,7 +13,7 @@ pub struct JsonLimits {
 }
 
 impl JsonLimits {
-    /// Above what the 20,000 edits of the largest valid request need.
+    /// Enough for the largest valid request, which has 20,000 edits.
     pub const DEFAULT: Self = Self { containers: 150_000, values: 1_500_000 };
 
     /// Stops at the first excess, and allocates nothing. Syntax errors are left to the parser.

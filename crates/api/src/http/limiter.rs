@@ -95,7 +95,7 @@ impl Limiter {
         }
     }
 
-    /// A turn, if one is free now.
+    /// Admits a request if that is possible without waiting.
     pub fn try_admit(&'static self) -> Option<Turn> {
         self.running.try_acquire().ok().map(|permit| Turn { _permit: Arc::new(permit) })
     }

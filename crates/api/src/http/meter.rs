@@ -80,7 +80,7 @@ pub const fn outcome(status: u16) -> &'static str {
     }
 }
 
-/// Counts a socket for as long as it lives.
+/// Counts a socket as open until it is dropped.
 #[derive(Debug)]
 pub struct Socket(&'static str);
 

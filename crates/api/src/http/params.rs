@@ -173,7 +173,7 @@ impl Params {
         self.given.iter().filter_map(move |(name, given)| Some((name.strip_prefix(prefix)?, given)))
     }
 
-    /// One of a few words.
+    /// Parses a parameter whose value must be one of `allowed`.
     pub fn choice<T: Copy>(&self, name: &str, allowed: &[(&'static str, T)]) -> Result<Option<T>, Problem> {
         self.text(name).map(|word| choice(name, word, allowed)).transpose()
     }
@@ -210,7 +210,7 @@ impl Params {
     }
 }
 
-/// The value of a word that must be one of a few.
+/// The value that `allowed` gives for `word`, or an error that names the parameter.
 pub fn choice<T: Copy>(name: &str, word: &str, allowed: &[(&'static str, T)]) -> Result<T, Problem> {
     let found = allowed.iter().find(|(known, _)| *known == fold(word));
     found.map(|(_, choice)| *choice).ok_or_else(|| {

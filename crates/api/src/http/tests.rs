@@ -106,7 +106,7 @@ fn common_time_formats_are_accepted() {
 }
 
 #[test]
-fn long_keys_become_ids_that_fit() {
+fn long_keys_are_shortened_to_valid_ids() {
     let one = ids::hashed("k-", &"a".repeat(128));
     assert!(one.0.len() <= 64);
     assert_ne!(one, ids::hashed("k-", &"b".repeat(128)));

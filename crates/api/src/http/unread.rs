@@ -62,7 +62,7 @@ impl Ledger {
         Some(account)
     }
 
-    /// Without a ticket, the account goes to the end.
+    /// Without a ticket, the account gets a new one, which puts it last in the order.
     fn insert(&mut self, ticket: Option<u64>, account: Account, bytes: usize) -> u64 {
         self.next_ticket += 1;
         let ticket = ticket.unwrap_or(self.next_ticket);
@@ -127,7 +127,7 @@ impl Account {
         charge
     }
 
-    /// The same bytes, counted until the last of them is written.
+    /// Wraps `data`, so that it counts as unread until its last byte is written.
     #[must_use]
     pub fn hold(&self, data: Bytes) -> Bytes {
         Bytes::from_owner(Held { _charge: self.charge(data.len()), data })

@@ -35,7 +35,7 @@ pub struct AgentSide {
 /// What the socket must do after an event of the agent's journal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Follows {
-    /// Show an offer: its session must be looked up.
+    /// Load the session's summary, and show the offer.
     Offer(ReservationId, SessionId),
     /// An offer is over.
     OfferEnded(ReservationId, OfferOutcome),
@@ -137,7 +137,7 @@ impl AgentSide {
         })
     }
 
-    /// A reservation that is held now.
+    /// The reservation with this id, if the agent currently holds it.
     #[must_use]
     pub fn held(&self, reservation: ReservationId) -> Option<&Held> {
         self.view.as_ref()?.held.get(&reservation)
@@ -207,7 +207,7 @@ fn stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> O
     Some(held.session)
 }
 
-/// A pull was never shown as an offer, so no offer ends.
+/// Marks the reservation as engaged. A pull was never shown as an offer, so there is no offer to end.
 fn engaged(view: &mut AgentSummary, reservation: ReservationId) -> Vec<Follows> {
     let Some(session) = stage(view, reservation, Stage::Engaged) else { return Vec::new() };
     let was_offered = view.held.get(&reservation).is_some_and(|held| held.terms.purpose != Purpose::Pull);

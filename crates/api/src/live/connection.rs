@@ -83,7 +83,7 @@ pub struct Asked {
     pub tag: u64,
     pub session: SessionId,
     pub id: MessageId,
-    /// Whether an accepted offer begins a watch.
+    /// Whether accepting an offer subscribes the socket to its session.
     pub watch: bool,
     /// Set if the server joined the session because the client follows this agent. The client then gets no
     /// response.
@@ -135,7 +135,7 @@ enum Turn {
     Stopping,
 }
 
-/// The sources of the turns that a busy connection seldom takes.
+/// The event sources that rarely fire on a busy connection.
 struct RareTurns<'a> {
     leaving: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
     stopping: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
@@ -157,8 +157,8 @@ impl RareTurns<'_> {
     }
 }
 
-/// Serves a socket until either side ends it. `first` is where a customer's stream begins.
-/// A future keeps room for its arguments for as long as it lives, so the large ones are boxed.
+/// Serves a socket until either side closes it. `first` is where a customer's stream begins. Large arguments
+/// are boxed, because a future reserves space for its arguments for its whole lifetime.
 pub fn serve(
     mut socket: Box<WebSocket>,
     shared: Arc<ApiState>,
@@ -389,7 +389,7 @@ impl Connection {
         }
     }
 
-    /// Streams a session here from `from`.
+    /// Subscribes this socket to a session's events after `from`.
     pub(super) fn watch(&mut self, session: SessionId, from: Seq) {
         if self.watches.begin(session, from, 0) {
             if self.is_staff() {

@@ -137,7 +137,7 @@ impl Connection {
         self.end_watch(session)
     }
 
-    /// Attaches a watch again: later, if it is quiet and many others are resuming.
+    /// Reattaches a watch. An inactive session is deferred if many others are resuming.
     pub(super) fn resume(&mut self, session: SessionId) {
         let Some(watch) = self.watches.get(session) else { return };
         let (last, tries, moved) = (watch.last, watch.tries, watch.moved);

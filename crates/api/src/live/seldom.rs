@@ -8,7 +8,7 @@ use std::task::{Context, Poll, Wake, Waker};
 
 use futures_util::task::AtomicWaker;
 
-/// Polls futures only after one of them has asked for it.
+/// Polls a group of futures only after one of them has woken its waker.
 pub struct Seldom {
     signal: Arc<Signal>,
     waker: Waker,

@@ -78,7 +78,7 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &A
         socket.flush().await
     };
     let mut all = std::pin::pin!(all);
-    // Nearly always the kernel takes everything at once, and no timer is needed.
+    // The kernel usually accepts the whole write immediately, and then no timer is needed.
     if let Some(done) = all.as_mut().now_or_never() {
         return done.map_err(|_| End::Gone);
     }

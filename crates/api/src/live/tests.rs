@@ -140,7 +140,7 @@ fn only_a_sign_out_of_this_device_ends_the_feed() {
 }
 
 #[test]
-fn a_watch_passes_each_seq_once_and_watches_are_bounded() {
+fn a_watch_delivers_each_seq_once_and_watches_are_bounded() {
     let mut watches = Subscriptions::default();
     assert!(watches.begin(SESSION, Seq(4), 1));
     assert!(!watches.begin(SESSION, Seq(0), 1));
@@ -166,13 +166,13 @@ fn frames_are_queued_in_order() {
     assert_eq!(texts, [r#"{"pong":true}"#, r#"{"resume":{"within_ms":1}}"#]);
 }
 
-/// The parts of an idle socket that are ours; `cargo xtask bench sockets` measures the whole.
+/// Checks only the size of our own types; `cargo xtask bench sockets` measures a whole socket.
 #[test]
 fn an_idle_socket_stays_small() {
     fn future<A, B, C, D, F>(_: fn(A, B, C, D) -> F) -> usize {
         size_of::<F>()
     }
-    // A mailbox has room for 32 deliveries from its start.
+    // A mailbox preallocates space for 32 deliveries.
     let delivery = size_of::<holdfast_shard_api::api::Delivery>();
     assert!(delivery <= 56, "{delivery} bytes for a delivery");
     let task = future(super::connection::serve);

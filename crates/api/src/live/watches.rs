@@ -11,7 +11,7 @@ const FEW_WATCHES: usize = 16;
 /// How one session is streamed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Watch {
-    /// The client has everything up to here.
+    /// The last seq that was sent to the client.
     pub last: Seq,
     /// Whether the stream is not attached yet, so that responses could overtake older events.
     pub catching: bool,
@@ -23,7 +23,7 @@ pub struct Watch {
     pub moved: u64,
     /// Consecutive failed attaches.
     pub tries: u8,
-    /// Whether it ends after the last page: the session is over.
+    /// Whether the session is over, so that the watch ends after the last page.
     pub ending: bool,
 }
 
@@ -50,13 +50,13 @@ impl Subscriptions {
         true
     }
 
-    /// Whether no more can be watched.
+    /// Whether the socket has reached its limit of watched sessions.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.0.len() >= WATCHES
     }
 
-    /// Whether more sessions are watched than a person works on at once.
+    /// Whether the socket watches more sessions than one person would work on at once.
     pub(super) fn are_many(&self) -> bool {
         self.0.len() > FEW_WATCHES
     }

@@ -25,7 +25,7 @@ async fn body(response: axum::response::Response) -> Vec<u8> {
 }
 
 #[tokio::test]
-async fn every_page_finds_its_files() {
+async fn every_file_that_a_page_references_is_embedded() {
     for (listener, own) in [("public", "/chat"), ("staff", "/watch")] {
         let served: Vec<_> = files::of(listener).collect();
         for address in ["/", own, "/docs"] {

@@ -95,7 +95,7 @@ impl ContactLog<'_> {
         }
     }
 
-    /// Repeats a change as far as the restored store has its subjects.
+    /// Replays a logged change, skipping the parts whose subjects the restored store lacks.
     pub async fn repeat(&self, id: ContactId, logged: &ContactChange) -> Result<(), Problem> {
         let found = self.router.contacts().contact(id).await.map_err(unavailable)?;
         let change = match (logged, found) {

@@ -157,8 +157,9 @@ impl Caller {
         Ok(())
     }
 
-    /// The conversation through which an edit is made, or else the contact's latest ones. Those may be of two
-    /// people who typed the same address, unless they are one thread or all have the same name.
+    /// The conversation through which an edit is made, or else the contact's latest conversations. These
+    /// could belong to two people who typed the same address, unless they form one thread or all have the
+    /// same customer name.
     async fn edited_conversations(&self, contact: &Contact, edit: &Edit) -> Result<Vec<Concerned>, Problem> {
         let reader = self.router.contacts();
         if let Some(session) = edit.through {

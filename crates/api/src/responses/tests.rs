@@ -84,7 +84,7 @@ fn summary() -> Summary {
 }
 
 #[test]
-fn mistakes_are_named_with_their_line() {
+fn errors_name_their_line() {
     let wrong = [
         ("[response.a]\ntext = \"x\"\ntxt = 1\n", "f:3: "),
         ("[response.a]\nshortcut = \"a\"\n", "f:1: missing field `text`"),
@@ -119,7 +119,7 @@ fn responses_are_filtered_by_unit() {
 }
 
 #[test]
-fn a_space_from_a_word_processor_is_named() {
+fn a_space_from_a_word_processor_is_reported() {
     let findings = read("f", "[response.a]\ntext =\u{a0}\"Hello\"\n").expect_err("invalid TOML").join("\n");
     assert!(findings.starts_with("f:2:") && findings.contains("no-break space"), "{findings}");
 }

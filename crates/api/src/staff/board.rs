@@ -70,7 +70,7 @@ pub fn board<'a>(
     View { center, who, parts: None }.board(seen, &Index::new(&seen.overview), queues, today)
 }
 
-/// What all boards derive from an overview, so that each takes only lookups.
+/// Data that is derived once from an overview, so that building each board needs only lookups.
 #[derive(Default)]
 pub(crate) struct Index {
     overview: Arc<Overview>,

@@ -29,7 +29,7 @@ pub const SOCKET_WRITE_BYTES: usize = 1024 * 1024;
 /// Deliveries that may be queued for one connection; beyond that, its client must resume. It must exceed the
 /// number that `SessionRouter::attach` sends at once.
 pub const MAILBOX_PLACES: usize = 1024;
-/// Deliveries that are rendered before one flush.
+/// The most deliveries that a socket renders between two flushes.
 pub const FLUSH_EVERY: usize = 64;
 /// Pending requests per WebSocket. At this limit the server stops reading from it.
 pub const IN_FLIGHT: usize = 64;
@@ -85,7 +85,8 @@ pub struct Failures {
     /// Milliseconds after which one more attempt is allowed.
     pub each_ms: u64,
 }
-/// Wrong passwords for one account from one address, or on one device that has signed in before.
+/// The rate limit on wrong passwords for one account, from one address or from one device that has signed in
+/// before.
 pub const FAILURES_OF_SOURCE: Failures = Failures { at_once: 10, each_ms: 3_000 };
 /// Wrong passwords for one account from all addresses, except from devices that have signed in before.
 pub const FAILURES_OF_AGENT: Failures = Failures { at_once: 300, each_ms: 3_000 };
@@ -111,7 +112,7 @@ pub const STORE_RESERVE_BYTES: u64 = 256 << 20;
 pub const STORE_SPACE_CHECK_MS: u64 = 100;
 /// Milliseconds between retries of a failed file write.
 pub const STORE_RETRY_MS: u64 = 100;
-/// Changes that may wait for a commit.
+/// The most changes that may wait for a commit.
 pub const STORE_QUEUE_OPS: usize = 65_536;
 /// Bytes of changes that may wait for a commit: 64 MiB.
 pub const STORE_QUEUE_BYTES: usize = 64 << 20;
@@ -144,9 +145,9 @@ pub const AGENT_DAY_MAX: u64 = 86_400_000;
 pub const AGENT_HOLDS_GRACE: u64 = 5_000;
 /// Milliseconds between checks of whether a session still uses an accepted reservation.
 pub const AGENT_ENGAGED_CHECK: u64 = 600_000;
-/// Finished reservations that an agent's day remembers.
+/// The number of finished reservations that an agent's journal remembers.
 pub const AGENT_PAST_MAX: usize = 256;
-/// Devices of one agent signed in at once.
+/// The most devices on which one agent may be signed in at once.
 pub const AGENT_DEVICES_MAX: usize = 8;
 /// Devices per agent whose last activity is tracked.
 pub const AGENT_SEEN_MAX: usize = 32;
@@ -164,7 +165,8 @@ pub const OFFER_TIMEOUT_MAX: u64 = 3_600_000;
 // The matchmaker.
 /// Milliseconds that an unanswered proposal counts against an agent's capacity.
 pub const PROPOSAL_MAX: u64 = 5_000;
-/// Milliseconds that a session waits for another agent before it is offered again to one who just declined.
+/// Milliseconds that a session waits for another agent before it is offered again to one who just declined
+/// it.
 pub const AVOID_PAUSE: u64 = 2_000;
 /// Milliseconds for which an agent who rejected a proposal gets no other, unless their availability is
 /// announced again.
@@ -207,9 +209,9 @@ pub const SHARD_TURN: usize = 256;
 /// Inputs per session that may wait for the journal to be opened or claimed, or for earlier events to be
 /// published.
 pub const SESSION_HELD: usize = 1_024;
-/// Events of a session that are kept in memory for readers who are nearly up to date.
+/// The number of a session's latest events that are kept in memory, for readers who are nearly up to date.
 pub const RECENT_EVENTS: usize = 64;
-/// Bytes of such events: 64 KiB.
+/// The most bytes of those events: 64 KiB.
 pub const RECENT_BYTES: usize = 64 * 1024;
 /// Followers of one session.
 pub const SESSION_FOLLOWERS: usize = 256;
@@ -410,7 +412,8 @@ pub const PARTIES: usize = 32;
 pub const PAST_PARTIES: usize = 64;
 /// Ended reservations that a session keeps, so that a delayed duplicate is rejected instead of offered again.
 pub const ENDED_RESERVATIONS: usize = 16;
-/// Agents who declined and are asked last during the same wait.
+/// The number of agents who declined a session and are remembered, so that they get its offer last while it
+/// waits.
 pub const AVOIDED_AGENTS: usize = 4;
 /// The default sustained rate of events of one customer or staff member in a session.
 pub const PARTY_EVENTS_PER_SECOND: u32 = 20;

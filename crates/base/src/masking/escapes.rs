@@ -6,7 +6,7 @@ use std::ops::Range;
 /// How deep an escape may itself be escaped, as in a URL inside a URL (`%2520`).
 const NESTING: usize = 3;
 
-/// One way to read a text. Nothing says whether a text is encoded, so rules read it both ways.
+/// One interpretation of a text. It is unknown whether a text is encoded, so the rules try both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reading {
     /// Every character stands for itself.

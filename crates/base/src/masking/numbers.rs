@@ -17,11 +17,11 @@ pub(super) struct Piece {
 /// What separates a piece from the previous one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Gap {
-    /// Nothing: `DE` and `89` of `DE89`.
+    /// No separator, as between `DE` and `89` in `DE89`.
     Joined,
     /// A space, dash, dot or slash, or a few of them.
     Separator,
-    /// The same with a line break.
+    /// A separator that includes a line break.
     Line,
     /// Punctuation that usually separates list items, such as a comma. Only cards may contain it.
     Mark,

@@ -186,7 +186,7 @@ pub(super) fn consists_of<'a>(
     has_courtesy
 }
 
-/// [`is_courtesy_to`] nobody in particular.
+/// Like [`is_courtesy_to`], without a name that the message may address.
 #[must_use]
 pub fn is_courtesy(text: &str) -> bool {
     is_courtesy_to(text, [])

@@ -33,7 +33,7 @@ const PROMISES: &str = "one moment,a moment,moment please,one minute,just a minu
 const LATER_REPLIES: &str =
     "get back to you,come back to you,i'll let you know,i will let you know,melde mich";
 
-/// What a flow says when it leaves the next step to staff.
+/// Phrases by which a flow promises that staff will contact the customer.
 const CONTACT_PROMISES: &str = "will call,we'll call,call you back,will contact,we'll contact,be contacted,\
     be in touch,will get in touch,we'll get in touch,will reach out,we'll reach out,will reply,we'll reply,\
     will respond,we'll respond,will email you,we'll email you,will follow up,we'll follow up,hear from us,\

@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_has_one_line() {
+    fn a_name_is_normalized_to_one_line() {
         for (typed, meant) in [
             ("Zoë\r\n", "Zoë"),
             ("Ann\nLee", "Ann Lee"),

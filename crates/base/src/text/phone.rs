@@ -11,7 +11,7 @@ use super::number;
 const INTERNATIONAL_DIGITS: usize = 10;
 /// Fixed lines rarely have this many digits after the trunk prefix.
 const LONG_DIGITS: usize = 11;
-/// How often a number is read again before it counts as invalid.
+/// The most times that a number is parsed again before it counts as invalid.
 const REREADS_MAX: usize = 8;
 
 /// How digits without a plus sign were read, if they allow both readings or only the unusual one.

@@ -21,14 +21,14 @@ const FILLERS: &str = "a an the i m d s ve we me my our you your it its this tha
 const STEM_CHARS: usize = 5;
 /// The last characters of a number that are compared. More could reveal a short secret.
 const NUMBER_CHARS: usize = 2;
-/// A fuller filter would contain other topics by chance.
+/// With more bits set, the filter would match unrelated topics by chance.
 const BITS_MAX: u32 = 32;
 /// A longer text would fill the filter anyway, and reading it would slow down every replay of its journal.
 const TEXT_BYTES_MAX: usize = 1024;
 /// The most words of a name.
 const NAME_WORDS_MAX: usize = 3;
 
-/// A topic that nothing restates.
+/// A topic that no other text counts as restating.
 #[doc(hidden)]
 pub const UNKNOWN: u128 = u128::MAX;
 

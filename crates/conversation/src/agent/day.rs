@@ -203,7 +203,7 @@ impl AgentDay {
         self.all.ended.as_ref()
     }
 
-    /// What the next day begins with; nothing unless this one has ended.
+    /// The state that the next day inherits. It is empty until this day has ended.
     #[must_use]
     pub fn carried_over(&self) -> CarriedOver {
         let carried = |held: &BTreeMap<_, _>| CarriedOver { held: held.clone(), work: self.all.work.clone() };

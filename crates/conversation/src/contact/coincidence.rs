@@ -78,7 +78,7 @@ impl Identifier {
         }
     }
 
-    /// Whether it is an unproven number that many people may type.
+    /// Whether this is an unverified number that many people might type.
     #[doc(hidden)]
     pub fn is_guessable(&self) -> bool {
         !self.verified && matches!(self.shape(), Some(Shape::Pattern | Shape::Short))

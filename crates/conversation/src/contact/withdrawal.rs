@@ -1,4 +1,5 @@
-//! Takes out of a profile what one conversation added, when it is moved, excluded or erased.
+//! Removes from a profile the values that one conversation added, when that conversation is moved, excluded
+//! or erased.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +17,7 @@ pub struct Departure {
     pub untracked: Option<u128>,
 }
 
-/// What left a profile with a conversation.
+/// The values that were removed from a profile together with a conversation.
 #[derive(Clone, Default)]
 pub struct Withdrawn {
     #[doc(hidden)]

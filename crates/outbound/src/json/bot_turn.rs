@@ -69,7 +69,7 @@ impl BotTurn {
     }
 }
 
-/// A value of JSON as userdata.
+/// Converts a JSON value to a userdata value.
 #[must_use]
 pub fn plain(value: &serde_json::Value) -> String {
     match value {

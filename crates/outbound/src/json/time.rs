@@ -85,7 +85,7 @@ fn digits(into: &mut [u8], mut number: u64) {
     }
 }
 
-/// Year, month and day of a day since 1970 (H. Hinnant's `civil_from_days`).
+/// Converts days since 1970 to a year, month and day (H. Hinnant's `civil_from_days`).
 fn civil(days: u64) -> (u64, u64, u64) {
     let z = days + 719_468;
     let era = z / 146_097;

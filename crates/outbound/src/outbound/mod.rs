@@ -175,7 +175,7 @@ impl OutboundPort for Outbound {
 }
 
 impl Shared {
-    /// The id for a receiver that drops duplicates, of something that was written at this time.
+    /// The id by which a receiver recognizes duplicates of an item that was written at `written`.
     fn unique_id(&self, id: &str, written: Time) -> String {
         self.status.get().map_or_else(|| id.to_owned(), |status| status.get().unique_id(id, written))
     }

@@ -3,7 +3,7 @@
 use super::check;
 
 #[test]
-fn the_longest_waiting_goes_to_the_longest_idle() {
+fn the_oldest_request_goes_to_the_longest_idle_agent() {
     check(
         "1 s1 seeks q
          2 s2 seeks q
@@ -186,7 +186,7 @@ fn a_queue_is_staffed_by_busy_agents_but_not_by_signed_out_ones() {
 }
 
 #[test]
-fn an_agent_who_comes_back_is_not_given_more_than_fits_beside_an_open_proposal() {
+fn open_proposals_count_against_an_agent_who_signs_in_again() {
     check(
         "0 s1 seeks q
          0 s2 seeks q

@@ -219,8 +219,7 @@ impl Centers {
         self.known.load().mask_history.of(service)
     }
 
-    /// If an earlier version that is not read yet may have what is wanted: the bound below which to read
-    /// next.
+    /// The version below which to continue reading, if an unread earlier version may contain `wanted`.
     #[must_use]
     pub fn unread_for(&self, wanted: &Wanted) -> Option<u64> {
         let known = self.known.load();

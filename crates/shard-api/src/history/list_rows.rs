@@ -374,7 +374,7 @@ impl List {
             for (mut pointers, found) in partitions.into_values().zip(results) {
                 let day = pointers.first().map_or(0, |pointer| pointer.day);
                 if found.is_some() || wanted.from > Key::first_of(day) {
-                    // The newest one stays.
+                    // Keep the newest pointer.
                     pointers.pop();
                 }
                 pointers.retain(|pointer| pointer.written.saturating_add(SETTLED_DAYS) <= now.0 / DAY);

@@ -108,7 +108,7 @@ impl RecordLists {
                     examined += 1;
                 }
             }
-            // Twice as many as the share of matches suggests.
+            // Read twice as many rows as the match rate so far suggests are needed.
             width = 2 * (limit - page.heads.len()) * examined / page.heads.len().max(1);
         }
         page.cursor = match entries[..examined].last().filter(|_| examined < entries.len()) {
@@ -155,7 +155,7 @@ struct Entry {
 }
 
 impl Entry {
-    /// The smallest key after its own.
+    /// The smallest key that sorts after this entry's key.
     fn next_key(&self) -> Bytes {
         [&index_key(self.started, &JournalId::Session(self.id))[..], &[0]].concat().into()
     }

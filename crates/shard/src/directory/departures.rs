@@ -123,7 +123,7 @@ impl Directory {
             if previous.id() != before.id() {
                 taken.leave_with(&remainder);
             }
-            // Without sources, a second move could not take the values along again.
+            // Without tracked sources, a second move could not transfer these values again.
             withdrawn = if self.tracks_sources() { taken } else { withdrawn };
             left = Some((previous, remainder));
         }

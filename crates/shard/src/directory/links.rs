@@ -123,7 +123,7 @@ impl Directory {
         Ok(reader.contact(link.contact).await?.map(|_| link))
     }
 
-    /// Reads a link's contact, and stores again whatever is of an earlier epoch.
+    /// Reads a link's contact, and rewrites any of the rows that an earlier epoch wrote.
     pub(super) async fn confirm_link(
         &self,
         conversation: &Conversation,

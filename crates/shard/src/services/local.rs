@@ -21,7 +21,7 @@ use holdfast_shard_api::api::{RequestError, Wait, place};
 use holdfast_store::runtime::{mpsc, oneshot, watch};
 use parking_lot::RwLock;
 
-/// Senders to the workers of this node, by shard, and to the matchmaker, if it is here.
+/// The senders to this node's workers, by shard, and to the matchmaker if it runs on this node.
 #[derive(Clone)]
 pub struct LocalShards {
     shards: Arc<[RwLock<Option<mpsc::Sender<Msg>>>]>,

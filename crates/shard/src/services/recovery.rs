@@ -20,7 +20,7 @@ pub const WOKEN_AT_ONCE: usize = 256;
 /// Milliseconds from the start of a failover in which only journals with waiting requests are read.
 const SENDERS_FIRST: u64 = 60;
 
-/// A takeover is large from when this many listed journals are unread until none is.
+/// A takeover counts as large once this many listed journals are unread, and stays so until all are read.
 const LARGE_FROM: usize = 256;
 
 /// The fewest permits in a large takeover. More would delay senders, and gain little for timers.

@@ -26,7 +26,7 @@ use crate::services::NodeServices;
 use crate::start::gather::keep_overview;
 use crate::takeovers::TakeoverLog;
 
-/// The ports of a node to its cluster.
+/// The interfaces through which a node reaches its cluster.
 #[derive(Clone)]
 pub struct Ports {
     /// The replicated log of the ownership map.

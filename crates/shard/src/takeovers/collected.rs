@@ -187,7 +187,7 @@ impl Open {
         self.gained.insert(shard, (epoch, Stage::Granted));
         self.entry.gained += 1;
         self.grew = now;
-        // These phases end when all shards have passed them, and the new shard has not.
+        // These phases end only when all shards have passed them, and the new shard has not yet.
         let Phases { fenced, read, .. } = &mut self.entry.phases;
         (*fenced, *read) = (None, None);
     }
@@ -196,7 +196,7 @@ impl Open {
         self.gained.entry(shard).and_modify(|(_, reached)| *reached = stage);
         let all = self.gained.values().map(|(_, stage)| *stage).min();
         let since = now.saturating_sub(self.began);
-        // A hand-over waits for no fence.
+        // A handover needs no fence, so only a takeover has this phase.
         if all >= Some(Stage::Fenced) && self.entry.what == What::Takeover {
             self.entry.phases.fenced.get_or_insert(since);
         }

@@ -26,7 +26,7 @@ impl World {
 
     fn does(&mut self, command: &Command) -> Answer {
         self.index += 1;
-        apply(&mut self.map, command, self.index).expect("the map takes it")
+        apply(&mut self.map, command, self.index).expect("the map should accept the command")
     }
 
     fn join(&mut self, name: &str) -> Incarnation {
@@ -45,7 +45,7 @@ impl World {
 
     fn give(&mut self, shard: Shard, to: Incarnation) {
         let held = self.map.holding(shard).expect("it exists");
-        let by = held.owner.expect("somebody has it");
+        let by = held.owner.expect("the shard should have an owner");
         self.does(&Command::Release { shard, epoch: held.epoch, by, to: Some(to) });
     }
 
@@ -102,11 +102,11 @@ fn a_takeover_has_all_its_phases() {
     let Phases { deposed, fenced, read, acknowledged } = entry.phases;
     let phases = [deposed, fenced, read, acknowledged].map(millis);
     assert_eq!(phases, [Some(3), Some(8), Some(20), Some(50)]);
-    assert!(book.settled(at(99_999)).is_empty(), "each is told once");
+    assert!(book.settled(at(99_999)).is_empty(), "each entry is logged once");
 }
 
 #[test]
-fn a_phase_is_over_when_the_last_shard_is() {
+fn a_phase_ends_with_its_last_shard() {
     let (mut world, [a, b, c]) = World::three();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
@@ -117,7 +117,7 @@ fn a_phase_is_over_when_the_last_shard_is() {
     assert_eq!(gained.len(), 4);
     let phases = |book: &Takeovers, life| {
         let entries = book.entries();
-        let entry = entries.iter().find(|entry| entry.life == life).expect("it is there");
+        let entry = entries.iter().find(|entry| entry.life == life).expect("the entry should exist");
         (millis(entry.phases.fenced), millis(entry.phases.read))
     };
     for (step, (shard, epoch)) in gained.iter().enumerate() {
@@ -133,7 +133,7 @@ fn a_phase_is_over_when_the_last_shard_is() {
 }
 
 #[test]
-fn a_takeover_by_others_is_seen_and_told_at_once() {
+fn a_takeover_by_other_nodes_is_logged_immediately() {
     let (mut world, [_, b, _]) = World::three();
     let mut book = Takeovers::default();
     book.saw(&Arc::new(world.map.clone()), None, at(0));
@@ -146,7 +146,7 @@ fn a_takeover_by_others_is_seen_and_told_at_once() {
 }
 
 #[test]
-fn an_idle_takeover_is_told_after_a_while_without_an_acknowledgement() {
+fn an_idle_takeover_is_logged_after_a_timeout() {
     let (mut world, [a, _, c]) = World::three();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
@@ -186,7 +186,7 @@ fn shards_that_are_handed_over_one_by_one_are_one_entry() {
 }
 
 #[test]
-fn a_shard_that_left_again_holds_nothing_up() {
+fn a_shard_that_moved_on_does_not_delay_the_entry() {
     let (mut world, [a, b, _]) = World::three();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
@@ -204,7 +204,7 @@ fn a_shard_that_left_again_holds_nothing_up() {
 }
 
 #[test]
-fn a_wrong_suspicion_is_forgotten_and_the_book_stays_small() {
+fn a_withdrawn_suspicion_is_forgotten_and_the_log_is_bounded() {
     let (mut world, [a, ..]) = World::three();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);

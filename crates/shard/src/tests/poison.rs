@@ -20,7 +20,7 @@ pub(crate) fn panic_on(event: &Event) {
 /// Across three restarts, the poisoned session rejects changes, while the other sessions of its shard keep
 /// working.
 #[test]
-fn a_journal_that_panics_on_replay_harms_no_other_session() {
+fn a_journal_that_panics_on_replay_affects_no_other_session() {
     let (clock, disk) = (Clock::new(), Disk::new());
     // Far more sessions than shards, so that the poisoned session shares its shard with others.
     let all: Vec<_> = (1..=40).map(session).collect();

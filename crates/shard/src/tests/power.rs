@@ -139,7 +139,7 @@ fn run(seed: u64, cuts: u64, break_it: impl Fn(&Disk)) -> Result<usize, String> 
 }
 
 #[test]
-fn two_hundred_cuts_lose_nothing_acknowledged_or_shown() {
+fn two_hundred_power_cuts_lose_nothing_acknowledged_or_shown() {
     let acked: usize = (0..SEEDS).map(|seed| run(seed, CUTS, |_| ()).unwrap_or_else(|e| panic!("{e}"))).sum();
     println!("{} cuts, seeds 0 to {}, {acked} messages acknowledged", SEEDS * CUTS, SEEDS - 1);
     assert!(acked > 2_000, "only {acked} messages were acknowledged");

@@ -176,7 +176,7 @@ pub struct Worker {
     tickets: u64,
     /// Journals in which something may be publishable.
     stored: BTreeSet<Key>,
-    /// Rows of lists that may replace others after a clean fence check.
+    /// New list rows whose predecessors may be deleted after a clean fence check.
     replaced: Vec<Replaced>,
     /// What waits for a clean fence check, by the lowest check number that covers it.
     checking: VecDeque<(u64, publish::Covered)>,

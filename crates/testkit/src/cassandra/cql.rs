@@ -18,7 +18,7 @@ const MAX_RESPONSE_BYTES: usize = 64 << 20;
 #[repr(u16)]
 pub enum Consistency {
     One = 1,
-    /// More than half.
+    /// A majority of the replicas.
     Quorum = 4,
     All = 5,
 }

@@ -123,7 +123,7 @@ pub struct Plan {
 impl Plan {
     /// Plans a cluster of this many nodes on a free block of ports.
     pub fn draw(folder: PathBuf, (binary, store): (PathBuf, Store), nodes: u8) -> anyhow::Result<Self> {
-        ensure!((1..=NODES_MAX).contains(&nodes), "a cluster here has 1 to {NODES_MAX} nodes");
+        ensure!((1..=NODES_MAX).contains(&nodes), "a local cluster must have 1 to {NODES_MAX} nodes");
         let mut blocks = (0..BLOCKS).map(|block| FIRST_PORT + block * BLOCK);
         let is_free =
             |first: &u16| (1..=NODES_MAX + 1 + EDGES_MAX).all(|number| slot(*first, number).is_free());
@@ -153,7 +153,7 @@ impl Plan {
     pub fn slot(&self, number: u8) -> anyhow::Result<NodeSlot> {
         let found = self.nodes.iter().find(|slot| slot.number == number);
         let numbers: Vec<_> = self.nodes.iter().map(|slot| slot.number.to_string()).collect();
-        found.copied().with_context(|| format!("there is no node {number}: they are {}", numbers.join(", ")))
+        found.copied().with_context(|| format!("there is no node {number}; the nodes are {}", numbers.join(", ")))
     }
 
     /// Sets the number of edges.

@@ -37,7 +37,7 @@ impl Cluster {
         self.plan.nodes.iter().map(|slot| slot.number).collect()
     }
 
-    /// One of its nodes.
+    /// The node with this number.
     pub fn node(&self, number: u8) -> anyhow::Result<Node<'_>> {
         Ok(Node { plan: &self.plan, slot: self.plan.slot(number)? })
     }

@@ -19,7 +19,7 @@ pub enum Kind {
     Ghost,
     /// Neither acknowledged nor rejected.
     Unknown,
-    /// Acknowledged and never shown live to the other side.
+    /// Acknowledged, but never delivered live to the other side.
     Undelivered,
     /// A staff-only message reached a customer, or a sensitive value was not masked.
     Exposed,

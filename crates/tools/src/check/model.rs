@@ -88,7 +88,7 @@ pub(super) enum Named {
 /// A request or response in one sender's sequence.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Step {
-    /// Index of the attempt that began.
+    /// The index of the attempt that was started.
     Begun(u32),
     /// Index of the attempt that was answered.
     Answered(u32),

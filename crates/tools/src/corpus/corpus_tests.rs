@@ -12,7 +12,7 @@ const DATASET: &str = r#"{
 }"#;
 
 #[test]
-fn the_data_set_becomes_turns_with_sides_and_times() {
+fn the_data_set_is_converted_to_turns_with_sides_and_times() {
     let conversations = convert(DATASET.as_bytes()).unwrap();
     let turn = |side, at_ms, text: &str| Turn { side, at_ms, text: text.into() };
     assert_eq!(

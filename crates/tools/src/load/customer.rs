@@ -30,7 +30,7 @@ const CHECK_EVERY: Duration = Duration::from_secs(1);
 
 /// Why a customer stopped listening to a connection.
 enum End {
-    /// The session is over, or nothing more is to be done.
+    /// The session has ended, or the customer has finished the script.
     Over,
     /// Reconnect.
     Lost,

@@ -24,7 +24,7 @@ use holdfast_base::types::MessageId;
 /// clients also wait.
 const IDLE_DELAY_MIN: Duration = Duration::from_millis(500);
 
-/// One side's part of one conversation.
+/// The progress of the customer or the agent through one conversation.
 pub(super) struct Part {
     run: Arc<Run>,
     number: usize,

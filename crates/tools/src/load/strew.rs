@@ -66,7 +66,7 @@ pub(super) fn canary(number: usize) -> &'static str {
     &CANARIES[number % CANARIES.len()]
 }
 
-/// A text with a canary between two of its words.
+/// Inserts a canary between two words of a text.
 pub(super) fn among(text: &str, number: usize) -> String {
     let spaces: Vec<usize> = text.match_indices(' ').map(|(at, _)| at).collect();
     let at = spaces.get(number % spaces.len().max(1)).copied().unwrap_or(text.len());

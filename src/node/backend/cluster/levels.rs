@@ -11,7 +11,7 @@ use holdfast_cluster::Cluster;
 use holdfast_cluster::ownership::{Command, Map};
 use holdfast_store::runtime::Runtime;
 
-/// Raises the level of a map.
+/// Raises the storage level in the ownership map.
 pub(super) struct Levels {
     runtime: Arc<dyn Runtime>,
     cluster: Cluster,
@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_first_level_is_raised_without_a_need() {
+    fn only_the_first_level_is_raised_automatically() {
         assert_eq!(due(&Map::default(), 1), None);
         let mut story = Story::begin();
         story.join("old", 1);

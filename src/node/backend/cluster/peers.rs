@@ -142,7 +142,7 @@ impl LinkedRelay {
 
     /// Enables inbound and outbound relaying.
     pub(in crate::node::backend) fn connect(self, api: &Arc<ApiState>) {
-        // A node builds its API once.
+        // This cannot fail, because a node builds its API only once.
         let _ = self.served.api.set(Arc::downgrade(api));
         api.indexes.set_peers(Box::new(LinkedPeers::new(self.links.clone(), None)));
         api.comet.relay_by(Box::new(self));
@@ -198,7 +198,7 @@ pub(super) struct Served {
 impl Served {
     /// Starts serving. `for_edges` is set on the handler for edges.
     pub(super) fn serves(&self, serve: PeerServer, for_edges: Option<ForEdges>) {
-        // A node starts its shards once.
+        // This cannot fail, because a node starts its shards only once.
         let _ = self.shards.set((serve, for_edges));
     }
 

@@ -399,7 +399,7 @@ async fn edge_with_wrong_secret_is_rejected_with_reason() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_tunnel_of_an_edge_leads_to_files_and_nowhere_else() {
+async fn the_tunnel_of_an_edge_serves_only_file_routes() {
     let node = node(store(), "a", Vec::new()).await;
     let cleo = Customer::create(&node.what.public).await;
     let identity = Identity::of_edge("holdfast", "dmz", SECRET.as_bytes()).expect("a valid identity");

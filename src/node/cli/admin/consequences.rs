@@ -14,7 +14,7 @@ use crate::node::cli::remote::{CONFIG, ErrorResponse, Node};
 
 /// Overwritten changes that are printed.
 const CHANGES_SHOWN: usize = 20;
-/// Console versions that are named.
+/// The most console versions that the warning lists.
 const VERSIONS_SHOWN: usize = 10;
 
 #[derive(Deserialize)]

@@ -190,7 +190,7 @@ fn secrets(settings: &Settings) -> Finding {
     Finding::warn("secrets", format!("world-readable: {}", open.join(", ")))
 }
 
-/// Each connection is an open file; the store and libraries need some, too.
+/// Checks the limit on open files. Each connection needs one, and the store and libraries need some too.
 fn open_files(settings: &Settings) -> Finding {
     let files = Files::of(settings);
     let severity = if files.suffice() { Severity::Ok } else { Severity::Warn };

@@ -18,11 +18,11 @@ fn settings(directory: &std::path::Path) -> Settings {
 fn found(settings: &Settings, code: &str) -> Finding {
     let findings = machine::look(settings);
     assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), machine::CODES);
-    findings.into_iter().find(|finding| finding.code == code).expect("every code comes out")
+    findings.into_iter().find(|finding| finding.code == code).expect("every code is reported")
 }
 
 #[test]
-fn a_fresh_machine_is_fine() {
+fn a_fresh_machine_passes() {
     let directory = tempfile::tempdir().expect("a directory");
     let settings = settings(directory.path());
     for finding in machine::look(&settings) {
@@ -32,7 +32,7 @@ fn a_fresh_machine_is_fine() {
 }
 
 #[test]
-fn a_directory_is_looked_at() {
+fn the_data_directory_is_checked() {
     use std::os::unix::fs::PermissionsExt as _;
     let directory = tempfile::tempdir().expect("a directory");
     let settings = settings(directory.path());
@@ -51,7 +51,7 @@ fn a_directory_is_looked_at() {
 }
 
 #[test]
-fn a_taken_port_is_found() {
+fn a_port_in_use_is_reported() {
     let directory = tempfile::tempdir().expect("a directory");
     let mut settings = settings(directory.path());
     let taken = std::net::TcpListener::bind("127.0.0.1:0").expect("bound");
@@ -61,7 +61,7 @@ fn a_taken_port_is_found() {
 }
 
 #[test]
-fn too_few_files_and_open_secrets_are_found() {
+fn a_low_file_limit_and_readable_secrets_are_reported() {
     use std::os::unix::fs::PermissionsExt as _;
     let directory = tempfile::tempdir().expect("a directory");
     let mut settings = settings(directory.path());
@@ -92,9 +92,9 @@ fn findings_are_text_or_json() {
 #[test]
 fn every_code_has_its_heading_in_the_runbook() {
     let read = |page: &str| std::fs::read_to_string(format!("{}/{page}", env!("CARGO_MANIFEST_DIR")));
-    let page = read("docs/runbook/node.md").expect("the runbook is there");
+    let page = read("docs/runbook/node.md").expect("the runbook should exist");
     for code in machine::CODES {
         assert!(page.lines().any(|line| line == format!("### {code}")), "{code} has no heading");
     }
-    assert!(read("docs/runbook/cassandra.md").expect("it is there").contains("\n### connection\n"));
+    assert!(read("docs/runbook/cassandra.md").expect("it should exist").contains("\n### connection\n"));
 }

@@ -17,7 +17,7 @@ use crate::node::ops::statistics::{Activity, CheckPage, DateRange, Rebuild, Stat
 const STATUS: &str = "/statistics/status";
 const CHECK: &str = "/statistics/check";
 
-/// Between two requests for the progress of a rebuild.
+/// The interval at which the progress of a rebuild is polled.
 const POLL_EVERY: Duration = Duration::from_millis(250);
 /// How often, and after which pause, a request in the middle of a command is retried.
 const RETRIES: u32 = 5;

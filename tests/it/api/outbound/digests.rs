@@ -52,7 +52,7 @@ async fn a_left_message_reaches_signed_out_staff_without_its_text_even_after_a_c
 }
 
 #[tokio::test]
-async fn a_signed_out_agent_hears_of_an_assignment_and_a_mention_in_their_language() {
+async fn a_signed_out_agent_is_notified_of_an_assignment_and_a_mention_in_their_language() {
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
     let node = Plan::new().center(&configuration(smtp.port, "notify = true")).start().await;
     let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);

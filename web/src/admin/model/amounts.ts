@@ -55,7 +55,7 @@ export function readAmount(value: Value | undefined, units: Unit[]): Amount | un
   return last && fitted(Math.round(total), last, units);
 }
 
-/** Text that is no number is passed on, so that the server says what it expects. */
+/** Text that is not a number is sent unchanged, so that the server's error explains the format. */
 export function writeAmount(typed: string, unit: Unit, units: Unit[]): string | undefined {
   const text = typed.trim();
   if (!text) return undefined;

@@ -14,9 +14,9 @@ import { SYNONYMS } from "./synonyms.ts";
 const SHOWN = 12;
 
 interface Candidate extends Place {
-  /** Where it is. */
+  /** Its location in the console. */
   context: string;
-  /** What else it is found by. */
+  /** Further search terms. */
   words: (string | undefined)[];
 }
 

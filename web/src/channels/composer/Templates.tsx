@@ -24,7 +24,7 @@ export const filledTemplate = (fields: FormData): FilledTemplate => ({
 
 export function TemplateFields({ templates }: { templates: readonly OfferedTemplate[] }) {
   const key = useSignal("");
-  /** Typed values by template and position. They survive a look at another template. */
+  /** Typed values by template and position. They are kept when another template is selected. */
   const typed = useSignal<Record<string, string>>({});
   const template = templates.find((one) => one.key === key.value) ?? templates[0];
   if (!template) return null;

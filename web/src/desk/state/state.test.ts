@@ -36,25 +36,25 @@ describe("who waits", () => {
     expect(withWait(facts, null).since).toBe(at(2));
   });
 
-  test("nobody waits in a chat that is over", () => {
+  test("no reply is due in a closed chat", () => {
     const facts = withWait(factsOf(...BEGUN, { type: "closed", why: "asked" }), at(2));
     expect([facts.since, facts.phase]).toEqual([null, "wrap-up"]);
   });
 });
 
 describe("whose work it is", () => {
-  test("it is done when we have concluded, not when a colleague has", () => {
+  test("the user's conclusion finishes a conversation, and a colleague's does not", () => {
     expect(factsOf(...BEGUN, { type: "concluded", agent: "kim" }).phase).toBe("open");
     expect(factsOf(...BEGUN, { type: "concluded", agent: "ann" }).phase).toBe("done");
   });
 
-  test("it is ours again when it comes back", () => {
+  test("a conversation that is assigned again is active again", () => {
     const gone: Loose[] = [...BEGUN, { type: "left", party: 3, reason: "asked" }];
     expect(factsOf(...gone).phase).toBe("done");
     expect(factsOf(...gone, { type: "assigned", agent: "ann" }).phase).toBe("open");
   });
 
-  test("a restored server tells it anew, and nothing of before remains", () => {
+  test("events from a restored server replace the earlier state", () => {
     expect(factsOf(...BEGUN, { type: "disposition", code: "old" }, ...BEGUN).disposition).toBe("");
   });
 });

@@ -41,7 +41,7 @@ impl Home {
         Ok(home)
     }
 
-    /// The directory.
+    /// The path of the directory.
     pub fn path(&self) -> &Path {
         &self.path
     }
@@ -72,7 +72,7 @@ impl Drop for Home {
 /// A running server, which is stopped on drop.
 pub struct Daemon {
     process: Child,
-    /// Its directory.
+    /// The server's working directory.
     pub home: Home,
 }
 

@@ -25,8 +25,8 @@ const SETTINGS: [&str; 7] = [
 ];
 /// Connections in addition to one per client: ejabberd's pool, and queries that count rows.
 const SPARE_CONNECTIONS: u32 = 50;
-/// Fills the pool of recycled log segments, which a server that has been running has too. Without it, commits
-/// would wait while new segments are zeroed.
+/// Fills the pool of recycled log segments, as on a server that has run for a while. Otherwise, commits would
+/// wait while new segments are zeroed.
 const RECYCLE_SEGMENTS: &str = "do $$ begin for i in 1..12 loop \
     perform pg_logical_emit_message(false, 'bench', 'x'::text); perform pg_switch_wal(); end loop; end $$";
 const TABLE: &str =
@@ -65,7 +65,7 @@ pub fn round(workload: Workload, settings: &[String]) -> anyhow::Result<Round> {
 
 /// A running server, which is stopped and deleted on drop.
 pub struct Postgres {
-    /// Its process.
+    /// The server process.
     pub daemon: Daemon,
     /// How clients connect to it.
     pub login: Login,

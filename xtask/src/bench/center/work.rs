@@ -100,7 +100,7 @@ impl<'a> Actor<'a> {
         self.as_staff(token, &chat, "conclude", json!({"disposition": "solved"}))
     }
 
-    /// An agent resumes a parked conversation, looks for a colleague, replies, and parks it again.
+    /// An agent resumes a parked conversation, searches for a colleague, replies, and parks it again.
     pub fn follow_up(&self, desk: usize, parked: &Conversation) -> anyhow::Result<()> {
         let token = self.desks.token(desk);
         self.as_staff(token, parked, "pull", json!({}))?;

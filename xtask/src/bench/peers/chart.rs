@@ -9,7 +9,7 @@ const WIDTH: u32 = 780;
 /// Height of the title, and of each system's row.
 const TOP: usize = 68;
 const ROW: usize = 56;
-/// Where the bars start, and the length that stands for the fastest round.
+/// The x coordinate at which the bars start, and the length of the fastest round's bar.
 const LEFT: f64 = 150.0;
 const LONGEST: f64 = 540.0;
 

@@ -169,7 +169,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
             ));
             series.rounds.push(round);
         }
-        // No system always runs first.
+        // Rotates the order, so that no system always runs first.
         all.rotate_left(1);
     }
     all.sort_unstable_by_key(|series| series.system);

@@ -22,9 +22,9 @@ const START_TIMEOUT: Duration = Duration::from_secs(10);
 /// A running HAProxy, which is killed on drop.
 pub struct Address {
     process: Child,
-    /// For customers.
+    /// The load balancer's address for customers.
     pub public: SocketAddr,
-    /// For staff.
+    /// The load balancer's address for staff.
     pub staff: SocketAddr,
 }
 
@@ -93,7 +93,7 @@ mod tests {
     use holdfast_testkit::cluster::store::Store;
 
     #[test]
-    fn customers_and_staff_begin_at_different_nodes() {
+    fn customers_and_staff_prefer_different_nodes() {
         let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");
         let plan = Plan::draw("a-folder".into(), ("holdfast".into(), store), 3).expect("free ports");
         let text = configuration(&plan, plan.one_address());

@@ -51,7 +51,8 @@ const PROVIDER_FAULTS: [(&str, f64); 13] = [
 ];
 const CONSUMER_FAULTS: [(&str, f64); 3] = [("server_error", 0.05), ("disconnect", 0.03), ("timeout", 0.005)];
 
-/// Nodes die while providers throttle, time out, fail after delivering, and send duplicates and late receipts.
+/// Kill nodes while providers throttle, time out, fail after delivering, and send duplicates and late
+/// receipts.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "The simulator's binary must be beside --binary. The node logs, and the evidence of a failed run, are
@@ -155,7 +156,8 @@ fn kill_nodes(cluster: &Cluster, traffic: &Traffic<'_>, length: Duration) -> any
     Ok(kills)
 }
 
-/// Waits until every conversation has stopped and the consumer knows it, and reads what everyone has.
+/// Waits until every conversation has stopped and the webhook consumer has been notified. Then collects the
+/// journals, and the messages that the phones and the consumer received.
 fn collect(simulator: &Simulator, staff: &Staff, channels: &[&str], sent: Sent) -> anyhow::Result<Evidence> {
     let (began, sessions) = (now(), staff.sessions("")?);
     let consumer = loop {

@@ -82,7 +82,7 @@ impl<'a> Traffic<'a> {
         result.inspect_err(|_| self.stopped.store(true, Relaxed))
     }
 
-    /// One customer after another on a channel.
+    /// Simulates customers on one channel, one after another.
     fn customers(&self, channel: &str) -> anyhow::Result<Sent> {
         let mut sent = Sent::default();
         while !self.is_stopped() {

@@ -29,7 +29,7 @@ const PATIENCE: Duration = Duration::from_secs(300);
 /// The metrics that ending an open conversation does not change.
 const METRICS: [&str; 4] = ["started", "answered", "customer_messages", "agent_messages"];
 
-/// Nodes die while a contact is erased.
+/// Kill nodes while a contact is being erased, and verify the erasure.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "The node logs and exports are in target/drill/erasure. To use an existing Cassandra, set

@@ -63,7 +63,8 @@ impl People {
         let bystanders = victim.split_off(closed as usize);
 
         let lane = &lanes[0];
-        // The held conversation names no identifier, so it may stay without keeping the other canaries.
+        // The conversation under legal hold contains no identifier, so keeping it does not keep the other
+        // canaries.
         let held = lane.complete(total, HELD, &json!({}))?;
         let (email, word) = (identifiers(0), VICTIM[0]);
         victim.push(lane.create(total + 1, ("queued", word), &email)?.0);

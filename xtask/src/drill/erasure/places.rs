@@ -1,4 +1,4 @@
-//! Looks for canaries in every live row, file, search index and export.
+//! Scans every live row, file, search index and export for canaries.
 
 use std::path::{Path, PathBuf};
 

@@ -30,7 +30,7 @@ pub fn met(struck: &Struck, talks: &[Talk]) -> Met {
     met
 }
 
-/// Hits by fault and phase.
+/// The number of conversations that each kind of fault hit in each phase.
 #[derive(Debug, Default)]
 pub struct Matrix(BTreeMap<Fault, Met>);
 

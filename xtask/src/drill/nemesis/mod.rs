@@ -44,7 +44,7 @@ const WARM_UP: Duration = Duration::from_secs(15);
 /// The number of lines of evidence that are printed for a failed run.
 const EVIDENCE_LINES: usize = 80;
 
-/// Break a cluster by chance for as long as you like, and see whether any conversation suffers.
+/// Inject random faults into a cluster under load, and verify every conversation.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Runs three nodes on Cassandra and injects faults in an order determined by the seed: kills, freezes, partitions

@@ -32,7 +32,7 @@ const DOWN: Duration = Duration::from_secs(3);
 /// The supervisor who opens the report page.
 const SUPERVISOR: &str = "supervisor";
 
-/// Nodes die while conversations are counted and indexed.
+/// Kill nodes while conversations are counted and indexed, and verify reports and search.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "It needs Python and Chromium, and `npm ci` in tests/browser. The node logs are in target/drill/reports. To

@@ -1,5 +1,6 @@
-//! The conversations. Each lane has its own service, queue and agent, and one thread plays both sides, so the
-//! script alone decides every count, whatever the kills delay.
+//! The drill's conversations. Each lane has its own service, queue and agent, and one thread acts as both the
+//! customer and the agent. The expected counts therefore depend only on the script, not on the delays that
+//! the kills cause.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;

@@ -43,7 +43,7 @@ const SCRAPE_EVERY: Duration = Duration::from_millis(20);
 pub struct Scene {
     /// The load run.
     pub play: Play,
-    /// The nodes.
+    /// Owns the cluster's processes.
     pub guard: Guard,
     /// The load balancer, if the scenarios use one.
     pub address: Option<Address>,

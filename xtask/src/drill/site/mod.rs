@@ -77,7 +77,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         return Ok(());
     }
     ensure!(cassandra::is_root(), "creating network namespaces needs root");
-    // Nothing can be downloaded from inside.
+    // The network namespaces have no internet access, so downloads must happen first.
     cassandra::ensure(Version::V5_0)?;
     nft::program()?;
     args.program.simulator()?;
@@ -170,7 +170,7 @@ fn start_load(cluster: &Cluster, history: &Path) -> anyhow::Result<Play> {
     Ok(play)
 }
 
-/// Adds what the clients noticed of a round.
+/// Adds the clients' measurements of a round to the report.
 fn evaluate(report: &mut Report, round: &Round, history: &History, round_trip: u32) {
     let Round { name, span, scenario, .. } = round;
     let mut pause = Bound::None;

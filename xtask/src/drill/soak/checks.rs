@@ -114,7 +114,8 @@ pub fn search(soak: &Soak, canary: &str) -> anyhow::Result<()> {
     })
 }
 
-/// What the unit's supervisor finds, another unit's supervisor and another customer must not.
+/// Results that the unit's supervisor finds must be invisible to another unit's supervisor and to other
+/// customers.
 fn access(soak: &Soak, chats: &[Chat]) -> anyhow::Result<()> {
     let mut paths = vec![format!("/v1/records?q={INTERNAL}"), "/v1/records?limit=20".to_owned()];
     if !lock(&soak.ledger).pending.is_empty() {

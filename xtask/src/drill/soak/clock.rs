@@ -15,7 +15,8 @@ use crate::drill::scene::clock::unix;
 pub const DAY: u64 = 86_400;
 /// libfaketime rereads the file within two seconds, and a node follows a step after five more.
 pub const FOLLOWED_AFTER: Duration = Duration::from_millis(7_500);
-/// The shifts take turns, so each day one of their two services is closed. With each name is its UTC hour.
+/// The name and UTC hour of each shift. The shifts alternate, so each day one of their two services is
+/// closed.
 const SHIFTS: [(&str, u64); 2] = [("late", 18), ("early", 10)];
 
 /// The shift that works on a day.

@@ -63,7 +63,7 @@ pub fn finish_recovery(soak: &Soak, day: u32) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Runs something that explains elections, evictions and alerts.
+/// Runs an operation during which elections, evictions and alerts are expected.
 fn as_fault(soak: &Soak, fault: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<()> {
     check_elections(soak)?;
     let began = real_time();

@@ -1,5 +1,5 @@
 //! `cargo xtask soak`: weeks of a contact center's traffic, faults and maintenance on a fast clock. It finds
-//! faults that lie between features or appear with age.
+//! bugs that arise from the interaction of features, or only after long operation.
 
 mod center;
 mod chat;

@@ -117,7 +117,7 @@ impl Scripts<'_> {
         chat.act(agent, "conclude", json!({"disposition": "solved"}))
     }
 
-    /// One more question and its reply, and the close.
+    /// Sends one more question and its reply, then closes the conversation.
     fn finish(&self, mut chat: Chat, agent: &Staff) -> anyhow::Result<()> {
         chat.write(self.soak)?;
         chat.reply(self.soak, agent)?;

@@ -61,7 +61,7 @@ impl Machine {
 
     /// A command that runs in all of the machine's namespaces.
     pub fn on(&self, program: &str) -> anyhow::Result<Command> {
-        let first = self.first().with_context(|| format!("{} does not run", self.0))?;
+        let first = self.first().with_context(|| format!("{} is not running", self.0))?;
         let mut command = Command::new("nsenter");
         command.args(["--all", "--target", &first.pid.to_string(), program]);
         Ok(command)

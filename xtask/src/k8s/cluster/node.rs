@@ -22,7 +22,7 @@ impl Node {
         let node = Self(number);
         ensure!(
             node.disk().is_dir(),
-            "there is no node {number}: `cargo xtask k8s status` shows those that are"
+            "there is no node {number}: `cargo xtask k8s status` lists the nodes"
         );
         Ok(node)
     }
@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_is_frozen_by_its_own_group() {
+    fn a_node_is_frozen_through_its_own_cgroup() {
         let groups = "/sys/fs/cgroup/cpu/holdfast-n1\n/sys/fs/cgroup/freezer/holdfast-n1\n/sys/fs/cgroup/freezer/holdfast-n2\n";
         assert_eq!(freezer(groups, "n2"), Some("/sys/fs/cgroup/freezer/holdfast-n2"));
         assert_eq!(freezer(groups, "n3"), None);

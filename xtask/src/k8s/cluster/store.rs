@@ -8,7 +8,7 @@ use crate::step;
 
 const MANIFEST: &str = include_str!("../machine/cassandra.yaml");
 
-/// Where and how much of it.
+/// The size and namespace of the Cassandra cluster.
 #[derive(Debug, clap::Args)]
 pub struct Store {
     /// Number of servers: 1, or 3 for a quorum

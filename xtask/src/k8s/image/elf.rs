@@ -19,7 +19,7 @@ pub enum Architecture {
 }
 
 impl Architecture {
-    /// All of them.
+    /// All supported architectures.
     pub const ALL: [Self; 2] = [Self::Amd64, Self::Arm64];
     /// The architecture of this machine.
     pub const HOST: Self = if cfg!(target_arch = "aarch64") { Self::Arm64 } else { Self::Amd64 };

@@ -16,7 +16,7 @@ use serde_json::json;
 use crate::step;
 use archive::{Archive, Entry};
 
-/// Which image.
+/// The image to build.
 #[derive(Debug, Clone, clap::Subcommand)]
 pub enum Image {
     /// Holdfast: one static binary and its SBOM

@@ -11,7 +11,7 @@ use super::elf::{Architecture, Elf};
 use super::{place, plain, sbom};
 use crate::step;
 
-/// How the image is made.
+/// Options for building Holdfast's image.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct Args {
     /// Name and tag [default: localhost/holdfast:dev, or next]
@@ -159,7 +159,7 @@ pub fn stdout_of(command: &mut Command) -> anyhow::Result<String> {
 fn target() -> anyhow::Result<String> {
     let about = stdout_of(Command::new("rustc").arg("-vV"))?;
     let host = about.lines().find_map(|line| line.strip_prefix("host: "));
-    Ok(host.context("rustc does not say for what it builds")?.to_owned())
+    Ok(host.context("rustc did not print its host target")?.to_owned())
 }
 
 /// Builds the binary. With an explicit target, the flags do not apply to build scripts and procedural macros.
@@ -192,7 +192,7 @@ fn metadata(target: &str) -> anyhow::Result<Value> {
 }
 
 fn lock() -> anyhow::Result<String> {
-    std::fs::read_to_string(step::root().join("Cargo.lock")).context("there is no Cargo.lock")
+    std::fs::read_to_string(step::root().join("Cargo.lock")).context("cannot read Cargo.lock")
 }
 
 #[cfg(test)]

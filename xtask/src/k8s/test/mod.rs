@@ -38,7 +38,7 @@ const FIRST_CHAT: f64 = 120.0;
 /// How long clients are observed after a step.
 const AFTER: Duration = Duration::from_secs(3);
 
-/// Install the chart, and break what it stands on while people chat.
+/// Install the chart, and inject faults into pods and machines under load.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Starts the cluster if it is not running, and removes what it started. After the steps it checks search, reports,

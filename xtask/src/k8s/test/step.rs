@@ -19,7 +19,7 @@ pub const NODES: usize = 3;
 /// How long the store hangs, which is longer than the alerts' `for` duration.
 const HANG_TIME: Duration = Duration::from_secs(90);
 
-/// Something that happens.
+/// A fault or a maintenance operation that the test performs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 pub enum Step {
     /// Rolling upgrade to a release with unknown events and messages

@@ -1,5 +1,6 @@
-//! The rights that a staff request was admitted with, in a form that can be checked again: by a stream while it is
-//! open, and by a file link when it is used. Never reads the store; the node polls that.
+//! The rights with which a staff request was admitted, in a form that can be checked again: by an open
+//! stream, and by a file link when it is used. The checks never read the store; they use state that the node
+//! polls.
 
 pub mod guard;
 

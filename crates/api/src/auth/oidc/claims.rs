@@ -51,7 +51,7 @@ pub enum Groups {
     Listed(Vec<String>),
     /// The provider sent no such claim.
     Absent,
-    /// Entra ID left them out because there are too many.
+    /// Entra ID omitted the groups, because the user has too many.
     Overage,
     /// They are not in the ID token, and the UserInfo request failed.
     Unavailable,
@@ -66,15 +66,15 @@ pub enum InvalidToken {
     /// The signature or the format is wrong.
     #[error("The ID token is malformed or its signature is invalid.")]
     Signature,
-    /// It is meant for someone else.
+    /// The token's audience or issuer does not match.
     #[error("The ID token is for another client or from another issuer.")]
     Audience,
-    /// It is too old.
+    /// The token has expired.
     #[error("The ID token has expired. Check the clocks of the node and the identity provider.")]
     Expired,
 }
 
-/// Verifies an ID token. The algorithm must be one of public keys, and of the key that is named.
+/// Verifies an ID token. Its algorithm must be asymmetric, and match the key that the token names.
 pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Claims, InvalidToken> {
     let header = decode_header(token).map_err(|_| InvalidToken::Signature)?;
     let key = match &header.kid {
@@ -96,7 +96,7 @@ pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Cla
         return Err(InvalidToken::Signature);
     }
     let mut validation = Validation::new(header.alg);
-    // These are compared below: times with the runtime's clock.
+    // Expiry and audience are checked below, so that expiry uses the runtime's clock.
     validation.validate_exp = false;
     validation.validate_aud = false;
     validation.required_spec_claims.clear();
@@ -205,7 +205,7 @@ impl Claims {
     }
 }
 
-/// One text, or a list of them.
+/// Reads a claim that is a string or a list of strings.
 fn texts(value: &Value) -> Vec<String> {
     match value {
         Value::String(text) => vec![text.clone()],

@@ -22,7 +22,7 @@ use super::{Identity, Return};
 const EXCHANGES: usize = 16;
 /// Milliseconds for which discovery and keys are cached.
 const CACHE_FOR: u64 = 3_600_000;
-/// Least milliseconds between two fetches for a signing key that is not known.
+/// The minimum milliseconds between two key fetches that an unknown signing key triggers.
 const KEYS_EVERY: u64 = 10_000;
 /// Milliseconds for which a failed discovery is not repeated.
 const RETRY_AFTER: u64 = 1_000;

@@ -77,7 +77,7 @@ pub fn target(shared: &ApiState, channel: &str, message: &Value) -> Option<Strin
         (Some(service), _) if operations::service(&center, service, false).is_some() => {
             upstream::of(&center, Some(service)).filter(|old| upstream::begins_there(shared, old))
         }
-        // Services and channels that are unknown here may exist there.
+        // Services and channels that this server does not know may exist on the upstream server.
         _ if !channel.starts_with("/meta/") => Some(first),
         (_, Value::Array(names)) => (!names.iter().all(is_local)).then_some(first),
         (_, name) => (!is_local(name)).then_some(first),

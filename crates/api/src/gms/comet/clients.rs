@@ -197,7 +197,7 @@ impl Client {
         self.touch();
     }
 
-    /// Whether the client should catch up before more is read for it.
+    /// Whether the client has so many undelivered messages that reading further events should pause.
     pub fn is_backlogged(&self) -> bool {
         self.waiting.lock().bytes() > BACKLOG_BYTES
     }
@@ -208,7 +208,7 @@ impl Client {
         while self.is_backlogged() && news.changed().await.is_ok() {}
     }
 
-    /// What [`bridge::credentials`] saved of its handshake.
+    /// The credentials that [`bridge::credentials`] saved from the client's handshake.
     pub(super) fn credentials(&self) -> Option<&str> {
         self.credentials.as_ref().map(|held| held.text.as_str())
     }

@@ -114,7 +114,7 @@ async fn hear(shared: &Arc<ApiState>, messages: Messages, caller: Caller<'_>) ->
     answers
 }
 
-/// Closes a poll also when its client hangs up.
+/// Marks a poll as closed when dropped, which also covers a client that disconnects.
 struct Open<'a>(&'a Client, &'a ApiState);
 
 impl Drop for Open<'_> {
@@ -123,7 +123,7 @@ impl Drop for Open<'_> {
     }
 }
 
-/// Waits for news as long as a poll may, then adds what there is and the poll's answer.
+/// Waits for messages until the poll times out, then appends them and the poll's response to `answers`.
 async fn wait(shared: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut Vec<String>) {
     let client = Arc::clone(&poll.client);
     let number = client.opened();
@@ -131,7 +131,7 @@ async fn wait(shared: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut V
     let mut news = client.news();
     let come = async {
         while !client.has_news() && client.is_newest(number) && !client.has_ended() {
-            // Its sender lives as long as the client.
+            // This cannot fail, because the client owns the sender.
             let _ = news.changed().await;
         }
     };
@@ -144,7 +144,7 @@ async fn wait(shared: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut V
             () = shared.streams.ended() => shared.comet.forget(&client),
         }
     }
-    // An older poll gives way, and takes nothing with it.
+    // A poll that a newer one has replaced returns no messages.
     let (messages, batch) = if client.is_newest(number) { client.take() } else { (Vec::new(), 0) };
     answers.extend(messages);
     answers.push(poll.answer(batch).to_string());

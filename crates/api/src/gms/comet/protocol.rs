@@ -152,7 +152,7 @@ pub async fn hear(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -
 fn reply_to(channel: &str, id: &Value) -> Map<String, Value> {
     let mut answer = Map::new();
     answer.insert("channel".into(), channel.into());
-    // A poll holds its ID while it waits, so a large structure must not pass for one.
+    // A poll keeps its ID in memory while it waits, so only strings and numbers are accepted.
     if id.is_string() || id.is_number() {
         answer.insert("id".into(), id.clone());
     }

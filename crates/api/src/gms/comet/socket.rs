@@ -132,7 +132,7 @@ impl Socket {
     /// Completes when the client may have new messages.
     async fn news(&mut self) {
         match &mut self.client {
-            // Its sender lives as long as the client.
+            // This cannot fail, because the client owns the sender.
             Some((_, news)) => drop(news.changed().await),
             None => std::future::pending().await,
         }

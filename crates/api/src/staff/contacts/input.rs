@@ -16,7 +16,7 @@ use holdfast_outbound::json::time;
 use super::bodies::{AddItem, EditContact, IdentifierInput, IdentifierKind};
 use super::errors::too_large;
 
-/// How many times its limit an input may be and still be masked, which can shorten it.
+/// An input of up to this multiple of its limit is still masked, because masking can shorten it.
 const MASKED_UP_TO: usize = 2;
 
 /// The rules for input in some units.

@@ -13,7 +13,7 @@ const MOST_DIGITS: usize = 19;
 /// Groupings that cards are printed in, besides groups of four.
 const PRINTED: [&[usize]; 5] = [&[4, 6, 5], &[4, 6, 4], &[4, 5, 6], &[4, 3, 3, 3], &[6, 13]];
 
-/// The places of all card numbers.
+/// The ranges of all card numbers in the text.
 pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
     let (mut found, mut digits) = (Vec::new(), Vec::new());
     let (mut first, mut follows_card) = (0, false);
@@ -126,8 +126,9 @@ impl Candidate<'_> {
         self.label() == Label::Reference || scan.before(self.last).contains('+') || self.gaps().all(ascends)
     }
 
-    /// A printed number with more groups of four beside it. One group may be a PIN, a year or an amount, and
-    /// several before it a phone number. A run that starts with 9, or goes on, is a tracking number.
+    /// Whether a card number appears among further groups of four digits. One extra group may be a PIN, a
+    /// year or an amount, and several before the card may be a phone number. A run that starts with 9, or
+    /// that continues further, is a tracking number.
     fn is_card_among_groups(&self) -> bool {
         let (left, right, label) = (self.left_groups(), self.right_groups(), self.label());
         let is_usps = self.scan.digits(self.first - left).starts_with('9');

@@ -20,7 +20,7 @@ const OTHER_COUNTRIES: [(usize, &str); 8] = [
     (29, "BR"),
 ];
 
-/// The places of all IBANs.
+/// The ranges of all IBANs in the text.
 pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
     let (mut found, mut characters) = (Vec::new(), String::new());
     let mut first = 0;

@@ -12,7 +12,7 @@ const NATIONAL_DIGITS: usize = 13;
 /// Digits of an international number, by E.164.
 const INTERNATIONAL_DIGITS: usize = 15;
 
-/// The places of all phone numbers.
+/// The ranges of all phone numbers in the text.
 pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
     let words = words(scan);
     let mut found = Vec::new();

@@ -44,7 +44,7 @@ fn cards_are_found_in_any_script_and_despite_invisible_characters() {
 }
 
 #[test]
-fn other_numbers_stay() {
+fn other_numbers_are_not_masked() {
     for text in [
         "4111 1111 1111 1112",
         "order 48213, ISBN 978-3-16-148410-0, 2026-12-24 18:40:12.123",
@@ -241,7 +241,7 @@ fn a_typing_preview_masks_incomplete_numbers() {
 }
 
 #[test]
-fn every_decimal_digit_is_known() {
+fn decimal_digits_of_every_script_are_recognized() {
     let digits = regex::Regex::new(r"^\d$").unwrap();
     for c in ('\0'..=char::MAX).filter(|c| digits.is_match(c.encode_utf8(&mut [0; 4]))) {
         let value = fold::digit(c);

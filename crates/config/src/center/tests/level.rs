@@ -14,7 +14,7 @@ fn keys_that_level_1_can_do_without_do_not_raise_the_level() {
 }
 
 #[test]
-fn a_configuration_comes_back_as_it_was_applied() {
+fn a_configuration_is_exported_as_it_was_applied() {
     for level in 1..=NEWEST {
         assert_eq!(applied(&stored(CENTER, &good(CENTER), level)), (CENTER.to_owned(), level));
     }

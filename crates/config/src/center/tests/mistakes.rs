@@ -92,7 +92,7 @@ fn every_error_of_an_agent_is_reported_without_its_secret() {
 }
 
 #[test]
-fn names_have_one_form() {
+fn names_have_one_canonical_form() {
     let found = mistakes("[unit.\"Shop 1\"]\ntitle = \"x\"\n[agent.\"Ann\"]\nnick = \"x\"\n");
     assert_eq!(
         found,
@@ -121,7 +121,7 @@ fn the_number_of_mistakes_shown_is_bounded() {
 
 proptest::proptest! {
     #[test]
-    fn no_text_panics(text in "([a-z.\\[\\]= \"0-9\n]|unit|queue|agent|hours|\\[unit.a\\]\n|\\[hours.b\\]\nopen=){0,60}") {
+    fn no_input_causes_a_panic(text in "([a-z.\\[\\]= \"0-9\n]|unit|queue|agent|hours|\\[unit.a\\]\n|\\[hours.b\\]\nopen=){0,60}") {
         let _ = parse(&[Source { name: "c.toml", text: &text }]);
     }
 }

@@ -431,7 +431,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(150))]
 
     #[test]
-    fn capacity_holds_and_both_sides_agree_in_the_end(
+    fn capacity_is_never_exceeded_and_both_journals_converge(
         steps in prop::collection::vec(step(), 1..100),
         forgets in any::<bool>(),
     ) {

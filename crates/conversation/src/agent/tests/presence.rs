@@ -50,7 +50,7 @@ fn an_inactive_device_is_signed_out_unless_it_has_a_stream() {
 }
 
 #[test]
-fn a_takeover_is_not_absence() {
+fn a_takeover_does_not_count_as_absence() {
     let mut play = Play::ready(1);
     play.at(500);
     play.presence = DevicePresence::opened(play.now, &play.day);
@@ -146,7 +146,7 @@ fn after_24_hours_reservations_and_sign_ins_carry_over_to_the_next_day() {
 }
 
 #[test]
-fn a_day_opened_for_a_sign_in_that_never_came_ends() {
+fn a_day_ends_if_its_sign_in_never_arrives() {
     let mut play = Play::opened();
     assert_eq!(play.clock(), "");
     assert_eq!(play.next_wake_second(), Some(60));
@@ -163,7 +163,7 @@ fn the_id_of_an_input_is_on_its_first_event_only() {
 }
 
 #[test]
-fn a_clock_that_is_behind_counts_as_the_last_event() {
+fn a_clock_that_is_behind_is_clamped_to_the_last_event() {
     let mut play = Play::ready(1);
     play.at(100);
     play.ask(AgentAct::State { ready: false, reason: None });

@@ -100,7 +100,7 @@ impl Requests {
         self.is_addressed |= text.is_none_or(|text| topic::addresses(text, self.current));
     }
 
-    /// Whether something that read like an answer may have been a fallback in unknown words.
+    /// Whether an apparent answer may really have been a bot's fallback, in wording that is not recognized.
     pub(super) fn may_be_evaded(&self, latest: Option<BotAnswer>) -> bool {
         self.was_evaded || self.current != 0 && !self.is_addressed && latest == Some(BotAnswer::Given)
     }

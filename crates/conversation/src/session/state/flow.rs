@@ -34,7 +34,7 @@ pub(crate) struct CustomStep {
     pub(crate) seq: Seq,
     #[store(3)]
     pub(crate) since: Time,
-    /// Its result; until it ends, that of the last step that had one.
+    /// The step's result. Until the step ends, this is the latest result of an earlier step.
     #[store(4, default)]
     pub(crate) result: String,
     /// The customer's nickname when it started.

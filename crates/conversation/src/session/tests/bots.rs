@@ -112,7 +112,7 @@ fn a_duplicate_or_late_response_changes_nothing() {
 }
 
 #[test]
-fn a_bot_that_fails_hands_over_and_its_messages_stay() {
+fn a_failing_bot_hands_over_and_its_messages_are_kept() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates");
     answer(&mut play, "ok", "gold");

@@ -81,7 +81,7 @@ fn a_form_answer_must_match_the_forms_fields() {
 }
 
 #[test]
-fn below_its_level_the_text_alone_is_kept() {
+fn below_its_storage_level_only_the_text_is_kept() {
     let mut play = Play::at(Start::Served);
     asks(&mut play, "eve", samples().remove(0).1);
     assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::message("in words")));

@@ -26,7 +26,7 @@ fn away_and_back() {
 }
 
 #[test]
-fn left_by_absence_of_the_customer() {
+fn an_absent_customer_leaves() {
     check(
         Start::Served,
         "0:05 customer disconnects
@@ -40,7 +40,7 @@ fn left_by_absence_of_the_customer() {
 }
 
 #[test]
-fn left_by_absence_of_the_agent() {
+fn an_absent_agent_leaves() {
     check(
         Start::Served,
         "0:05 eve disconnects
@@ -55,7 +55,7 @@ fn left_by_absence_of_the_agent() {
 }
 
 #[test]
-fn left_by_own_wish_of_the_agent() {
+fn the_agent_leaves() {
     check(
         Start::Served,
         "1:00 eve leaves
@@ -111,7 +111,7 @@ fn agent_signs_out_after_the_chat() {
 }
 
 #[test]
-fn left_and_keep() {
+fn leaving_with_keep() {
     check(
         Start::Served,
         "0:10 customer leaves
@@ -121,7 +121,7 @@ fn left_and_keep() {
 }
 
 #[test]
-fn left_and_close_if_no_agent_with_an_agent() {
+fn leaving_with_close_if_no_agent_while_an_agent_is_present() {
     check(
         Start::Served,
         "0:10 customer leaves unserved
@@ -133,7 +133,7 @@ fn left_and_close_if_no_agent_with_an_agent() {
 }
 
 #[test]
-fn left_and_close_if_no_agent_without_one() {
+fn leaving_with_close_if_no_agent_while_none_is_present() {
     check(
         Start::Waiting,
         "0:10 customer leaves unserved",
@@ -144,7 +144,7 @@ fn left_and_close_if_no_agent_without_one() {
 }
 
 #[test]
-fn left_and_close() {
+fn leaving_with_close() {
     check(
         Start::Served,
         "0:10 customer leaves closing",
@@ -171,7 +171,7 @@ fn empty_when_the_waiting_customer_leaves() {
 }
 
 #[test]
-fn empty_though_a_coach_and_a_silent_supervisor_stay() {
+fn a_coach_and_a_silent_supervisor_do_not_keep_the_chat_open() {
     check(
         Start::Served,
         "0:10 sam joins supervisors
@@ -204,7 +204,7 @@ fn longest_wait() {
 }
 
 #[test]
-fn longest_wait_lets_an_open_offer_run_out() {
+fn longest_wait_lets_an_open_offer_expire() {
     check(
         Start::Waiting,
         "29:50 eve reserved
@@ -245,7 +245,7 @@ fn longest_wait_counts_from_the_last_time_without_an_agent() {
 }
 
 #[test]
-fn invitation_runs_out() {
+fn an_invitation_expires() {
     check(
         Start::Unborn,
         "0:00 crm creates
@@ -257,7 +257,7 @@ fn invitation_runs_out() {
 }
 
 #[test]
-fn invitation_is_taken() {
+fn an_invitation_is_accepted() {
     check(
         Start::Unborn,
         "0:00 crm creates
@@ -274,7 +274,7 @@ fn invitation_is_taken() {
 }
 
 #[test]
-fn idle_alert_and_calm() {
+fn activity_clears_an_idle_alert() {
     check(
         Start::Served,
         "4:00 eve says hello
@@ -310,12 +310,12 @@ fn idle_close() {
 }
 
 #[test]
-fn no_idle_alert_in_line() {
+fn no_idle_alert_in_the_queue() {
     check(Start::Waiting, "29:59 clock", "");
 }
 
 #[test]
-fn asked() {
+fn closed_on_request() {
     check(
         Start::Served,
         "1:00 customer closes
@@ -395,7 +395,7 @@ fn post_max() {
 
 /// After a takeover or the loss of an edge, every party gets the full `absent_after` again.
 #[test]
-fn a_takeover_is_not_absence() {
+fn a_takeover_does_not_count_as_absence() {
     let mut play = Play::at(Start::Served);
     play.script("0:05 customer disconnects\n 0:24 clock");
     play.take_over();

@@ -35,7 +35,7 @@ fn closing(what: AtClosing) -> Play {
 }
 
 #[test]
-fn closing_time_serves_those_in_line() {
+fn queued_customers_are_served_after_closing_time() {
     let mut play = closing(AtClosing::Serve);
     play.script("1:05 eve declines\n 20:00 adam reserved\n 20:01 adam accepts").assert(
         "0:50 - offered eve until 1:10 [Staff]
@@ -51,7 +51,7 @@ fn closing_time_serves_those_in_line() {
 }
 
 #[test]
-fn closing_time_lets_those_in_line_go() {
+fn queued_customers_are_released_at_closing_time() {
     let mut play = closing(AtClosing::Close);
     play.script("1:05 clock\n 1:06 eve declines").assert(
         "0:50 - offered eve until 1:10 [Staff]

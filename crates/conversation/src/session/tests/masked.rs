@@ -67,7 +67,7 @@ fn expect_clean(events: &[Event], said: &str) {
 }
 
 #[test]
-fn no_act_brings_a_number_into_an_event_or_a_preview() {
+fn no_act_stores_or_previews_an_unmasked_number() {
     let mut play = play(Start::Served);
     for (who, act) in acts() {
         let (before, printed) = (play.events.len(), format!("{act:?}"));

@@ -1,4 +1,4 @@
-//! The session, driven by scripts and by chance: scripts in, transcripts out.
+//! Tests of the session's state machine. Each runs a written or random script, and checks the transcript.
 
 mod bots;
 mod center;

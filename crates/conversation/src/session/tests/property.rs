@@ -178,7 +178,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(if cfg!(debug_assertions) { 300 } else { 3_000 }))]
 
     #[test]
-    fn replay_gives_the_state_and_views_hold(script in script(), timers in timers()) {
+    fn replay_restores_the_state_and_views_keep_their_invariants(script in script(), timers in timers()) {
         let play = run_script(&script, timers);
         prop_assert_eq!(replay(&play.events), play.session.clone());
         views_hold(&play);

@@ -100,7 +100,7 @@ fn customers_cannot_perform_staff_acts() {
 }
 
 #[test]
-fn staff_may_not_write_for_the_system_and_integrations_take_no_offers() {
+fn staff_cannot_act_as_the_system_and_integrations_cannot_accept_offers() {
     let mut play = Play::at(Start::Waiting);
     play.script("0:01 eve reserved");
     assert_eq!(

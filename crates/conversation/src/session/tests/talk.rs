@@ -87,7 +87,7 @@ fn send_at(play: &Play, presence: &mut Presence, at: u64) -> Result<usize, Refus
 }
 
 #[test]
-fn a_party_has_a_burst_and_then_a_rate() {
+fn a_party_is_rate_limited_after_a_burst() {
     let play = Play::at(Start::Served);
     let mut presence = Presence::opened(Time(0));
     for _ in 0..60 {
@@ -97,7 +97,7 @@ fn a_party_has_a_burst_and_then_a_rate() {
     assert_eq!(send_at(&play, &mut presence, 49), Err(Refusal::TooFast { retry_ms: 1 }));
     assert_eq!(send_at(&play, &mut presence, 50), Ok(1));
     assert_eq!(send_at(&play, &mut presence, 50), Err(Refusal::TooFast { retry_ms: 50 }));
-    // A minute later the bucket is full, and not more than full.
+    // A minute later, the bucket has refilled to its capacity and no further.
     let later = (0..100).take_while(|_| send_at(&play, &mut presence, 60_000).is_ok()).count();
     assert_eq!(later, 60);
 }

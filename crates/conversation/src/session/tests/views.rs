@@ -137,7 +137,7 @@ fn an_agent_may_read_only_while_the_offer_is_open() {
 }
 
 #[test]
-fn previews_are_for_staff_and_typing_is_for_the_others() {
+fn only_staff_see_previews_and_only_others_see_typing() {
     let play = Play::at(Start::Served);
     let typing = Ephemeral {
         party: PartyId(1),

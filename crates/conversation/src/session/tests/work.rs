@@ -228,7 +228,7 @@ fn an_agent_creates_and_serves_without_an_offer() {
 }
 
 #[test]
-fn the_disposition_comes_after_the_customer_has_gone() {
+fn the_disposition_can_be_set_after_the_customer_has_left() {
     check(
         Start::Served,
         "1:00 customer leaves

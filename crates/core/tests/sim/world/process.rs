@@ -28,7 +28,7 @@ pub struct Process {
 }
 
 impl Process {
-    /// A process in a group of its own, whose clock is this many milliseconds ahead.
+    /// Creates a process in its own task group, with a clock that is `ahead` milliseconds fast.
     pub fn new(world: &World, group: Group, (ahead, chance): (u64, Rng)) -> Arc<Self> {
         let dead = watch::channel(false).0;
         let system = BEGAN + ahead + world.now() / 1_000_000;

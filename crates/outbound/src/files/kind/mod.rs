@@ -1,5 +1,5 @@
 //! Detects a file's media type from its content. The name only chooses between formats that the content
-//! allows, and the type that a client declares is ignored. Never holds more than the beginning of a file.
+//! allows, and the type that a client declares is ignored. Only the beginning of a file is kept in memory.
 
 mod compound;
 mod media;
@@ -7,10 +7,10 @@ mod text;
 
 use holdfast_base::limits::FILE_HEAD;
 
-/// Pictures that a browser may show in place: none of them can hold a script.
+/// Image types that a browser may display inline, because they cannot contain scripts.
 const SHOWN: [&str; 4] = ["image/png", "image/jpeg", "image/gif", "image/webp"];
 
-/// Recordings that a browser may play in place.
+/// Audio types that a browser may play inline.
 const PLAYABLE: [&str; 7] =
     ["audio/ogg", "audio/mpeg", "audio/mp4", "audio/aac", "audio/x-wav", "audio/x-flac", "audio/webm"];
 
@@ -73,7 +73,7 @@ impl Detector {
     }
 }
 
-/// Whether a browser may show it in place.
+/// Whether a browser may display this type inline.
 #[must_use]
 pub fn is_shown(mime: &str) -> bool {
     SHOWN.contains(&mime)
@@ -89,7 +89,7 @@ pub fn served_as(mime: &str) -> &str {
     }
 }
 
-/// Whether it is a recording that a browser may play in place.
+/// Whether this is an audio type that a browser may play inline.
 #[must_use]
 pub fn is_playable(mime: &str) -> bool {
     PLAYABLE.contains(&served_as(mime))
@@ -133,7 +133,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_is_what_its_bytes_say() {
+    fn the_type_is_detected_from_the_content() {
         for (head, name, mime) in [
             (&b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"[..], "photo.jpg", "image/png"),
             (b"\xff\xd8\xff\xe0\0\x10JFIF", "a.pdf", "image/jpeg"),

@@ -85,7 +85,7 @@ pub(in crate::outbound) fn spawn_download(shared: Arc<Shared>, download: Downloa
 }
 
 impl Channels {
-    /// Ends when the conversation has been told the result, or could not be reached.
+    /// Returns when the conversation has received the result, or could not be reached.
     async fn fetch_attachment(&self, download: &Download) {
         let is_email = download.media.details.contains_key(email::CHANNEL);
         let mut backoff = BACKOFF.into_iter().take(if is_email { EMAIL_RETRIES } else { BACKOFF.len() });

@@ -22,7 +22,7 @@ pub(super) struct Server {
 pub(super) enum Tls {
     /// TLS from the first byte.
     Implicit,
-    /// STARTTLS, or nothing is sent.
+    /// STARTTLS is required; without it, nothing is sent.
     Required,
     /// STARTTLS if the server offers it.
     Opportunistic,

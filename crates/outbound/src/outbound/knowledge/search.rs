@@ -56,7 +56,7 @@ impl Search {
 /// The result of a search.
 pub struct Found {
     pub hits: Vec<Hit>,
-    /// That of the method that was used.
+    /// The score threshold of the search method that was used.
     pub threshold: u32,
     /// Why the question has no embedding.
     pub failure: Option<Failure>,

@@ -118,7 +118,7 @@ pub enum DropReason {
     Erased,
 }
 
-/// Where the thread of an address stands.
+/// The state of an address's thread.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ThreadState {
     Open(SessionId),

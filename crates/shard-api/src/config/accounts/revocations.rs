@@ -109,7 +109,8 @@ pub async fn put(
     let revision = Cell::single(REVISION);
     let old = revision.read(rows).await.map_err(unreadable)?;
     let next = old.as_ref().map_or(0, |bytes| number(bytes)) + 1;
-    // Losing is as good as winning: the revision has changed after the entry was stored, so every node reloads.
+    // A lost race needs no retry: the revision has still changed after the entry was stored, so every node
+    // reloads.
     revision.swap(rows, old, next.to_be_bytes().to_vec()).await.map(drop)
 }
 

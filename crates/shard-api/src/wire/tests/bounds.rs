@@ -23,7 +23,7 @@ fn assert_bounded<T: Message>(bytes: &[u8]) {
 #[track_caller]
 fn survives<T: Message>(samples: Vec<(String, T)>) {
     let step = if std::env::var_os("FULL_SWEEPS").is_some() { 1 } else { 5 };
-    // The time grows with the square of the length, and one channel event stands for the others.
+    // The test time grows with the square of a sample's length, so only one of the channel events is tried.
     let is_tried = |name: &str| !name.contains("-channel") || name.ends_with("channel-receipt");
     for (name, value) in samples.into_iter().filter(|(name, _)| is_tried(name)) {
         let bytes = value.bytes();
@@ -46,37 +46,37 @@ fn survives<T: Message>(samples: Vec<(String, T)>) {
 }
 
 #[test]
-fn a_damaged_call_is_an_error_or_another() {
+fn decoding_a_damaged_call_never_panics() {
     survives(calls::samples());
 }
 
 #[test]
-fn a_damaged_answer_is_an_error_or_another() {
+fn decoding_a_damaged_response_never_panics() {
     survives(answers::samples());
 }
 
 #[test]
-fn a_damaged_opening_is_an_error_or_another() {
+fn decoding_a_damaged_opening_never_panics() {
     survives(streams::opens());
 }
 
 #[test]
-fn a_damaged_message_up_is_an_error_or_another() {
+fn decoding_a_damaged_upstream_message_never_panics() {
     survives(streams::ups());
 }
 
 #[test]
-fn a_damaged_message_down_is_an_error_or_another() {
+fn decoding_a_damaged_downstream_message_never_panics() {
     survives(down::samples());
 }
 
 #[test]
-fn a_damaged_feed_is_an_error_or_another() {
+fn decoding_a_damaged_feed_never_panics() {
     survives(feeds::samples());
 }
 
 #[test]
-fn a_damaged_note_is_an_error_or_another() {
+fn decoding_a_damaged_note_never_panics() {
     survives(notes::samples());
 }
 
@@ -163,8 +163,7 @@ fn actor_and_audience_have_no_default() {
 /// Heads that declare the largest possible lengths, without the content.
 #[test]
 fn a_declared_length_allocates_nothing() {
-    // An answer with a list of queues, and a note with names of queues, of 2^62 entries; a text of as many
-    // bytes.
+    // A response and a note whose lists of queues claim 2^62 entries, and a text that claims as many bytes.
     let endless = |before: &[u8], kind: u8| {
         let mut out = vec![1];
         chunk(&mut out, |out| {
@@ -180,7 +179,7 @@ fn a_declared_length_allocates_nothing() {
     assert_eq!(PeerNote::decode(&endless(&[1, 7, 3, 0x61, 0x61, 11], 0x9b)), Err(DecodeError::Row));
     assert_eq!(Open::decode(&endless(&[1, 2, 5, 0x61, 0x61, 6], 0x7b)), Err(DecodeError::Row));
     assert_eq!(Up::decode(&endless(&[1, 2, 9], 0xbb)), Err(DecodeError::Row));
-    // A page of as many events as there are numbers.
+    // A page that claims the largest possible number of events.
     let page = message(|head| {
         head.u64(1, 2);
         head.u64(3, 9);

@@ -122,13 +122,13 @@ fn a_delivery_round_trips() {
 }
 
 #[test]
-fn the_answer_to_an_opening_is_no_delivery() {
+fn the_response_to_an_opening_is_not_a_delivery() {
     assert!(Down::Attached(Seq(1)).into_delivery(SESSION).unwrap().is_none());
     assert!(Down::Refused(PeerError::Stale { seq: Seq(1) }).into_delivery(SESSION).unwrap().is_none());
 }
 
 #[test]
-fn a_damaged_event_is_an_error_and_no_delivery() {
+fn a_damaged_event_is_an_error_and_is_not_delivered() {
     let Down::Event(body) = Down::event(&an_event()) else { panic!("an event") };
     let cut = Down::decode(&Down::Event(body.slice(..body.len() - 1)).encode()).unwrap();
     assert!(cut.into_delivery(SESSION).is_err());

@@ -262,7 +262,7 @@ fn every_variant_has_a_sample() {
 }
 
 #[test]
-fn a_note_becomes_a_message_and_the_same_note_again() {
+fn a_note_round_trips_through_its_message() {
     for agent_message in for_sessions() {
         let what = ToSession::Agent(ann(), agent_message.clone());
         assert_eq!(

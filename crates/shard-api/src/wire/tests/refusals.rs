@@ -125,7 +125,7 @@ pub(super) fn agent_refusals() -> Vec<AgentRefusal> {
     ]
 }
 
-/// One of each, with each refusal.
+/// A sample of each error, including every rejection.
 pub(super) fn whys() -> Vec<PeerError> {
     let refused = refusals().into_iter().map(RequestError::Refused);
     let agent_refused = agent_refusals().into_iter().map(RequestError::AgentRefused);

@@ -43,7 +43,7 @@ pub(super) fn opens() -> Vec<(String, Open)> {
     opens.map(|open| (open_kind(&open).to_owned(), open)).into()
 }
 
-/// One of each kind, and one of each ask.
+/// A sample of each kind of message, and of each request.
 pub(super) fn ups() -> Vec<(String, Up)> {
     let asks = asks().into_iter().map(|(name, ask)| (format!("submit-{name}"), Up::Submit { tag: 300, ask }));
     let others = [("detach", Up::Detach), ("attach", Up::Attach { from: Seq(40) })];

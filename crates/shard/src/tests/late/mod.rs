@@ -135,7 +135,8 @@ fn an_earlier_owners_row_stays_while_its_replacement_is_unwritten() {
     live(async {
         let [id, fifth] = [lives, others[4]].map(JournalId::Session);
         let claim = wrote(Table::Heads, &id, 1);
-        // The claim waits for itself, so it is never stored. The list is read after it was sent.
+        // The claim is ordered after itself, so it is never stored. The list is read after the claim was
+        // sent.
         let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
         let (node, _) = next_owner((&clock, &disk), Faults { order, ..Faults::default() }).await;
         let who = customer();

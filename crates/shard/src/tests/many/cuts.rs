@@ -44,7 +44,7 @@ fn an_owner_cut_off_from_the_store_gives_up_its_shards() {
 }
 
 #[test]
-fn no_node_gives_up_its_shards_when_the_store_is_down_for_all() {
+fn nodes_keep_their_shards_when_the_store_is_down_for_all_of_them() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b"]).await;
         accepted(&node(&members[0], &store).create(session(1)).await);

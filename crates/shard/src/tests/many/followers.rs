@@ -254,7 +254,7 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
 
 /// A reader that starts at 0 does not state its position, and may already have seen every event.
 #[test]
-fn the_first_page_of_the_next_owner_has_what_was_shown_before() {
+fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b"]).await;
         let (id, here) = (owned_by(&fleet, "b"), node(&members[0], &store));

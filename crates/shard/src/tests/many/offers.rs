@@ -77,7 +77,7 @@ fn a_lost_announcement_of_an_idle_agent_is_resent() {
 }
 
 #[test]
-fn a_proposal_that_was_lost_with_the_agents_owner_is_made_to_the_next_one() {
+fn a_proposal_lost_with_the_agents_owner_is_sent_to_the_new_owner() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
         let (matchmaker, other, agent) = apart(&fleet, &members);

@@ -110,7 +110,8 @@ impl Importer {
             Opened::Journal(..) => return Ok(RecordImported::Open),
             Opened::Erased(..) => return Ok(RecordImported::Erased),
             Opened::Record(_, head, _) => {
-                // Its writer may have failed with it on one replica (rule 16).
+                // Rewrite the head, because its writer may have failed after reaching only one replica (rule
+                // 16).
                 self.store(vec![head.rewrite(id, self.stamp)]).await;
                 return Ok(RecordImported::Exists);
             }

@@ -55,7 +55,8 @@ fn in_order() -> Vec<Mutation> {
 
 #[tokio::test]
 async fn a_record_that_was_found_is_stored_again_before_anything_is_deleted() {
-    // Its writer may have failed with it on one replica, and a read of the other two would find nothing.
+    // The record's writer may have failed after reaching only one replica, and a read of the other two would
+    // then find nothing.
     let written = archive(vec![record_head().put(&ID)], Record::Found(Box::new(record_head()))).await;
     assert_eq!(written, in_order());
 }

@@ -148,7 +148,7 @@ impl Worker {
             self.shared.overviews.sleeps((self.shard, self.epoch), *session);
         }
         let held = std::mem::take(&mut journal.held);
-        // Uncount it before it is opened again.
+        // Dropping the journal updates the count of open journals before it is opened again.
         drop(journal);
         for input in held {
             self.deliver(journals, key.clone(), input);

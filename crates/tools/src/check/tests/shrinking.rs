@@ -6,7 +6,7 @@ use super::{Expect, judge, memory};
 use crate::check::shrink;
 
 #[test]
-fn each_fault_is_shown_in_a_few_lines_without_a_text() {
+fn each_fault_shrinks_to_a_few_lines_without_message_text() {
     let folder = tempfile::tempdir().unwrap();
     for (way, kind) in WAYS {
         let mut world = World::new(1);

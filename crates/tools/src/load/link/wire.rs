@@ -87,7 +87,7 @@ pub(in super::super) struct Event<'a> {
     pub id: Option<Text<'a>>,
     #[serde(borrow)]
     pub text: Option<Text<'a>>,
-    /// A number in some types, an object in `joined`.
+    /// A number in most event types that have it, but an object in `joined`.
     #[serde(borrow)]
     party: Option<&'a RawValue>,
     /// A string, or an object that names a party.

@@ -235,7 +235,7 @@ async fn an_agent_who_has_not_joined_does_not_truncate_the_script() {
 }
 
 #[tokio::test]
-async fn each_pace_plays_everything() {
+async fn every_pace_completes_all_conversations() {
     ok(Faults::NONE, |options| options.pace = Pace::Recorded(2.0)).await;
     let report = ok(Faults::NONE, |options| options.pace = Pace::Rate(200.0)).await;
     assert!(report.figures.sends_per_second < 260.0, "{}", report.figures);
@@ -260,7 +260,7 @@ async fn a_recorded_pause_is_not_a_stall_and_ends_at_the_deadline() {
 }
 
 #[tokio::test]
-async fn synthetic_senders_stop_by_the_clock() {
+async fn synthetic_senders_stop_after_the_duration() {
     let report = ok(Faults { lose_answer_every: 97, ..Faults::NONE }, |options| {
         options.content = Content::Synthetic { size: 100, outstanding: 4, talkers: usize::MAX };
         options.duration = Some(Duration::from_millis(600));

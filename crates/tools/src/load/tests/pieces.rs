@@ -40,7 +40,7 @@ fn customers_beyond_the_talkers_stay_idle() {
 }
 
 #[test]
-fn paces_give_intended_starts() {
+fn the_pace_determines_the_intended_start_times() {
     let cue = Cue { needs: 0, at_ms: 4_000 };
     let at = |pace, now| Pacer::new(pace).intended(&cue, 1_000_000, now);
     assert_eq!(at(Pace::Fast, 7), 7);
@@ -104,7 +104,7 @@ fn invalid_options_are_rejected() {
 }
 
 #[test]
-fn a_send_is_a_frame_or_a_body() {
+fn a_send_is_encoded_as_a_frame_or_a_body() {
     let say = Say { op: None, session: None, id: "c0", text: "\"", after: 2, audience: None };
     assert_eq!(say.json(), r#"{"id":"c0","text":"\"","after":2}"#);
     let say = Say { op: Some("send"), session: Some("s"), ..say };

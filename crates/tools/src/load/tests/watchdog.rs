@@ -64,7 +64,7 @@ fn a_slow_store_causes_only_pings_and_does_not_lengthen_the_delay() {
 }
 
 #[test]
-fn a_node_that_accepts_connections_but_never_responds_is_tried_ever_more_rarely() {
+fn a_node_that_accepts_connections_but_never_responds_is_retried_with_backoff() {
     let (mut watchdog, mut moves) = (Watchdog::new(0.0), vec![0]);
     for _ in 0..7 {
         let now = moves[moves.len() - 1] * MS;

@@ -28,7 +28,7 @@ async fn a_short_number_does_not_outweigh_an_address() {
 }
 
 #[tokio::test]
-async fn a_number_alone_joins_chats_only_if_chance_is_unlikely() {
+async fn a_number_alone_links_chats_only_if_a_coincidence_is_unlikely() {
     let (node, staff) = start().await;
     for (typed, joins_unnamed, joins_other_name) in [
         (json!({"customer": "123"}), false, false),

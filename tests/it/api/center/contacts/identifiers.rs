@@ -9,7 +9,7 @@ use super::{contact_of, customer, get, post, start};
 use crate::support::wait::until;
 
 #[tokio::test]
-async fn placeholders_do_not_join_strangers() {
+async fn placeholders_do_not_link_unrelated_customers() {
     let (node, staff) = start().await;
     let numbers = ["n/a", "none", "?", "-", "000", "(null)", "k. A.", "XXX", "4,91512E+11"];
     for (case, number) in numbers.into_iter().enumerate() {

@@ -14,7 +14,7 @@ import { type Flow, kindText } from "./words.ts";
 
 /** Shown at once, like the key of the step's action. */
 const COMMON = ["choices", "expect", "save", "announce", "add_tags", "send", "keep", "subject"];
-/** They have controls of their own. */
+/** These keys have dedicated controls. */
 const STRUCTURAL = ["step", "if", "on", "next"];
 
 interface StepFormProps {

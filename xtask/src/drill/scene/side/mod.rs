@@ -29,7 +29,8 @@ use crate::providers::Simulator;
 use crate::report::Bound;
 use bot::Bot;
 
-/// Conversations that may be created to find one on each node. With eight nodes, this fails once in 10^10.
+/// The most conversations that are created to get one on each node. With eight nodes, the chance that this is
+/// not enough is 1 in 10^10.
 const ATTEMPTS: usize = 200;
 
 /// A kind of conversation.

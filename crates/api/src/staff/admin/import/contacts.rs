@@ -25,10 +25,11 @@ use crate::staff::contacts::input::Sanitizer;
 
 /// The most rows of one request.
 pub(super) const BATCH_ROWS: usize = 500;
-/// What those rows can hold, with the other fields of a preview.
+/// JSON limits that allow a full batch of rows and the other fields of a preview.
 pub(super) const BATCH_JSON: JsonLimits =
     JsonLimits { containers: 20 * BATCH_ROWS, values: 200 * BATCH_ROWS };
-/// Rows that are looked up or written at once. It leaves most of the directory to conversations.
+/// The most rows that are looked up or written concurrently. The limit leaves most of the contact directory's
+/// capacity to live conversations.
 const IN_FLIGHT: usize = 32;
 
 /// The rows, and for each valid one its index and contact.

@@ -123,7 +123,8 @@ pub(super) fn warn_of_shared_numbers(
     }
 }
 
-/// The addresses of people with different names, of whom one has no stronger identifier to keep them apart.
+/// The addresses that rows with different names share, where one of the rows has no stronger identifier to
+/// distinguish it.
 fn shared_addresses(contacts: &[(usize, ContactRow)]) -> HashSet<String> {
     let mut holders = HashMap::new();
     for (_, contact) in contacts {

@@ -7,12 +7,12 @@ use crate::session::decide::DecisionBuilder;
 use crate::session::event::{Actor, CloseWhy, EventKind, FOLLOW_UP_LEVEL, OnDue, UnparkWhy, Unparked};
 use crate::session::{Decision, DecisionContext, Draft, ParkStage, Parking, Session};
 
-/// What must follow from the state of a parked or woken conversation.
+/// The next transition that a parked or woken conversation needs.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::session::decide) enum WakeMove {
     /// Staff have it again, or a failed reply makes it due.
     Unpark(UnparkWhy),
-    /// It has woken without an alert.
+    /// The conversation has woken without an alert, and must be routed.
     Route,
 }
 
@@ -147,7 +147,8 @@ impl DecisionBuilder<'_> {
 
     fn route_woken(&mut self) {
         let by_customer = self.state.paused().is_some_and(|parking| parking.unread);
-        // The flow would take it for the due time, and remind a customer who never got the reply.
+        // After a failed reply, skip the flow's wake step. The flow would assume that the due time had come,
+        // and remind a customer who never got the reply.
         let needs_agent = self.state.is_due_by_failure(self.rules);
         if !needs_agent && self.enter_wake_step(if by_customer { "message" } else { "due" }) {
             return;

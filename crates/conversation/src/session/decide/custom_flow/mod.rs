@@ -142,7 +142,7 @@ impl Session {
         self.served_but(None) || self.line.waiting || self.line.offer.is_some() || self.line.work.is_some()
     }
 
-    /// Whether it waits in a queue that was taken out of the configuration.
+    /// Whether the session waits in a queue that was removed from the configuration.
     pub(super) fn is_queue_removed(&self, rules: &DecisionContext<'_>) -> bool {
         let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none());
         place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))

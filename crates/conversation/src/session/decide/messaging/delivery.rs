@@ -15,7 +15,7 @@ use crate::session::{Decision, DecisionContext, NextSend, Phase, Refusal, Sessio
 
 /// Delivery targets of one conversation.
 const TARGETS_MAX: usize = 8;
-/// Of those, webhooks.
+/// The most webhooks among those targets.
 const WEBHOOKS_MAX: usize = 4;
 /// Messages that may wait for the channel. Further ones fail at once.
 const QUEUED_MESSAGES_MAX: usize = 1_000;

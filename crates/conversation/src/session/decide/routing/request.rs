@@ -29,7 +29,7 @@ impl<'a> TierRules<'a> {
         Self { skills: &queue.skills, relax_every: queue.relax_every, overflow: &queue.overflow }
     }
 
-    /// The tiers in the order in which they open; none if every agent of the queue, and nobody else, will do.
+    /// The tiers, in the order in which they open. Empty if exactly the queue's agents are eligible.
     fn tiers(&self, queue: &str) -> Vec<Tier> {
         if self.skills.is_empty() && self.overflow.is_empty() {
             return Vec::new();

@@ -30,7 +30,7 @@ pub struct Parking {
     pub stage: ParkStage,
     #[store(2)]
     pub workbin: Option<WorkbinId>,
-    /// The due time; once it has woken, the time at which it did.
+    /// The due time or, once the conversation has woken, the time at which it woke.
     #[store(3)]
     pub due: Time,
     #[store(4, default)]

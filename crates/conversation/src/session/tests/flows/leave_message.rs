@@ -164,7 +164,7 @@ fn a_queued_question_is_kept_when_the_page_closes() {
 }
 
 #[test]
-fn a_silent_visitor_in_a_slow_queue_is_let_go() {
+fn a_silent_visitor_in_a_slow_queue_is_released() {
     let mut play = taking_messages("");
     play.script("0:00 customer creates\n34:00 clock");
     assert_eq!(replies(&play), ["Welcome", &format!("{UNAVAILABLE}\nPlease leave us a message.")]);

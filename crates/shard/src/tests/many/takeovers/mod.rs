@@ -62,7 +62,7 @@ fn a_killed_owner_loses_no_acknowledged_message() {
 }
 
 #[test]
-fn an_owner_that_is_cut_off_acknowledges_nothing_that_is_lost() {
+fn an_isolated_owner_acknowledges_nothing_that_is_lost() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b"]).await;
         let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
@@ -82,7 +82,7 @@ fn an_owner_that_is_cut_off_acknowledges_nothing_that_is_lost() {
         talk_everywhere((&members, &store), (&sessions, 60), &acked, cutting).await;
         acked.holds(&node(&members[0], &store), &sessions).await;
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
-        assert!(!members[1].gave_up(), "it joins again and goes on");
+        assert!(!members[1].gave_up(), "the node rejoins and continues");
     });
 }
 

@@ -175,7 +175,8 @@ impl Worker {
                 blocked
             }
             Plan::Report(report) => {
-                // Its publication leads to the next step. If it cannot be appended now, it is planned again.
+                // Publishing the report triggers the next step. If it cannot be appended now, it is planned
+                // again.
                 self.append_report(journal, &report);
                 blocked
             }

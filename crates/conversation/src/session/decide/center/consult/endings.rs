@@ -17,7 +17,7 @@ pub(in crate::session::decide) enum ConsultMove {
 }
 
 impl Session {
-    /// What must follow for the consults; `None` if they are at rest.
+    /// The next transition that a consult needs, if any.
     pub(in crate::session::decide) fn consult_move(&self) -> Option<ConsultMove> {
         let consults = self.consults();
         let is_orphaned = consults.first()?.is_orphaned || !self.has_host();
@@ -46,7 +46,7 @@ impl Session {
         }
     }
 
-    /// Whether somebody has the conversation whom colleagues can help.
+    /// Whether the conversation has an agent whom colleagues can assist.
     pub(in crate::session::decide) fn has_host(&self) -> bool {
         let is_host = |here: &Present| {
             here.serves()
