@@ -100,8 +100,9 @@ fn invalid_values_are_rejected_with_the_fix() {
 #[test]
 fn all_errors_are_reported_together() {
     let Some(tools) = tools() else { return };
-    let said =
-        tools.manifests("helm4", &chart(), &["--set", "store=cassandra"]).expect_err("the required values are missing");
+    let said = tools
+        .manifests("helm4", &chart(), &["--set", "store=cassandra"])
+        .expect_err("the required values are missing");
     for missing in ["cassandra.contactPoints", "cassandra.datacenter", "center.secretName"] {
         assert!(said.contains(missing), "{missing}: {said}");
     }

@@ -13,7 +13,7 @@ fn unexplained(file: &File) -> Vec<String> {
             inside = line.trim_end_matches(']').ends_with("dependencies");
         } else if inside && entry && !line.contains("workspace = true") && !above.starts_with("# ") {
             let name = line.split([' ', '=', '.']).next().unwrap_or_default();
-            findings.push(format!("{}:{}: add a comment above {name} that states its purpose", file.path, at + 1));
+            findings.push(format!("{}:{}: say above {name} what it is for", file.path, at + 1));
         }
         above = line;
     }

@@ -20,7 +20,7 @@ pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     read_for_store(files, || false)
 }
 
-/// The same for a store that may be encrypted.
+/// Reads files as one configuration, for a store that may be encrypted.
 pub fn read_for_store(
     files: &[PathBuf],
     is_encrypted: impl FnOnce() -> bool,
@@ -37,8 +37,8 @@ pub fn read_for_store(
     Ok((center, text))
 }
 
-/// The same without warnings, for a node: its stderr is its log, where they appear when the version is
-/// activated.
+/// Reads files as one configuration, without printing warnings. A node uses this, because it logs the
+/// warnings when it activates the version.
 pub fn read_quietly(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     // A file that an earlier release accepted must not keep an upgraded node from starting. It is used only
     // if the store is empty, and applying it then checks the current rules.
@@ -130,7 +130,8 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
         };
         warn_of_retention(&node, &center, &text).await;
         let is_interactive = std::io::stdin().is_terminal() && std::io::stderr().is_terminal();
-        // With another base the node rejects the change, also if it changes while the question is open.
+        // Confirm only if the base is the active version. The node rejects any other base, including one that
+        // becomes outdated while the prompt is open.
         if is_interactive && !options.yes && base == current {
             confirm_overwrite(&node, current, &text).await?;
         }

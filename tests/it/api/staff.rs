@@ -139,7 +139,7 @@ async fn a_reconnected_agent_receives_the_missed_events() {
     drop(desk);
 
     let mut desk = ann.back(1).await.expect("a socket");
-    // This gives the server time to replay the conversation too early, if it would.
+    // This request gives a faulty server time to replay the conversation too early.
     known.send("c1", "Are you there?").await.good();
     assert!(desk.send(&json!({"op": "watch", "session": known.session, "from": seq})).await);
     // The two conversations' events arrive in any order.

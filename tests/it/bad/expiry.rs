@@ -25,7 +25,7 @@ pub async fn signer(node: &Node) -> Signer {
     };
     let page = store.read(slice).await.expect("a page");
     let cluster =
-        Cluster::read(&page.rows.first().expect("the cluster's row").value).expect("it can be read");
+        Cluster::read(&page.rows.first().expect("the cluster's row").value).expect("the read should succeed");
     store.close();
     Signer::new(&cluster.secret)
 }

@@ -26,7 +26,7 @@ const SPAN: u64 = 1_000;
 const FLOWING: u64 = 30;
 /// The duration of a load run. On an idle machine, twenty kills take two thirds of it.
 const RUN_TIME: Duration = Duration::from_secs(45);
-/// The end of a load run, in which no further kill is prepared, because sends might not flow again.
+/// No kill is started during this final part of a load run, because sends might not resume before it ends.
 const SPARED: Duration = Duration::from_secs(6);
 const SESSIONS: usize = 24;
 

@@ -25,7 +25,7 @@ async fn a_conversation_with_a_later_releases_event_continues() {
     let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store opens");
     // A node's first start is generation 1, and its workers have the first epoch of that generation.
     let row = claim::put_event(&id, Epoch::new(1, 1), Seq(last + 1), &Stored::new(Seq(last), 0, &EVENT));
-    store.write(Batch { mutations: vec![row] }).await.expect("it is written");
+    store.write(Batch { mutations: vec![row] }).await.expect("the write should succeed");
     drop(store);
 
     node.start_again().await;

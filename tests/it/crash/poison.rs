@@ -113,5 +113,5 @@ async fn put(node: &Node, session: &str, poison: Poison, last: u64) {
         _ => {}
     }
     let batch = Batch { mutations: vec![mutation] };
-    store.write(batch).await.expect("it is written");
+    store.write(batch).await.expect("the write should succeed");
 }

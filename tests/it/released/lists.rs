@@ -114,7 +114,7 @@ pub fn log_fields(log: &str) -> Names {
 pub fn chart_values() -> Names {
     let text =
         std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("helm/holdfast/values.yaml"));
-    let values: Value = serde_saphyr::from_str(&text.expect("it is there")).expect("YAML");
+    let values: Value = serde_saphyr::from_str(&text.expect("it should exist")).expect("YAML");
     let (mut found, mut pending) = (Names::new(), vec![(String::new(), &values)]);
     while let Some((path, value)) = pending.pop() {
         match value {

@@ -59,7 +59,7 @@ async fn record() {
     let log: Vec<_> = log.lines().filter(|line| line.contains(r#""level":"INFO""#)).collect();
     write(&folder, "log-fields.txt", lists::log_fields(&log.join("\n")));
 
-    // The store gets the rows of a restore. The next story releases it.
+    // Adds the rows of a restore to the store. The next story releases the restore's hold.
     assert!(node.stop().await.success());
     restore(&node.data(), &[]).await;
     node.start_again().await;

@@ -26,7 +26,8 @@ pub type Names = BTreeMap<String, Value>;
 /// The folders of all releases, oldest first.
 pub fn releases() -> Vec<PathBuf> {
     let here = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released");
-    let entries = std::fs::read_dir(here).expect("it is there").map(|entry| entry.expect("an entry").path());
+    let entries =
+        std::fs::read_dir(here).expect("it should exist").map(|entry| entry.expect("an entry").path());
     let mut releases: Vec<PathBuf> = entries.filter(|path| path.is_dir()).collect();
     releases.sort();
     assert!(!releases.is_empty());

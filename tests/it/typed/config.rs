@@ -45,7 +45,8 @@ async fn the_schema_describes_each_key() {
 #[tokio::test]
 async fn errors_in_both_kinds_of_configuration_name_file_line_and_key() {
     let wrong_center = center().replacen("unit = \"demo\"", "unit = \"nowhere\"", 1);
-    let line = wrong_center.lines().position(|line| line == "unit = \"nowhere\"").expect("it is there") + 1;
+    let line =
+        wrong_center.lines().position(|line| line == "unit = \"nowhere\"").expect("it should exist") + 1;
     let (output, code) = check("\n[log]\nformat = \"xml\"\n", &wrong_center).await;
     assert_eq!(code, Some(2), "{output}");
     assert!(output.contains("holdfast.toml:3: log.format: found \"xml\" (allowed: json, text)"), "{output}");

@@ -21,7 +21,7 @@ fn is_in(folder: &Path, wanted: &str) -> bool {
     entries.into_iter().any(|path| match path.is_dir() {
         true => is_in(&path, wanted),
         false => {
-            let bytes = std::fs::read(&path).expect("it can be read");
+            let bytes = std::fs::read(&path).expect("the read should succeed");
             bytes.windows(wanted.len()).any(|part| part == wanted.as_bytes())
         }
     })

@@ -119,8 +119,8 @@ pub struct Extras {
     pub cluster: bool,
 }
 
-/// The missing prerequisites for starting servers. Nothing is reported if an existing cluster is used, or if
-/// their absence must fail the run.
+/// The prerequisite for starting servers that this machine lacks. `None` if an existing cluster is used, or
+/// if a missing prerequisite must fail the run.
 pub fn missing_if_optional() -> Option<&'static str> {
     missing(Version::V5_0).filter(|_| named().is_none() && !is_required())
 }

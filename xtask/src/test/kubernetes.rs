@@ -17,7 +17,7 @@ pub fn test(summary: &mut Summary) -> anyhow::Result<()> {
     let started = run("start Kubernetes", "xtask k8s up");
     let tested = started.is_ok().then(|| run("on Kubernetes", TEST));
     if !was_running {
-        // Also after a failed start, whose remains would block the next one.
+        // Stop it even after a failed start, whose leftovers would block the next start.
         run("stop Kubernetes", "xtask k8s down")?;
     }
     if let Err(error) = &started {

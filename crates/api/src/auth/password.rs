@@ -49,7 +49,7 @@ pub fn temporary(random: u128) -> TemporaryPassword {
     }
 }
 
-/// 100 of these bits as four groups of five characters.
+/// Formats 100 bits of `random` as four groups of five characters.
 pub(super) fn readable(random: u128) -> String {
     let character = |index: usize| char::from(TEMPORARY_ALPHABET[(random >> (5 * index)) as usize % 32]);
     let groups: Vec<String> =

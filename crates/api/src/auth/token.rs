@@ -36,7 +36,7 @@ pub enum Claim {
         /// A fingerprint of the password or other sign-in method, so that changing it invalidates older
         /// tokens.
         password: u64,
-        /// The deadline for renewals, for a token that is shorter than a working day.
+        /// If the token is shorter-lived than a working day, the time until which it can be renewed.
         until: Option<Time>,
     },
     /// The right to join one session as its customer.
@@ -254,7 +254,7 @@ fn detached(staff: &hmac::Key, kind: Credential, parts: &[&str], expires: Time) 
 }
 
 fn derive_with(staff: &hmac::Key, purpose: &str, parts: &[&str]) -> u128 {
-    // No token begins with this text, so the key is not the tag of one.
+    // No token begins with this text, so the derived key cannot equal a token's signature.
     let own = hmac::sign(staff, format!("holdfast derived {purpose}").as_bytes());
     let mut context = hmac::Context::with_key(&hmac::Key::new(hmac::HMAC_SHA256, own.as_ref()));
     for part in parts {

@@ -295,7 +295,7 @@ async fn write_once(
     if let (Some(place), Some(content)) = (place, content(&act)) {
         for attempt in 0..MAX_DERIVED_IDS {
             match ask(shared, chat, derived_id(place, &content, attempt), &act).await {
-                // Another text has the same short hash.
+                // The id belongs to a different text with the same short hash.
                 Err(RequestError::Refused(Refusal::IdReused)) => {}
                 // Too old for a retry: this is a new message from a client whose position never advances.
                 Ok(receipt)

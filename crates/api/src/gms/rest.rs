@@ -69,7 +69,7 @@ impl Route {
         *self == Self::Files || self.is_upload(&Form::default())
     }
 
-    /// Whether this form, sent here, is an upload.
+    /// Whether this form is an upload when it is sent to this route.
     pub fn is_upload(&self, form: &Form) -> bool {
         OfFile::of(self.operation(form), form) == Some(OfFile::Upload)
     }

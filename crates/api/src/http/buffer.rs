@@ -95,7 +95,7 @@ impl Reader {
         &self.buffer.data
     }
 
-    /// The same, keeping its share of the budget.
+    /// The bytes that were read. They keep their share of the budget until they are dropped.
     #[must_use]
     pub fn into_bytes(self) -> Bytes {
         Bytes::from_owner(self.buffer)

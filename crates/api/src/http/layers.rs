@@ -49,7 +49,8 @@ pub fn around(router: Router<Arc<ApiState>>, surface: Surface, shared: Arc<ApiSt
     router.with_state(shared)
 }
 
-/// The same for routes that the ops listener passes on. That listener sets request ids and counts requests.
+/// Adds the middleware for routes that the ops listener forwards. It omits request ids and request metrics,
+/// which that listener adds itself.
 pub fn around_ops(router: Router<Arc<ApiState>>, shared: Arc<ApiState>) -> Router {
     let secure = |mut response: Response| async move {
         add_security_headers(response.headers_mut());

@@ -88,7 +88,7 @@ pub struct Asked {
     /// Set if the server joined the session because the client follows this agent. The client then gets no
     /// response.
     pub follows: Option<AgentId>,
-    /// The request, if the session may ask for an agent's capacity first.
+    /// A copy of the request, kept if the session may first require the agent's capacity to be reserved.
     pub pending: Option<Box<ActRequest>>,
     /// For the metrics.
     pub sent: Sent,
@@ -171,7 +171,7 @@ pub fn serve(
         let (mailbox, mut inbox) = Inbox::open();
         let mut connection = Connection {
             shared: Arc::clone(&shared),
-            // Moving the box first frees it now, instead of when the socket ends.
+            // Moving the box into a temporary frees its allocation now, instead of when the socket closes.
             peer: *std::convert::identity(peer),
             mailbox,
             asked: VecDeque::new(),
@@ -267,7 +267,8 @@ impl Connection {
 
     /// Handles one turn. `silent` is the time since the client's last frame, in milliseconds.
     fn take(&mut self, turn: Turn, inbox: &mut Inbox, silent: u64) -> Result<(), End> {
-        // The select is fair, so another branch may have won against a lapse.
+        // The select picks randomly among ready branches, so check whether the grant has lapsed even if
+        // another branch won.
         let lapse = self.peer.grant.as_ref().and_then(|grant| grant.check(&self.shared).err());
         match lapse.map_or(turn, Turn::Lapsed) {
             Turn::Delivery(first) => self.drain(first, inbox),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::limits::WATCHES;
 use holdfast_base::types::{Seq, SessionId};
 
-/// The watches of a reconnected client that always resume at once.
+/// The number of a reconnected client's watches that always resume without a delay.
 const FEW_WATCHES: usize = 16;
 
 /// How one session is streamed.

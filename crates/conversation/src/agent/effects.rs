@@ -66,7 +66,8 @@ impl AgentDay {
         }
         let (ready, load) = (self.all.ready, self.load());
         let takes_offers = ready && !self.is_cooling_down(now);
-        // An open offer sends the agent to the back, but costs them their turn only if they accept it.
+        // An agent with an open offer is ranked last, but loses their place in the order only by accepting
+        // it.
         let is_open = |known: &Reservation| known.held.stage != Stage::Engaged && known.held.terms.weight > 0;
         let has_offer = self.held().values().any(is_open);
         AgentEffect::Announce(Availability {

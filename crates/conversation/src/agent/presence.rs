@@ -49,7 +49,8 @@ impl DevicePresence {
 
     fn at(&mut self, device: &str, now: Time) -> &mut Seen {
         if !self.devices.contains_key(device) && self.devices.len() >= limits::AGENT_SEEN_MAX {
-            // Bound the names that never signed in. Dropping the oldest is no worse than a takeover.
+            // Limits the entries of devices that never signed in. Dropping the oldest is safe, because a
+            // takeover drops them all.
             self.forget_oldest();
         }
         let seen = self.devices.entry(device.to_owned()).or_default();

@@ -11,7 +11,7 @@ use holdfast_store::runtime::watch;
 
 use super::{RequestError, Wait, place};
 
-/// A sign-out wakes the streams of only one of so many groups of agents.
+/// Agents are hashed into this many groups, and a sign-out wakes only the streams of its agent's group.
 const WAKE_GROUPS: u16 = 32;
 
 /// The stored state of staff accounts, shared by all nodes.
@@ -22,7 +22,7 @@ pub trait Accounts {
     /// Reads the revocations that other nodes have stored since the last poll.
     fn refresh_revocations(&self) -> Wait<Result<(), RequestError>>;
 
-    /// The same, but at least for this agent.
+    /// Refreshes at least the revocations of this agent.
     fn refresh_revocations_of(&self, _agent: &AgentId) -> Wait<Result<(), RequestError>> {
         self.refresh_revocations()
     }
@@ -91,7 +91,7 @@ impl PasswordOverride {
 pub struct Access {
     state: watch::Sender<State>,
     groups: [watch::Sender<()>; WAKE_GROUPS as usize],
-    /// Concurrent writers on one node would only lose to each other.
+    /// Serializes this node's writers, whose compare-and-set operations would otherwise conflict.
     pub(crate) writer: tokio::sync::Mutex<()>,
     /// The revision row as it was last loaded.
     pub(crate) revision: AtomicU64,

@@ -98,7 +98,7 @@ pub enum Timeout {
     StoreAsked,
     /// See [`limits::STORE_TURN`].
     StoreTurn,
-    /// Until the owner has confirmed a new stream.
+    /// The wait until the owner confirms a new stream.
     StreamOpen,
 }
 

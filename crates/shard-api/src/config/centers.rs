@@ -44,7 +44,7 @@ pub struct Centers {
 struct Known {
     /// The active version as it was parsed.
     declared: Arc<Center>,
-    /// The same with its secrets resolved, and with the single sign-on users.
+    /// The active configuration with its secrets resolved, and with the single sign-on users.
     current: Arc<Center>,
     secret_files: Arc<SecretFiles>,
     /// From the process settings, for a configuration without `[messaging]`.

@@ -45,7 +45,7 @@ fn the_closing_time_is_recorded_for_opening_hours_and_for_a_new_version() {
     let with = |number, days: &str| {
         let mut center = version(number, "Ann", 5, &open(days));
         let hours = Some("h".into());
-        center.services.get_mut("s").expect("it is there").hours = hours;
+        center.services.get_mut("s").expect("it should exist").hours = hours;
         center
     };
     let centers = Centers::new(SecretDirectory::default());

@@ -144,7 +144,7 @@ mod tests {
 
     use super::*;
 
-    /// A matchmaker that gets an announcement after as many milliseconds as it has free capacity.
+    /// A fake matchmaker that delays each announcement by its free capacity, in milliseconds.
     struct Delayed(Arc<Clock>, Arc<Mutex<Vec<u32>>>);
 
     impl Peers for Delayed {

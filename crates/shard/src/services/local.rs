@@ -105,7 +105,7 @@ impl LocalShards {
     /// Completes when this node runs a worker for the shard.
     pub async fn entered(&self, shard: u16) {
         let mut started = self.started.subscribe();
-        // The sender lives as long as `self`.
+        // This cannot fail, because `self` owns the sender.
         let _ = started.wait_for(|_| self.is_here(shard)).await;
     }
 
@@ -157,7 +157,7 @@ impl LocalShards {
         let worker = self.shards[usize::from(shard)].read().clone();
         Box::pin(async move {
             if let Some(worker) = worker {
-                // If the worker has ended, so has its epoch.
+                // A failed send is harmless: if the worker has ended, its epoch has ended too.
                 let _ = worker.send(Msg::RenewEpoch).await;
             }
         })

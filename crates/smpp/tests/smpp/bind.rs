@@ -126,7 +126,7 @@ impl Peer {
 
     async fn send(&mut self, header: [u32; 3], body: &[u8]) {
         let bytes = [&header.map(u32::to_be_bytes).concat()[..], body].concat();
-        self.0.send(Bytes::from(bytes)).await.expect("it is written");
+        self.0.send(Bytes::from(bytes)).await.expect("the write should succeed");
     }
 
     async fn respond(&mut self, request: &Pdu, status: u32, body: &[u8]) {

@@ -191,13 +191,17 @@ impl Node<'_> {
 
     /// Freezes it with SIGSTOP.
     pub fn stop(self) -> anyhow::Result<()> {
-        self.process().with_context(|| format!("node {} does not run", self.slot.number))?.signal("STOP")?;
+        self.process()
+            .with_context(|| format!("node {} is not running", self.slot.number))?
+            .signal("STOP")?;
         self.wait_for_state(State::Paused, SIGNAL_TIMEOUT)
     }
 
     /// Resumes it with SIGCONT.
     pub fn go_on(self) -> anyhow::Result<()> {
-        self.process().with_context(|| format!("node {} does not run", self.slot.number))?.signal("CONT")?;
+        self.process()
+            .with_context(|| format!("node {} is not running", self.slot.number))?
+            .signal("CONT")?;
         self.wait_for_state(State::Running, SIGNAL_TIMEOUT)
     }
 
@@ -205,7 +209,7 @@ impl Node<'_> {
         let number = self.slot.number;
         Wait::within(timeout).every(2).until(&format!("node {number} to be {expected:?}"), || {
             let state = self.state();
-            ensure!(state == expected || state != State::Gone, "node {number} does not run");
+            ensure!(state == expected || state != State::Gone, "node {number} is not running");
             Ok((state == expected).then_some(()))
         })
     }

@@ -153,7 +153,9 @@ impl Plan {
     pub fn slot(&self, number: u8) -> anyhow::Result<NodeSlot> {
         let found = self.nodes.iter().find(|slot| slot.number == number);
         let numbers: Vec<_> = self.nodes.iter().map(|slot| slot.number.to_string()).collect();
-        found.copied().with_context(|| format!("there is no node {number}; the nodes are {}", numbers.join(", ")))
+        found
+            .copied()
+            .with_context(|| format!("there is no node {number}; the nodes are {}", numbers.join(", ")))
     }
 
     /// Sets the number of edges.

@@ -23,9 +23,9 @@ use super::{existing_file, folder, holdfast};
 use crate::machine;
 use crate::report::{Bound, Report};
 
-/// One agent in this many holds an open chat and a parked conversation.
+/// Every nth agent has an open chat and a parked conversation.
 const FILLED_EVERY: usize = 5;
-/// In each round, one chat starts for this many agents: 864,000 a day for 10,000 agents.
+/// Each round starts one chat per this many agents. For 10,000 agents, that is 864,000 chats a day.
 const AGENTS_PER_CHAT: usize = 200;
 const ROUND: Duration = Duration::from_secs(5);
 

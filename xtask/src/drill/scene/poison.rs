@@ -39,7 +39,8 @@ impl Scene {
         let shard = shard(&canary.session).context("an id names a shard")?;
         for _ in 0..TAKEOVERS {
             let asked = self.cluster().plan.nodes.first().context("a node")?.ops();
-            let owner = Owners::fetch(asked, &self.key)?.owner(shard).context("the shard should have an owner")?;
+            let owner =
+                Owners::fetch(asked, &self.key)?.owner(shard).context("the shard should have an owner")?;
             self.cluster().node(owner)?.kill()?;
             self.cluster().start(owner)?;
             ready::wait(self.cluster())?;

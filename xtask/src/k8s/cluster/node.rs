@@ -20,10 +20,7 @@ impl Node {
     /// The node with this number. Fails if the cluster has none.
     pub fn found(number: u8) -> anyhow::Result<Self> {
         let node = Self(number);
-        ensure!(
-            node.disk().is_dir(),
-            "there is no node {number}: `cargo xtask k8s status` lists the nodes"
-        );
+        ensure!(node.disk().is_dir(), "there is no node {number}: `cargo xtask k8s status` lists the nodes");
         Ok(node)
     }
 
@@ -71,7 +68,7 @@ impl Node {
 
     /// Freezes all its processes.
     pub fn freeze(self) -> anyhow::Result<()> {
-        ensure!(self.machine().runs(), "node {} does not run", self.0);
+        ensure!(self.machine().runs(), "node {} is not running", self.0);
         self.set("FROZEN")
     }
 

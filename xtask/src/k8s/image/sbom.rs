@@ -13,8 +13,11 @@ pub fn of(metadata: &Value, lock: &str) -> anyhow::Result<Value> {
         list(&metadata["packages"]).into_iter().map(|package| (text(&package["id"]), package)).collect();
     let nodes: BTreeMap<String, BTreeSet<String>> =
         list(&metadata["resolve"]["nodes"]).iter().map(|node| (text(&node["id"]), linked(node))).collect();
-    let root =
-        packages.iter().find(|(_, package)| package["name"] == "holdfast").context("the package holdfast is not in Cargo's metadata")?.0;
+    let root = packages
+        .iter()
+        .find(|(_, package)| package["name"] == "holdfast")
+        .context("the package holdfast is not in Cargo's metadata")?
+        .0;
     let hashes = hashes(lock);
     let inside = reached(root, &nodes);
     let component = |id: &String| component(&packages[id], &hashes);

@@ -16,9 +16,9 @@ use crate::drill::observe::window::Span;
 use crate::k8s::{cluster, tools};
 use crate::step;
 
-/// Its second YAML example is the configuration under test.
+/// The monitoring runbook. Its second YAML example is the configuration under test.
 const GUIDE: &str = include_str!("../../../../docs/runbook/monitoring.md");
-/// In the network namespace of the machine outside the nodes.
+/// Prometheus's address, in the network namespace of the machine that is not a Kubernetes node.
 const ADDRESS: &str = "127.0.0.1:9090";
 /// How long it may take until every pod has been scraped.
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(90);
@@ -26,7 +26,8 @@ const SCRAPE_TIMEOUT: Duration = Duration::from_secs(90);
 pub const EVALUATION_INTERVAL: Duration = Duration::from_secs(5);
 /// Always fires, which proves that alerts work.
 const WATCHDOG: &str = "HoldfastWatchdog";
-/// This alert counts the elections of all steps in the last 15 minutes, and may fire from this number on.
+/// The alert on repeated elections, and its threshold. It counts the elections of all steps in the last 15
+/// minutes.
 const ELECTIONS: (&str, f64) = ("HoldfastElectionsRepeat", 4.0);
 /// Any earlier step may cause this alert, because with so few failovers a single slow one exceeds the error
 /// budget.
@@ -212,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn the_runbook_has_the_settings() {
+    fn the_runbook_contains_the_prometheus_configuration() {
         let settings = settings(GUIDE).unwrap();
         assert!(settings.contains("kubeconfig_file: /") && settings.contains("/rules/*s.yaml"), "{settings}");
     }

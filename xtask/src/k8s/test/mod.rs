@@ -177,7 +177,8 @@ fn record(report: &mut Report, what: &str, result: anyhow::Result<()>) {
     }
 }
 
-/// A load run through the Services of one or more releases. A prefix precedes the listener in a Service's name.
+/// The command for a load run through the Services of one or more releases. Each Service is named by one of
+/// `prefixes`, followed by the listener.
 fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
     let mut load = cluster::beside(binary)?;
     load.arg("load");

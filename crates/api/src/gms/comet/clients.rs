@@ -37,7 +37,7 @@ pub(super) fn prefix_of(node: &str) -> String {
     format!("{ID_PREFIX}{:016x}", xxhash_rust::xxh3::xxh3_64(node.as_bytes()))
 }
 
-/// Text with its share of a budget.
+/// Buffered text, with the permit that counts it against a memory budget.
 struct Held<Share> {
     text: String,
     _share: Share,

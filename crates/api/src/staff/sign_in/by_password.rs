@@ -96,7 +96,8 @@ impl Verified {
         roster: &Roster,
         code: Option<&str>,
     ) -> Result<(Time, bool), Problem> {
-        // First, so that a second factor that is added after the read below revokes this sign-in.
+        // This must come first, so that a second factor that is added after the read below revokes this
+        // sign-in.
         let until = sign_in_end(shared, roster, &self.agent, &self.device).await?;
         let (cipher, now) = (SecretCipher::new(shared, &self.agent), shared.runtime.now());
         let check = |row: &mut AccountSecurity| {

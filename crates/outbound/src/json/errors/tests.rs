@@ -33,7 +33,7 @@ fn a_problem_names_field_and_limit() {
 }
 
 #[test]
-fn the_error_reference_matches_the_table() {
+fn the_reference_matches_the_code() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/errors.md");
     if std::env::var_os("HOLDFAST_BLESS").is_some() {
         std::fs::write(path, markdown()).unwrap();

@@ -6,7 +6,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::super::life::{Clock, Node, accepted, auditor, center, customer, live, session};
 
-/// Applies `text` twice, so that the version before the newest does not differ from it either.
+/// Applies `text` twice, so that the two newest versions are identical.
 async fn apply(node: &Node, text: &str) {
     for _ in 0..2 {
         node.router.apply_center(node.router.center().version, text.to_owned()).await.unwrap();

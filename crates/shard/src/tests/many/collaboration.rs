@@ -163,7 +163,7 @@ fn of_two_concurrent_pulls_one_wins_and_the_capacity_of_the_other_returns() {
         let here = Node::start(&Disk::new(), &clock).await.unwrap();
         allow_pulls(&here).await;
         accepted(&here.create(id).await);
-        // Both have passed the session's check before either reserves.
+        // Both agents pass the session's check before either reserves capacity.
         let mut checked = Vec::new();
         for who in [staff("ann"), staff("ben")] {
             let request =

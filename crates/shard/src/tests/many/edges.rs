@@ -104,7 +104,7 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
             () = follow(&edge, id, shown) => panic!("the follower ended early"),
         }
         assert!(!*edge.heard.isolated().borrow(), "one node is left, and that is enough");
-        let all = node(&members[0], &store).all(id).await.expect("it can be read");
+        let all = node(&members[0], &store).all(id).await.expect("the read should succeed");
         let outcome =
             all.iter().filter(|event| matches!(&event.what, EventKind::Message { .. }) && event.id.is_some());
         assert_eq!(outcome.count(), 30, "each once");
@@ -220,7 +220,7 @@ fn an_edge_offers_push_without_its_secrets_and_registers_devices() {
 /// Makes a raw call, as a compromised edge could.
 async fn call(edge: &Edge, node: &str, call: &Request) -> Answer {
     let answer = edge.network.call(node, Method::Call, call.encode(), WITHIN).await.expect("an answer");
-    Answer::decode(&answer).expect("it can be read")
+    Answer::decode(&answer).expect("the read should succeed")
 }
 
 fn refused(answer: &Answer, of: &str) {

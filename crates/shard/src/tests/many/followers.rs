@@ -209,7 +209,7 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
         accepted(&here.join("ann", id, "join").await);
         accepted(&here.say(&customer(), id, ("m1", None, "first")).await);
         connection.receive(0, 1).await;
-        let known = here.all(id).await.expect("it can be read").len() as u64;
+        let known = here.all(id).await.expect("the read should succeed").len() as u64;
         // An event that the customer cannot see needs no claim either.
         let aside = Act::say("between us", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("aside", None, aside)).await);

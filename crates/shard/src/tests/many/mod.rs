@@ -94,7 +94,7 @@ impl Acked {
     /// Asserts that the journals have no gaps, and have each acknowledged message once, at its seq.
     async fn holds(&self, node: &Node, sessions: &[SessionId]) {
         for session in sessions {
-            let events = node.all(*session).await.expect("it can be read");
+            let events = node.all(*session).await.expect("the read should succeed");
             let seqs: Vec<u64> = events.iter().map(|event| event.seq.0).collect();
             assert_eq!(seqs, (1..=seqs.len() as u64).collect::<Vec<_>>(), "no gaps or duplicates");
             let at = |id: &str| -> Vec<u64> {

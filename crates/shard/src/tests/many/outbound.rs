@@ -256,9 +256,9 @@ fn count_received_calls(mock: &Mock, id: SessionId, events: &[Arc<Event>]) -> us
 async fn answered_twice(mock: &Mock, entry_node: &Node) {
     let again = mock.again.lock().clone();
     for (number, (id, party, seq)) in again.into_iter().enumerate() {
-        let before = entry_node.all(id).await.expect("it can be read").len();
+        let before = entry_node.all(id).await.expect("the read should succeed").len();
         let act = Act::Turn { party, seq, acts: vec![BotAct::Say("again".into())], done: None };
         accepted(&entry_node.ask(&auditor(), id, (&format!("again{number}"), None, act)).await);
-        assert_eq!(entry_node.all(id).await.expect("it can be read").len(), before);
+        assert_eq!(entry_node.all(id).await.expect("the read should succeed").len(), before);
     }
 }

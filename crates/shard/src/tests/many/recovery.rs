@@ -69,7 +69,8 @@ fn a_send_does_not_wait_for_the_same_connections_subscriptions() {
             store_link.until_held(asked).await;
             store_link.hold_openings(false);
         };
-        // The traffic ends with the hold, or it would throttle recovery until the followers time out.
+        // The traffic stops when the hold is released. Otherwise it would throttle recovery until the
+        // followers time out.
         let (attached, ()) = join(following, with_traffic(&owner, own, sending)).await;
         assert!(attached.iter().all(Result::is_ok), "every subscriber attaches: {attached:?}");
         loop {

@@ -135,7 +135,7 @@ impl StoreLink {
         let mut cut = self.cut.subscribe();
         Box::pin(async move {
             let answer = answer.await;
-            // The sender lives as long as the node.
+            // This cannot fail, because the node owns the sender.
             let _ = cut.wait_for(|cut| !cut).await;
             answer
         })

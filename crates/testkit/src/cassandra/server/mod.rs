@@ -158,11 +158,11 @@ impl Server {
     }
 
     fn signal(self, name: &str, expected: State) -> anyhow::Result<()> {
-        let Some(process) = self.process() else { bail!("node {} does not run", self.node) };
+        let Some(process) = self.process() else { bail!("node {} is not running", self.node) };
         process.signal(name)?;
         let began = now();
         while process.state() != expected {
-            ensure!(process.state() != State::Gone, "node {} does not run", self.node);
+            ensure!(process.state() != State::Gone, "node {} is not running", self.node);
             ensure!(began.elapsed() < SIGNAL_TIMEOUT, "node {} did not react to {name}", self.node);
             pause(Duration::from_millis(5));
         }

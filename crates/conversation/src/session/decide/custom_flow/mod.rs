@@ -304,7 +304,7 @@ impl<'a> DecisionBuilder<'a> {
         true
     }
 
-    /// Enters the first step from `next` on whose condition holds.
+    /// Starting at `next`, enters the first step whose condition holds.
     fn enter_from(&mut self, position: FlowPosition<'a>, next: Option<usize>) {
         match self.first_that_holds(position.flow, next) {
             Some(place) => self.enter_step(position, place),
@@ -315,7 +315,8 @@ impl<'a> DecisionBuilder<'a> {
         }
     }
 
-    /// The first step from `next` on whose condition holds. During the chat, those after it do not count.
+    /// Starting at `next`, finds the first step whose condition holds. While the chat is open, the steps that
+    /// run after the chat are excluded.
     fn first_that_holds(&mut self, flow: &Flow, next: Option<usize>) -> Option<usize> {
         let is_online = self.state.phase == Phase::Online;
         let mut places = (next?..flow.steps.len()).take_while(|place| !is_online || !flow.is_after(*place));

@@ -14,7 +14,8 @@ pub(crate) struct AttachmentState {
     /// Oldest first.
     #[store(1)]
     pub(crate) pending: Vec<PendingAttachment>,
-    /// Whether a customer's file has failed since nothing was pending, so that an album gets one notice.
+    /// Whether a customer's file has failed in the current batch of pending files. It limits an album to one
+    /// failure notice.
     #[store(2)]
     pub(crate) has_failed: bool,
 }

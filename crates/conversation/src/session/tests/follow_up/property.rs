@@ -83,8 +83,8 @@ const DELAYS: [u64; 6] = [100, 100, 2_000, 40_000, 400_000, 90_000_000];
 #[derive(Clone, Debug)]
 struct Setup {
     flow: Option<&'static str>,
-    /// On a channel, asynchronous, open, closing sends customers away, the queue is full, with deadlines,
-    /// taking messages, asking for a rating.
+    /// The settings, in order: on a channel, asynchronous, open, closing releases queued customers, the queue
+    /// is full, has deadlines, takes messages, asks for a rating.
     flags: [bool; 8],
 }
 

@@ -1,5 +1,5 @@
-//! Identifications through every node, while the directory's node is cut off and evicted, give the same
-//! contacts as one thread that makes the decisions in their stored order.
+//! Identifies contacts through every node while the directory's node is cut off and evicted. The result must
+//! equal that of one thread that makes the same decisions in their stored order.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering::SeqCst};

@@ -120,8 +120,8 @@ fn a_join_and_a_drain_lose_no_message() {
     });
 }
 
-/// Each process evicts the other by joining. They back off after two short incarnations, or they would do
-/// nothing else.
+/// Each process evicts the other by joining. Both must back off after two short incarnations, or they would
+/// evict each other forever.
 #[test]
 fn two_processes_with_the_same_name_back_off() {
     play(async {
