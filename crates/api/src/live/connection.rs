@@ -83,12 +83,12 @@ pub struct Asked {
     pub tag: u64,
     pub session: SessionId,
     pub id: MessageId,
-    /// Whether an accepted offer begins a watch.
+    /// Whether accepting an offer subscribes the socket to its session.
     pub watch: bool,
     /// Set if the server joined the session because the client follows this agent. The client then gets no
     /// response.
     pub follows: Option<AgentId>,
-    /// The request, if the session may ask for an agent's capacity first.
+    /// A copy of the request, kept if the session may first require the agent's capacity to be reserved.
     pub pending: Option<Box<ActRequest>>,
     /// For the metrics.
     pub sent: Sent,
@@ -135,7 +135,7 @@ enum Turn {
     Stopping,
 }
 
-/// The sources of the turns that a busy connection seldom takes.
+/// The event sources that rarely fire on a busy connection.
 struct RareTurns<'a> {
     leaving: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
     stopping: Pin<&'a mut (dyn Future<Output = ()> + Send + 'a)>,
@@ -157,8 +157,8 @@ impl RareTurns<'_> {
     }
 }
 
-/// Serves a socket until either side ends it. `first` is where a customer's stream begins.
-/// A future keeps room for its arguments for as long as it lives, so the large ones are boxed.
+/// Serves a socket until either side closes it. `first` is where a customer's stream begins. Large arguments
+/// are boxed, because a future reserves space for its arguments for its whole lifetime.
 pub fn serve(
     mut socket: Box<WebSocket>,
     shared: Arc<ApiState>,
@@ -171,7 +171,7 @@ pub fn serve(
         let (mailbox, mut inbox) = Inbox::open();
         let mut connection = Connection {
             shared: Arc::clone(&shared),
-            // Moving the box first frees it now, instead of when the socket ends.
+            // Moving the box into a temporary frees its allocation now, instead of when the socket closes.
             peer: *std::convert::identity(peer),
             mailbox,
             asked: VecDeque::new(),
@@ -267,7 +267,8 @@ impl Connection {
 
     /// Handles one turn. `silent` is the time since the client's last frame, in milliseconds.
     fn take(&mut self, turn: Turn, inbox: &mut Inbox, silent: u64) -> Result<(), End> {
-        // The select is fair, so another branch may have won against a lapse.
+        // The select picks randomly among ready branches, so check whether the grant has lapsed even if
+        // another branch won.
         let lapse = self.peer.grant.as_ref().and_then(|grant| grant.check(&self.shared).err());
         match lapse.map_or(turn, Turn::Lapsed) {
             Turn::Delivery(first) => self.drain(first, inbox),
@@ -389,7 +390,7 @@ impl Connection {
         }
     }
 
-    /// Streams a session here from `from`.
+    /// Subscribes this socket to a session's events after `from`.
     pub(super) fn watch(&mut self, session: SessionId, from: Seq) {
         if self.watches.begin(session, from, 0) {
             if self.is_staff() {

@@ -44,7 +44,7 @@ pub struct Centers {
 struct Known {
     /// The active version as it was parsed.
     declared: Arc<Center>,
-    /// The same with its secrets resolved, and with the single sign-on users.
+    /// The active configuration with its secrets resolved, and with the single sign-on users.
     current: Arc<Center>,
     secret_files: Arc<SecretFiles>,
     /// From the process settings, for a configuration without `[messaging]`.
@@ -219,8 +219,7 @@ impl Centers {
         self.known.load().mask_history.of(service)
     }
 
-    /// If an earlier version that is not read yet may have what is wanted: the bound below which to read
-    /// next.
+    /// The version below which to continue reading, if an unread earlier version may contain `wanted`.
     #[must_use]
     pub fn unread_for(&self, wanted: &Wanted) -> Option<u64> {
         let known = self.known.load();
