@@ -142,7 +142,7 @@ impl Session {
         self.served_but(None) || self.line.waiting || self.line.offer.is_some() || self.line.work.is_some()
     }
 
-    /// Whether it waits in a queue that was taken out of the configuration.
+    /// Whether the session waits in a queue that was removed from the configuration.
     pub(super) fn is_queue_removed(&self, rules: &DecisionContext<'_>) -> bool {
         let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none());
         place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))
@@ -304,7 +304,7 @@ impl<'a> DecisionBuilder<'a> {
         true
     }
 
-    /// Enters the first step from `next` on whose condition holds.
+    /// Starting at `next`, enters the first step whose condition holds.
     fn enter_from(&mut self, position: FlowPosition<'a>, next: Option<usize>) {
         match self.first_that_holds(position.flow, next) {
             Some(place) => self.enter_step(position, place),
@@ -315,7 +315,8 @@ impl<'a> DecisionBuilder<'a> {
         }
     }
 
-    /// The first step from `next` on whose condition holds. During the chat, those after it do not count.
+    /// Starting at `next`, finds the first step whose condition holds. While the chat is open, the steps that
+    /// run after the chat are excluded.
     fn first_that_holds(&mut self, flow: &Flow, next: Option<usize>) -> Option<usize> {
         let is_online = self.state.phase == Phase::Online;
         let mut places = (next?..flow.steps.len()).take_while(|place| !is_online || !flow.is_after(*place));
