@@ -7,6 +7,7 @@
 //! The released ways around the policy stay public, but are deprecated, which is an error in the rest of `edge`.
 #![expect(deprecated, reason = "only the policy uses the raw router and the caller's roles")]
 
+mod absence;
 mod articles;
 mod blocks;
 mod boards;
@@ -15,6 +16,7 @@ mod caller;
 pub mod contact_log;
 pub(crate) mod contacts;
 mod conversation;
+mod corrections;
 mod current;
 mod cursors;
 mod follow_ups;
@@ -40,6 +42,7 @@ pub(crate) use boards::{Boards, board_frame};
 pub use caller::permits;
 pub(crate) use caller::{AdminAccess, Backend, Caller};
 pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
+pub(crate) use corrections::MergeRequest;
 pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};
 pub(crate) use forward::Forwarded;
 pub(crate) use inbox::{InboxRow, InboxView};

@@ -38,7 +38,7 @@ const FIRST_CHAT: f64 = 120.0;
 /// How long clients are observed after a step.
 const AFTER: Duration = Duration::from_secs(3);
 
-/// Install the chart, and break what it stands on while people chat.
+/// Install the chart, and inject faults into pods and machines under load.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Starts the cluster if it is not running, and removes what it started. After the steps it checks search, reports,
@@ -177,7 +177,8 @@ fn record(report: &mut Report, what: &str, result: anyhow::Result<()>) {
     }
 }
 
-/// A load run through the Services of one or more releases. A prefix precedes the listener in a Service's name.
+/// The command for a load run through the Services of one or more releases. Each Service is named by one of
+/// `prefixes`, followed by the listener.
 fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
     let mut load = cluster::beside(binary)?;
     load.arg("load");
