@@ -4,16 +4,32 @@
 # share the job, and may have different namespaces.
 # The chart's monitoring.rules.overrides can replace the number that ends an expression, so put it last.
 groups:
-  - name: holdfast-now
+  - name: holdfast-outage
+    # The default of one minute would delay the page by up to two.
+    interval: 5s
     rules:
       - alert: HoldfastAbsent
-        expr: absent(holdfast_ready)
-        for: 5m
+        # A cluster that was scraped within a day is expected to run. Edges that reach no node do not count, and
+        # one lost site is no outage. Without any such cluster, the alert has no labels.
+        expr: |-
+          (
+            group by (namespace, job) (last_over_time(holdfast_ready[1d]))
+            unless on (namespace, job) (
+              holdfast_ready unless (holdfast_edge_nodes_heard == 0 and max_over_time(holdfast_edge_nodes_heard[1d]) > 0)
+            )
+            unless on (namespace, job) (
+              last_over_time(holdfast_round_trip_limit_microseconds[1d]) > 0
+              and on (job) holdfast_round_trip_limit_microseconds > 0
+            )
+          ) or absent_over_time(holdfast_ready[1d])
+        for: 30s
         labels: {severity: critical}
         annotations:
-          summary: No Holdfast process is being scraped.
-          description: Either none is running, or Prometheus cannot find them.
+          summary: No Holdfast node is being scraped.
+          description: Either no node of {{ or $labels.job "any cluster" }} is running, or Prometheus cannot reach them.
           runbook_url: docs/runbook/alerts.md#holdfastabsent
+  - name: holdfast-now
+    rules:
       - alert: HoldfastNoEdgeReady
         # A cluster that had an edge within a day is expected to have one. The second half uses the nodes' count,
         # for edges that are not scraped.

@@ -714,6 +714,7 @@ tests:
           - {labels: '{alertname="HoldfastTargetDown", severity="warning", instance="learner"}', value: 1}
           - {labels: '{alertname="HoldfastTargetDown", severity="warning", instance="never-started"}', value: 1}
           - {labels: '{alertname="HoldfastTargetDown", severity="warning", instance="only"}', value: 1}
+          - {labels: '{alertname="HoldfastAbsent", severity="critical"}', value: 1}
   - name: every edge is lost, but not one of two, and not in a cluster without edges
     interval: 1m
     input_series:

@@ -24,6 +24,8 @@ use crate::step;
 /// The last number of its Cassandra server's address.
 const FIRST: u8 = 186;
 const WAIT: Wait = Wait::within(Duration::from_secs(480)).every(2_000);
+/// The time in which a total outage must page.
+const OUTAGE_SECONDS: u64 = 60;
 /// The alerts of a healthy new cluster.
 const EXPECTED: [&str; 2] = ["HoldfastWatchdog", "HoldfastBackupMissing"];
 
@@ -35,6 +37,7 @@ enum Fault {
     Learner,
     Voter,
     Cassandra,
+    Outage,
 }
 
 /// The options.
@@ -45,7 +48,7 @@ pub struct Args {
     healthy: u64,
     /// Faults to inject, in order
     #[arg(long, value_enum, value_delimiter = ',')]
-    #[arg(default_value = "disk,edges,decision-log,learner,voter,cassandra")]
+    #[arg(default_value = "disk,edges,decision-log,learner,voter,cassandra,outage")]
     fault: Vec<Fault>,
     #[command(flatten)]
     program: Program,
@@ -147,9 +150,12 @@ impl Scene<'_> {
         let first =
             WAIT.until("an alert", || Ok(Some(&firing()? - &before).filter(|new| !new.is_empty())))?;
         let (seconds, (is_served, status)) = (began.elapsed().as_secs(), self.status()?);
-        let is_named =
-            first.iter().all(|name| name == alert) && status.contains(alert) && status.contains(&detail);
-        let is_ok = is_named && is_served == (fault != Fault::Cassandra);
+        let is_reported = if fault == Fault::Outage {
+            !is_served && seconds <= OUTAGE_SECONDS
+        } else {
+            status.contains(alert) && status.contains(&detail) && is_served == (fault != Fault::Cassandra)
+        };
+        let is_ok = is_reported && first.iter().all(|name| name == alert);
         self.repair(fault)?;
         WAIT.until("the alert to clear", || Ok((!firing()?.contains(alert)).then_some(())))?;
         ready::wait(self.cluster)?;
@@ -178,6 +184,10 @@ impl Scene<'_> {
                 self.servers.kill_all()?;
                 ("HoldfastStoreAway", "store: UNAVAILABLE".to_owned())
             }
+            Fault::Outage => {
+                self.cluster.nodes().try_for_each(|node| node.kill())?;
+                ("HoldfastAbsent", String::new())
+            }
             Fault::DecisionLog => {
                 fs::rename(&self.log, self.log.with_extension("moved"))?;
                 fs::write(&self.log, "")?;
@@ -196,7 +206,7 @@ impl Scene<'_> {
     /// The action of the alert's runbook entry.
     fn repair(&self, fault: Fault) -> Result<()> {
         match fault {
-            Fault::Voter | Fault::Learner | Fault::Edges => self.cluster.up().map(drop),
+            Fault::Voter | Fault::Learner | Fault::Edges | Fault::Outage => self.cluster.up().map(drop),
             Fault::Cassandra => self.servers.mend(),
             Fault::DecisionLog => {
                 fs::remove_file(&self.log)?;

@@ -42,7 +42,7 @@ enum Action {
     Rules,
     /// Run every panel's query against a real cluster under load, with one node killed
     Live(live::Args),
-    /// Inject six faults into a real cluster, and check the first alert of each; takes 45 minutes
+    /// Inject seven faults into a real cluster, and check the first alert of each; takes 45 minutes
     Alerts(faults::Args),
 }
 

@@ -10,6 +10,8 @@ const COLUMNS: usize = 24;
 const SCHEMA: u32 = 41;
 /// The variable by which panels refer to the selected data source.
 const SOURCE: &str = "${datasource}";
+/// Has a result while any node is scraped. Edges do not count.
+const ANY_NODE: &str = "(holdfast_ready unless max_over_time(holdfast_edge_nodes_heard[1d]) > 0)";
 
 #[derive(Debug, Clone, Copy)]
 pub struct Board {
@@ -39,7 +41,7 @@ pub enum Shape {
     Lines,
     /// Stacked areas.
     Stack,
-    /// The last value, in large type.
+    /// The current value, in large type.
     Number,
     /// A timeline of the periods in which a series was 1.
     Times,
@@ -57,6 +59,10 @@ pub struct Panel {
     pub queries: &'static [(&'static str, &'static str)],
     /// The threshold from which a value is shown in red.
     pub red: Option<f64>,
+    /// The threshold from which a value is green. Below it, 0 is red and other values are orange.
+    pub green: Option<f64>,
+    /// Whether a number is also shown while no node is scraped.
+    pub is_shown_in_outage: bool,
     /// The reason why a healthy cluster has no data for this panel, if that is expected.
     pub quiet: Option<&'static str>,
 }
@@ -69,7 +75,17 @@ const fn panel(
     about: &'static str,
     queries: Queries,
 ) -> Panel {
-    Panel { title, about, unit, shape, queries, red: None, quiet: None }
+    Panel {
+        title,
+        about,
+        unit,
+        shape,
+        queries,
+        red: None,
+        green: None,
+        is_shown_in_outage: false,
+        quiet: None,
+    }
 }
 
 /// A line graph. `name` is the title and the unit.
@@ -82,7 +98,7 @@ pub const fn stack(name: (&'static str, &'static str), about: &'static str, quer
     panel(Shape::Stack, name, about, queries)
 }
 
-/// A panel that shows the last value.
+/// A panel that shows the current value.
 pub const fn number(name: (&'static str, &'static str), about: &'static str, queries: Queries) -> Panel {
     panel(Shape::Number, name, about, queries)
 }
@@ -98,34 +114,62 @@ impl Panel {
         Self { red: Some(value), ..self }
     }
 
+    /// Shows only values of at least `value` in green.
+    pub const fn green_from(self, value: f64) -> Self {
+        Self { green: Some(value), ..self }
+    }
+
+    /// Marks a number that reports an outage itself.
+    pub const fn shown_in_outage(self) -> Self {
+        Self { is_shown_in_outage: true, ..self }
+    }
+
     /// Marks a panel that has no data while the cluster is healthy.
     pub const fn quiet(self, why: &'static str) -> Self {
         Self { quiet: Some(why), ..self }
     }
 
+    /// One of its queries for the cluster that `labels` select. A number has no data in an outage, although
+    /// its rates, recording rules and defaults still have a value.
+    pub fn expression(&self, query: &str, labels: &str) -> String {
+        if self.shape == Shape::Number && !self.is_shown_in_outage {
+            return query::within(&format!("({query}) and on () {ANY_NODE}"), labels);
+        }
+        query::within(query, labels)
+    }
+
     fn targets(&self, labels: &str) -> Vec<Value> {
         let letters = 'A'..='Z';
+        let kind = if self.shape == Shape::Number { "instant" } else { "range" };
         let target = |(letter, (query, legend)): (char, &(&str, &str))| {
             json!({
-                "refId": letter, "datasource": source(), "editorMode": "code", "range": true,
-                "expr": query::within(query, labels), "legendFormat": legend,
+                "refId": letter, "datasource": source(), "editorMode": "code", kind: true,
+                "expr": self.expression(query, labels), "legendFormat": legend,
             })
         };
         letters.zip(self.queries).map(target).collect()
     }
 
-    fn json(&self, labels: &str) -> Value {
-        let thresholds = match self.red {
-            Some(red) => json!([{"color": "green", "value": null}, {"color": "red", "value": red}]),
-            None => json!([{"color": "green", "value": null}]),
+    /// Grafana shows "No data" in the color of the first step.
+    fn thresholds(&self) -> Vec<Value> {
+        let step = |color: &str, value: Option<f64>| json!({"color": color, "value": value});
+        let mut steps = match (self.shape, self.green) {
+            (_, Some(_)) => vec![step("red", None), step("orange", Some(1.0)), step("green", self.green)],
+            (Shape::Number, None) => vec![step("text", None), step("green", Some(0.0))],
+            (Shape::Lines | Shape::Stack | Shape::Times, None) => vec![step("green", None)],
         };
+        steps.extend(self.red.map(|red| step("red", Some(red))));
+        steps
+    }
+
+    fn json(&self, labels: &str) -> Value {
         json!({
             "type": self.kind(), "title": self.title, "description": self.about, "datasource": source(),
             "targets": self.targets(labels), "options": self.options(),
             "fieldConfig": {
                 "defaults": {
                     "unit": self.unit, "min": 0, "custom": self.custom(), "mappings": self.mappings(),
-                    "thresholds": {"mode": "absolute", "steps": thresholds},
+                    "thresholds": {"mode": "absolute", "steps": self.thresholds()},
                 },
                 "overrides": [],
             },
@@ -166,8 +210,8 @@ impl Panel {
                 json!({"legend": legend, "tooltip": {"mode": "multi", "sort": "desc"}})
             }
             Shape::Number => json!({
-                "colorMode": "value", "graphMode": "area", "textMode": "auto",
-                "reduceOptions": {"calcs": ["lastNotNull"], "fields": "", "values": false},
+                "colorMode": "value", "graphMode": "none", "textMode": "auto",
+                "reduceOptions": {"calcs": ["last"], "fields": "", "values": false},
             }),
             Shape::Times => json!({"showValue": "never", "rowHeight": 0.8, "legend": {"showLegend": false}}),
         }

@@ -2,9 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde_json::{Value, json};
+
 use super::known::{Known, wrong, yaml};
-use super::query::selectors;
-use super::{boards, files, step};
+use super::query::{chosen, selectors};
+use super::{PROMTOOL, boards, files, rules, step};
 
 fn text(path: &str) -> String {
     std::fs::read_to_string(step::root().join(path)).unwrap()
@@ -75,4 +77,57 @@ fn every_panel_has_a_description_and_a_unique_title() {
             assert!(titles.insert(title), "{}: two panels are called {title}", board.name);
         }
     }
+}
+
+/// The color in which Grafana shows a value, or `None` for no data.
+fn color(panel: &Value, value: Option<f64>) -> &str {
+    let steps = panel["fieldConfig"]["defaults"]["thresholds"]["steps"].as_array().unwrap();
+    steps.iter().rfind(|step| step["value"].as_f64() <= value).unwrap()["color"].as_str().unwrap()
+}
+
+#[test]
+fn no_number_is_green_in_a_total_outage() {
+    let mut checks = Vec::new();
+    for board in boards::ALL.iter().map(super::panel::Board::json) {
+        for panel in board["panels"].as_array().unwrap().iter().filter(|panel| panel["type"] == "stat") {
+            let (title, target) = (panel["title"].as_str().unwrap(), &panel["targets"][0]);
+            // The values while the only node runs, and after it has stopped.
+            let (before, after) = match title {
+                "Nodes up" => (Some(1.0), Some(0.0)),
+                "Alerts" => (Some(0.0), Some(1.0)),
+                "Send error rate" | "Cassandra unavailable" | "Oldest delivery" => (Some(0.0), None),
+                _ => (None, None),
+            };
+            assert_eq!(target["instant"], true, "{title}");
+            assert_ne!(color(panel, after), "green", "{title}");
+            assert!(
+                before.is_none() || (color(panel, before) == "green") == (title != "Nodes up"),
+                "{title}"
+            );
+            let expr = chosen(target["expr"].as_str().unwrap(), "a", 600.0);
+            let check = |time: &str, value: Option<f64>| {
+                let samples = Vec::from_iter(value.map(|value| json!({"labels": "{}", "value": value})));
+                json!({"expr": format!("sum({expr})"), "eval_time": time, "exp_samples": samples})
+            };
+            checks.extend(before.map(|_| check("1m", before)));
+            checks.push(check("2m", after));
+        }
+    }
+    if !step::installed(PROMTOOL) {
+        eprintln!("\n!!! SKIPPED: the queries, because promtool is missing\n");
+        return;
+    }
+    let series = [
+        json!({"series": r#"holdfast_ready{job="a"}"#, "values": "1+0x4 stale"}),
+        json!({"series": r#"holdfast_shards_owned{job="a"}"#, "values": "256+0x4 stale"}),
+        json!({"series": r#"holdfast:slo_errors:ratio_rate5m{job="a", slo="sends"}"#, "values": "0+0x20"}),
+    ];
+    let test = json!({"interval": "15s", "input_series": series, "promql_expr_test": checks});
+    let tests =
+        json!({"rule_files": [rules().join("alerts.yaml")], "evaluation_interval": "15s", "tests": [test]});
+    std::fs::create_dir_all(step::target()).unwrap();
+    let file = step::target().join("dashboards_test.yaml");
+    std::fs::write(&file, tests.to_string()).unwrap();
+    let output = std::process::Command::new(PROMTOOL).args(["test", "rules"]).arg(file).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
 }

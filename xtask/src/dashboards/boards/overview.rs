@@ -4,7 +4,7 @@ use super::{messaging, records, routing};
 use crate::dashboards::panel::{Board, Row, lines, number, stack, times};
 
 const WITHOUT_CASSANDRA: &str = "count(holdfast_cassandra_circuit_open == 1 or (holdfast_cassandra_connected == 0 \
-    and holdfast_cassandra_connect_failures_total > 0)) or vector(0)";
+    and holdfast_cassandra_connect_failures_total > 0)) or 0 * max(holdfast_ready)";
 
 pub const BOARD: Board = Board {
     name: "overview",
@@ -41,7 +41,13 @@ pub const BOARD: Board = Board {
                     "Sessions in memory, including waiting and active conversations.",
                     &[("sum(holdfast_sessions_active)", "")],
                 ),
-                number(("Nodes up", "none"), "Nodes that own shards.", &[("max(holdfast_nodes_up)", "")]),
+                number(
+                    ("Nodes up", "none"),
+                    "Scraped nodes in this namespace that own shards. A failover needs three in the cluster.",
+                    &[("count(holdfast_shards_owned > 0) or vector(0)", "")],
+                )
+                .green_from(3.0)
+                .shown_in_outage(),
                 number(
                     ("Cassandra unavailable", "none"),
                     "Nodes that reach no Cassandra quorum.",
@@ -51,9 +57,10 @@ pub const BOARD: Board = Board {
                 number(
                     ("Alerts", "none"),
                     "Firing alerts. Each has a section in the runbook.",
-                    &[(r#"count(ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"}) or vector(0)"#, "")],
+                    &[(r#"count(ALERTS{alertstate="firing", alertname!="HoldfastWatchdog"}) or 0 * max(holdfast_ready)"#, "")],
                 )
-                .red_from(1.0),
+                .red_from(1.0)
+                .shown_in_outage(),
             ],
         },
         Row {

@@ -69,7 +69,7 @@ fn query_panel(
     let (mut lines, mut findings) = (Vec::new(), Vec::new());
     let step = ((to - from) / POINTS).ceil().max(1.0) as u32;
     for (text, legend) in panel.queries {
-        let text = query::chosen(&query::within(text, board.labels()), JOB, to - from);
+        let text = query::chosen(&panel.expression(text, board.labels()), JOB, to - from);
         match prometheus.range(&text, (from, to, step)) {
             Ok(found) if found.is_empty() => findings.push(format!("no data for {text}")),
             Ok(found) => lines.extend(found.into_iter().map(|one| named(legend, one))),
