@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use figment::value::{Dict, Value};
 use holdfast_base::text::normalize::{distance, fold};
 
-use super::finding::{Finding, Origin};
+use super::finding::{Finding, Origin, is_table};
 use super::keys::{KEYS, Key};
 use super::layers::SECRETS;
 
@@ -150,7 +150,7 @@ pub(super) fn meant(path: &str, text: &str) -> Value {
     }
 }
 
-/// Applies [`meant`] to every string of a table, recursively.
+/// Applies [`meant`] to every string of a table, recursively, and drops the empty tables of settings.
 pub(super) fn all_meant(path: &str, values: Dict) -> Dict {
     let convert = |(name, value): (String, Value)| {
         let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
@@ -159,7 +159,8 @@ pub(super) fn all_meant(path: &str, values: Dict) -> Dict {
             Value::String(_, text) => meant(&path, &text),
             other => other,
         };
-        (name, value)
+        let is_absent = value.as_dict().is_some_and(Dict::is_empty) && is_table(&path);
+        (!is_absent).then_some((name, value))
     };
-    values.into_iter().map(convert).collect()
+    values.into_iter().filter_map(convert).collect()
 }

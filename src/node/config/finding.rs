@@ -7,7 +7,7 @@ use std::fmt;
 use holdfast_config::center::explain;
 use toml::de::{DeTable, DeValue};
 
-use super::keys::Key;
+use super::keys::{KEYS, Key};
 
 /// Where a value came from.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -109,13 +109,22 @@ impl Lines {
     }
 }
 
+/// Whether a path names a table of settings. An empty one counts as absent.
+pub(super) fn is_table(path: &str) -> bool {
+    KEYS.iter().any(|key| key.path.strip_prefix(path).is_some_and(|rest| rest.starts_with('.')))
+}
+
 fn walk(line_ends: &[usize], prefix: &str, table: &DeTable<'_>, lines: &mut BTreeMap<String, usize>) {
     for (key, value) in table {
         let path =
             if prefix.is_empty() { key.get_ref().to_string() } else { format!("{prefix}.{}", key.get_ref()) };
-        lines.insert(path.clone(), 1 + line_ends.partition_point(|end| *end < key.span().start));
         if let DeValue::Table(inner) = value.get_ref() {
+            let count = lines.len();
             walk(line_ends, &path, inner, lines);
+            if lines.len() == count && is_table(&path) {
+                continue;
+            }
         }
+        lines.insert(path, 1 + line_ends.partition_point(|end| *end < key.span().start));
     }
 }

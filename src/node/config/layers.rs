@@ -1,7 +1,7 @@
 //! Loads the process configuration by merging its layers: defaults, file, environment and flags. It tracks
 //! the origin of each value for error messages. The rules for the values are in `validate`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
@@ -15,7 +15,7 @@ use secrecy::SecretString;
 use serde::de::DeserializeOwned;
 
 use super::environment::{all_meant, bare, meant};
-use super::finding::{Finding, Findings, Lines, Origin};
+use super::finding::{Finding, Findings, Lines, Origin, is_table};
 use super::keys::{KEYS, Key};
 use super::{Listen, Networks, Role, Settings, encryption, role, validate};
 
@@ -260,6 +260,7 @@ impl Reading {
                 ("files.key", _) => {
                     format!("secrets do not belong in this file: set files.key_file or {KEY_VARIABLE}")
                 }
+                (key, _) if is_table(key) => format!("must be a table, such as [{key}]"),
                 (key, _) if Lookalike::within(key).is_some() => {
                     let wrong = Lookalike::within(key).map(|wrong| wrong.to_string());
                     format!("unknown key; {}", wrong.unwrap_or_default())
@@ -419,9 +420,8 @@ fn siblings(key: &str) -> String {
         .map(|known| known.path)
         .collect();
     if near.is_empty() {
-        return "the tables node, store, listen, create, log, traces, stop, cluster, files, secrets, messaging, \
-                search, export, decision_log, encryption"
-            .to_owned();
+        let tables: BTreeSet<&str> = KEYS.iter().filter_map(|known| known.path.split('.').next()).collect();
+        return format!("the tables {}", Vec::from_iter(tables).join(", "));
     }
     near.join(", ")
 }

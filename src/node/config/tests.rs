@@ -90,6 +90,21 @@ fn names_file_line_key_and_allowed_values() {
 }
 
 #[test]
+fn an_empty_table_counts_as_absent() {
+    let load = |text: &'static str| {
+        let settings = load_given(&Given { text, environment: &[], flags: &[] }).expect(text);
+        toml::to_string(&settings).unwrap()
+    };
+    for key in &KEYS {
+        let (table, _) = key.path.rsplit_once('.').unwrap();
+        assert_eq!(load(format!("[{table}]\n# {} = 1\n", key.path).leak()), load(""), "{table}");
+    }
+    assert_eq!(wrong("log = 5\n")[0], "holdfast.toml:1: log: must be a table, such as [log]");
+    assert!(wrong("[zzzzzzzz]\n")[0].contains("unknown key; allowed: the tables admin, cluster,"));
+    assert!(wrong("[log]\nformat = {}\n")[0].contains("log.format"));
+}
+
+#[test]
 fn an_unknown_key_is_rejected_with_a_suggestion() {
     assert_eq!(
         wrong("[store]\ndirectry = \"x\"\n"),

@@ -25,6 +25,8 @@ use crate::node::ops::cluster::{Act, ClusterAdmin, Report, Store, Unable};
 const TIMEOUT: Duration = Duration::from_millis(limits::OPERATE_WITHIN);
 /// The longest wait for the test read.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(2);
+/// What to do while Cassandra is unavailable.
+const RUNBOOK: &str = "docs/runbook/alerts.md#holdfaststoreaway";
 
 /// Implements [`ClusterAdmin`] for a member of the Raft cluster.
 #[derive(Clone)]
@@ -65,7 +67,10 @@ impl ClusterAdmin for RaftAdmin {
             let mut store = admin.store();
             match read {
                 Ok(row) => store.replication = row.and_then(|row| row.replication),
-                Err(error) => store.error = Some(format!("a test read of Cassandra failed ({error})")),
+                Err(error) => {
+                    tracing::debug!(error, "a test read of Cassandra failed");
+                    store.error = Some(format!("a test read of Cassandra failed (see {RUNBOOK})"));
+                }
             }
             Report { store: Some(store), ..admin.report() }
         })
@@ -88,7 +93,7 @@ impl ClusterAdmin for RaftAdmin {
 impl RaftAdmin {
     fn store(&self) -> Store {
         let error = self.rows.admits().map(|why| match why {
-            Refused::Busy => "Cassandra is unreachable or overloaded".to_owned(),
+            Refused::Busy => format!("Cassandra is unreachable or overloaded (see {RUNBOOK})"),
             Refused::Full | Refused::Closing => why.to_string(),
         });
         Store { keyspace: self.keyspace.clone(), replication: None, error }
