@@ -42,13 +42,32 @@ test("the manual's examples chat from another origin", async ({ startNode, perso
     response.setHeader("Content-Type", "text/html").end(url === "/react" ? react : html),
   );
   const [origin, page] = [await listen(site), await person()];
+  let creations = 0;
+  page.on("response", (response) => (creations += response.url().endsWith("/v1/sessions") && response.status() === 201));
+  const say = async (text) => {
+    await page.getByLabel("Message").fill(text);
+    await page.getByRole("button").click();
+    await expect(page.getByText(`Cora: ${text}`)).toBeVisible();
+  };
+  const close = async (url) =>
+    (await (await import(`${url}/client.js`)).createClient({ urls: [url], service: "support" }).resume()).close();
   for (const name of ["plain", "react"]) {
     await page.goto(`${origin}/${name}`);
-    await page.getByLabel("Message").fill(`<b>${name}`);
-    await page.getByRole("button").click();
-    await expect(page.getByText(`Cora: <b>${name}`)).toBeVisible();
+    await page.evaluate(() => localStorage.clear());
+    creations = 0;
+    await page.reload();
+    await expect(page.getByRole("button")).toBeEnabled();
+    assert.equal(creations, 0, "a page load starts no chat");
+    await say(`<b>${name}`);
+    await say("And also");
+    await page.evaluate(close, node.public);
+    await expect(page.getByText("The chat has ended")).toBeVisible();
+    await page.reload();
+    await expect(page.getByText("The chat has ended")).toBeVisible();
+    await say("Once more");
+    await expect(page.getByText("And also")).toBeHidden();
+    assert.equal(creations, 2);
   }
-  await expect(page.getByText("Cora: <b>plain")).toBeVisible();
   const roundTrip = async (url) => {
     const chat = await (await import(`${url}/client.js`)).createClient({ urls: [url], service: "support" }).resume();
     const { seq } = await chat.upload(new Blob(["Signed"]), "a form.txt");
@@ -57,7 +76,7 @@ test("the manual's examples chat from another origin", async ({ startNode, perso
     return text;
   };
   assert.equal(await page.evaluate(roundTrip, node.public), "Signed");
-  await expect(page.getByRole("button")).toBeDisabled();
+  await expect(page.getByText("The chat has ended")).toBeVisible();
   site.close();
 });
 
@@ -109,4 +128,41 @@ test("an app starts a verified chat, and its device is notified", async ({ start
   assert.equal(removed.url(), registered.url());
   await expect(page.getByLabel("Your question")).toBeVisible();
   gateway.close();
+});
+
+test("an app replaces an expired identity, and saves the transcript", async ({ startNode, person }) => {
+  const node = await startNode(`${SHOP}identity_key = "${KEY}"\n`);
+  const page = await person({ width: 390, height: 780 });
+  await page.addInitScript(() => {
+    window.heard = [];
+    window.HoldfastHost = { postMessage: (text) => window.heard.push(JSON.parse(text)) };
+  });
+  const heard = (kind) => page.evaluate((kind) => window.heard.filter(({ holdfast }) => holdfast === kind), kind);
+  const send = (holdfast, more) => page.evaluate((message) => postMessage(message, location.origin), { holdfast, ...more });
+  const identify = (seconds) => send("identify", { known: { token: sign("alice", KEY, seconds), name: "Alice" } });
+  const isAsked = (count) => expect.poll(() => heard("identity_needed")).toHaveLength(count);
+  await page.goto(`${node.public}/chat`);
+  await expect.poll(() => heard("ready")).toHaveLength(1);
+  await identify(-3600);
+  await send("downloads", { on: true });
+  await send("shown", { on: true });
+  await isAsked(1);
+
+  await page.getByLabel("Your question").fill("Where is my card?");
+  await page.getByLabel("Your name").press("Enter");
+  await isAsked(2);
+  await identify(-7200);
+  await expect(page.getByText("Please sign in")).toBeVisible();
+  await isAsked(2);
+
+  await page.getByLabel("Your name").press("Enter");
+  await isAsked(3);
+  await identify(3600);
+  await expect(page.locator("#log")).toContainText("Where is my card?");
+
+  await page.locator(".menu > button").click();
+  await page.locator(".menu .items > button").first().click();
+  const [{ name, text }] = await heard("download");
+  assert.match(name, /\.txt$/);
+  assert.match(text, /Where is my card\?/);
 });

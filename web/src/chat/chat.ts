@@ -12,15 +12,13 @@ import {
   type Visit,
 } from "../../client/src/index.ts";
 import { draft, messageText } from "../conversation/view.ts";
-import { errorText } from "../i18n/index.ts";
 import { asked } from "./asked.ts";
-import { t } from "./i18n.ts";
-import { type FormValues, newVisit } from "./newVisit.ts";
+import { entryError, type FormValues, newVisit } from "./newVisit.ts";
 import { Push } from "./notify/push.ts";
 import { partnerOf } from "./partner.ts";
 import { PageReporter } from "./site/currentPage.ts";
 import { draftScope, lockedFor, lockIfPrivate, mayLoad, noteNewChat } from "./site/customer.ts";
-import { appDevice, isShown, known, sitePage } from "./site/host.ts";
+import { appDevice, isShown, known, renewIdentity, sitePage } from "./site/host.ts";
 import { client, newClient, store, storedVisit } from "./storage.ts";
 import { isLooking, isRecent, Unread } from "./unread.ts";
 import { viewOf } from "./view.ts";
@@ -30,12 +28,6 @@ import { calms, Idle } from "./waiting.ts";
 const REPLY_CHECK_MS = 60_000;
 
 const isUsable = (visit: Visit | null): boolean => !!visit?.session && !(Date.parse(visit.expires_at ?? "") < Date.now());
-
-function entryError({ resume, invitation }: Start, problem: unknown): string {
-  if (!(problem instanceof Problem)) return errorText({});
-  if (resume) return t("refused.link");
-  return invitation && [401, 403, 404, 410].includes(problem.status) ? t("refused.invitation") : errorText(problem.details);
-}
 
 const SURVEY_STEPS = new Map<string, "stars" | "comment">([
   ["survey.stars", "stars"],
@@ -197,7 +189,7 @@ export class Chat {
   }
 
   /** Starts a conversation, or without fields resumes one. The form stays usable during the lookup. */
-  private async enter(fields?: Start): Promise<void> {
+  private async enter(fields?: Start, mayRenew = true): Promise<void> {
     const stored = storedVisit(this.name);
     const creating = fields ?? (stored?.session ? null : stored);
     this.client?.stop();
@@ -224,7 +216,9 @@ export class Chat {
       const next = stored && !creating && known.peek().token && (await own.resume());
       if (next && next !== conversation && this.client === own) this.open(next);
     } catch (problem) {
+      const isRenewed = mayRenew && this.client === own && (await renewIdentity(problem));
       if (this.client !== own || !creating) return;
+      if (isRenewed) return this.enter(creating, false);
       // Shows the form again with its input, unless the customer has signed out.
       if (creating.resume) this.name = asked.service;
       if (problem instanceof Problem) this.question.value ||= creating.text ?? "";
@@ -285,7 +279,8 @@ export class Chat {
     const visit = storedVisit(this.name);
     if (this.view.value !== "form" || !(visit ? visit.session && mayLoad(visit) : asksServer)) return;
     if (visit && !this.isInvited && !known.peek().token) lockIfPrivate();
-    void this.enter();
+    // An app that answers with another invalid identity is not asked again.
+    void this.enter(undefined, !asksServer);
   }
 
   /** Marks the unread messages as read if the customer is looking, and otherwise announces them. */

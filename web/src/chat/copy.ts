@@ -4,6 +4,7 @@ import type { Event } from "../api/index.ts";
 import { type ConversationView, describeForCustomer } from "../conversation/view.ts";
 import { day, fullTime, time } from "../i18n/index.ts";
 import { t } from "./i18n.ts";
+import { appSaves, tellSite } from "./site/host.ts";
 
 /** Removes the Unicode direction marks, which other programs may display. */
 const plain = (text: string): string => text.replace(/[\u2066-\u2069]/g, "");
@@ -23,10 +24,12 @@ export function lines(model: ConversationView): string[] {
 export function save(model: ConversationView, title: string): void {
   const began = model.events.value[0]?.at ?? new Date().toISOString();
   const text = [title, fullTime(began), "", ...lines(model), ""].join("\r\n");
+  const name = `${t("copy.title", { day: plain(day(began)) })}.txt`;
+  if (appSaves.value) return tellSite("download", { name, text });
   const link = document.createElement("a");
   // The byte order mark tells older editors that the file is UTF-8.
   link.href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/plain;charset=utf-8" }));
-  link.download = `${t("copy.title", { day: plain(day(began)) })}.txt`;
+  link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
 }

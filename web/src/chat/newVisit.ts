@@ -1,8 +1,9 @@
 /** What a new conversation starts with: the form's values, and what the site knows. */
 
-import type { Start } from "../../client/src/index.ts";
-import { language } from "../i18n/index.ts";
+import { Problem, type Start } from "../../client/src/index.ts";
+import { errorText, language } from "../i18n/index.ts";
 import { asked, wantedLanguages } from "./asked.ts";
+import { t } from "./i18n.ts";
 import { data, known, sitePage } from "./site/host.ts";
 
 export interface FormValues {
@@ -36,4 +37,11 @@ export function newVisit(fields: FormValues, isInvited: boolean): Start {
     ...(Object.keys(own).length && !isInvited ? { data: own } : {}),
     ...(isInvited && asked.invited ? { invitation: asked.invited.invitation, invited: asked.invited.session } : {}),
   };
+}
+
+/** Why the conversation did not start, for the customer. */
+export function entryError({ resume, invitation }: Start, problem: unknown): string {
+  if (!(problem instanceof Problem)) return errorText({});
+  if (resume) return t("refused.link");
+  return invitation && [401, 403, 404, 410].includes(problem.status) ? t("refused.invitation") : errorText(problem.details);
 }

@@ -1,10 +1,10 @@
 /**
  * The messages between this page and the site or app that hosts it. The host receives counts and states,
- * never chat text, and may identify its visitor.
+ * and may identify its visitor. Only an app that saves transcripts receives chat text.
  */
 
 import { signal } from "@preact/signals";
-import type { PushRegistration } from "../../../client/src/index.ts";
+import { Problem, type PushRegistration, subjectHash } from "../../../client/src/index.ts";
 import { app, asked, isFramed, isHosted } from "../asked.ts";
 
 /** The values that a site passes to `Holdfast.identify`. */
@@ -21,16 +21,20 @@ type FromSite =
   | { holdfast: "page"; page: string }
   | { holdfast: "shown"; on: boolean; identifies?: boolean }
   | { holdfast: "device"; kind: PushRegistration["kind"]; token: string }
+  | { holdfast: "downloads"; on: boolean }
   | { holdfast: "identify"; known: Known; at?: number }
   | { holdfast: "reset"; at: number }
   | { holdfast: "set"; data: Record<string, string>; at?: number };
 
 const PAGE_LENGTH_MAX = 512;
+const RENEW_WITHIN_MS = 5000;
 
 /** Whether the site shows the frame. It is always true for a page in its own tab. */
 export const isShown = signal(!isHosted);
 /** The app's push token. */
 export const appDevice = signal<PushRegistration | null>(null);
+/** Whether the app saves files, which a web view cannot download from a `blob:` URL. */
+export const appSaves = signal(false);
 export const known = signal<Known>({});
 export const data = signal<Record<string, string>>({});
 /** The site's origin and path. The site sends them only after `track`. */
@@ -38,7 +42,7 @@ export const sitePage = signal("");
 
 /**
  * Sends a message to the site: `ready`, `open`, `close`, `unread`, `peek`, `talking`, `kept`, `track`,
- * `reset` or `customer`.
+ * `reset` or `customer`. An app also gets `identity_needed` and `download`.
  */
 export function tellSite(holdfast: string, more: Record<string, unknown> = {}): void {
   const message = { holdfast, service: asked.service, ...more };
@@ -57,8 +61,26 @@ export function onSite(receive: (message: FromSite) => void): void {
 onSite((message) => {
   if (message.holdfast === "shown") isShown.value = message.on;
   if (message.holdfast === "device" && app) appDevice.value = { kind: message.kind, token: message.token };
+  if (message.holdfast === "downloads" && app) appSaves.value = message.on;
   if (message.holdfast === "page") sitePage.value = String(message.page).slice(0, PAGE_LENGTH_MAX);
 });
+
+/** If the server rejected the identity, asks the app for a new one. Resolves to whether the same customer got one. */
+export async function renewIdentity(problem: unknown): Promise<boolean> {
+  const code = problem instanceof Problem && problem.code;
+  if (!app || (code !== "identity_bad" && code !== "identity_required")) return false;
+  const before = known.peek().token;
+  return new Promise((resolve) => {
+    const stop = known.subscribe(({ token }) => {
+      if (token !== before) resolve(!!token && (!before || subjectHash(token) === subjectHash(before)));
+    });
+    setTimeout(() => {
+      stop();
+      resolve(false);
+    }, RENEW_WITHIN_MS);
+    tellSite("identity_needed", { code });
+  });
+}
 
 /** Converts a site's values to strings, and drops null and undefined ones. */
 export const strings = (given: object): Record<string, string> =>
