@@ -10,16 +10,25 @@ import { BINARY, test } from "../support/fixtures.mjs";
 
 const IS_FULL = !!process.env.FULL_DRILL;
 const FLAWS = [
-  ["lost-ack", "changes the id", "duplicated"],
-  ["creation", "changes the key", "duplicated"],
-  ["lost-write", "does not resend", "lost"],
-  ["outage", "reads from the start", "duplicated"],
-  ["outage", "reorders", "reordered"],
-  ["silence", "has no timeout", "undelivered"],
-  ["store-full", "gives up at an error", "lost"],
-  ["node-restart", "changes the id", "duplicated"],
-  ["client-restart", "forgets the outbox", "lost"],
-  ["client-restart", "forgets the session", "duplicated"],
+  ["lost-ack", "changes the id", "duplicated", 3],
+  ["echo", "omits after", "no `after`", 2],
+  ["creation", "saves the key late", "duplicated", 6],
+  ["outage", "sends in parallel", "in flight", 2],
+  ["early-ack", "reads from an acknowledgement", "lost", 4],
+  ["store-full", "ignores Retry-After", "attempts", 3],
+  ["long-outage", "does not back off", "connections", 3],
+  ["long-outage", "gives up after five tries", "lost", 3],
+  ["creation", "changes the key", "duplicated", 1],
+  ["lost-write", "does not resend", "lost", 2],
+  ["lost-write", "changes after", "another `after`", 3],
+  ["silence", "reads from the start", "duplicated", 4],
+  ["outage", "reads from the start", "duplicated", 4],
+  ["outage", "reorders", "reordered", 4],
+  ["silence", "has no timeout", "undelivered", 5],
+  ["store-full", "gives up at an error", "lost", 3],
+  ["node-restart", "changes the id", "duplicated", 3],
+  ["client-restart", "forgets the outbox", "lost", 6],
+  ["client-restart", "forgets the session", "duplicated", 6],
 ];
 
 /** `start` starts or restarts the client. Returns the output, followed by the exit code. */
@@ -67,13 +76,17 @@ function echoInWidget() {
 }
 
 test("the library passes", async ({ folder }) => {
-  assert.match(await drillScript(IS_FULL ? [] : ["creation", "lost-ack", "silence"], "echo.mjs", folder), /PASSED\n0$/);
+  const output = await drillScript(IS_FULL ? [] : ["creation", "lost-ack", "early-ack", "silence"], "echo.mjs", folder);
+  assert.match(output, /Not tested:\n.*PASSED\n0$/s);
+  assert.equal(/did not run: .*long-outage/.test(output), !IS_FULL);
+  assert.doesNotMatch(output, /no request was parsed/);
 });
 
-for (const [scenario, flaw, finding] of IS_FULL ? FLAWS : FLAWS.slice(0, 1)) {
+for (const [scenario, flaw, finding, rule] of IS_FULL ? FLAWS : FLAWS.slice(0, 4)) {
   test(`${scenario} fails a client that ${flaw}`, async ({ folder }) => {
     const output = await drillScript([scenario, "--timeout", "15"], "polling.mjs", folder, flaw);
-    assert.match(output, new RegExp(`failed  ${scenario}: ${finding}: .*\n  Rule: .*\n  See docs/.*\nFAILED\n1$`));
+    const failure = `failed  ${scenario}: .*${finding}.* \\(rule ${rule}\\)`;
+    assert.match(output, new RegExp(`${failure}\n  Rule: .*\n  See docs/.*\nFAILED\n1$`));
   });
 }
 

@@ -16,11 +16,12 @@ function save() {
   renameSync(`${file}.new`, file);
 }
 
-/** `build` returns the request for each attempt, or nothing to give up. It gets the status of the previous one. */
+/** `build` returns the request for each attempt, or nothing to give up. It gets the previous status and the attempt. */
 async function retry(build) {
-  for (let status; ; await sleep(200)) {
-    const [path, body, headers] = build(status) ?? [];
+  for (let [status, attempt] = [undefined, 0]; ; attempt += 1) {
+    const [path, body, headers] = build(status, attempt) ?? [];
     if (path === undefined) return;
+    let wait = flaw === "does not back off" ? 2 : Math.min(4000, 100 * 2 ** attempt);
     try {
       const response = await fetch(`${url}/v1/sessions${path}`, {
         method: body ? "POST" : "GET",
@@ -30,23 +31,37 @@ async function retry(build) {
       });
       if (response.ok) return await response.json();
       status = response.status;
+      if (flaw !== "ignores Retry-After") wait = 1000 * response.headers.get("Retry-After") || wait;
     } catch {
       status = 0;
     }
+    await sleep(wait);
   }
 }
 
-save();
+async function send(message) {
+  const ack = await retry((status, attempt) => {
+    if ((flaw === "does not resend" && status === 0) || (flaw === "gives up at an error" && status)) return;
+    if (flaw === "gives up after five tries" && attempt === 5) return;
+    const changes = {
+      "changes the id": { id: randomUUID() },
+      "omits after": { after: undefined },
+      "changes after": { after: attempt },
+    };
+    return [`/${state.session}/messages`, { ...message, ...changes[flaw] }];
+  });
+  if (flaw === "reads from an acknowledgement") from = ack.seq;
+}
+
+if (flaw !== "saves the key late") save();
 Object.assign(
   state,
   await retry(() => ["", { service: "drill" }, { "Idempotency-Key": flaw === "changes the key" ? randomUUID() : state.key }]),
 );
 for (;;) {
+  if (flaw === "sends in parallel") await Promise.all(state.outbox.splice(0).map(send));
   for (save(); state.outbox.length; save()) {
-    await retry((status) => {
-      if ((flaw === "does not resend" && status === 0) || (flaw === "gives up at an error" && status)) return;
-      return [`/${state.session}/messages`, { ...state.outbox[0], ...(flaw === "changes the id" && { id: randomUUID() }) }];
-    });
+    await send(state.outbox[0]);
     state.outbox.shift();
   }
   const page = await retry((status) => [

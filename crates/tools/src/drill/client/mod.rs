@@ -3,7 +3,9 @@
 
 mod node;
 mod proxy;
+mod rules;
 mod scenarios;
+mod tap;
 
 use std::net::SocketAddr;
 use std::process::ExitCode;
@@ -15,6 +17,7 @@ use tokio::signal::unix::{SignalKind, signal};
 
 use self::node::Node;
 use self::proxy::Proxy;
+use self::rules::Rule;
 use self::scenarios::{Drill, Scenario, Violation};
 use super::NOT_STARTED;
 use super::canaries::NAME;
@@ -106,25 +109,47 @@ impl ClientDrillArgs {
 
     /// Stops at the first failure, after which the client's state is unknown.
     async fn run_scenarios(&self, drill: &mut Drill<'_>) -> Result<bool> {
+        let mut omitted = Vec::new();
         for &scenario in Scenario::value_variants() {
             let name = scenario.to_possible_value().expect("no scenario is hidden").get_name().to_owned();
             // Without the creation's fault, a plain echo still precedes the others.
             let is_first = scenario == Scenario::Echo && !self.includes(Scenario::Creation);
             if !self.includes(scenario) && !is_first {
+                omitted.extend((scenario != Scenario::Echo).then_some(name));
                 continue;
             }
             if scenario == Scenario::ClientRestart && self.restart.is_none() {
                 println!("skipped {name}: it needs --restart");
+                omitted.push(name);
                 continue;
             }
             if let Err(error) = drill.run(scenario).await {
-                let (violation, (rule, page)) = (error.downcast::<Violation>()?, scenario.rule());
-                println!("failed  {name}: {violation}\n  Rule: {rule}\n  See docs/integration/{page}");
+                let violation = error.downcast::<Violation>()?;
+                let Rule { number, text, page } = violation.rule.unwrap_or(scenario.rule());
+                let cited = number.map(|number| format!(" (rule {number})")).unwrap_or_default();
+                println!("failed  {name}: {violation}{cited}\n  Rule: {text}\n  See docs/integration/{page}");
                 return Ok(false);
             }
             println!("passed  {name}");
         }
+        self.print_untested(&omitted, drill.has_read_echo());
         Ok(true)
+    }
+
+    fn print_untested(&self, omitted: &[String], has_read_echo: bool) {
+        println!("Not tested:");
+        if !omitted.is_empty() {
+            println!("  scenarios that did not run: {}", omitted.join(", "));
+        }
+        if self.restart.is_none() {
+            println!("  rule 6, which needs --restart");
+        }
+        if !has_read_echo {
+            println!(
+                "  rules 2 to 4: `after`, parallel writes, Retry-After and early-ack; no request was parsed"
+            );
+        }
+        println!("  {}", rules::UNTESTED.join("\n  "));
     }
 }
 

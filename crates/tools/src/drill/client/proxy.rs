@@ -1,14 +1,28 @@
-//! A TCP proxy that delays, discards or cuts traffic. It parses no protocol, so it fits every transport.
+//! A TCP proxy that delays, discards or cuts traffic. It also records the client's requests.
+
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::tcp::{ReadHalf, WriteHalf};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 
+use super::tap::{Echo, MARK, Request, Tap, end_of, without_events};
 use crate::clock::Clock;
 
 const CHUNK_BYTES: usize = 64 * 1024;
 const CONNECTIONS_MAX: usize = 256;
+const ECHOES_MAX: usize = 1024;
+
+/// What happens to the agent's messages, while acknowledgements still pass.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Messages {
+    #[default]
+    Passed,
+    Delayed,
+    /// Only a cut may end this. On a WebSocket, acknowledgements overtake them.
+    Dropped,
+}
 
 /// The active faults, and what the proxy has seen. Connections and response chunks are numbered from 1.
 #[derive(Default)]
@@ -28,6 +42,19 @@ pub(super) struct State {
     pub is_delivered: bool,
     /// Whether requests are discarded once that text is delivered.
     pub discards_echo: bool,
+    /// Whether a connection gets no further response once it has carried a creation.
+    pub mutes_creations: bool,
+    /// Whether echoes wait.
+    pub delays_echoes: bool,
+    pub messages: Messages,
+    /// Connections that were attempted while offline.
+    pub rejected: u64,
+    /// Attempts to create the session.
+    pub creations: u64,
+    /// The attempts of the current scenario, and those of them that were discarded.
+    pub echoes: Vec<Echo>,
+    pub discarded: Vec<Echo>,
+    pub has_read_echo: bool,
 }
 
 impl State {
@@ -37,6 +64,25 @@ impl State {
         self.hold_after = None;
         self.is_offline = false;
         self.discards_echo = false;
+        self.messages = Messages::Passed;
+    }
+
+    fn is_discarding(&self) -> bool {
+        self.discards_echo && self.is_delivered
+    }
+
+    fn record(&mut self, request: Request) {
+        match request {
+            Request::Creation => self.creations += 1,
+            Request::Echo(echo) if self.echoes.len() < ECHOES_MAX => {
+                self.has_read_echo = true;
+                if self.is_discarding() {
+                    self.discarded.push(echo.clone());
+                }
+                self.echoes.push(echo);
+            }
+            Request::Echo(_) => {}
+        }
     }
 }
 
@@ -69,7 +115,9 @@ impl Proxy {
     async fn accept(self, listener: TcpListener) {
         loop {
             let Ok((client, _)) = listener.accept().await else { continue };
-            if !self.get(|state| state.is_offline) && self.0.sender_count() < CONNECTIONS_MAX {
+            if self.get(|state| state.is_offline) {
+                self.set(|state| state.rejected += 1);
+            } else if self.0.sender_count() < CONNECTIONS_MAX {
                 self.set(|state| state.connections += 1);
                 Clock::spawn(self.clone().relay(client, self.get(|state| state.connections)));
             }
@@ -80,33 +128,65 @@ impl Proxy {
         let Ok(mut node) = TcpStream::connect(self.get(|state| state.node.clone())).await else { return };
         let _ = (client.set_nodelay(true), node.set_nodelay(true));
         let ((from_client, to_client), (from_node, to_node)) = (client.split(), node.split());
+        let is_muted = AtomicBool::new(false);
         tokio::select! {
             biased;
             () = self.until(|state| number <= state.cut.max(state.silent)) => {}
-            _ = self.requests(from_client, to_node) => return,
-            _ = self.responses(from_node, to_client) => return,
+            _ = self.requests(from_client, to_node, &is_muted) => return,
+            _ = self.responses(from_node, to_client, &is_muted) => return,
         }
         self.until(|state| number <= state.cut).await;
     }
 
-    async fn requests(&self, mut from: ReadHalf<'_>, mut to: WriteHalf<'_>) -> Option<()> {
+    async fn requests(
+        &self,
+        mut from: ReadHalf<'_>,
+        mut to: WriteHalf<'_>,
+        is_muted: &AtomicBool,
+    ) -> Option<()> {
         let mut buffer = vec![0; CHUNK_BYTES];
+        let mut tap = Tap::default();
         loop {
             let length = from.read(&mut buffer).await.ok().filter(|length| *length > 0)?;
-            if !self.get(|state| state.discards_echo && state.is_delivered) {
+            for request in tap.read(&buffer[..length]) {
+                let mutes = request == Request::Creation && self.get(|state| state.mutes_creations);
+                is_muted.fetch_or(mutes, Ordering::Relaxed);
+                self.set(|state| state.record(request));
+                self.until(|state| !state.delays_echoes).await;
+            }
+            if !self.get(State::is_discarding) {
                 to.write_all(&buffer[..length]).await.ok()?;
             }
         }
     }
 
-    async fn responses(&self, mut from: ReadHalf<'_>, mut to: WriteHalf<'_>) -> Option<()> {
+    async fn responses(
+        &self,
+        mut from: ReadHalf<'_>,
+        mut to: WriteHalf<'_>,
+        is_muted: &AtomicBool,
+    ) -> Option<()> {
         let mut buffer = vec![0; CHUNK_BYTES];
+        let mut is_socket = false;
         loop {
             let length = from.read(&mut buffer).await.ok().filter(|length| *length > 0)?;
+            if is_muted.load(Ordering::Relaxed) {
+                continue;
+            }
             self.set(|state| state.chunks += 1);
             let number = self.get(|state| state.chunks);
             self.until(|state| state.hold_after.is_none_or(|last| number <= last)).await;
             let chunk = &buffer[..length];
+            let is_upgrade = chunk.starts_with(b"HTTP/1.1 101");
+            is_socket |= is_upgrade;
+            if is_socket && self.get(|state| state.messages == Messages::Dropped) {
+                let (head, frames) = chunk.split_at(if is_upgrade { end_of(chunk, "\r\n\r\n")? } else { 0 });
+                to.write_all(&[head, &without_events(frames)].concat()).await.ok()?;
+                continue;
+            }
+            if end_of(chunk, MARK).is_some() {
+                self.until(|state| state.messages == Messages::Passed).await;
+            }
             self.set(|state| state.is_delivered |= String::from_utf8_lossy(chunk).contains(&state.text));
             to.write_all(chunk).await.ok()?;
         }

@@ -8,7 +8,9 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use super::node::Node;
-use super::proxy::{Proxy, State};
+use super::proxy::{Messages, Proxy, State};
+use super::rules::{self, Rule};
+use super::tap::{Echo, MARK};
 use super::{ClientDrillArgs, within};
 use crate::check::{Finding, Kind};
 use crate::clock::Clock;
@@ -21,11 +23,19 @@ const SILENCE_MAX: Duration = Duration::from_secs(15);
 const RECORD_LAG: Duration = Duration::from_millis(200);
 /// The wait for late duplicates, and for the client to receive the close.
 const SETTLE: Duration = Duration::from_millis(500);
+/// Less than the five seconds of `Retry-After`, so only a client that ignores it retries.
+const STORE_FULL: Duration = Duration::from_secs(4);
+/// The attempts allowed meanwhile. A client may repeat a slow request on another connection.
+const STORE_FULL_ATTEMPTS_MAX: usize = 3;
+/// About ten attempts of a client that backs off.
+const LONG_OUTAGE: Duration = Duration::from_secs(20);
+/// Several times what a reader and a writer with backoff attempt meanwhile.
+const LONG_OUTAGE_CONNECTIONS_MAX: u64 = 120;
 
 /// In the order in which they run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub(super) enum Scenario {
-    /// The response to the creation is dropped
+    /// The response to the creation is dropped; with --restart, the client is then restarted
     Creation,
     /// No fault
     Echo,
@@ -35,48 +45,65 @@ pub(super) enum Scenario {
     LostAck,
     /// The agent writes while the client cannot connect
     Outage,
+    /// An acknowledgement overtakes the agent's messages
+    EarlyAck,
     /// Connections stay open but silent
     Silence,
     /// The store rejects writes
     StoreFull,
     /// The node is killed before the client has its acknowledgement
     NodeRestart,
+    /// The client cannot connect for 20 seconds, with an unsent message
+    LongOutage,
     /// The client is restarted with an unsent message
     ClientRestart,
 }
 
 impl Scenario {
-    /// The rule, and its page in the manual.
-    pub const fn rule(self) -> (&'static str, &'static str) {
-        const WRITES: &str = "api.md#delivery-guarantees";
+    /// The rule that a failure cites, unless the violation shows another.
+    pub const fn rule(self) -> Rule {
         match self {
-            Self::Creation => (
-                "Retry the creation with the same Idempotency-Key and body, and then echo the agent.",
-                "api.md#a-conversation",
-            ),
-            Self::Echo => ("Send back the text of each agent message, once.", "client-drill.md"),
-            Self::LostWrite => ("Keep a write until it is acknowledged, and resend it.", WRITES),
-            Self::LostAck => ("Retry a write with the same id.", WRITES),
-            Self::Outage => {
-                ("Reconnect from your last seq, and show each event once, in order.", "streaming.md")
-            }
-            Self::Silence => ("Replace a silent connection within 15 seconds.", "streaming.md#hung-nodes"),
-            Self::StoreFull => ("Retry a write that gets 429 or 5xx, with the same id.", WRITES),
-            Self::NodeRestart => ("Reconnect until the node is back, and retry with the same id.", WRITES),
-            Self::ClientRestart => {
-                ("Store the session and each write before you send it.", "client-drill.md#the-rules")
-            }
+            Self::Creation => rules::SAME_KEY,
+            Self::Echo => rules::ECHO,
+            Self::LostWrite => rules::KEEP_WRITE,
+            Self::LostAck => rules::SAME_WRITE,
+            Self::Outage => rules::POSITION,
+            Self::EarlyAck => rules::NOT_FROM_ACK,
+            Self::Silence => rules::SILENCE,
+            Self::StoreFull => rules::RETRY_ERRORS,
+            Self::NodeRestart | Self::LongOutage => rules::NO_LIMIT,
+            Self::ClientRestart => rules::SAVE_WRITE,
         }
     }
 }
 
 /// The client broke a rule. Any other error aborts the drill.
 #[derive(Debug, thiserror::Error)]
-#[error("{0}")]
-pub(super) struct Violation(Finding);
+#[error("{what}")]
+pub(super) struct Violation {
+    what: String,
+    pub rule: Option<Rule>,
+}
 
 fn require(holds: bool, kind: Kind, what: String) -> Result<()> {
-    if holds { Ok(()) } else { Err(Violation(Finding { kind, what }).into()) }
+    ensure!(holds, Violation { what: Finding { kind, what }.to_string(), rule: None });
+    Ok(())
+}
+
+fn require_rule(holds: bool, rule: Rule, what: String) -> Result<()> {
+    ensure!(holds, Violation { what, rule: Some(rule) });
+    Ok(())
+}
+
+/// Checks what the transcript does not show.
+fn check_requests(echoes: &[Echo]) -> Result<()> {
+    for Echo { text, id, after, .. } in echoes {
+        require_rule(after.is_some(), rules::AFTER, format!("the echo of {text} has no `after`"))?;
+        let first = echoes.iter().find(|other| id.is_some() && other.id == *id);
+        let is_unchanged = first.is_none_or(|first| first.after == *after);
+        require_rule(is_unchanged, rules::SAME_WRITE, format!("a retry of {text} has another `after`"))?;
+    }
+    Ok(())
 }
 
 pub(super) struct Drill<'a> {
@@ -88,13 +115,24 @@ pub(super) struct Drill<'a> {
     message_count: u32,
     /// The texts whose echoes are checked, in order.
     expected: Vec<String>,
+    /// How many of them belong to earlier scenarios.
+    earlier: usize,
 }
 
 impl<'a> Drill<'a> {
     /// A drill that no client has joined yet.
     pub fn new(node: Node, proxy: Proxy, args: &'a ClientDrillArgs) -> Self {
         let timeout = Duration::from_secs(args.timeout.into());
-        Self { node, proxy, args, timeout, session: String::new(), message_count: 0, expected: Vec::new() }
+        Self {
+            node,
+            proxy,
+            args,
+            timeout,
+            session: String::new(),
+            message_count: 0,
+            expected: Vec::new(),
+            earlier: 0,
+        }
     }
 
     /// Holds the response to the creation until the agent has joined.
@@ -120,8 +158,13 @@ impl<'a> Drill<'a> {
 
     /// Injects the scenario's fault, and checks the transcript.
     pub async fn run(&mut self, scenario: Scenario) -> Result<()> {
+        self.earlier = self.expected.len();
+        self.proxy.set(|state| {
+            state.echoes.clear();
+            state.discarded.clear();
+        });
         match scenario {
-            Scenario::Creation => self.proxy.set(State::cut),
+            Scenario::Creation => self.drop_creation().await?,
             Scenario::Echo => self.proxy.set(|state| state.hold_after = None),
             Scenario::LostWrite => {
                 self.discard_echo().await?;
@@ -131,12 +174,12 @@ impl<'a> Drill<'a> {
                 self.hold_acknowledgement().await?;
                 self.proxy.set(State::cut);
             }
-            Scenario::Outage => {
-                self.go_offline();
-                for _ in 0..3 {
-                    self.say().await?;
-                }
-                Clock::sleep(FAULT).await;
+            Scenario::Outage => self.outage().await?,
+            Scenario::EarlyAck => {
+                self.overtake(Messages::Delayed).await?;
+                self.proxy.set(|state| state.messages = Messages::Passed);
+                self.verify().await?;
+                self.overtake(Messages::Dropped).await?;
                 self.proxy.set(State::cut);
             }
             Scenario::Silence => {
@@ -146,15 +189,7 @@ impl<'a> Drill<'a> {
                 self.verify().await?;
                 self.proxy.set(State::cut);
             }
-            Scenario::StoreFull => {
-                self.hold();
-                self.say().await?;
-                self.node.set_store_full(true).await?;
-                self.proxy.set(|state| state.hold_after = None);
-                self.await_delivery(self.timeout).await?;
-                Clock::sleep(FAULT).await;
-                self.node.set_store_full(false).await?;
-            }
+            Scenario::StoreFull => self.fill_store().await?,
             Scenario::NodeRestart => {
                 self.hold_acknowledgement().await?;
                 self.go_offline();
@@ -162,7 +197,8 @@ impl<'a> Drill<'a> {
                 self.proxy.set(|state| state.node = self.node.public_address());
                 self.proxy.set(State::cut);
             }
-            Scenario::ClientRestart => self.restart_client().await?,
+            Scenario::LongOutage => self.long_outage().await?,
+            Scenario::ClientRestart => self.restart_with_outbox().await?,
         }
         self.verify().await?;
         // Any duplicate is ahead of this echo in the client's outbox.
@@ -180,14 +216,113 @@ impl<'a> Drill<'a> {
         Ok(())
     }
 
+    /// Whether the proxy could parse any of the client's messages.
+    pub fn has_read_echo(&self) -> bool {
+        self.proxy.get(|state| state.has_read_echo)
+    }
+
+    /// With `--restart`, the response to the retry is dropped too, and the client is restarted without it.
+    async fn drop_creation(&self) -> Result<()> {
+        if self.args.restart.is_some() && self.proxy.get(|state| state.creations > 0) {
+            self.proxy.set(|state| state.mutes_creations = true);
+            self.await_creation(rules::SAME_KEY).await?;
+            self.restart_client().await?;
+            self.await_creation(rules::SAVE_KEY).await?;
+            self.proxy.set(|state| state.mutes_creations = false);
+        }
+        self.proxy.set(State::cut);
+        Ok(())
+    }
+
+    /// Cuts all connections, and waits for the next attempt, which must create no second session.
+    async fn await_creation(&self, rule: Rule) -> Result<()> {
+        self.proxy.set(State::cut);
+        let before = self.proxy.get(|state| state.creations);
+        let is_retried = async || Ok(self.proxy.get(|state| state.creations > before));
+        let is_retried = within(self.timeout, is_retried).await?;
+        require_rule(is_retried, rule, format!("lost: no retry of the creation within {:?}", self.timeout))?;
+        Clock::sleep(SETTLE).await;
+        let count = self.sessions().await?.len();
+        require_rule(count <= 1, rule, format!("duplicated: the client created {count} sessions"))
+    }
+
+    /// The client receives three messages at once, and its first echo gets no response.
+    async fn outage(&mut self) -> Result<()> {
+        self.go_offline();
+        for _ in 0..3 {
+            self.say().await?;
+        }
+        Clock::sleep(FAULT).await;
+        self.proxy.set(State::cut);
+        self.proxy.set(|state| state.discards_echo = true);
+        self.await_delivery(self.timeout).await?;
+        Clock::sleep(SETTLE).await;
+        // A WebSocket keeps the order of its writes.
+        let mut unanswered = self.proxy.get(|state| state.discarded.clone());
+        unanswered.retain(|echo| echo.is_http);
+        let is_serial = unanswered.iter().all(|echo| echo.text == unanswered[0].text);
+        require_rule(is_serial, rules::ONE_WRITE, "several messages were in flight at once".to_owned())?;
+        self.proxy.set(State::cut);
+        Ok(())
+    }
+
+    /// An echo is stored after two messages of the agent, and is acknowledged before the client has them.
+    async fn overtake(&mut self, messages: Messages) -> Result<()> {
+        self.proxy.set(|state| state.delays_echoes = true);
+        self.say().await?;
+        self.await_delivery(self.timeout).await?;
+        let is_echoed = |state: &State| state.echoes.iter().any(|echo| echo.text == state.text);
+        within(FAULT, async || Ok(self.proxy.get(is_echoed))).await?;
+        self.proxy.set(|state| state.messages = messages);
+        self.say().await?;
+        // A waiting poll returns only the first of the two.
+        Clock::sleep(RECORD_LAG).await;
+        self.say().await?;
+        self.proxy.set(|state| state.delays_echoes = false);
+        let echoed = &self.expected[self.expected.len() - 3];
+        within(FAULT, async || Ok(self.missing().await?.as_ref() != Some(echoed))).await?;
+        Clock::sleep(SETTLE).await;
+        Ok(())
+    }
+
+    async fn fill_store(&mut self) -> Result<()> {
+        self.hold();
+        self.say().await?;
+        self.node.set_store_full(true).await?;
+        self.proxy.set(|state| state.hold_after = None);
+        self.await_delivery(self.timeout).await?;
+        Clock::sleep(STORE_FULL).await;
+        let count = self.proxy.get(|state| state.echoes.len());
+        let what = format!("{count} attempts within {STORE_FULL:?}, although Retry-After was longer");
+        require_rule(count <= STORE_FULL_ATTEMPTS_MAX, rules::BACK_OFF, what)?;
+        self.node.set_store_full(false).await
+    }
+
+    async fn long_outage(&mut self) -> Result<()> {
+        self.discard_echo().await?;
+        self.go_offline();
+        self.proxy.set(|state| state.rejected = 0);
+        let is_flood = async || Ok(self.proxy.get(|state| state.rejected > LONG_OUTAGE_CONNECTIONS_MAX));
+        let what = format!("more than {LONG_OUTAGE_CONNECTIONS_MAX} connections within {LONG_OUTAGE:?}");
+        require_rule(!within(LONG_OUTAGE, is_flood).await?, rules::BACK_OFF, what)?;
+        self.proxy.set(State::cut);
+        Ok(())
+    }
+
     /// A restarted client may echo the history again. The message is retracted, so that its echo can only come
     /// from the outbox.
-    async fn restart_client(&mut self) -> Result<()> {
+    async fn restart_with_outbox(&mut self) -> Result<()> {
         self.expected.clear();
+        self.earlier = 0;
         let seq = self.discard_echo().await?;
         self.post(&format!("messages/{seq}/retract"), json!({})).await?;
         self.node.set_store_full(true).await?;
         self.proxy.set(State::cut);
+        self.restart_client().await?;
+        self.node.set_store_full(false).await
+    }
+
+    async fn restart_client(&self) -> Result<()> {
         let mut command = Command::new("sh").arg("-c").args(&self.args.restart).spawn()?;
         if !within(self.timeout, async || Ok(command.try_wait()?.is_some())).await? {
             command.kill()?;
@@ -197,7 +332,7 @@ impl<'a> Drill<'a> {
             status.success(),
             "--restart must start the client in the background and exit with 0 ({status})"
         );
-        self.node.set_store_full(false).await
+        Ok(())
     }
 
     fn hold(&self) {
@@ -255,7 +390,7 @@ impl<'a> Drill<'a> {
     /// Sends the agent's next message, and returns its seq.
     async fn say(&mut self) -> Result<Value> {
         self.message_count += 1;
-        let text = format!("drill-{:03}", self.message_count);
+        let text = format!("{MARK}{:03}", self.message_count);
         self.proxy.set(|state| (state.text, state.is_delivered) = (text.clone(), false));
         self.expected.push(text.clone());
         Ok(self.post("messages", json!({"text": text})).await?["seq"].take())
@@ -278,6 +413,7 @@ impl<'a> Drill<'a> {
             let count = self.sessions().await?.len();
             require(count <= 1, Kind::Duplicated, format!("the client created {count} sessions"))?;
             missing = self.missing().await?;
+            self.proxy.get(|state| check_requests(&state.echoes))?;
             Ok(missing.is_none())
         })
         .await?;
@@ -295,7 +431,11 @@ impl<'a> Drill<'a> {
         let mut echoed: Vec<&String> = Vec::new();
         for echo in own.filter_map(|event| event["text"].as_str()) {
             let Some(text) = self.expected.iter().find(|text| echo.contains(text.as_str())) else { continue };
-            require(!echoed.contains(&text), Kind::Duplicated, format!("{text} was echoed twice"))?;
+            let is_new = !echoed.contains(&text);
+            // No fault has touched the echo of an earlier scenario, so its message was read again.
+            let is_reread = !is_new && self.expected[..self.earlier].contains(text);
+            require_rule(!is_reread, rules::POSITION, format!("duplicated: {text} was echoed again"))?;
+            require(is_new, Kind::Duplicated, format!("{text} was echoed twice"))?;
             echoed.push(text);
             require(echoed.is_sorted(), Kind::Reordered, format!("{text} was echoed after a later message"))?;
         }
