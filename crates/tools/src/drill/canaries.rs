@@ -18,7 +18,7 @@ pub const NAME: &str = load::CANARY_SERVICE;
 /// The number of canary agents.
 pub const AGENTS: usize = 4;
 /// The number of concurrent conversations.
-pub(super) const SESSIONS: usize = 40;
+const SESSIONS: usize = 40;
 /// The total number of messages per second.
 pub(super) const RATE: f64 = 100.0;
 /// The size of a message, in bytes.

@@ -35,7 +35,7 @@ use crate::load::Playing;
 use holdfast_base::limits::DRILL_HOLD_EVERY;
 use nodes::status::{DrillStatus, Status};
 use nodes::{Nodes, margin};
-use report::{Measured, Report, Subject, files};
+use report::{Load, Measured, Report, Subject, files};
 use round::{Round, now};
 use scenario::Scenario;
 
@@ -104,7 +104,7 @@ impl DrillArgs {
             if self.urls.is_empty() { nodes.doors()? } else { (self.urls.clone(), self.staff_urls.clone()) };
         nodes.hold().await?;
         let started = async {
-            let subject = Subject::gather(self, &nodes).await?;
+            let subject = Subject::gather(self, &nodes, &listeners).await?;
             let folder = files::prepare(&self.report, self.keep, timestamp()?).context("--report")?;
             eprintln!("--- starting canary conversations");
             let history = folder.join(files::HISTORY);
@@ -167,6 +167,7 @@ impl DrillArgs {
         let homes = nodes.endpoints.iter().filter(|_| self.urls.is_empty());
         let homes: Vec<_> = homes.map(|node| node.name.clone()).collect();
         report.rounds = rounds.into_iter().map(|round| Measured::of(round, &history, &homes)).collect();
+        report.load = Load::of(&history);
         report.ended = timestamp()?.to_string();
         report.evaluate()?;
         report.print(self.verbose);

@@ -41,6 +41,8 @@ use run::{Counts, Run};
 
 /// The limit on concurrent sign-ins. It is low because password hashing is expensive for the server.
 const SIGN_INS_AT_ONCE: usize = 2;
+/// Short enough that an aborted drill still gets its verdict.
+const DISMISS_WITHIN: Duration = Duration::from_secs(5);
 /// Exit code of a run that was interrupted twice.
 const INTERRUPTED: i32 = 130;
 
@@ -189,6 +191,23 @@ async fn stage(run: &Arc<Run>) -> Result<()> {
 
 async fn read_desk(run: &Arc<Run>, index: usize, mut log: ActorLog, token: String) {
     readback::agent(run, index, &mut log, &token).await;
+    if run.options.service == CANARY_SERVICE {
+        tokio::select! {
+            () = dismiss_follow_ups(run, index, &token) => {}
+            () = Clock::sleep(DISMISS_WITHIN) => eprintln!("some canary conversations may still need a follow-up"),
+        }
+    }
+}
+
+/// Canary agents never reply, so each of their conversations is listed for a follow-up.
+async fn dismiss_follow_ups(run: &Run, index: usize, token: &str) {
+    for opened in run.sessions_of(index) {
+        let dismiss = |base: &str| {
+            run.http.post(format!("{base}/v1/follow-ups/{}/dismiss", opened.id)).bearer_auth(token)
+        };
+        // A rejection means that it is not listed, or that the storage level has no follow-ups.
+        let _ = run.until_answered(&run.options.staff_urls, index, dismiss).await;
+    }
 }
 
 /// Runs all conversations, with the configured number in parallel.

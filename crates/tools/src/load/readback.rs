@@ -1,7 +1,6 @@
 //! Reads each session's final transcript into the history, both as the customer and as the agent.
 
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 
 use futures_util::{StreamExt, stream};
 
@@ -26,9 +25,7 @@ pub(super) async fn customers(run: &Arc<Run>) {
 
 /// Reads the transcripts of the sessions that this agent handled last.
 pub(super) async fn agent(run: &Arc<Run>, index: usize, log: &mut ActorLog, token: &str) {
-    let mine = u32::try_from(index).unwrap_or(u32::MAX).saturating_add(1);
-    let talks = run.talks.iter().filter(|talk| talk.agent.load(Ordering::Relaxed) == mine);
-    for opened in talks.filter_map(|talk| talk.session.get()) {
+    for opened in run.sessions_of(index) {
         // An archived session is available only as a record.
         let paths = [
             format!("/v1/sessions/{}/transcript", opened.id),

@@ -251,6 +251,13 @@ impl Run {
         self.calls_home.load(Ordering::Relaxed)
     }
 
+    /// The sessions that the agent with this index handled last.
+    pub fn sessions_of(&self, index: usize) -> Vec<&Opened> {
+        let agent = u32::try_from(index).unwrap_or(u32::MAX).saturating_add(1);
+        let talks = self.talks.iter().filter(|talk| talk.agent.load(Ordering::Relaxed) == agent);
+        talks.filter_map(|talk| talk.session.get()).collect()
+    }
+
     /// The nickname of the customer of conversation `number`.
     pub fn nick(&self, number: usize) -> String {
         let nick = format!("{}-{number}", self.name);

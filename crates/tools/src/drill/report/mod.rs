@@ -6,6 +6,7 @@ mod prose;
 mod subject;
 mod table;
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -15,6 +16,7 @@ use holdfast_pauses::history::History;
 use holdfast_pauses::impact::{Fault, Group, Impact, Victims, pooled_baseline};
 use holdfast_pauses::limits::{Suite, checks};
 use holdfast_pauses::window::{Percentiles, fault_pauses};
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::round::Round;
@@ -60,6 +62,27 @@ impl Measured {
     }
 }
 
+/// The load that the canaries achieved.
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct Load {
+    conversations: usize,
+    acknowledged_per_second: f64,
+}
+
+impl Load {
+    /// The average from the first send to the last acknowledgement; `None` if there was none.
+    pub fn of(history: &History) -> Option<Self> {
+        let acknowledged = history.messages.iter().filter_map(|message| message.acknowledged);
+        let first = history.messages.iter().map(|message| message.first_sent).min()?;
+        let seconds = acknowledged.clone().max()?.saturating_sub(first).max(1) as f64 / 1e6;
+        let sessions: BTreeSet<_> = history.messages.iter().map(|message| message.session).collect();
+        Some(Self {
+            conversations: sessions.len(),
+            acknowledged_per_second: acknowledged.count() as f64 / seconds,
+        })
+    }
+}
+
 /// The results of a drill.
 #[derive(Debug, Default)]
 pub struct Report {
@@ -72,6 +95,7 @@ pub struct Report {
     pub most: Option<f64>,
     /// The history's SHA-256, if it is complete.
     pub checksum: Option<String>,
+    pub load: Option<Load>,
     /// All rounds.
     pub rounds: Vec<Measured>,
     /// Each limit with its measured value.
@@ -212,6 +236,7 @@ impl Report {
             "verdict": self.verdict.as_ref().map(ToString::to_string),
             "result": self.outcome().word(), "summary": prose::result(self), "ended": self.ended,
             "subject": self.subject, "objective_ms": self.most, "history_sha256": self.checksum,
+            "load": self.load, "not_tested": prose::untested(self),
             "findings": findings.collect::<Vec<_>>(),
             "rounds": self.rounds.iter().map(round).collect::<Vec<_>>(),
         })
@@ -328,6 +353,51 @@ mod tests {
         report.findings.clear();
         report.verdict = None;
         assert!(!report.is_passed());
+    }
+
+    #[test]
+    fn the_report_has_the_measured_load_and_the_addresses() {
+        let message = |n: u32| {
+            let first_sent = u64::from(n) * 20_000;
+            Message { session: n % 7, scheduled: 0, first_sent, acknowledged: Some(first_sent + 20_000) }
+        };
+        let history = History { messages: (0..100).map(message).collect(), ..History::default() };
+        let mut report = Report { load: Load::of(&history), ..report() };
+        report.subject.urls = vec!["http://chat.example.com".into()];
+        let text = table::summary(&report);
+        for part in
+            ["7 conversations, 50 acknowledged messages per second", "addresses: http://chat.example.com"]
+        {
+            assert!(text.contains(part), "{part}: {text}");
+        }
+        assert!(Load::of(&History::default()).is_none());
+    }
+
+    #[test]
+    fn the_report_says_what_was_not_tested() {
+        let mut report = report();
+        let texts = |report: &Report| {
+            [table::summary(report), page::page(report, &History::default()), report.json().to_string()]
+        };
+        report.subject.replication = Some("dc1:3".into());
+        for text in texts(&report) {
+            assert!(
+                text.contains("loss of a Cassandra server") && text.contains("not run: kill-leader,"),
+                "{text}"
+            );
+            assert!(!text.contains("one replica") && !text.contains("A load balancer"), "{text}");
+        }
+        report.subject.replication = Some("dc1:1".into());
+        report.subject.bypasses_load_balancer = true;
+        for text in texts(&report) {
+            assert!(text.contains("one replica") && text.contains("A load balancer"), "{text}");
+        }
+    }
+
+    #[test]
+    fn an_aborted_drill_is_not_called_failed() {
+        let report = Report { broken: Some("interrupted".into()), ..report() };
+        assert!(table::summary(&report).ends_with("drill: ABORTED\n"));
     }
 
     #[test]

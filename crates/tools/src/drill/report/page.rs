@@ -38,7 +38,9 @@ pub fn page(report: &Report, history: &History) -> String {
         // Writing to a String does not fail.
         let _ = writeln!(page, "<tr><th>{label}<td>{}", escape(&fact));
     }
-    page.push_str("</table>\n");
+    let untested: Vec<_> = prose::untested(report).iter().map(|line| escape(line)).collect();
+    let _ =
+        writeln!(page, "</table>\n<h2>What was not tested</h2>\n<ul><li>{}</ul>", untested.join("\n<li>"));
     for scenario in &report.scenarios {
         let lines: Vec<_> = prose::scenario(report, *scenario).iter().map(|line| escape(line)).collect();
         let _ =

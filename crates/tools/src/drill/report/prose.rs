@@ -1,11 +1,12 @@
 //! The report in sentences, for the page and the terminal. Pure.
 
+use clap::ValueEnum as _;
 use holdfast_pauses::evaluate::Finding;
 use holdfast_pauses::limits::{Check, Limit, Suite, checks};
 
-use super::super::canaries::{RATE, SESSIONS};
+use super::super::canaries::RATE;
 use super::super::scenario::Scenario;
-use super::{Outcome, Report, after};
+use super::{Load, Outcome, Report, after};
 use crate::check::Verdict;
 
 /// What was tested, when and by whom, with a label for each fact.
@@ -13,6 +14,9 @@ pub fn facts(report: &Report) -> Vec<(&'static str, String)> {
     let subject = &report.subject;
     let releases: Vec<_> =
         subject.releases.iter().map(|(node, release)| format!("{node} (Holdfast {release})")).collect();
+    let load = report.load.map(|Load { conversations, acknowledged_per_second: rate }| {
+        format!("{conversations} conversations, {rate:.0} acknowledged messages per second (target: {RATE})")
+    });
     let facts = [
         ("Cluster", subject.cluster.clone()),
         ("Nodes", Some(releases.join(", "))),
@@ -21,7 +25,9 @@ pub fn facts(report: &Report) -> Vec<(&'static str, String)> {
         ("Operator", subject.operator.clone()),
         ("Authenticated as", subject.authenticated_as.clone()),
         ("Period", Some(format!("{} to {}", report.began, report.ended))),
-        ("Test load", Some(format!("{SESSIONS} conversations, {RATE} messages per second in total"))),
+        ("Test load", load),
+        ("Customers' addresses", Some(subject.urls.join(", "))),
+        ("Agents' addresses", Some(subject.staff_urls.join(", "))),
         ("SHA-256 of history.jsonl", report.checksum.clone()),
     ];
     facts
@@ -30,10 +36,33 @@ pub fn facts(report: &Report) -> Vec<(&'static str, String)> {
         .collect()
 }
 
+/// What the result says nothing about.
+pub fn untested(report: &Report) -> Vec<String> {
+    let has_run = |scenario: Scenario| report.rounds.iter().any(|one| one.round.scenario == scenario);
+    let mut lines = Vec::new();
+    if report.subject.bypasses_load_balancer {
+        lines.push("A load balancer: the test conversations connected directly to the nodes.".to_owned());
+    }
+    let unless = if has_run(Scenario::Custom) { ", unless the operator's command caused it" } else { "" };
+    let mut store = format!("The loss of a Cassandra server or of a whole machine{unless}.");
+    if report.subject.has_one_replica() {
+        store.push_str(" The keyspace has one replica, so the store would not survive that.");
+    }
+    lines.push(store);
+    let faults =
+        Scenario::value_variants().iter().filter(|one| !matches!(one, Scenario::Noop | Scenario::Custom));
+    let omitted: Vec<_> = faults.filter(|one| !has_run(**one)).map(|one| one.name()).collect();
+    if !omitted.is_empty() {
+        lines.push(format!("Scenarios that did not run: {}.", omitted.join(", ")));
+    }
+    lines.push("Messaging channels, email, bots, files and backups.".to_owned());
+    lines
+}
+
 /// The overall result, and what happened to the messages.
 pub fn result(report: &Report) -> String {
     let outcome = match report.outcome() {
-        Outcome::Passed => "The cluster met every objective.".to_owned(),
+        Outcome::Passed => "The cluster met every objective of the scenarios that ran.".to_owned(),
         Outcome::Failed => "The cluster missed at least one objective.".to_owned(),
         Outcome::Aborted => format!("The drill did not finish: {}.", report.broken.as_deref().unwrap_or("")),
         Outcome::Inconclusive => {

@@ -20,11 +20,21 @@ pub struct Subject {
     pub operator: Option<String>,
     /// The admin or key, as the audit log names it.
     pub authenticated_as: Option<String>,
+    /// The addresses of the canary customers.
+    pub urls: Vec<String>,
+    /// The addresses of the canary agents.
+    pub staff_urls: Vec<String>,
+    /// Whether the canaries connected directly to the nodes.
+    pub bypasses_load_balancer: bool,
 }
 
 impl Subject {
-    /// Asks the nodes, which this drill must already hold.
-    pub async fn gather(args: &DrillArgs, nodes: &Nodes) -> Result<Self> {
+    /// Asks the nodes, which this drill must already hold. The last argument has the canaries' addresses.
+    pub async fn gather(
+        args: &DrillArgs,
+        nodes: &Nodes,
+        (urls, staff_urls): &(Vec<String>, Vec<String>),
+    ) -> Result<Self> {
         let status = nodes.probe().await?;
         let text = |value: &Value| value.as_str().map(str::to_owned);
         Ok(Self {
@@ -34,6 +44,22 @@ impl Subject {
             replication: text(&status["store"]["replication"]),
             operator: args.operator.clone(),
             authenticated_as: nodes.drill_statuses().await?.into_iter().find_map(|one| one.by),
+            urls: origins(urls),
+            staff_urls: origins(staff_urls),
+            bypasses_load_balancer: args.urls.is_empty()
+                || nodes.doors().is_ok_and(|(own, _)| origins(urls).iter().all(|url| own.contains(url))),
         })
     }
+
+    /// Whether the keyspace has only one copy of each row.
+    pub fn has_one_replica(&self) -> bool {
+        self.replication.as_ref().is_some_and(|text| text.matches(':').count() == 1 && text.ends_with(":1"))
+    }
+}
+
+/// Omits any password in the URLs.
+fn origins(urls: &[String]) -> Vec<String> {
+    urls.iter()
+        .filter_map(|url| Some(reqwest::Url::parse(url).ok()?.origin().ascii_serialization()))
+        .collect()
 }

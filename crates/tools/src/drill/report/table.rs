@@ -32,6 +32,7 @@ pub fn summary(report: &Report) -> String {
         let _ =
             writeln!(text, "\n{}\n  {}", scenario.words(), prose::scenario(report, *scenario).join("\n  "));
     }
+    let _ = writeln!(text, "\nNot tested\n  {}", prose::untested(report).join("\n  "));
     let _ = writeln!(text, "\n{}\n", prose::result(report));
     for finding in &report.findings {
         let Finding { what, found, most, unit } = finding;
@@ -47,7 +48,8 @@ pub fn summary(report: &Report) -> String {
     let word = match report.outcome() {
         Outcome::Passed => "passed",
         Outcome::Inconclusive => "INCONCLUSIVE",
-        Outcome::Failed | Outcome::Aborted => "FAILED",
+        Outcome::Failed => "FAILED",
+        Outcome::Aborted => "ABORTED",
     };
     let _ = writeln!(text, "drill: {word}");
     text
