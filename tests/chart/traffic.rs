@@ -92,8 +92,28 @@ fn egress_is_open_by_default_and_otherwise_limited_to_dns_peers_and_the_pools_ru
         let ports: Value =
             list(&policy["egress"]).iter().map(|rule| rule["ports"][0]["port"].clone()).collect();
         assert_eq!((&policy["policyTypes"], ports), (&json!(["Ingress", "Egress"]), expected));
+        for protocol in ["UDP", "TCP"] {
+            let openshift_dns = json!({"port": 5353, "protocol": protocol});
+            assert!(list(&policy["egress"][0]["ports"]).contains(&openshift_dns), "{policy}");
+        }
         assert_eq!(policy["egress"][1]["to"], json!([{"podSelector": nodes["podSelector"]}]));
     }
+}
+
+#[test]
+fn routes_have_the_defaults_of_the_api_server() {
+    let Some(tools) = tools() else { return };
+    let mesh = json!({"group": "", "kind": "Service", "name": "mesh"});
+    let parents = json!([{"name": "web"}, mesh]);
+    let gateway = json!({"enabled": true, "parentRefs": parents, "public": {"hostnames": ["a.example.com"]}});
+    let objects = tools.render(&["--set-json", &format!("gateway={gateway}")]);
+    let route = &objects.one("HTTPRoute", "chat-holdfast-public")["spec"];
+    let web = json!({"group": "gateway.networking.k8s.io", "kind": "Gateway", "name": "web"});
+    assert_eq!(route["parentRefs"], json!([web, mesh]));
+    assert_eq!(route["rules"][0]["matches"], json!([{"path": {"type": "PathPrefix", "value": "/"}}]));
+    let backend =
+        json!({"group": "", "kind": "Service", "name": "chat-holdfast-public", "port": 7080, "weight": 1});
+    assert_eq!(route["rules"][0]["backendRefs"], json!([backend]));
 }
 
 #[test]

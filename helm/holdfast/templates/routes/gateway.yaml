@@ -12,10 +12,16 @@ metadata:
   labels: {{- include "holdfast.labels" $ | nindent 4 }}
   {{- include "holdfast.annotations" (list $ $.Values.gateway.annotations) }}
 spec:
-  parentRefs: {{- toYaml $.Values.gateway.parentRefs | nindent 4 }}
+  {{- /* The API server's defaults are rendered too, because Argo CD reports their absence as a difference. */}}
+  parentRefs:
+    {{- range $.Values.gateway.parentRefs }}
+    - {{ set (merge (dict) . (dict "kind" "Gateway")) "group" (dig "group" "gateway.networking.k8s.io" .) | toJson }}
+    {{- end }}
   hostnames: {{- toYaml . | nindent 4 }}
   rules:
-    - backendRefs: [{name: {{ include "holdfast.name" $ }}-{{ $door }}, port: {{ $port }}}]
+    - matches: [{path: {type: PathPrefix, value: /}}]
+      backendRefs:
+        - {group: "", kind: Service, name: {{ include "holdfast.name" $ }}-{{ $door }}, port: {{ $port }}, weight: 1}
       {{- with include "holdfast.compact" $timeouts | fromYaml }}
       timeouts: {{- toYaml . | nindent 8 }}
       {{- end }}

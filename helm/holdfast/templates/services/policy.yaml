@@ -38,8 +38,12 @@ spec:
     {{- end }}
   {{- if $egress.enabled }}
   egress:
-    # Any address, because some clusters have a resolver on each machine.
-    - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+    # Any address, because some clusters have a resolver on each machine. OpenShift's DNS pods listen on 5353.
+    - ports:
+        {{- range list 53 5353 }}
+        - {port: {{ . }}, protocol: UDP}
+        - {port: {{ . }}, protocol: TCP}
+        {{- end }}
     - ports: [{port: 7083}]
       to:
         - podSelector:
