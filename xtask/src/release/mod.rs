@@ -172,6 +172,18 @@ mod tests {
     const MATCHING: &str = "version: 1.2.3\nappVersion: \"1.2.3\"\n";
 
     #[test]
+    fn every_action_is_pinned_to_a_commit() {
+        for entry in std::fs::read_dir(crate::step::root().join(".github/workflows")).unwrap() {
+            let text = std::fs::read_to_string(entry.unwrap().path()).unwrap();
+            for action in text.lines().filter_map(|line| line.split_once("uses: ")?.1.split(' ').next()) {
+                let commit = action.rsplit('@').next().unwrap();
+                let is_pinned = commit.len() == 40 && commit.bytes().all(|byte| byte.is_ascii_hexdigit());
+                assert!(is_pinned || action.starts_with("./"), "{action} names a tag, which can be moved");
+            }
+        }
+    }
+
+    #[test]
     fn a_tag_must_match_the_crates_the_chart_and_the_changelog() {
         let problems =
             |tag, chart, changelog| tag_problems(tag, "1.2.3", chart, changelog).unwrap().join("; ");
