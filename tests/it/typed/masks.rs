@@ -21,14 +21,14 @@ fn is_in(folder: &Path, wanted: &str) -> bool {
     entries.into_iter().any(|path| match path.is_dir() {
         true => is_in(&path, wanted),
         false => {
-            let bytes = std::fs::read(&path).expect("it can be read");
+            let bytes = std::fs::read(&path).expect("the read should succeed");
             bytes.windows(wanted.len()).any(|part| part == wanted.as_bytes())
         }
     })
 }
 
 #[tokio::test]
-async fn numbers_of_cards_and_accounts_are_stored_nowhere() {
+async fn card_and_account_numbers_are_never_stored() {
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;

@@ -28,7 +28,7 @@ pub async fn read(body: Body, limit: usize) -> Result<Bytes, Problem> {
 pub struct Reader {
     declared: Option<usize>,
     buffer: Buffer,
-    /// Received, but beyond what was asked for.
+    /// Bytes that were received beyond the requested length.
     unread: Bytes,
     rest: BodyDataStream,
 }
@@ -95,7 +95,7 @@ impl Reader {
         &self.buffer.data
     }
 
-    /// The same, keeping its share of the budget.
+    /// The bytes that were read. They keep their share of the budget until they are dropped.
     #[must_use]
     pub fn into_bytes(self) -> Bytes {
         Bytes::from_owner(self.buffer)

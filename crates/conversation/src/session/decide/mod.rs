@@ -127,6 +127,9 @@ impl Session {
                 .unreached(presence, now)
                 .filter(|_| caller.rank != Rank::Customer && rules.features().leave_message);
             match caller.joining_for(&request.act) {
+                _ if self.is_taken_from_bot(&caller, &request.act) => {
+                    self.take_from_bot(request, rules, now)?
+                }
                 Some(agent) => DecisionBuilder::new(self, rules, now).join_and_reply(agent, request)?,
                 None => self.dispatch(&caller, request, unreached, rules, now)?,
             }
@@ -172,7 +175,7 @@ impl Session {
         if self.is_woken_by(&decision) {
             self.with_wake(decision, rules, now)
         } else if self.completes_message(&decision, rules) && !self.asks(rules.center)
-            || self.inbox().is_some() && !decision.drafts.is_empty()
+            || self.listing().is_some() && !decision.drafts.is_empty()
         {
             self.with_message(decision, rules, now)
         } else if self.may_answer(request, rules) && self.paused().is_none() {
@@ -311,6 +314,7 @@ impl Session {
             Act::AttachmentStored(stored) => builder.attachment_stored(caller, stored)?,
             Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
             Act::Retract { seq } => builder.retract(caller, *seq)?,
+            Act::Correct(correction) => builder.correct(caller, correction, request.after)?,
             // Decided earlier.
             Act::Send { .. }
             | Act::Reply { .. }
@@ -392,12 +396,12 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> Result<(), Refusal> {
         match self.phase {
-            Phase::Stopped => Err(Refusal::Stopped),
+            Phase::Stopped => Err(self.refusal_after_close(act)),
             Phase::Offline if matches!(caller.rank, Rank::Customer | Rank::Bot) => Err(Refusal::Closed),
             Phase::Offline => match act.properties().after_close {
                 AfterClose::Allowed => Ok(()),
                 AfterClose::DuringFollowUp if self.follows_up(rules) => Ok(()),
-                AfterClose::DuringFollowUp | AfterClose::Rejected => Err(Refusal::Closed),
+                AfterClose::DuringFollowUp | AfterClose::Rejected => Err(self.refusal_after_close(act)),
             },
             Phase::Unborn | Phase::Online => Ok(()),
         }

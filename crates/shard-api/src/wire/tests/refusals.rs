@@ -85,6 +85,7 @@ pub(super) fn refusals() -> Vec<Refusal> {
         Refusal::NotAsync,
         Refusal::UnreadMessages,
         Refusal::AlreadyAnswered,
+        Refusal::AlreadyClosed,
         Refusal::SessionOpen,
         Refusal::ReopenExpired,
         Refusal::NoTag,
@@ -125,7 +126,7 @@ pub(super) fn agent_refusals() -> Vec<AgentRefusal> {
     ]
 }
 
-/// One of each, with each refusal.
+/// A sample of each error, including every rejection.
 pub(super) fn whys() -> Vec<PeerError> {
     let refused = refusals().into_iter().map(RequestError::Refused);
     let agent_refused = agent_refusals().into_iter().map(RequestError::AgentRefused);

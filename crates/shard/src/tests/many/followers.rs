@@ -209,7 +209,7 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
         accepted(&here.join("ann", id, "join").await);
         accepted(&here.say(&customer(), id, ("m1", None, "first")).await);
         connection.receive(0, 1).await;
-        let known = here.all(id).await.expect("it can be read").len() as u64;
+        let known = here.all(id).await.expect("the read should succeed").len() as u64;
         // An event that the customer cannot see needs no claim either.
         let aside = Act::say("between us", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("aside", None, aside)).await);
@@ -254,7 +254,7 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
 
 /// A reader that starts at 0 does not state its position, and may already have seen every event.
 #[test]
-fn the_first_page_of_the_next_owner_has_what_was_shown_before() {
+fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b"]).await;
         let (id, here) = (owned_by(&fleet, "b"), node(&members[0], &store));
