@@ -160,8 +160,8 @@ async function story(person) {
   const hasEvent = async (type) => (await staff("events?from=0")).includes(`"${type}"`);
   // The closed widget stays connected on the site's next page, but the customer has not seen what it receives.
   await page.evaluate(() => window.Holdfast.close());
-  const [socket] = await Promise.all([page.waitForEvent("websocket"), page.reload()]);
-  await socket.waitForEvent("framereceived");
+  await page.reload();
+  await page.frameLocator("iframe").locator("#log .message.mine").waitFor({ state: "attached" });
   await staff("messages", { text: "It arrives today." });
   await page.getByRole("button", { name: /Ask us \(\d\)/ }).waitFor();
 
