@@ -23,6 +23,8 @@ pub struct AuthenticationResults {
     pub server: Option<String>,
     /// Each DMARC result with its `header.from`.
     results: Vec<(String, String)>,
+    /// Whether Microsoft 365 believes the results of a mail filter that the company trusts (ARC).
+    has_trusted_seal: bool,
 }
 
 impl AuthenticationResults {
@@ -36,7 +38,10 @@ impl AuthenticationResults {
             Some((result.to_owned(), domain.to_owned()))
         });
         let server = first.and_then(|clause| clause.split_whitespace().next());
-        Self { server: server.map(str::to_owned), results: results.collect() }
+        let verdicts: Vec<&str> = plain.split(';').filter(|it| it.trim().starts_with("compauth=")).collect();
+        let has_trusted_seal =
+            matches!(verdicts[..], [only] if only.split_whitespace().eq(["compauth=pass", "reason=130"]));
+        Self { server: server.map(str::to_owned), results: results.collect(), has_trusted_seal }
     }
 
     /// Whether it names the trusted server.
@@ -54,15 +59,16 @@ impl AuthenticationResults {
     pub(crate) fn dmarc(&self, trusted: TrustedServer<'_>, domain: &str) -> Dmarc {
         // Gmail names the domain that has the DMARC policy, which may be a parent.
         let domain = format!(".{}", domain.to_ascii_lowercase());
+        let is_sealed = self.has_trusted_seal && self.is_from(TrustedServer::Microsoft);
         let passes = |(result, checked): &(String, String)| {
-            result == "pass"
+            (result == "pass" || is_sealed)
                 && (domain[1..] == **checked
                     || checked.contains('.') && domain.ends_with(&format!(".{checked}")))
         };
-        if self.results.iter().any(|(result, _)| result == "fail") {
-            Dmarc::Fail
-        } else if self.is_from(trusted) && matches!(&self.results[..], [only] if passes(only)) {
+        if self.is_from(trusted) && matches!(&self.results[..], [only] if passes(only)) {
             Dmarc::Pass
+        } else if self.results.iter().any(|(result, _)| result == "fail") {
+            Dmarc::Fail
         } else {
             Dmarc::Unknown
         }

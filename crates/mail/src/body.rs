@@ -1,14 +1,14 @@
 //! Selects the text and the files among an email's parts.
 
-use std::borrow::Cow;
-use std::collections::BTreeMap;
-use std::fmt;
 use std::ops::Range;
 
-use crate::mime::{self, Encoding, Part};
+use crate::mime::{self, Part};
+use crate::quotes::{HtmlQuote, Structure};
 use crate::relay::Attached;
-use crate::unpack::{Budget, Container, Role, walk_parts};
-use crate::{Forward, Headers, Unreadable, alternative, credentials, digest, headers, html, quotes};
+use crate::unpack::{Budget, Container};
+use crate::{
+    FileLocation, Forward, Headers, Unreadable, alternative, credentials, digest, headers, html, parts,
+};
 
 /// Bytes of text that are read: twice what a conversation stores, which marks its own cut.
 pub(crate) const TEXT_BYTES: usize = 256 << 10;
@@ -19,6 +19,8 @@ pub(crate) const SIGNATURES: [&str; 3] =
     ["application/pkcs7-signature", "application/x-pkcs7-signature", "application/pgp-signature"];
 const ATTACHED_EMAIL: &str = "---------- Attached email ----------";
 const NOT_READ: &str = "This email could not be read.";
+/// Remarks about what is missing from one email.
+const REMARKS_MAX: usize = 8;
 
 pattern!(LINK = r"(?i-u:https?)://[!#-;=?-~]+");
 
@@ -33,6 +35,9 @@ pub struct Body {
     pub files: Vec<Attachment>,
     /// The email that it forwards, inline or attached, and then those within that one.
     pub forwards: Vec<Forward>,
+    /// The lines between a server's banner and our remarks.
+    pub(crate) own_lines: Range<usize>,
+    /// Counted from the first of those lines.
     pub(crate) unmarked_head: Option<Range<usize>>,
 }
 
@@ -51,20 +56,6 @@ pub struct Attachment {
     pub location: FileLocation,
 }
 
-/// Where a file is within its email. Conversations store its `Display` form.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FileLocation {
-    /// Its encoded bytes, or those of the outermost container that encodes them again.
-    pub range: Range<usize>,
-    /// A hash of its content.
-    pub digest: String,
-    encoding: Encoding,
-}
-
-/// Decoded parts of an email, by the hash of their content.
-#[derive(Default)]
-pub struct DecodedFiles(BTreeMap<String, Vec<u8>>);
-
 #[derive(Default)]
 struct Collector {
     text: String,
@@ -75,6 +66,9 @@ struct Collector {
     budget: Budget,
     /// The text of attached emails, and what replaces the files that may have a credential.
     appendix: String,
+    /// Lines that say what is missing. Staff read them, and flows and bots do not.
+    remarks: Vec<String>,
+    html_quote: Option<HtmlQuote>,
     has_withheld: bool,
     attached: Vec<Attached>,
     /// Whether it quotes an account's link. That may be unrecognizable, in a screenshot or behind a link scanner's
@@ -105,16 +99,28 @@ impl Body {
         };
         collector.visit(root, true)?;
         let text = collector.whole_text();
-        let mut new_lines = quotes::new_lines(&text, headers).filter(|_| collector.appendix.is_empty());
-        let mut main_lines = quotes::main_lines(&text, new_lines.clone(), headers);
-        // Staff then see everything. A flow still reads a choice above the quote, but thanks could end the
-        // conversation unseen.
-        if let Some(above) = new_lines.take_if(|new| quotes::may_hide_answer(&text, new, headers)) {
-            main_lines = Some(main_lines.unwrap_or(above)).filter(|main| quotes::is_choice(&text, main));
-        }
-        let forwards = collector.forwards(headers, &text);
-        let unmarked_head = quotes::unmarked_head(&text, headers).filter(|_| collector.appendix.is_empty());
-        Ok(Self { text, new_lines, main_lines, unmarked_head, forwards, files: collector.files })
+        // Without other text, the remarks are the message.
+        let has_text = text.split('\n').count() > collector.remarks.len();
+        let structure = Structure {
+            html_quote: collector.html_quote.as_ref(),
+            has_appendix: !collector.appendix.is_empty(),
+            remark_lines: if has_text && !collector.remarks.is_empty() {
+                collector.remarks.len() + 1
+            } else {
+                0
+            },
+        };
+        let mut body = Self {
+            forwards: collector.forwards(headers, &text),
+            text,
+            files: collector.files,
+            new_lines: None,
+            main_lines: None,
+            own_lines: 0..0,
+            unmarked_head: None,
+        };
+        body.fold(&structure, headers);
+        Ok(body)
     }
 
     /// The text without its folded lines.
@@ -134,13 +140,10 @@ impl Collector {
             forms.into_iter().try_for_each(|form| self.visit_alternative(form, wants_text, before))
         } else if !part.children.is_empty() {
             part.children.iter().try_for_each(|child| self.visit(child, wants_text))
-        } else if !matches!(part.mime.as_str(), "text/plain" | "text/html")
-            || is_attached(part)
-            || part.head.file_name().is_some()
-        {
+        } else if !parts::is_text(part) {
             self.add_file(part)
         } else if wants_text && self.text.len() < TEXT_BYTES {
-            self.read_text(part).map(|text| append(&mut self.text, &text))
+            self.add_text(part)
         } else {
             Ok(())
         }
@@ -159,17 +162,47 @@ impl Collector {
             Err(_) if wants_text && !known.is_empty() => {
                 self.files.truncate(files);
                 self.source_bytes = self.source_bytes.min(source_bytes + SOURCE_BYTES / 4);
+                self.remark("The formatted version of this email could not be read.");
                 self.visit(form, false)?;
             }
             result => result?,
         }
         let other = self.text.split_off(start);
+        let [known, other] = [known, other].map(|text| self.without_credentials(text));
         append(&mut self.text, &alternative::choose(&known, &other));
         Ok(())
     }
 
+    /// For a text that gets insertions, one of which could split a wrapped credential.
+    fn without_credentials(&mut self, mut text: String) -> String {
+        let length = text.len();
+        credentials::remove(&mut text);
+        self.has_withheld |= text.len() != length;
+        text
+    }
+
+    fn add_text(&mut self, part: &Part<'_>) -> Result<(), Unreadable> {
+        let (text, quote) = self.read_text(part)?;
+        if let Some(earlier) = &mut self.html_quote {
+            earlier.below.push('\n');
+            append(&mut earlier.below, &text);
+        } else {
+            self.html_quote = quote.map(|it| HtmlQuote { above: format!("{}{}", self.text, it.above), ..it });
+        }
+        append(&mut self.text, &text);
+        Ok(())
+    }
+
+    fn remark(&mut self, text: &str) {
+        let line = format!("[{text}]");
+        if self.remarks.len() < REMARKS_MAX && !self.remarks.contains(&line) {
+            self.remarks.push(line);
+        }
+    }
+
     fn whole_text(&self) -> String {
-        self.cleaned(&format!("{}{}", self.text, self.appendix))
+        let text = self.cleaned(&format!("{}{}", self.text, self.appendix));
+        format!("{text}\n\n{}", self.remarks.join("\n")).trim().to_owned()
     }
 
     fn forwards(&self, headers: &Headers, whole_text: &str) -> Vec<Forward> {
@@ -183,7 +216,7 @@ impl Collector {
         if self.concerns_account { LINK.replace_all(&text, credentials::REMOVED).into_owned() } else { text }
     }
 
-    fn read_text(&mut self, part: &Part<'_>) -> Result<String, Unreadable> {
+    fn read_text(&mut self, part: &Part<'_>) -> Result<(String, Option<HtmlQuote>), Unreadable> {
         let is_html = part.mime == "text/html";
         let length = if is_html { part.content.len() } else { part.content.len().min(4 * TEXT_BYTES) };
         self.source_bytes += length;
@@ -192,22 +225,28 @@ impl Collector {
         }
         let is = |name, value| part.head.parameter(name).is_some_and(|it| it.eq_ignore_ascii_case(value));
         let source = part.text(length)?;
+        if length < part.content.len() {
+            self.remark("The rest of this email is too long to be shown.");
+        }
         if is_html {
-            html::to_text(&source).map(|plain| plain.text).map_err(|_| Unreadable::TooComplex)
+            html::read_email(&source).map_err(|_| Unreadable::TooComplex)
+        } else if part.mime == "text/enriched" {
+            html::read_email(&parts::enriched_to_html(&source)).map_err(|_| Unreadable::TooComplex)
         } else if is("format", "flowed") {
-            Ok(unflow(&source, is("delsp", "yes")))
+            Ok((unflow(&source, is("delsp", "yes")), None))
         } else {
-            Ok(source)
+            Ok((source, None))
         }
     }
 
     fn add_file(&mut self, part: &Part<'_>) -> Result<(), Unreadable> {
         let (encoding, name) = (part.encoding(), part.head.file_name());
-        if SIGNATURES.contains(&part.mime.as_str()) {
+        if parts::is_seal(part) {
             return Ok(());
         }
         let content = encoding.decode(part.content)?;
         if content.is_empty() {
+            name.iter().for_each(|name| self.remark(&format!("Empty file: {}", headers::line(name))));
             return Ok(());
         }
         let (range, container) =
@@ -259,7 +298,9 @@ impl Collector {
         // Markup can split a link. A file beyond the limits of text must not make the email unreadable.
         let is_text =
             part.mime.starts_with("text/") && self.source_bytes + part.content.len() <= SOURCE_BYTES / 2;
-        let text = if is_text { self.read_text(part).ok() } else { None };
+        let remarks = self.remarks.len();
+        let text = if is_text { self.read_text(part).ok().map(|(text, _)| text) } else { None };
+        self.remarks.truncate(remarks);
         let is_secret = self.concerns_account
             || credentials::may_occur_in_type(&part.mime) && credentials::occur_in(content)
             || text.as_ref().is_some_and(credentials::occur_in);
@@ -317,6 +358,8 @@ impl Collector {
             self.add_inner_text(&inner.cleaned(&inner.text));
             append(&mut self.appendix, &inner.cleaned(&inner.appendix));
             self.attached.append(&mut inner.attached);
+            self.remarks
+                .extend(inner.remarks.into_iter().take(REMARKS_MAX.saturating_sub(self.remarks.len())));
         }
         if is_secret && is_needed && (!is_read || container != Container::Email) {
             append(
@@ -336,12 +379,17 @@ impl Collector {
     fn add_inner_text(&mut self, text: &str) {
         if self.text.is_empty() || alternative::adds_to(&self.text, text) {
             append(&mut self.text, text);
+        } else {
+            let known = std::mem::take(&mut self.text);
+            let known = self.without_credentials(known);
+            append(&mut self.text, &alternative::complete(&known, text));
         }
     }
 }
 
 /// Adds a paragraph within the limit, with uniform line breaks and without control characters.
 fn append(all: &mut String, text: &str) {
+    let text = text.trim_start();
     let text = text[..text.floor_char_boundary(TEXT_BYTES)].replace("\r\n", "\n");
     let mut text = text.replace(['\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'], "\n");
     text.retain(|c| matches!(c, '\n' | '\t') || !c.is_control() && c != '\u{feff}');
@@ -370,80 +418,4 @@ fn unflow(text: &str, deletes_space: bool) -> String {
         open_depth = flowed.map(|_| marks.len());
     }
     joined
-}
-
-impl FileLocation {
-    /// Reads the `Display` form.
-    #[must_use]
-    pub fn parse(text: &str) -> Option<Self> {
-        let [start, end, encoding, digest] = text.split(' ').collect::<Vec<_>>()[..] else { return None };
-        let range = start.parse().ok()?..end.parse().ok()?;
-        Some(Self { range, digest: digest.to_owned(), encoding: Encoding::named(encoding) })
-    }
-
-    /// The file, if these bytes of `range` are its encoded form.
-    #[must_use]
-    pub fn decode(&self, encoded: &[u8]) -> Option<Vec<u8>> {
-        self.decode_all(encoded).take(self)
-    }
-
-    /// Like [`Self::decode`], but if the file is in a container, also all other parts of that.
-    #[must_use]
-    pub fn decode_all(&self, encoded: &[u8]) -> DecodedFiles {
-        let mut files = DecodedFiles::default();
-        let Ok(content) = self.encoding.decode(encoded) else { return files };
-        if digest(&[&content]) == self.digest {
-            files.0.insert(self.digest.clone(), content.into_owned());
-        } else {
-            let add = &mut |_: Role, _: &str, part: Cow<'_, [u8]>| files.add(part);
-            Container::of_unnamed(&content).walk(&content, None, 0, &mut Budget::default(), add);
-        }
-        files
-    }
-
-    /// The file, if it is anywhere in this email.
-    #[must_use]
-    pub fn find_in(&self, raw: &[u8]) -> Option<Vec<u8>> {
-        DecodedFiles::of_email(raw).take(self)
-    }
-}
-
-impl DecodedFiles {
-    /// All parts of an email, also those in containers.
-    #[must_use]
-    pub fn of_email(raw: &[u8]) -> Self {
-        let mut files = Self::default();
-        if let Ok(root) = mime::parse(raw) {
-            walk_parts(&root, 0, &mut Budget::default(), &mut |_, _, part| files.add(part));
-        }
-        files
-    }
-
-    /// The content of a file, if it is among them.
-    #[must_use]
-    pub fn get(&self, file: &FileLocation) -> Option<&[u8]> {
-        self.0.get(&file.digest).map(Vec::as_slice)
-    }
-
-    /// Whether there is more than one.
-    #[must_use]
-    pub fn has_several(&self) -> bool {
-        self.0.len() > 1
-    }
-
-    /// Like [`Self::get`], without a copy.
-    #[must_use]
-    pub fn take(mut self, file: &FileLocation) -> Option<Vec<u8>> {
-        self.0.remove(&file.digest)
-    }
-
-    fn add(&mut self, content: Cow<'_, [u8]>) {
-        self.0.insert(digest(&[&content]), content.into_owned());
-    }
-}
-
-impl fmt::Display for FileLocation {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "{} {} {} {}", self.range.start, self.range.end, self.encoding.name(), self.digest)
-    }
 }

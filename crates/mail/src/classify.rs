@@ -5,6 +5,16 @@ use crate::mime::{Head, Part};
 
 /// Headers that only vacation responders set.
 const VACATION_HEADERS: [&str; 4] = ["X-Autoreply", "X-Autorespond", "X-Autoresponder", "X-Vacation"];
+/// Headers that start with a filter's verdict.
+const SPAM_HEADERS: &str = "X-Spam X-Spam-Flag X-Spam-Status X-Is-Spam X-Rspamd-Action X-Spam-Action X-Spamd-Result \
+    X-Bogosity X-DSPAM-Result X-Barracuda-Spam-Status X-Barracuda-Spam-Flag X-Gm-Spam X-Gm-Phishy";
+
+pattern!(
+    SPAM_VERDICT =
+        r"(?i-u)^\s*(yes|true|1|spam|add[ _]header|rewrite[ _]subject|reject|default: *true)([ \t\r\n,;]|$)"
+);
+// Microsoft's confidence levels from 5 on are spam.
+pattern!(SPAM_LEVEL = r"^\s*[5-9]\s*$|(^|[;\s])(SCL:[5-9]|SFV:(SPM|SKS|SKB))(;|\s*$)");
 
 pattern!(DAEMON = r"(?i-u)^<?(mailer-daemon|mailer_daemon|postmaster)(@|>| |$)|<mailer-daemon>|<>");
 pattern!(ACTION = r"(?im-u)^action: *([a-z]+)");
@@ -110,6 +120,13 @@ pub(crate) fn is_generated(head: &Head) -> bool {
     !matches!(head.keyword("Auto-Submitted").as_str(), "" | "no")
         || head.keyword("Content-Type") == "multipart/report"
         || matches!(head.keyword("Precedence").as_str(), "bulk" | "junk") && !head.has("List-Post")
+}
+
+/// A verdict counts from any server, because forging one gains nothing.
+pub(crate) fn is_spam(head: &Head) -> bool {
+    let levels = ["X-MS-Exchange-Organization-SCL", "X-Forefront-Antispam-Report"];
+    SPAM_HEADERS.split(' ').flat_map(|name| head.values(name)).any(|value| SPAM_VERDICT.is_match(value))
+        || levels.into_iter().flat_map(|name| head.values(name)).any(|value| SPAM_LEVEL.is_match(value))
 }
 
 pub(crate) fn is_from_server(head: &Head) -> bool {

@@ -15,6 +15,9 @@ const RECIPIENTS_MAX: usize = 50;
 const REFERENCES_MAX: usize = 8;
 /// More than a conversation stores of a subject or name.
 const LINE_CHARS: usize = 4_096;
+/// Exchange removes this header from outside email. It keeps `X-MS-Exchange-CrossTenant-AuthAs`, which other
+/// companies set too.
+const EXCHANGE_ORIGIN: &str = "X-MS-Exchange-Organization-AuthAs";
 
 pattern!(MESSAGE_ID = r"<([!#-;=?-\[\]-~]+)>");
 pattern!(REPLY_PREFIX = r"(?i)^((re|aw|sv|antw|odp|res|rif|ynt|回复|答复|回覆)(\[[0-9]+\])? ?[:：] ?)+");
@@ -50,6 +53,8 @@ pub struct Headers {
     pub(crate) has_reply_prefix: bool,
     pub(crate) wording: Wording,
     has_several_authors: bool,
+    is_spam: bool,
+    is_marked_internal: bool,
 }
 
 impl Headers {
@@ -93,6 +98,9 @@ impl Headers {
             authentication: head.values("Authentication-Results").next().map(AuthenticationResults::parse),
             wording: Wording::default(),
             has_several_authors: authors > 1 || head.values("From").count() > 1,
+            is_spam: classify::is_spam(head),
+            is_marked_internal: head.values(EXCHANGE_ORIGIN).count() == 1
+                && head.keyword(EXCHANGE_ORIGIN) == "internal",
         }
     }
 
@@ -125,6 +133,27 @@ impl Headers {
             Some((results, (_, domain))) => results.dmarc(trusted, domain),
             None => Dmarc::Unknown,
         }
+    }
+
+    /// Like [`Self::dmarc`] behind a filter that changes email, after which genuine email fails the check too.
+    #[must_use]
+    pub fn dmarc_behind_filter(&self, trusted: TrustedServer<'_>) -> Dmarc {
+        match self.dmarc(trusted) {
+            Dmarc::Fail if !self.has_several_authors => Dmarc::Unknown,
+            result => result,
+        }
+    }
+
+    /// Whether the trusted server is Exchange Online, and one of its own users has submitted the email.
+    #[must_use]
+    pub fn is_from_own_organization(&self, trusted: TrustedServer<'_>) -> bool {
+        trusted == TrustedServer::Microsoft && self.is_marked_internal && self.dmarc(trusted) != Dmarc::Fail
+    }
+
+    /// Whether a mail filter has marked it as spam.
+    #[must_use]
+    pub const fn is_spam(&self) -> bool {
+        self.is_spam
     }
 }
 

@@ -1,10 +1,15 @@
 //! Converts HTML to plain text with link targets and `>` before quotes. It is not Markdown, whose escapes and
 //! emphasis marks would hide values from masking.
 
+mod history;
+mod marks;
+
 pub use holdfast_knowledge::html::HtmlError;
 use htmd::node::Node;
 
+use self::history::Marker;
 use crate::body::TEXT_BYTES;
+use crate::quotes::HtmlQuote;
 
 const HIDDEN: [&str; 8] = ["head", "noscript", "script", "style", "title", "template", "svg", "iframe"];
 const PARAGRAPHS: [&str; 10] = ["p", "h1", "h2", "h3", "h4", "h5", "h6", "ul", "ol", "table"];
@@ -38,6 +43,14 @@ enum Visit<'a> {
 #[derive(Default)]
 struct Writer {
     text: String,
+    /// Whether it marks what it omits, and collects `markers`.
+    is_email: bool,
+    markers: Vec<(Marker, std::ops::Range<usize>)>,
+    /// The open elements that cross text out, and whether the mark for that is open.
+    crossed_out: usize,
+    has_open_mark: bool,
+    /// For each open list, the number of its next item; `None` if it has bullets.
+    lists: Vec<Option<usize>>,
     /// The line breaks or the space that precede the next word.
     breaks: usize,
     has_space: bool,
@@ -56,14 +69,30 @@ pub struct PlainText {
 
 /// Converts a document or a fragment.
 pub fn to_text(html: &str) -> Result<PlainText, HtmlError> {
+    let writer = convert(html, Writer::default())?;
+    Ok(PlainText { is_cut: writer.text.len() >= TEXT_BYTES, text: writer.text })
+}
+
+/// The text of an email with a mark for whatever it omits, and the previous email within it.
+pub(crate) fn read_email(html: &str) -> Result<(String, Option<HtmlQuote>), HtmlError> {
+    let writer = convert(html, Writer { is_email: true, ..Writer::default() })?;
+    let quote = history::find(&writer.text, writer.markers);
+    Ok((writer.text, quote))
+}
+
+fn convert(html: &str, mut writer: Writer) -> Result<Writer, HtmlError> {
     let tree = holdfast_knowledge::html::parse(html)?;
-    let (mut writer, mut stack) = (Writer::default(), vec![Visit::Enter(tree.root())]);
+    let mut stack = vec![Visit::Enter(tree.root())];
     while let Some(visit) = stack.pop().filter(|_| writer.text.len() < TEXT_BYTES) {
         match visit {
             Visit::Leave(node, start) => writer.leave(&node, start),
             Visit::Enter(node) => {
                 stack.extend(node.next_sibling().map(Visit::Enter));
-                if !HIDDEN.contains(&node.tag_name().unwrap_or_default()) {
+                if let Some(mark) = writer.is_email.then(|| marks::placeholder(&node)).flatten() {
+                    // On the line of a choice, it would hide that from a flow.
+                    writer.breaks = writer.breaks.max(usize::from(mark == marks::PICTURE));
+                    writer.write(&mark);
+                } else if !HIDDEN.contains(&node.tag_name().unwrap_or_default()) {
                     writer.enter(&node);
                     let child = node.first_child();
                     stack.push(Visit::Leave(node, writer.text.len()));
@@ -72,17 +101,24 @@ pub fn to_text(html: &str) -> Result<PlainText, HtmlError> {
             }
         }
     }
-    Ok(PlainText { is_cut: writer.text.len() >= TEXT_BYTES, text: writer.text })
+    Ok(writer)
 }
 
 impl Writer {
     fn enter(&mut self, node: &Node<'_>) {
         self.separate(node);
         self.quotes += usize::from(is_quote(node));
+        self.crossed_out += usize::from(self.is_email && marks::is_crossed_out(node));
+        let is_text = node.text().is_some_and(|text| !text.trim().is_empty());
+        if is_text && self.crossed_out > 0 && !std::mem::replace(&mut self.has_open_mark, true) {
+            self.write(marks::CROSSED_OUT);
+        }
         match node.tag_name() {
             Some("br") => self.breaks += 1,
             Some("hr") => self.write("________"),
-            Some("li") => self.write("- "),
+            Some("ul") => self.lists.push(None),
+            Some("ol") => self.lists.push(node.attr("start").and_then(|it| it.parse().ok()).or(Some(1))),
+            Some("li") => self.start_item(),
             Some("tr") => self.cells = Some(Vec::new()),
             Some("blockquote") => self.cells = None,
             Some("td" | "th") => self.has_space = true,
@@ -95,13 +131,19 @@ impl Writer {
     }
 
     fn leave(&mut self, node: &Node<'_>, start: usize) {
-        if let (Some("a"), Some(href)) = (node.tag_name(), node.attr("href")) {
-            let is_link = ["http://", "https://", "mailto:"].iter().any(|scheme| href.starts_with(scheme));
-            let target = href.trim_start_matches("mailto:");
-            if is_link && !self.text[start..].contains(target.trim_end_matches('/')) {
-                self.write(&format!(" <{target}>"));
-            }
+        self.crossed_out -= usize::from(self.is_email && marks::is_crossed_out(node));
+        if (self.crossed_out == 0 || !marks::is_inline(node)) && std::mem::take(&mut self.has_open_mark) {
+            self.text.push(']');
         }
+        if let (Some("a"), Some(href)) = (node.tag_name(), node.attr("href"))
+            && let Some(target) = marks::hidden_target(&href, &self.text[start..])
+        {
+            self.write(&format!(" <{target}>"));
+        }
+        if self.is_email {
+            self.markers.extend(Marker::of(node).map(|marker| (marker, start..self.text.len())));
+        }
+        self.lists.pop_if(|_| matches!(node.tag_name(), Some("ul" | "ol")));
         if let (Some("td" | "th"), Some(cells)) = (node.tag_name(), &mut self.cells) {
             let span = node.attr("colspan").and_then(|it| it.parse().ok()).unwrap_or(1).clamp(1, SPAN_MAX);
             cells.push(start);
@@ -112,6 +154,13 @@ impl Writer {
         self.preformatted -= usize::from(node.tag_name() == Some("pre"));
         self.quotes -= usize::from(is_quote(node));
         self.separate(node);
+    }
+
+    fn start_item(&mut self) {
+        let Some(Some(next)) = self.lists.last_mut() else { return self.write("- ") };
+        let mark = format!("{next}. ");
+        *next = next.saturating_add(1);
+        self.write(&mark);
     }
 
     /// Rewrites a row of data as one line, with tabs between its cells. Masking reads a tab as a space.
@@ -164,6 +213,11 @@ impl Writer {
         }
         (self.breaks, self.has_space) = (0, false);
     }
+}
+
+/// Empty if the element lacks it.
+fn attribute(node: &Node<'_>, name: &str) -> String {
+    node.attr(name).map(|value| value.trim().to_owned()).unwrap_or_default()
 }
 
 /// Gmail also indents new text with `blockquote`, but without a border.

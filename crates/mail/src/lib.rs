@@ -6,10 +6,11 @@
 //! |---|---|
 //! | `mime`, `charset` | Splits an email into parts within the limits, and decodes them |
 //! | `headers`, `authentication` | Addresses, subject and threading; the DMARC result |
-//! | `classify` | Bounces, automatic replies and bulk mail |
-//! | `body`, `alternative`, `html` | The text and the files |
+//! | `classify` | Bounces, automatic replies, bulk mail and spam |
+//! | `body`, `parts`, `alternative`, `html` | The text and the files |
+//! | `location` | Finds a file again, for its download |
 //! | `unpack` | Attached emails, `.msg`, `winmail.dat` and signed S/MIME |
-//! | `quotes` | Which lines are new, quoted or a signature |
+//! | `quotes` | Which lines are new, quoted, a signature or a server's banner |
 //! | `relay` | The author behind a group, a form or a forward |
 //! | `report` | The recipients in a delivery report |
 //! | `token` | Reply tokens |
@@ -31,7 +32,9 @@ mod classify;
 pub mod credentials;
 mod headers;
 pub mod html;
+mod location;
 mod mime;
+mod parts;
 mod quotes;
 mod relay;
 mod report;
@@ -43,10 +46,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 pub use self::authentication::{AuthenticationResults, Dmarc, TrustedServer};
-pub use self::body::{Attachment, Body, DecodedFiles, FileLocation};
+pub use self::body::{Attachment, Body};
 pub use self::classify::Kind;
 use self::classify::Wording;
 pub use self::headers::{Headers, REMOVED_ID, Sender};
+pub use self::location::{DecodedFiles, FileLocation};
 pub use self::relay::{Forward, Relay, is_at_public_provider, is_no_reply, lines_below_headers};
 pub use self::token::{ReplyToken, ServiceHash, Thread, TokenKey, Topic};
 pub use self::unpack::{Contents, PackedFile};

@@ -18,6 +18,8 @@ const LINES_MAX: usize = 3_000_000;
 const ALL_HEADER_BYTES: usize = 4 * HEADER_BYTES;
 /// Bytes of a part that are searched for a status or a token.
 const EXCERPT_BYTES: usize = 64 << 10;
+/// A run of so many Base64 characters is data, and no word.
+const DATA_RUN: usize = 40;
 
 /// The header section of an email or a part; `None` if it is empty.
 pub(crate) struct Head(pub(crate) Option<Message<'static>>);
@@ -30,6 +32,8 @@ pub(crate) struct Part<'a> {
     pub(crate) offset: usize,
     pub(crate) content: &'a [u8],
     pub(crate) children: Vec<Part<'a>>,
+    /// Whether its place makes it the email's text, even if it has a file name.
+    pub(crate) is_body: bool,
 }
 
 /// A content transfer encoding.
@@ -48,7 +52,8 @@ struct Walk<'a> {
 }
 
 pub(crate) fn parse(raw: &[u8]) -> Result<Part<'_>, Unreadable> {
-    Walk { raw, parts: 0, lines: 0, header_bytes: 0 }.part(0..raw.len(), 0)
+    let root = Walk { raw, parts: 0, lines: 0, header_bytes: 0 }.part(0..raw.len(), 0)?;
+    Ok(Part { is_body: root.is_inline(), ..root })
 }
 
 /// The headers, and where the body starts unless they exceed the limit.
@@ -89,10 +94,17 @@ impl<'a> Walk<'a> {
         if mime.starts_with("multipart/") {
             let boundary = head.parameter("boundary").ok_or(Unreadable::Malformed)?;
             for child in self.split(offset..range.end, format!("--{}", boundary.trim_end()).as_bytes())? {
-                children.push(self.part(child, depth + 1)?);
+                let child = self.part(child, depth + 1)?;
+                let is_body = match mime.as_str() {
+                    "multipart/alternative" => true,
+                    "multipart/related" => children.is_empty(),
+                    "multipart/signed" => children.is_empty() && child.is_inline(),
+                    _ => false,
+                };
+                children.push(Part { is_body, ..child });
             }
         }
-        Ok(Part { head, mime, offset, content: &self.raw[offset..range.end], children })
+        Ok(Part { head, mime, offset, content: &self.raw[offset..range.end], children, is_body: false })
     }
 
     /// The ranges between the delimiters. The closing one may be missing.
@@ -175,14 +187,34 @@ impl Part<'_> {
         }
     }
 
+    fn is_inline(&self) -> bool {
+        self.head.keyword("Content-Disposition") == "inline"
+    }
+
     pub(crate) fn encoding(&self) -> Encoding {
         Encoding::named(&self.head.keyword("Content-Transfer-Encoding"))
     }
 
     /// The text in the first `limit` bytes of its content.
     pub(crate) fn text(&self, limit: usize) -> Result<String, Unreadable> {
-        let bytes = self.encoding().decode(&self.content[..self.content.len().min(limit)])?;
-        Ok(charset::decode(&bytes, self.head.parameter("charset")))
+        let (content, encoding) = (&self.content[..self.content.len().min(limit)], self.encoding());
+        let footer = (encoding == Encoding::Base64).then(|| footer_start(content)).flatten();
+        let (encoded, footer) = content.split_at(footer.unwrap_or(content.len()));
+        let (bytes, is_html) = (encoding.decode(encoded)?, self.mime == "text/html");
+        let declared = self.head.parameter("charset");
+        let is_unknown =
+            declared.is_none_or(|it| it.eq_ignore_ascii_case("us-ascii") || it.contains("unknown"));
+        let in_html = (is_html && is_unknown).then(|| charset::in_html(&bytes)).flatten();
+        let text = charset::decode(&bytes, in_html.as_deref().or(declared));
+        if footer.is_empty() {
+            return Ok(text);
+        }
+        let footer = charset::decode(footer.trim_ascii(), None);
+        Ok(if is_html {
+            format!("{text}<p><pre>{}</pre>", footer.replace('&', "&amp;").replace('<', "&lt;"))
+        } else {
+            format!("{}\n\n{footer}", text.trim_end())
+        })
     }
 
     pub(crate) fn excerpt(&self) -> String {
@@ -216,6 +248,25 @@ impl Encoding {
             Self::QuotedPrintable => Ok(Cow::Owned(quoted_printable(bytes))),
         }
     }
+}
+
+/// Where the plain text starts that a list or a scanner has appended to Base64 without encoding it.
+fn footer_start(content: &[u8]) -> Option<usize> {
+    let is_foreign = |byte: &u8| !byte.is_ascii_alphanumeric() && !b"+/=".contains(byte);
+    let (mut has_data, mut gap) = (false, None);
+    for (at, line) in lines(content) {
+        let line = line.trim_ascii();
+        if line.is_empty() {
+            gap = gap.or(Some(at)).filter(|_| has_data);
+        } else if line.split(is_foreign).any(|run| run.len() >= DATA_RUN) {
+            (has_data, gap) = (true, None);
+        } else if line.iter().any(is_foreign) {
+            return has_data.then(|| gap.unwrap_or(at));
+        } else {
+            has_data = true;
+        }
+    }
+    None
 }
 
 /// Unlike the library's decoder, it keeps an `=` that the sender did not escape, as is common in URLs.

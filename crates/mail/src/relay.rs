@@ -175,7 +175,7 @@ impl Body {
     /// The addresses in fields such as `Email:`, where a contact form without `Reply-To` names its user.
     #[must_use]
     pub fn form_senders(&self) -> Vec<Sender> {
-        let lines: Vec<&str> = self.text.lines().filter(|line| !line.trim().is_empty()).collect();
+        let lines: Vec<&str> = self.own().filter(|line| !line.trim().is_empty()).collect();
         let is_field =
             |line: &str| has_label(line, FROM_LABELS) || label(line).is_some_and(|it| it.contains("mail"));
         let sender = |at: usize| {

@@ -28,7 +28,7 @@ pattern!(
         r"^(-{1,2}>|={1,2}>|→|(answer|antwort|réponse|respuesta|a) ?:|(yes|no|ja|nein|oui|non|sí)([,.!]|$))"
 );
 pattern!(
-    pub(super) FILE = r"^\s*(<<.*>>|<Embedded .*>|\[(cid|image):.*\]|\(See attached file.*|- .*\.[A-Za-z]{3,4})\s*$"
+    pub(super) FILE = r"^\s*(<<.*>>|<Embedded .*>|\[(cid|image)(:.*)?\]|\(See attached file.*|- .*\.[A-Za-z]{3,4})\s*$"
 );
 
 /// The introductions of unmarked quotes from this line on.
@@ -47,8 +47,12 @@ pub(super) fn unmarked_heads(lines: &[&str], mut at: usize) -> Vec<Range<usize>>
 /// Whether the sender may have written within or below the unmarked quotes that follow the `new` lines.
 pub(crate) fn may_hide_answer(text: &str, new: &Range<usize>, headers: &Headers) -> bool {
     let lines: Vec<&str> = text.split('\n').collect();
-    let heads = unmarked_heads(&lines, new.end);
-    let (Some(first), Some(last)) = (heads.first(), heads.last()) else { return false };
+    shows_answer(&lines, &unmarked_heads(&lines, new.end), headers) != Some(false)
+}
+
+/// Whether the quotes below these introductions seem to have an answer; `None` if they have no visible ending.
+pub(super) fn shows_answer(lines: &[&str], heads: &[Range<usize>], headers: &Headers) -> Option<bool> {
+    let (Some(first), Some(last)) = (heads.first(), heads.last()) else { return Some(false) };
     let author = |head: &Range<usize>| {
         let named = lines[head.clone()].iter().filter(|line| {
             !has_label(line, "to cc an à para sent date") && !has_label(line, super::SUBJECT_LABELS)
@@ -56,9 +60,12 @@ pub(crate) fn may_hide_answer(text: &str, new: &Range<usize>, headers: &Headers)
         lower(&named.copied().collect::<Vec<_>>().join(" "))
     };
     let answered = &lines[first.end..heads.get(1).map_or(lines.len(), |next| next.start)];
-    has_inline_answer(answered, &author(first), headers)
+    if has_inline_answer(answered, &author(first), headers)
         || continues_after_ending(answered, &author(first)) == Some(true)
-        || continues_after_ending(&lines[last.end..], &author(last)) != Some(false)
+    {
+        return Some(true);
+    }
+    continues_after_ending(&lines[last.end..], &author(last))
 }
 
 /// Whether a line is tagged as the sender's, or a statement follows a question.

@@ -1,14 +1,17 @@
 //! Recognizes the lines with which a mail program introduces the previous email.
 
 use super::{
-    BLOCK_LINES, FROM_LABELS, MARK, SUBJECT_LABELS, ends_with_colon, has_label, is_blank, is_quoted, is_rule,
-    label,
+    BLOCK_LINES, FROM_LABELS, MARK, SUBJECT_LABELS, ends_with_colon, has_label, is_blank, is_direction_mark,
+    is_quoted, is_rule, label,
 };
+use crate::Headers;
 
 /// Bytes and lines of an attribution such as "On Monday, Ann wrote:".
 const ATTRIBUTION: (usize, usize) = (300, 4);
 /// A line that a mail program has wrapped has at least this many bytes.
 const WRAPPED_BYTES: usize = 20;
+/// The least width at which a mail program wraps lines, in bytes.
+const WIDTH_MIN: usize = 60;
 
 pattern!(TIME = r"[0-9]\u{200e}?[:.h]\u{200e}?[0-5][0-9]");
 pattern!(DATE = r"(19|20)[0-9]{2}|[0-9][./-]([0-9]{1,2}|[A-Za-z]{3})[./-][0-9]");
@@ -16,10 +19,12 @@ pattern!(ADDRESS = r"[^ @]@[^ @]| at [^ ]+ ?>");
 pattern!(
     WROTE = "wrote|writes|a écrit|schrieb|geschrieben|escribió|escreveu|ha scritto|va escriure|schreef|geschreven|\
              skrev|kirjoitti|napisał|pisze|napsal|napísal|írta|a scris|yazdı|έγραψε|написа|писал|пише|menulis|\
-             đã viết|写道|寫道|書きました|のメッセージ|のメール|작성|כתב|كتب|^Quoting|^Zitat von|^Citando|^Citeren"
+             đã viết|写道|寫道|書きました|のメッセージ|のメール|작성|כתב|كتب|^Quoting|^Zitat von|^Citando|^Citeren|\
+             skreiv|skrifaði|kirjutas|rakstīja|rašė|napisa[ol]|zapisal|напиш|напіса|shkroi|idatzi|ysgrifennodd|\
+             scríobh|geskryf|escribiu|isinulat|aliandika|نوشت|لکھا|लिखा|লিখেছেন|เขียนว่า|寫於|님이"
 );
 pattern!(
-    OPENING = r"^[- >]*((On|At|In|Am|Le|El|Il|Em|No dia|Op|Den|På|Dne|Dnia|W dniu|Pada|Vào) |在|[0-9]{1,4}[-./年년 ]|[^ ]{2,12}[,.] [0-9])"
+    OPENING = r"^[- >]*((On|At|In|Am|Le|El|Il|Em|No dia|Op|Den|På|Dne|Dnia|W dniu|Pada|Vào|Dňa|Dana|În data|Pe|În|Στις|На|Þann|Ar) |在|[0-9]{1,4}[-./年년 ]|[^ ]{2,12}[,.] [0-9])"
 );
 // A sentence of the sender, or new text on the line of the attribution.
 pattern!(
@@ -29,10 +34,17 @@ pattern!(
     SEPARATOR = "^[-_=* ]*((original|reply|previous) (message|e?-?mail)|(ursprüngliche |original[- ]?)(nachricht|mail)|\
                  message d.origine|(message|mail|mensaje|mensagem) original|messaggio originale|\
                  (oorspronkelijk|origineel) bericht|(ursprungligt |original)meddelande|opprinnelig melding|\
-                 oprindelig meddelelse|alkuperäinen viesti|oryginalna wiadomość|wiadomość oryginalna|\
+                 oprindelig (meddelelse|besked)|eredeti üzenet|pôvodná správa|mesaj original|\
+                 missatge original|(orijinal|özgün) (mesaj|ileti)|αρχικό μήνυμα|вихідне повідомлення|\
+                 alkuperäinen viesti|oryginalna wiadomość|wiadomość oryginalna|\
                  původní (zpráva|e-mail)|исходное сообщение|原始邮件|原始郵件|邮件原件|元のメッセージ|원본 (메일|메시지)|\
                  - ?original ?-)[-_=* ]*$"
 );
+// These read any language.
+pattern!(ANY_TIME = r"\d[:.h]\d\d(\D|$)");
+pattern!(ANY_YEAR = r"(^|\D)\d{4}(\D|$)|\d[./-]\d{1,2}[./-]\d");
+pattern!(BRACKETED = r"[<(\[] ?(?:mailto:)?([^ <>()\[\]@]+@[^ <>()\[\]]+)");
+pattern!(DISPLAY_NAME = r#"("[^"]*" ?|(\p{Lu}[^ ]* ){1,5})<"#);
 // Samsung's app writes the previous email's headers and text on the line of its separator.
 pattern!(JOINED_HEADERS = r"^-{8} [^-]{5,40} -{8}[^ :]{2,12} ?: [^@]{1,100}@");
 pattern!(GROUPWISE = r"^ ?>>> [^>].{0,150}[0-9]:[0-9]{2}.{0,6} >>> *$");
@@ -79,6 +91,87 @@ pub(super) fn opening(lines: &[&str]) -> Option<(Introduction, usize)> {
     let is_attribution =
         ends_with_colon(first) && words <= 2 && (is_dated || WROTE.is_match(first)) && !PROSE.is_match(first);
     (!is_quoted(first) && (is_attribution || SAID.is_match(first))).then_some((Introduction::Name, 1))
+}
+
+/// The length of an attribution with the empty lines below it, if quote marks follow. Those are evidence too, so it
+/// may be in any language, be wrapped anywhere, and lack a time.
+pub(super) fn above_marks(lines: &[&str], headers: &Headers) -> Option<usize> {
+    let is_own = |line: &&&str| !is_blank(line) && !is_quoted(line);
+    let count = lines.iter().take(ATTRIBUTION.1 + 1).take_while(is_own).count();
+    if !headers.is_reply() || !(1..=ATTRIBUTION.1).contains(&count) {
+        return None;
+    }
+    let length = count + lines[count..].iter().take_while(|line| is_blank(line)).count();
+    let mut text = lines[..count].join(" ");
+    let below = lines.get(length).filter(|line| is_quoted(line) && text.len() <= ATTRIBUTION.0)?;
+    text.retain(|c| !is_direction_mark(c));
+    let address = BRACKETED.captures(&text).map(|found| found[1].to_owned());
+    // The `>` of a wrapped address looks like a quote mark.
+    if length == count && address.as_ref().is_some_and(|it| text.trim_end().ends_with(it)) {
+        text.push_str(below);
+    }
+    let is_recipient =
+        address.as_ref().is_some_and(|it| headers.to.iter().any(|to| to.eq_ignore_ascii_case(it)));
+    let undated = BRACKETED.replace_all(&text, "");
+    let (has_time, has_year) = (ANY_TIME.is_match(&undated), ANY_YEAR.is_match(&undated));
+    let (has_verb, words) = (WROTE.is_match(&text), plain_words(&WROTE.replace(&text, "")));
+    // A name such as "Your Shop" reads like prose.
+    let unnamed = DISPLAY_NAME.replace(&text, if has_year { "<" } else { "$0" });
+    let is_attribution = match address {
+        _ if !ends_with_colon(&text) || PROSE.is_match(&unnamed) || super::FORWARD.is_match(&text) => false,
+        Some(_) if has_year && (has_time || has_verb || is_recipient) => words <= 6,
+        Some(_) => (is_recipient || has_verb) && words <= 2,
+        None => has_verb && (has_year || has_time || OPENING.is_match(&text)) && words <= 4,
+    };
+    (is_attribution && is_one_line(&lines[..count])).then_some(length)
+}
+
+/// Whether these lines are one wrapped attribution, and the first is not the sender's.
+fn is_one_line(lines: &[&str]) -> bool {
+    let [first, rest @ ..] = lines else { return false };
+    let is_wrapped = |pair: &[&str]| {
+        let (line, next) = (pair[0].trim_end(), pair[1].trim_start());
+        line.len() + next.split(' ').next().map_or(0, str::len) >= WIDTH_MIN
+            || line.ends_with(['<', '>'])
+            || next.starts_with('<')
+    };
+    let (is_dated, rest) = (ANY_YEAR.is_match(first), rest.join(" "));
+    let ends_sentence = first.trim_end().rsplit(' ').next().is_some_and(|word| {
+        word.ends_with(['!', '?', ':', '。']) || word.ends_with('.') && word.chars().count() > 5
+    });
+    let starts_it = BRACKETED.is_match(first)
+        || first.trim_end().ends_with('<')
+        || rest.starts_with('<')
+        || is_dated && (ANY_TIME.is_match(first) && plain_words(first) <= 3 || plain_words(first) <= 1);
+    // An attribution has one date and one address.
+    let has_second = is_dated && ANY_YEAR.is_match(&BRACKETED.replace_all(&rest, ""))
+        || first.contains('@') && rest.contains('@') && !rest.contains("mailto:");
+    rest.is_empty() || lines.windows(2).all(is_wrapped) && starts_it && !ends_sentence && !has_second
+}
+
+/// The words that are neither names nor particles.
+fn plain_words(text: &str) -> usize {
+    text.split([' ', ':'])
+        .filter(|word| word.chars().count() > 2 && word.chars().all(char::is_lowercase))
+        .count()
+}
+
+/// The length of a block of headers in any language. Only a marker in the HTML makes that enough evidence.
+pub(crate) fn header_block(lines: &[&str]) -> Option<usize> {
+    let filled = lines.iter().enumerate().filter(|(_, line)| !is_blank(line)).take(BLOCK_LINES);
+    let mut block: Vec<(usize, &&str)> = Vec::new();
+    for (at, line) in filled {
+        // Recipients wrap. Below an empty line, only a paragraph for each header continues the block.
+        let is_adjacent = block.last().is_some_and(|(last, _)| last + 1 == at);
+        let is_spaced = block.len() < 4 && block.windows(2).all(|pair| pair[0].0 + 1 < pair[1].0);
+        if !(is_adjacent || is_spaced && label(line).is_some()) {
+            break;
+        }
+        block.push((at, line));
+    }
+    block.retain(|(_, line)| label(line).is_some());
+    let is_dated = block.iter().any(|(_, line)| ANY_YEAR.is_match(line) || ANY_TIME.is_match(line));
+    block.last().filter(|_| block.len() >= 3 && is_dated).map(|(at, _)| at + 1)
 }
 
 fn notes_lines(lines: &[&str]) -> Option<usize> {

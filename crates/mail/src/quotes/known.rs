@@ -7,7 +7,7 @@ use std::ops::Range;
 use super::ending::{FILE, unmarked_heads};
 use super::signature::{DEVICE, PERSONAL, is_card, is_footer};
 use super::{
-    ANSWER_BYTES, FORWARD_SUBJECT, announces_forward, is_bare_rule, is_blank, is_choice, is_greeting,
+    ANSWER_BYTES, FORWARD_SUBJECT, announces_forward, banner, is_bare_rule, is_blank, is_choice, is_greeting,
     main_lines, new_lines,
 };
 use crate::{Body, Headers};
@@ -26,10 +26,6 @@ pattern!(
 );
 // Scanners rewrite links.
 pattern!(LINK = r"https?://[^ ]+|\[removed\]");
-// What the recipient's server adds above our text.
-pattern!(
-    WARNING = r"(?i)^\W*((caution|warning|external)\W+)*(external( e-?mail| sender)?\W*$|this (e-?mail|message) (originated|came|is|was sent) from (outside|an external)|you don.t often get email from)"
-);
 
 /// The lines of a quote, reduced to what wrapping and formatting preserve.
 struct Quote<'a> {
@@ -51,7 +47,8 @@ impl Body {
     /// adds to them. A quote of anything else is left as it is.
     pub fn compare_quote(&mut self, known: &[String], headers: &Headers) {
         let Some(head) = self.unmarked_head.clone() else { return };
-        let lines: Vec<&str> = self.text.split('\n').collect();
+        let lines: Vec<&str> = self.own().collect();
+        let text = lines.join("\n");
         let quote = Quote::new(lines.get(head.end..).unwrap_or_default(), known);
         let matched = quote.known_lines(|part| quote.is_notice(part, headers));
         let has_known_start = quote.known.iter().any(|known| quote.text.starts_with(known));
@@ -63,10 +60,10 @@ impl Body {
         let fold = |own: Range<usize>| {
             let new = new_lines(&lines[own.clone()].join("\n"), headers).unwrap_or(0..own.len());
             let new = own.start + new.start..own.start + new.end;
-            (Some(new.clone()), main_lines(&self.text, Some(new), headers))
+            (Some(new.clone()), main_lines(&text, Some(new), headers))
         };
         let may_be_notice = |part: Range<usize>| quote.may_be_notice(part, headers);
-        (self.new_lines, self.main_lines) = if matched == quote.lines.len() {
+        let (new, main) = if matched == quote.lines.len() {
             if above.is_empty() { (None, None) } else { fold(above) }
         } else if lines[above.clone()].iter().all(|it| is_blank(it) || is_greeting(it) || DEVICE.is_match(it))
         {
@@ -74,10 +71,11 @@ impl Body {
             (new.clone().filter(|_| above.is_empty()), main.or(new))
         } else if quote.known_lines(may_be_notice) == quote.lines.len() {
             let (new, main) = fold(above);
-            (None, main.or(new).filter(|main| is_choice(&self.text, main)))
+            (None, main.or(new).filter(|main| is_choice(&text, main)))
         } else {
             (None, None)
         };
+        self.set_folding(new, main);
     }
 }
 
@@ -150,7 +148,7 @@ impl<'a> Quote<'a> {
     fn is_notice(&self, part: Range<usize>, headers: &Headers) -> bool {
         let lines = &self.lines[part.clone()];
         let is_added = is_footer(lines)
-            || part.start == 0 && WARNING.is_match(&lines.join(" "))
+            || part.start == 0 && banner::opens(lines)
             || lines[0].trim_end() == "--" && is_card(&lines[1..], headers)
             || lines.iter().all(|line| DEVICE.is_match(line) || FILE.is_match(line));
         is_added && !self.has_excerpt(&self.text[self.offsets[part.start]..self.offsets[part.end]])

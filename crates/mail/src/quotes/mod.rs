@@ -1,17 +1,22 @@
 //! Separates the new text of an email from its quotes and its signature. When unsure, it shows the text.
 
+mod banner;
 mod ending;
+mod folding;
 mod introduction;
 mod known;
+mod marked;
 mod signature;
 
 use std::ops::Range;
 
 use holdfast_tokens::salutation::opens_salutation;
 
-pub(crate) use self::ending::{is_choice, may_hide_answer};
+use self::ending::is_choice;
+pub(crate) use self::folding::Structure;
 use self::introduction::Introduction;
-pub(crate) use self::known::unmarked_head;
+pub(crate) use self::introduction::header_block;
+pub(crate) use self::marked::HtmlQuote;
 use self::signature::DEVICE;
 use crate::Headers;
 
@@ -110,7 +115,11 @@ fn is_bare_rule(line: &str) -> bool {
 }
 
 fn ends_with_colon(line: &str) -> bool {
-    line.trim_end().ends_with([':', '：'])
+    line.trim_end_matches(|c: char| c.is_whitespace() || is_direction_mark(c)).ends_with([':', '：'])
+}
+
+const fn is_direction_mark(c: char) -> bool {
+    matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
 pub(crate) fn label(line: &str) -> Option<String> {
@@ -133,7 +142,10 @@ fn fold_quotes(lines: &[&str], headers: &Headers) -> Vec<bool> {
     let (mut is_folded, mut candidates) = (Vec::new(), 0);
     while is_folded.len() < lines.len() {
         let start = is_folded.len();
-        let (kinds, body) = introductions(lines, start);
+        let (kinds, body) = match introduction::above_marks(&lines[start..], headers) {
+            Some(length) => (vec![Introduction::Name], start + length),
+            None => introductions(lines, start),
+        };
         let end = quote_end(lines, body, !kinds.is_empty() || start == 0);
         let above = || lines[..start].iter().rfind(|line| !is_blank(line) && !ARMOR.is_match(line));
         if end > body {

@@ -12,8 +12,9 @@ const LABELS: &str = "for the des du et für tel fax phone mobile mob cell offic
     logo she/her he/him they/them manager director";
 
 pattern!(
-    pub(super) DEVICE = r"^(Sent (from|via|with|using)|Get|Von meinem|Gesendet (von|mit)|Envoyé (de|depuis)|Enviado (de|do|desde)|Inviato da|Verzonden (vanaf|met)|Verstuurd vanaf|Sendt fra|Skickat från)[ a-z]{0,8} ([A-Z][^ ]* ){0,3}(iPhone|iP[ao]d|Huawei|HTC|Pixel|Airmail|Mailbox|Mobilgerät|Outlook|Android|Galaxy|Samsung|Black[Bb]erry|Windows|Mail|(smart|mobile )?phone|mobile)®?( ([A-Z0-9][^ ]*|for|für|on|iOS|iPhone|gesendet|smartphone|wireless|device|secure email)){0,4}\.? ?(<[^ ]+>)? ?$"
+    pub(super) DEVICE = r"^(Sent (from|via|with|using)|Get|Von meinem|Gesendet (von|mit)|Envoyé (de|depuis|à partir de)|Télécharger|Obtenir|Obtener|Obter|Scarica|Wysłane z|Odesláno z|Enviado (de|do|desde)|Inviato da|Verzonden (vanaf|met)|Verstuurd vanaf|Sendt fra|Skickat från)[ a-z]{0,8} ([A-Z][^ ]* ){0,3}(iPhone|iP[ao]d|Huawei|HTC|Pixel|Airmail|Mailbox|Mobilgerät|Outlook|Android|Galaxy|Samsung|Black[Bb]erry|Windows|Mail|(smart|mobile )?phone|mobile)®?( ([A-Z0-9][^ ]*|for|für|pour|para|per|voor|on|iOS|iPhone|gesendet|smartphone|wireless|device|secure email)){0,4}\.? ?(<[^ ]+>)? ?$"
 );
+pattern!(PICTURES = r"^\s*(\[(image|cid)(:[^\]]*)?\]\s*(<[^ ]+>\s*)?)+$");
 pattern!(AFTERTHOUGHT = r"(?i)^p\.? ?s[.: ]|[?？]( |$)");
 // These two read lower case.
 pattern!(
@@ -59,7 +60,9 @@ pub(super) fn start(lines: &[&str], headers: &Headers) -> Option<usize> {
                 ends_with_colon(it) || *it == lines[0] && it.ends_with(',') && !it.contains("hank")
             });
             !is_announced
-                && (is_sender(line, headers) || is_blank(lines[at - 1]) && (is_card || is_footer(rest)))
+                && (is_sender(line, headers)
+                    || PICTURES.is_match(line)
+                    || is_blank(lines[at - 1]) && (is_card || is_footer(rest)))
         })
         .map(|at| {
             at - lines[1..at]
@@ -77,6 +80,9 @@ pub(super) fn is_trailer(lines: &[&str], headers: &Headers) -> bool {
     };
     if has_addition(&lines[first..]) {
         return false;
+    }
+    if lines.iter().all(|line| is_blank(line) || PICTURES.is_match(line)) {
+        return true;
     }
     let end = (first..lines.len().min(LINES_MAX))
         .find(|at| is_blank(lines[at.saturating_sub(1)]) && is_footer(&lines[*at..]))
@@ -191,6 +197,7 @@ pub(super) fn is_detail(line: &str) -> bool {
     let lower = format!("{} ", line.to_lowercase());
     DEVICE.is_match(line)
         || ENCODED.is_match(line)
+        || PICTURES.is_match(line)
         || words().all(is_name) && shouted < 3 && !PERSONAL.is_match(&lower) && !REFERENCE.is_match(&lower)
 }
 

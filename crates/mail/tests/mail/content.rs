@@ -38,7 +38,7 @@ fn html_replaces_an_empty_plain_part_and_keeps_only_text_and_link_targets() {
                 <a href='https://a.example/1'>here</a> <a href='javascript:x'>no</a><blockquote>Old</blockquote>";
     let parts = format!("--b\n\n \n--b\nContent-Type: text/html\n\n{html}\n--b--");
     let read = body("Content-Type: multipart/alternative; boundary=b\n", parts);
-    assert_eq!(read.text, "a_b 4111 1111\n\nhere <https://a.example/1> no\n> Old");
+    assert_eq!(read.text, "a_b 4111 1111\n[image]\n\nhere <https://a.example/1> no\n> Old");
     assert!(read.files.is_empty());
 }
 

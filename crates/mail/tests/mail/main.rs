@@ -2,6 +2,8 @@
 
 mod content;
 mod credentials;
+mod folding;
+mod omissions;
 mod replies;
 mod senders;
 mod unpacking;
@@ -16,4 +18,16 @@ fn email(headers: &str, body: impl AsRef<[u8]>) -> Email {
 
 fn body(headers: &str, content: impl AsRef<[u8]>) -> Body {
     email(headers, content).body.expect("a readable email")
+}
+
+/// An email with a plain and an HTML version.
+fn alternatives(headers: &str, plain: &str, html: &str) -> Body {
+    let parts = format!("--b\n\n{plain}\n--b\nContent-Type: text/html\n\n{html}\n--b--");
+    body(&format!("{headers}Content-Type: multipart/alternative; boundary=b\n"), parts)
+}
+
+/// What a flow or a bot reads, before the salutation is removed.
+fn main_text(body: &Body) -> String {
+    let range = body.main_lines.clone().or(body.new_lines.clone()).unwrap_or(0..usize::MAX);
+    body.text.split('\n').take(range.end).skip(range.start).collect::<Vec<_>>().join("\n").trim().to_owned()
 }

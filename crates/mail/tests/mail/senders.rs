@@ -41,6 +41,60 @@ fn only_the_topmost_result_of_the_trusted_server_authenticates() {
 }
 
 #[test]
+fn a_filter_that_microsoft_trusts_passes_and_any_other_only_loses_the_verification() {
+    let failed = "spf=fail; dmarc=fail action=none header.from=example.com";
+    let headers = |rest: &str| email(&format!("Authentication-Results: {failed}{rest}\n"), "").headers;
+    for (rest, trusted, expected) in [
+        (";compauth=pass\n reason=130", TrustedServer::Microsoft, Dmarc::Pass),
+        (";compauth=pass reason=130", TrustedServer::None, Dmarc::Fail),
+        (";compauth=pass reason=130", TrustedServer::Named("mx.example"), Dmarc::Fail),
+        (";compauth=pass reason=109", TrustedServer::Microsoft, Dmarc::Fail),
+        (".other;compauth=pass reason=130", TrustedServer::Microsoft, Dmarc::Fail),
+        (";compauth=pass reason=130;compauth=fail reason=000", TrustedServer::Microsoft, Dmarc::Fail),
+        (" (;compauth=pass reason=130;)", TrustedServer::Microsoft, Dmarc::Fail),
+    ] {
+        assert_eq!(headers(rest).dmarc(trusted), expected, "{rest}");
+    }
+    assert_eq!(headers("").dmarc_behind_filter(TrustedServer::Microsoft), Dmarc::Unknown);
+    assert_eq!(headers("\nFrom: bob@example.com").dmarc_behind_filter(TrustedServer::Microsoft), Dmarc::Fail);
+}
+
+#[test]
+fn only_the_mark_of_our_own_exchange_organization_makes_an_email_internal() {
+    let mark = "X-MS-Exchange-Organization-AuthAs: Internal\n";
+    for (headers, trusted, expected) in [
+        (mark.to_owned(), TrustedServer::Microsoft, true),
+        (mark.to_owned(), TrustedServer::Named("mx.example"), false),
+        (mark.replace("Organization", "CrossTenant"), TrustedServer::Microsoft, false),
+        (format!("{mark}{}", mark.replace("Internal", "Anonymous")), TrustedServer::Microsoft, false),
+        (format!("{mark}Authentication-Results: dmarc=fail\n"), TrustedServer::Microsoft, false),
+    ] {
+        assert_eq!(email(&headers, "").headers.is_from_own_organization(trusted), expected, "{headers}");
+    }
+}
+
+#[test]
+fn the_verdicts_of_spam_filters_are_read() {
+    for (header, expected) in [
+        ("X-Spam-Flag: YES", true),
+        ("X-Spam-Status: No, score=0.1\nX-Spam-Status: Yes, score=9.1 required=5.0", true),
+        ("X-Spam: Yes", true),
+        ("X-Rspamd-Action: add header", true),
+        ("X-Spamd-Result: default: True [16.00 / 15.00];", true),
+        ("X-Bogosity: Spam, tests=bogofilter", true),
+        ("X-MS-Exchange-Organization-SCL: 5", true),
+        ("X-Forefront-Antispam-Report: CIP:192.0.2.1;SCL:6;SRV:;\n SFV:SPM;", true),
+        ("X-Spam-Status: No, score=1.0 tests=BAYES_00,YES", false),
+        ("X-Spam: 1.5", false),
+        ("X-Rspamd-Action: no action", false),
+        ("X-MS-Exchange-Organization-SCL: -1", false),
+        ("X-Forefront-Antispam-Report: CIP:192.0.2.5;SCL:1;SFV:NSPM;", false),
+    ] {
+        assert_eq!(email(&format!("{header}\n"), "").headers.is_spam(), expected, "{header}");
+    }
+}
+
+#[test]
 fn a_token_is_valid_only_unchanged_and_for_its_channel_and_recipient() {
     let key = TokenKey::new(&[7; 32], "mail");
     let token = ReplyToken {

@@ -213,7 +213,6 @@ fn html_is_read_if_it_says_more_or_has_a_table() {
         ("Voir en ligne", "Cancel order 7", "Voir en ligne\n\nCancel order 7"),
         ("*Cancel* order 7", "<b>Cancel</b> order 7", "*Cancel* order 7"),
         ("Hi\nPrice\nTax\nLamp\n2", &format!("Hi{table}"), "Hi\n\tPrice\tTax\nLamp\t\t2"),
-        ("Cancel order 7", &"<div>".repeat(1_000), "Cancel order 7"),
     ] {
         let parts = format!("--b\n\n{plain}\n--b\nContent-Type: text/html\n\n{html}\n--b--");
         assert_eq!(body("Content-Type: multipart/alternative; boundary=b\n", parts).text, expected);

@@ -1,0 +1,71 @@
+//! Combines the evidence about a text into the lines that staff, flows and bots read.
+
+use std::ops::Range;
+
+use super::ending::may_hide_answer;
+use super::known::unmarked_head;
+use super::{HtmlQuote, banner, is_choice, main_lines, new_lines};
+use crate::{Body, Headers};
+
+/// What is known about a text besides its words.
+pub(crate) struct Structure<'a> {
+    pub(crate) html_quote: Option<&'a HtmlQuote>,
+    /// Whether the text of attachments follows, so that no quote lasts to its end.
+    pub(crate) has_appendix: bool,
+    /// The last lines, which say what could not be read.
+    pub(crate) remark_lines: usize,
+}
+
+impl Body {
+    pub(crate) fn fold(&mut self, structure: &Structure<'_>, headers: &Headers) {
+        let all: Vec<&str> = self.text.split('\n').collect();
+        let end = all.len() - structure.remark_lines;
+        self.own_lines = banner::length(&all[..end])..end;
+        let lines = &all[self.own_lines.clone()];
+        let text = lines.join("\n");
+        if structure.has_appendix {
+            return self.set_folding(None, main_lines(&text, None, headers));
+        }
+        let mut new = new_lines(&text, headers);
+        let mut main = main_lines(&text, new.clone(), headers);
+        // Staff then see everything. A flow still reads a choice above the quote, but thanks could end the
+        // conversation unseen.
+        if let Some(above) = new.take_if(|new| may_hide_answer(&text, new, headers)) {
+            main = Some(main.unwrap_or(above)).filter(|main| is_choice(&text, main));
+        }
+        self.unmarked_head = unmarked_head(&text, headers);
+        if let Some(quote) = structure.html_quote.and_then(|quote| quote.locate(lines, headers))
+            && new.as_ref().is_none_or(|new| new.contains(&quote.head.start))
+        {
+            if let Some(outside) = quote.new_lines(lines, headers) {
+                (main, new) = (main_lines(&text, Some(outside.clone()), headers), Some(outside));
+            }
+            if !quote.head.is_empty() {
+                self.unmarked_head.get_or_insert(quote.head);
+            }
+        }
+        self.set_folding(new, main);
+    }
+
+    /// Shows all that the sender wrote or quoted.
+    pub fn unfold(&mut self) {
+        self.set_folding(None, None);
+    }
+
+    /// The lines without a server's banner and our remarks.
+    pub(crate) fn own(&self) -> impl Iterator<Item = &str> {
+        self.text.split('\n').take(self.own_lines.end).skip(self.own_lines.start)
+    }
+
+    /// Takes ranges of [`Self::own`]. A banner is always folded, and a remark never.
+    pub(super) fn set_folding(&mut self, new: Option<Range<usize>>, main: Option<Range<usize>>) {
+        let (own, total) = (self.own_lines.clone(), self.text.split('\n').count());
+        let [new, main] = [new, main].map(|range| range.map(|it| own.start + it.start..own.start + it.end));
+        let below_banner = Some(own.start..total).filter(|_| own.start > 0);
+        (self.new_lines, self.main_lines) = if own.end < total {
+            (below_banner, main.or(new).or(Some(own)))
+        } else {
+            (new.or(below_banner), main)
+        };
+    }
+}
