@@ -14,6 +14,7 @@ const RELEASED: &str = "0.5.0";
 
 /// The types that could not avoid growing since that release, and why. The changelog must name each.
 const GROWN: &[(&str, &str)] = &[
+    ("config Mailbox", "a section of the configuration, which only its reader builds, has a new key"),
     ("holdfast Convert", "the command line, which callers parse, has new subcommands"),
     ("store Restore", "only the metrics registry builds it"),
 ];

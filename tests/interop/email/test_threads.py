@@ -321,8 +321,9 @@ class Cc(unittest.TestCase):
         self.assertIn("left@gone.test", node.wait(session, type="note")[0]["text"])
         self.assertFalse(node.events(session, status="failed"))
         node.act(session, "messages", ann, text="Two", cc=["fine@customer.test", "rejected@customer.test"])
-        node.wait(session, outcome="failed")
-        self.assertIn("rejected@customer.test", node.events(session, type="note")[1]["text"])
+        self.assertIn("rejected@customer.test", node.wait(session, 2, type="note")[1]["text"])
+        self.assertTrue(received("bounce", "Two") and received("fine", "Two"))
+        self.assertFalse(node.events(session, outcome="failed"))
         node.wait(write("nobody@gone.test", "Three", cc=["fine@customer.test"]), status="failed")
 
     def test_an_address_is_searchable_and_redactable(self):

@@ -228,6 +228,7 @@ export default {
     "Der Name am Anfang der Kopfzeile `Authentication-Results`, etwa `mx.google.com`. Ohne ihn oder `microsoft_authentication` ist kein Absender bestätigt.",
   "channel.microsoft_authentication":
     "Vertraut der Kopfzeile `Authentication-Results` von Microsoft 365, die keinen Servernamen hat.",
+  "channel.behind_filter": "Etwa Mimecast. Scheitert die DMARC-Prüfung, gilt der Absender als unbestätigt, nicht als gefälscht.",
   "channel.oauth_refresh_token": "Für Gmail nötig. Ohne das Token meldet sich der Client mit seinen eigenen Zugangsdaten an.",
   "channel.imap_username": "Nur nötig, wenn er von dem für SMTP abweicht.",
   "channel.imap_password": "Nur nötig, wenn SMTP eine andere oder keine Anmeldung hat.",

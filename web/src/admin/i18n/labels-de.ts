@@ -177,6 +177,7 @@ export default {
   since: "E-Mails lesen ab",
   authentication_server: "Server, der Absender prüft",
   microsoft_authentication: "Microsoft 365 prüft Absender",
+  behind_filter: "Vorgeschalteter Mailfilter",
   oauth_refresh_token: "OAuth-Refresh-Token",
   imap_username: "IMAP-Benutzername",
   imap_password: "IMAP-Passwort",

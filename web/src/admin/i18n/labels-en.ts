@@ -177,6 +177,7 @@ export default {
   since: "Read email since",
   authentication_server: "Server that authenticates senders",
   microsoft_authentication: "Microsoft 365 authenticates senders",
+  behind_filter: "Email passes a filter first",
   oauth_refresh_token: "OAuth refresh token",
   imap_username: "IMAP user name",
   imap_password: "IMAP password",

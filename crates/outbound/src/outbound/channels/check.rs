@@ -18,7 +18,7 @@ impl Channels {
         }
     }
 
-    /// Checks the credentials, without sending a message. If the check itself fails, the report's first finding
+    /// Checks the credentials, without a message to a customer. If the check itself fails, the report's first finding
     /// says why, and the class of the error is returned too.
     pub async fn check(&self, account: &Account) -> (CheckReport, Option<ErrorClass>) {
         let (mut report, class) = match self.report(account, Job::Check, "Checking the credentials").await {

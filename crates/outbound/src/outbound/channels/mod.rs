@@ -68,6 +68,7 @@ pub struct Channels {
     binds: smpp::Binds,
     downloads: Semaphore,
     lookups: profiles::Lookups,
+    cc_deferrals: mailbox::CcDeferrals,
     /// For background tasks.
     own: Weak<Self>,
     /// Holds the health of destinations, which errors in receipts also affect.
@@ -109,6 +110,7 @@ impl Channels {
             binds: smpp::Binds::new(rows.clone()),
             activity: ActivityLog::new(rows, runtime.clone()),
             accounts: Mutex::default(),
+            cc_deferrals: mailbox::CcDeferrals::default(),
             downloads: Semaphore::new(attachments::NODE_DOWNLOADS),
             outbound: OnceLock::new(),
             runtime,

@@ -1,7 +1,5 @@
 //! The SMTP side of an email channel: its login, and one attempt to send a reply.
 
-use std::sync::atomic::{AtomicBool, Ordering};
-
 use holdfast_base::types::{Seq, SessionId, Time};
 use holdfast_channels::{ErrorClass, OutgoingFile, Reason};
 use holdfast_config::center::messaging::Mailbox;
@@ -11,14 +9,14 @@ use lettre::message::header::{ContentTransferEncoding, ContentType};
 use lettre::message::{Attachment, Body, Message, MultiPart, SinglePart};
 
 use super::server::{Auth, Server};
-use super::{ATTEMPT_MAX, AUTH, exchange, message, sender, smtp};
+use super::{ATTEMPT_MAX, AUTH, Progress, exchange, message, sender, smtp};
 use crate::outbound::{Failure, Shared};
 
 /// A longer subject without spaces could exceed the length of a line.
 const SUBJECT_CHARS: usize = 500;
 
 /// An email to a customer.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(in crate::outbound) struct Reply {
     pub to: String,
     pub token: String,
@@ -31,7 +29,7 @@ pub(in crate::outbound) struct Reply {
 }
 
 /// The email that it answers. Any of the values may be empty.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(in crate::outbound) struct Parent {
     pub subject: String,
     pub message_id: String,
@@ -78,15 +76,6 @@ pub(in crate::outbound) fn rating_sentence(text: &str, rich: Option<&Rich>) -> O
     numbers.into_iter().eq(first..=last).then(|| question + &scale)
 }
 
-/// The position of the Cc address that the server has rejected permanently.
-pub(in crate::outbound) fn rejected_cc(reason: &Reason) -> Option<usize> {
-    let text = reason.to_string();
-    smtp::CC_STAGES
-        .iter()
-        .rposition(|stage| text.contains(stage))
-        .filter(|_| reason.class == ErrorClass::ContentRejected)
-}
-
 fn server(mailbox: &Mailbox) -> Result<Server, Failure> {
     let mut server = Server::new(&mailbox.mail, &sender(&mailbox.mail)?.email)?;
     if let Auth::Bearer { grant, .. } = &mut server.auth {
@@ -107,21 +96,56 @@ pub(in crate::outbound) fn imap_login(mailbox: &Mailbox) -> Result<Auth, Failure
     })
 }
 
-/// Without a reply, it only connects and signs in.
+/// Whether the server may accept the login and still reject its email, as Exchange does after the data.
+pub(in crate::outbound) fn needs_test_email(mailbox: &Mailbox) -> bool {
+    let Ok(Server { host, auth, .. }) = server(mailbox) else { return false };
+    let has_other_login = match auth {
+        Auth::Password { user, .. } | Auth::Bearer { user, .. } => {
+            !user.eq_ignore_ascii_case(mailbox.address())
+        }
+        Auth::None => false,
+    };
+    has_other_login
+        || mailbox.microsoft_authentication
+        || [".office365.com", ".outlook.com"].iter().any(|domain| host.ends_with(domain))
+}
+
+/// Sends a reply, without the Cc recipients whom the server does not take.
 pub(in crate::outbound) async fn send(
     shared: &Shared,
     mailbox: &Mailbox,
+    mut reply: Reply,
+    progress: &mut Progress,
+) -> Result<(), Reason> {
+    progress.skipped_cc.extend(reply.cc.extract_if(.., |it| it.parse::<lettre::Address>().is_err()));
+    if reply.to.is_ascii() && reply.cc.iter().any(|it| !it.is_ascii()) {
+        let result = attempt(shared, mailbox, Some(reply.clone()), progress).await;
+        if !progress.lacks_utf8 {
+            return result;
+        }
+        progress.skipped_cc.extend(reply.cc.extract_if(.., |it| !it.is_ascii()));
+    }
+    attempt(shared, mailbox, Some(reply), progress).await
+}
+
+/// Only connects and signs in.
+pub(in crate::outbound) async fn check(shared: &Shared, mailbox: &Mailbox) -> Result<(), Reason> {
+    attempt(shared, mailbox, None, &mut Progress::default()).await
+}
+
+async fn attempt(
+    shared: &Shared,
+    mailbox: &Mailbox,
     reply: Option<Reply>,
+    progress: &mut Progress,
 ) -> Result<(), Reason> {
     let server = server(mailbox).map_err(reason)?;
-    let needs_utf8 =
-        reply.as_ref().is_some_and(|reply| !reply.to.is_ascii() || reply.cc.iter().any(|it| !it.is_ascii()));
+    let needs_utf8 = reply.as_ref().is_some_and(|reply| !reply.to.is_ascii());
     let unsendable = |failure| Reason { class: ErrorClass::ContentRejected, fix: None, ..reason(failure) };
     let message = reply.map(|reply| build(mailbox, reply)).transpose().map_err(unsendable)?;
-    let may_be_sent = AtomicBool::new(false);
-    let result = shared.timeout(ATTEMPT_MAX, exchange(shared, &server, message.as_ref(), &may_be_sent)).await;
+    let result = shared.timeout(ATTEMPT_MAX, exchange(shared, &server, message.as_ref(), progress)).await;
     result.unwrap_or(Err(Failure::NoResponse)).map_err(|failure| {
-        if may_be_sent.load(Ordering::Relaxed) && failure.status().is_none() {
+        if progress.may_be_sent && failure.status().is_none() {
             Reason::new(ErrorClass::UnknownOutcome, "The SMTP server did not confirm the email.")
         } else if needs_utf8 && matches!(failure, Failure::InvalidRequest(_)) {
             unsendable(failure)
@@ -141,6 +165,10 @@ pub(in crate::outbound) fn reason(failure: Failure) -> Reason {
         // The class of account faults that alert at once and are retried.
         Failure::Smtp { stage: smtp::QUOTA, .. } => of(ErrorClass::AuthExpired)
             .fix("Wait until the sending quota resets or have it raised, and delete sent copies if the mailbox is full."),
+        Failure::Smtp { stage: smtp::SENDER, .. } => of(ErrorClass::AuthExpired)
+            .fix("Allow the login to send as `from`. At Microsoft 365, grant it SendAs with Add-RecipientPermission."),
+        Failure::Smtp { stage: smtp::RESTRICTED, .. } => of(ErrorClass::AuthExpired)
+            .fix("Have the provider unblock the account. Microsoft 365 lists it under Restricted entities."),
         _ if failure.is_transient() => {
             of(ErrorClass::Transient).fix("Check `smtp`, the firewall and the server's certificate.")
         }

@@ -15,7 +15,7 @@ use super::server::ascii_domain;
 use crate::outbound::{Failure, transcript};
 
 /// The paragraphs of an email, as text and as HTML.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(in crate::outbound) struct Paragraphs {
     pub plain: Vec<String>,
     pub html: Vec<String>,

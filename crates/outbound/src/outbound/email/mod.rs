@@ -9,7 +9,6 @@ mod smtp;
 mod staff;
 
 use std::collections::BTreeMap;
-use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use lettre::message::{Mailbox, Message};
@@ -20,7 +19,7 @@ use self::server::Server;
 #[doc(hidden)]
 pub use self::server::ascii_address;
 use self::smtp::Login;
-pub(super) use self::smtp::{AUTH, is_bad_address};
+pub(super) use self::smtp::{AUTH, Progress, is_bad_address};
 use holdfast_config::center::integrations::Mail;
 use holdfast_conversation::session::outbound::Email;
 use holdfast_shard_api::api::outbound::Answer;
@@ -48,34 +47,34 @@ fn sender(mail: &Mail) -> Result<Mailbox, Failure> {
 }
 
 async fn attempt(shared: &Shared, server: &Server, message: Option<&Message>) -> Result<(), Failure> {
-    exchange(shared, server, message, &AtomicBool::new(false)).await
+    exchange(shared, server, message, &mut Progress::default()).await
 }
 
 async fn exchange(
     shared: &Shared,
     server: &Server,
     message: Option<&Message>,
-    may_be_sent: &AtomicBool,
+    progress: &mut Progress,
 ) -> Result<(), Failure> {
     let login = |mechanisms: &'static [Mechanism], user: &str, secret: &str| {
         Some(Login { mechanisms, credentials: Credentials::new(user.to_owned(), secret.to_owned()) })
     };
     match &server.auth {
-        Auth::None => smtp::deliver(shared, server, None, message, may_be_sent).await,
+        Auth::None => smtp::deliver(shared, server, None, message, progress).await,
         Auth::Password { user, password } => {
             smtp::deliver(
                 shared,
                 server,
                 login(&[Mechanism::Plain, Mechanism::Login], user, password),
                 message,
-                may_be_sent,
+                progress,
             )
             .await
         }
         Auth::Bearer { user, grant } => {
             let token = shared.smtp_token.get(shared, grant).await?;
             let login = login(&[Mechanism::Xoauth2], user, &token.value);
-            let outcome = smtp::deliver(shared, server, login, message, may_be_sent).await;
+            let outcome = smtp::deliver(shared, server, login, message, progress).await;
             if let Err(failure @ Failure::Smtp { stage: smtp::AUTH, .. }) = &outcome {
                 shared.smtp_token.clear(grant);
                 if token.was_cached {

@@ -2,15 +2,14 @@
 //! the connection.
 
 use std::error::Error as _;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use lettre::Message;
 use lettre::transport::smtp::Error;
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
 use lettre::transport::smtp::commands::{Data, Mail, Rcpt};
 use lettre::transport::smtp::extension::{Extension, MailBodyParameter, MailParameter};
+use lettre::{Address, Message};
 
 use super::server::{Server, Tls};
 use crate::outbound::{CONNECT_TIMEOUT, Failure, Shared};
@@ -19,11 +18,23 @@ use crate::outbound::{CONNECT_TIMEOUT, Failure, Shared};
 pub(in crate::outbound) const AUTH: &str = "AUTH";
 /// The stage from `MAIL FROM` to the end of the data.
 const MESSAGE: &str = "the message";
-/// The stages of the further recipients. Errors are logged, so they have a position instead of an address.
-pub(super) const CC_STAGES: [&str; holdfast_conversation::session::email::CC_MAX] =
-    ["Cc 1", "Cc 2", "Cc 3", "Cc 4", "Cc 5", "Cc 6", "Cc 7", "Cc 8", "Cc 9", "Cc 10"];
+/// The stage of a further recipient. Errors are logged, so it has no address.
+const CC: &str = "a Cc recipient";
+/// The stages of rejections that only an administrator can end.
+pub(super) const SENDER: &str = "the message, because the account may not send from this address";
+pub(super) const RESTRICTED: &str = "the message, because the provider has restricted the account";
 /// The stage of a rejection that applies to every email of the account.
 pub(super) const QUOTA: &str = "the message, because of a limit of the sending account";
+/// How Exchange, Postfix, Amazon SES and others say that the login may not use `from`.
+const DENIED_SENDER: [&str; 7] = [
+    "sendasdenied",
+    "not owned by",
+    "address is not verified",
+    "verified sender",
+    "permissions to send as",
+    "not allowed to send as",
+    "sender address is not allowed",
+];
 /// Time for the reply to `QUIT`, which does not affect the result.
 const QUIT_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -32,13 +43,27 @@ pub(super) struct Login {
     pub(super) credentials: Credentials,
 }
 
-/// Without a message, it only connects and signs in. `may_be_sent` is set once the server may have the message.
+/// How far an attempt has got. It outlasts a timeout of the attempt.
+#[derive(Default)]
+pub(in crate::outbound) struct Progress {
+    /// Whether a Cc recipient is skipped after a temporary error too. The caller sets it.
+    pub is_last_try_for_cc: bool,
+    /// Whether the attempt ended with such an error.
+    pub has_deferred_cc: bool,
+    /// The Cc recipients who do not get the email.
+    pub skipped_cc: Vec<String>,
+    /// Whether an address needs SMTPUTF8, which the server lacks.
+    pub lacks_utf8: bool,
+    pub may_be_sent: bool,
+}
+
+/// Without a message, it only connects and signs in.
 pub(super) async fn deliver(
     shared: &Shared,
     server: &Server,
     login: Option<Login>,
     message: Option<&Message>,
-    may_be_sent: &AtomicBool,
+    progress: &mut Progress,
 ) -> Result<(), Failure> {
     let mut connection = connect(server).await?;
     let offers_tls = connection.can_starttls();
@@ -66,8 +91,8 @@ pub(super) async fn deliver(
     }
     if let Some(message) = message {
         let content = message.formatted();
-        begin_message(&mut connection, message, content.is_ascii()).await?;
-        may_be_sent.store(true, Ordering::Relaxed);
+        begin_message(&mut connection, message, content.is_ascii(), progress).await?;
+        progress.may_be_sent = true;
         connection.message(&content).await.map_err(|error| failure(MESSAGE, &error))?;
     }
     shared.timeout(QUIT_TIMEOUT, connection.quit()).await;
@@ -79,6 +104,7 @@ async fn begin_message(
     connection: &mut AsyncSmtpConnection,
     message: &Message,
     is_ascii: bool,
+    progress: &mut Progress,
 ) -> Result<(), Failure> {
     let (envelope, mut parameters) = (message.envelope(), Vec::new());
     let needs_utf8 =
@@ -88,6 +114,7 @@ async fn begin_message(
         (!is_ascii, Extension::EightBitMime, MailParameter::Body(MailBodyParameter::EightBitMime)),
     ] {
         if is_needed && !connection.server_info().supports_feature(extension) {
+            progress.lacks_utf8 = extension == Extension::SmtpUtfEight;
             return Err(Failure::InvalidRequest(format!(
                 "SMTP, {MESSAGE}: the server does not support {extension}"
             )));
@@ -95,15 +122,38 @@ async fn begin_message(
         parameters.extend(is_needed.then_some(parameter));
     }
     let failed = |error: Error| failure(MESSAGE, &error);
-    connection.command(Mail::new(envelope.from().cloned(), parameters)).await.map_err(failed)?;
+    if let Err(error) = connection.command(Mail::new(envelope.from().cloned(), parameters)).await {
+        // So far the server knows only the sender. 530 asks for a login.
+        return Err(match failed(error) {
+            Failure::Smtp { status: status @ 550..=554, code, stage: MESSAGE } => {
+                Failure::Smtp { status, code, stage: SENDER }
+            }
+            other => other,
+        });
+    }
     for (index, recipient) in envelope.to().iter().enumerate() {
-        let stage = index.checked_sub(1).and_then(|cc| CC_STAGES.get(cc).copied()).unwrap_or(MESSAGE);
-        connection
-            .command(Rcpt::new(recipient.clone(), Vec::new()))
-            .await
-            .map_err(|error| failure(stage, &error))?;
+        match connection.command(Rcpt::new(recipient.clone(), Vec::new())).await {
+            Ok(_) => {}
+            Err(error) if index == 0 => return Err(failed(error)),
+            Err(error) => progress.skip_cc(recipient, failure(CC, &error))?,
+        }
     }
     connection.command(Data).await.map(drop).map_err(failed)
+}
+
+impl Progress {
+    /// Returns the failure unless the email goes to the others anyway. 421 closes the connection.
+    fn skip_cc(&mut self, recipient: &Address, failure: Failure) -> Result<(), Failure> {
+        if failure.status().is_none_or(|status| status == 421) {
+            return Err(failure);
+        }
+        if failure.is_transient() && !self.is_last_try_for_cc {
+            self.has_deferred_cc = true;
+            return Err(failure);
+        }
+        self.skipped_cc.push(recipient.to_string());
+        Ok(())
+    }
 }
 
 async fn connect(server: &Server) -> Result<AsyncSmtpConnection, Failure> {
@@ -163,6 +213,20 @@ fn is_quota(status: u16, code: Option<&str>, text: &str) -> bool {
     }
 }
 
+/// The stage of a rejection that applies to every email of the account. `text` is in lower case.
+fn account_fault(status: u16, code: Option<&str>, text: &str) -> Option<&'static str> {
+    let has_any = |words: &[&str]| status >= 500 && words.iter().any(|word| text.contains(word));
+    if matches!(code, Some("5.2.252" | "5.7.60")) || has_any(&DENIED_SENDER) {
+        Some(SENDER)
+    } else if matches!(code, Some("5.7.501" | "5.7.502" | "5.7.503" | "5.7.708" | "5.7.750"))
+        || has_any(&["outboundspamexception", "bad outbound sender", "accountsuspend"])
+    {
+        Some(RESTRICTED)
+    } else {
+        is_quota(status, code, text).then_some(QUOTA)
+    }
+}
+
 /// A reply's text can quote the recipient, so only its codes are kept.
 fn failure(stage: &'static str, error: &Error) -> Failure {
     let detail = error.source().map(ToString::to_string).unwrap_or_default();
@@ -171,8 +235,10 @@ fn failure(stage: &'static str, error: &Error) -> Failure {
             word.len() <= 9 && word.split('.').map(|part| part.parse::<u16>().is_ok()).eq([true; 3])
         };
         let code = detail.split_whitespace().next().filter(is_code).map(str::to_owned);
-        let is_quota = stage != AUTH && is_quota(status.into(), code.as_deref(), &detail.to_lowercase());
-        Failure::Smtp { status: status.into(), code, stage: if is_quota { QUOTA } else { stage } }
+        // The server has accepted the account for the first recipient, so a Cc recipient's error is its own.
+        let fault = account_fault(status.into(), code.as_deref(), &detail.to_lowercase())
+            .filter(|_| !matches!(stage, AUTH | CC));
+        Failure::Smtp { status: status.into(), code, stage: fault.unwrap_or(stage) }
     } else if error.is_client() {
         Failure::InvalidRequest(format!("SMTP, {stage}: {detail}"))
     } else if error.is_response() {

@@ -36,6 +36,10 @@ pub struct Mailbox {
     /// Trusts the `Authentication-Results` header of Microsoft 365, which has no server name.
     #[key(Flag, group = Basics)]
     pub microsoft_authentication: bool,
+    /// Email passes a filter such as Mimecast before your mail server checks it. A failed DMARC check then makes
+    /// the sender unverified, not forged.
+    #[key(Flag)]
+    pub behind_filter: bool,
     /// The OAuth refresh token, as Gmail requires. Without it, the client credentials grant is used.
     #[key(secret_token(KEY_BYTES))]
     pub oauth_refresh_token: Option<Secret>,

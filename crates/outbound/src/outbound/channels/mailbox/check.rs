@@ -1,23 +1,25 @@
-//! The connection test of an email channel: both logins, moving, and sender authentication. It sends nothing.
+//! The connection test of an email channel: both logins, moving, sender authentication, and the right to send.
 
 use std::time::Duration;
 
 use futures_util::future::join;
-use holdfast_channels::{CheckReport, Finding, Reason};
+use holdfast_channels::{CheckReport, ErrorClass, Finding, Reason};
 use holdfast_config::center::messaging::Mailbox;
-use holdfast_mail::{AuthenticationResults, Email, TrustedServer};
+use holdfast_mail::{AuthenticationResults, Dmarc, Email, Headers, TrustedServer};
 
 use super::imap::{Connection, timed_out};
-use super::trusted_server;
-use crate::outbound::Failure;
+use super::{dmarc, trusted_server};
 use crate::outbound::channels::Channels;
-use crate::outbound::email::channel;
+use crate::outbound::email::Progress;
+use crate::outbound::email::channel::{self, Parent, Reply};
+use crate::outbound::{Failure, Shared};
 
 /// Less than the limit of the whole check, so that the error names the server.
 const SERVER_TIMEOUT: Duration = Duration::from_secs(11);
 /// The latest emails of each folder whose headers are read, and the bytes that are read of each.
 const SAMPLES: usize = 3;
 const SAMPLE_BYTES: usize = 32 << 10;
+pub(super) const TEST_SUBJECT: &str = "Holdfast connection test";
 
 impl Channels {
     pub(in crate::outbound::channels) async fn check_mailbox(
@@ -26,29 +28,57 @@ impl Channels {
     ) -> Result<CheckReport, Reason> {
         let shared = self.shared()?;
         let imap = self.timeout(SERVER_TIMEOUT, self.check_imap(mailbox));
-        let (imap, smtp) =
-            join(imap, self.timeout(SERVER_TIMEOUT, channel::send(&shared, mailbox, None))).await;
+        let (imap, smtp) = join(imap, self.timeout(SERVER_TIMEOUT, self.check_smtp(&shared, mailbox))).await;
         let mut findings = imap.ok_or_else(timed_out)??;
-        smtp.ok_or_else(|| channel::reason(Failure::NoResponse))??;
-        findings
-            .insert(1, Finding::passed("The SMTP server accepted the connection and any configured login."));
+        findings.insert(1, smtp.ok_or_else(|| channel::reason(Failure::NoResponse))??);
         Ok(CheckReport { findings, templates: Vec::new() })
+    }
+
+    async fn check_smtp(&self, shared: &Shared, mailbox: &Mailbox) -> Result<Finding, Reason> {
+        let signed_in = Finding::passed("The SMTP server accepted the connection and any configured login.");
+        if !channel::needs_test_email(mailbox) {
+            return channel::check(shared, mailbox).await.map(|()| signed_in);
+        }
+        let mut email = Reply {
+            to: mailbox.address().to_owned(),
+            token: format!("{:032x}", self.runtime.random()),
+            parent: Parent { subject: TEST_SUBJECT.to_owned(), is_missing: true, ..Parent::default() },
+            ..Reply::default()
+        };
+        email
+            .paragraphs
+            .push_plain("This email tests that the account may send. You can delete it.".to_owned());
+        match channel::send(shared, mailbox, email, &mut Progress::default()).await {
+            Ok(()) => Ok(Finding::passed("The SMTP server accepted a test email to the mailbox itself.")),
+            // A relay may serve only outside recipients.
+            Err(reason)
+                if matches!(reason.class, ErrorClass::RecipientUnreachable | ErrorClass::ContentRejected) =>
+            {
+                Ok(signed_in)
+            }
+            Err(reason) => Err(reason),
+        }
     }
 
     async fn check_imap(&self, mailbox: &Mailbox) -> Result<Vec<Finding>, Reason> {
         let mut imap = Connection::open(self.shared()?, mailbox).await?;
         imap.create_folders(mailbox).await?;
         let moving = check_moving(&mut imap, mailbox, self.runtime.random()).await?;
-        let mut samples = Vec::new();
+        let mut samples: Vec<Headers> = Vec::new();
         for folder in [&mailbox.folder, &mailbox.processed_folder] {
             imap.select(folder).await?;
             for uid in imap.search("ALL").await?.into_iter().rev().take(SAMPLES) {
                 let raw = imap.try_fetch(uid, 0..SAMPLE_BYTES).await?;
-                samples.extend(raw.map(|raw| Email::read(&raw, usize::MAX).headers.authentication));
+                samples.extend(raw.map(|raw| Email::read(&raw, usize::MAX).headers));
             }
         }
-        let authentication = check_authentication(trusted_server(mailbox), &samples);
-        Ok(vec![Finding::passed("The IMAP server accepted the login."), moving, authentication])
+        // The test's own email has no results.
+        samples.retain(|headers| !headers.subject.ends_with(TEST_SUBJECT));
+        let filter = check_filter(mailbox, &samples);
+        let results: Vec<_> = samples.into_iter().map(|headers| headers.authentication).collect();
+        let authentication = check_authentication(trusted_server(mailbox), &results);
+        let findings = [Finding::passed("The IMAP server accepted the login."), moving, authentication];
+        Ok(findings.into_iter().chain(filter).collect())
     }
 }
 
@@ -56,7 +86,7 @@ impl Channels {
 async fn check_moving(imap: &mut Connection, mailbox: &Mailbox, random: u128) -> Result<Finding, Reason> {
     let id = format!("{random:032x}@holdfast.invalid");
     let email = format!(
-        "From: {}\r\nMessage-ID: <{id}>\r\nSubject: Holdfast connection test\r\n\r\nTest\r\n",
+        "From: {}\r\nMessage-ID: <{id}>\r\nSubject: {TEST_SUBJECT}\r\n\r\nTest\r\n",
         mailbox.address()
     );
     imap.append_old(&mailbox.folder, &email).await?;
@@ -75,6 +105,17 @@ async fn check_moving(imap: &mut Connection, mailbox: &Mailbox, random: u128) ->
         }
     }
     Ok(Finding::passed("A test email was moved to the review and the processed folder, and deleted."))
+}
+
+/// A single failure is more likely a forgery.
+fn check_filter(mailbox: &Mailbox, samples: &[Headers]) -> Option<Finding> {
+    let failures = samples.iter().filter(|headers| dmarc(mailbox, headers) == Dmarc::Fail).count();
+    (!mailbox.behind_filter && failures > 1 && 2 * failures > samples.len()).then(|| {
+        Finding::failed(
+            "Most recent email fails the DMARC check, and is treated as forged.",
+            "If email passes a filter before your mail server, set `behind_filter`.",
+        )
+    })
 }
 
 fn check_authentication(trusted: TrustedServer<'_>, samples: &[Option<AuthenticationResults>]) -> Finding {

@@ -45,9 +45,10 @@ struct Locator {
 }
 
 pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file: &Attachment) -> MediaRef {
-    let is_signature = !body.text.is_empty()
-        && file.size <= SIGNATURE_FILE_BYTES
-        && (file.is_inline || file.mime.ends_with("vcard"));
+    let is_card = file.mime.ends_with("vcard")
+        || file.name.as_deref().is_some_and(|name| name.to_ascii_lowercase().ends_with(".vcf"));
+    let is_signature = file.is_technical()
+        || !body.text.is_empty() && file.size <= SIGNATURE_FILE_BYTES && (file.is_inline || is_card);
     let (listed, id) = (arrival.listed, headers.message_id.as_deref().unwrap_or_default());
     MediaRef {
         location: format!("{} {} {} <{id}> {}", arrival.validity, listed.uid, listed.size, file.location),

@@ -37,12 +37,13 @@ use holdfast_channels::{
     Capabilities, ChannelAdapter, Context, ConversationInfo, ErrorClass, FileRule, InboundBatch,
     InvalidSignature, Job, Provider, RawRequest, Reason, Response, Setup, Step, Unit,
 };
-use holdfast_mail::TrustedServer;
+use holdfast_mail::{Dmarc, Headers, TrustedServer};
 
 pub(super) use self::download::Downloads;
 use self::reader::Reader;
 #[doc(hidden)]
 pub use self::review::Unread;
+pub(super) use self::send::CcDeferrals;
 use holdfast_config::center::Center;
 use holdfast_config::center::messaging::Mailbox;
 use holdfast_conversation::session::email::CONTENT_BYTES;
@@ -158,6 +159,11 @@ fn configured(center: &Center) -> Vec<(String, Mailbox)> {
         .iter()
         .filter_map(|(name, channel)| Some((name.clone(), channel.mailbox()?.clone())))
         .collect()
+}
+
+fn dmarc(mailbox: &Mailbox, headers: &Headers) -> Dmarc {
+    let trusted = trusted_server(mailbox);
+    if mailbox.behind_filter { headers.dmarc_behind_filter(trusted) } else { headers.dmarc(trusted) }
 }
 
 fn trusted_server(mailbox: &Mailbox) -> TrustedServer<'_> {

@@ -9,7 +9,6 @@ use holdfast_mail::{
 };
 
 use super::receive::{Arrival, is_same};
-use super::trusted_server;
 use crate::outbound::email::ascii_address;
 
 /// The accounts of web servers, which often send from their host's domain.
@@ -37,7 +36,7 @@ impl Arrival<'_> {
     /// `None` without a usable `From`.
     pub(super) fn origin<'e>(&self, email: &'e Email, key: &TokenKey) -> Option<Origin<'e>> {
         let headers = &email.headers;
-        let (from, dmarc) = (headers.from.as_ref()?, headers.dmarc(trusted_server(self.mailbox)));
+        let (from, dmarc) = (headers.from.as_ref()?, super::dmarc(self.mailbox, headers));
         let submitter =
             headers.relay.original_sender.as_ref().filter(|_| self.is_relay(headers, &from.address));
         let author = headers.relay.original_from.as_ref().or(submitter).unwrap_or(from);
@@ -76,6 +75,7 @@ impl Arrival<'_> {
         let is_submission = is_form || sender != *author && !self.answers_us(email, key);
         // A colleague may be asking about a vendor's or a phishing email.
         let needs_agent = is_anonymous
+            || headers.is_spam()
             || self.is_site_notice(email, &author.address)
             || forward.is_some_and(|it| !self.is_from_agents(email, &author.address, it));
         // Real automatic replies can fail DMARC too, but have their sender's token.
@@ -97,7 +97,7 @@ impl Arrival<'_> {
     /// subject.
     pub(super) fn outweighs_wording(&self, email: &Email, key: &TokenKey) -> bool {
         let Some(from) = &email.headers.from else { return false };
-        let is_known = match email.headers.dmarc(trusted_server(self.mailbox)) {
+        let is_known = match super::dmarc(self.mailbox, &email.headers) {
             Dmarc::Pass => true,
             Dmarc::Fail => false,
             // Servers do not authenticate what their own users submit.
@@ -140,7 +140,7 @@ impl Arrival<'_> {
             && headers.reply_addresses.iter().all(|it| self.is_internal(&it.address));
         let is_staff = self.is_staff(author);
         // A forger must not write a note in a colleague's name.
-        let is_forged = headers.dmarc(trusted_server(self.mailbox)) == Dmarc::Fail;
+        let is_forged = super::dmarc(self.mailbox, headers) == Dmarc::Fail;
         let is_relayed = headers
             .from
             .as_ref()

@@ -39,7 +39,7 @@ impl Channels {
             Ok(page) => page,
             Err(RequestError::Refused(_)) => return Some(email),
             Err(_) => {
-                (body.new_lines, body.main_lines) = (None, None);
+                body.unfold();
                 return Some(email);
             }
         };

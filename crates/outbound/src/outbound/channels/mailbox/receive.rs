@@ -15,6 +15,7 @@ use holdfast_shard_api::api::messaging::inbound::{
     CorrelationId, InboundEvent, InboundKind, InboundMessage, InboundReceipt,
 };
 
+use super::check::TEST_SUBJECT;
 use super::download;
 use super::imap::Listed;
 use super::origin::Origin;
@@ -84,6 +85,9 @@ impl From<Review> for Intake {
 
 impl Arrival<'_> {
     pub(super) fn intake(&self, email: &mut Email) -> Intake {
+        if self.is_connection_test(email) {
+            return Intake::default();
+        }
         let key = TokenKey::new(&self.secret, self.channel);
         if self.outweighs_wording(email, &key) {
             email.ignore_wording();
@@ -115,6 +119,13 @@ impl Arrival<'_> {
             (_, Some(token)) => self.with_cc_bounces(email, self.bounce(email, token)),
             (_, None) => Review::UnknownBounce.into(),
         }
+    }
+
+    /// Servers may add a tag to the subject, and replace the `Message-ID`.
+    fn is_connection_test(&self, email: &Email) -> bool {
+        email.kind != Kind::Message
+            && email.headers.subject.ends_with(TEST_SUBJECT)
+            && email.headers.from.as_ref().is_some_and(|from| self.is_own(&from.address))
     }
 
     /// Adds the service whose email this one answers. That holds for any sender, because it grants nothing.
@@ -203,7 +214,8 @@ impl Arrival<'_> {
             Unreadable::TooComplex => Review::TooComplex,
             Unreadable::Malformed => Review::Malformed,
         });
-        let first_line = email.body.as_ref().ok().and_then(|body| body.text.lines().next());
+        let new_text = email.body.as_ref().map(Body::new_text).unwrap_or_default();
+        let first_line = new_text.lines().next();
         let test_phrase =
             first_line.into_iter().chain([headers.subject.as_str()]).find(|it| is_test_phrase(it));
         Intake {

@@ -16,6 +16,7 @@ use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_mail::{Thread, TokenKey};
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage, Sent};
+use parking_lot::Mutex;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::capabilities;
@@ -24,11 +25,36 @@ use crate::outbound::channels::activity::ErrorSource;
 use crate::outbound::channels::outgoing::{file_copy, own_and_quoted};
 use crate::outbound::channels::send::outcome;
 use crate::outbound::channels::{Account, Channels, Topic, system};
-use crate::outbound::email::ascii_address;
 use crate::outbound::email::channel::{self, Parent, Reply};
+use crate::outbound::email::{Progress, ascii_address};
 
 /// Earlier conversations that are searched for the customer's latest email.
 const EARLIER_MAX: usize = 8;
+/// The attempts after which a Cc recipient with a temporary error is skipped.
+const CC_ATTEMPTS: u8 = 3;
+/// The emails for which those are counted.
+const DEFERRED_EMAILS_MAX: usize = 4_096;
+
+/// How often a Cc recipient has delayed each waiting email. The next owner of a conversation counts again.
+#[derive(Default)]
+pub(in crate::outbound::channels) struct CcDeferrals(Mutex<BTreeMap<String, u8>>);
+
+impl CcDeferrals {
+    fn take(&self, email: &str) -> u8 {
+        self.0.lock().remove(email).unwrap_or(0)
+    }
+
+    fn put(&self, email: String, count: u8) {
+        if count == 0 {
+            return;
+        }
+        let mut counts = self.0.lock();
+        if counts.len() >= DEFERRED_EMAILS_MAX {
+            counts.pop_first();
+        }
+        counts.insert(email, count);
+    }
+}
 
 impl Channels {
     /// The key of a mailbox's reply tokens. It is not rotated, because customers reply to old emails.
@@ -52,27 +78,35 @@ impl Channels {
         if let Some(signature) = channel::signature(mailbox, agent) {
             reply.paragraphs.push_plain(signature);
         }
-        let cc = reply.cc.clone();
         let Ok(shared) = self.shared() else { return unavailable() };
-        match channel::send(&shared, mailbox, Some(reply)).await {
+        let id = message.correlation_id();
+        let deferrals = self.cc_deferrals.take(&id);
+        let mut progress =
+            Progress { is_last_try_for_cc: deferrals + 1 >= CC_ATTEMPTS, ..Progress::default() };
+        match channel::send(&shared, mailbox, reply, &mut progress).await {
             Ok(()) => {
                 self.activity.note(&account.name, Topic::Sent);
+                self.note_skipped_cc(message, &progress.skipped_cc).await;
                 Outcome::Sent(Sent { fallback, ..Sent::default() })
             }
             Err(reason) => {
-                if let Some(address) = channel::rejected_cc(&reason).and_then(|index| cc.get(index)) {
-                    self.note_rejected_cc(message, address).await;
+                self.cc_deferrals.put(id, deferrals + u8::from(progress.has_deferred_cc));
+                if !progress.has_deferred_cc {
+                    self.activity.note_error(&account.name, &reason, ErrorSource::Response);
                 }
-                self.activity.note_error(&account.name, &reason, ErrorSource::Response);
                 outcome(reason.into(), false)
             }
         }
     }
 
-    /// A note can be redacted, unlike the delivery record. If it is lost, the message is still marked as failed.
-    async fn note_rejected_cc(&self, message: &OutgoingMessage, address: &str) {
+    /// A note can be redacted, unlike the delivery record.
+    async fn note_skipped_cc(&self, message: &OutgoingMessage, addresses: &[String]) {
+        if addresses.is_empty() {
+            return;
+        }
         let text = format!(
-            "The mail server rejected the Cc address {address}, so nobody got the email. Send it again without that address."
+            "The email was not sent to {}, which the mail server rejected. It was sent to the other recipients.",
+            addresses.join(", ")
         );
         let id = MessageId(format!("rejected cc {}", message.position));
         let request = ActRequest { by: Actor::System, id, after: None, act: Act::Note { text } };

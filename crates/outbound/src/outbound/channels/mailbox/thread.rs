@@ -9,7 +9,7 @@ use holdfast_shard_api::api::messaging::inbound::{InboundEvent, InboundKind, Inb
 
 use super::origin::Origin;
 use super::receive::{Arrival, Intake, Review, is_same, present};
-use super::trusted_server;
+use super::{dmarc, trusted_server};
 use crate::outbound::email::ascii_address;
 
 impl Arrival<'_> {
@@ -28,7 +28,7 @@ impl Arrival<'_> {
         if !self.has_inbox(&event) {
             return event;
         }
-        let is_forged = headers.dmarc(trusted_server(self.mailbox)) == Dmarc::Fail;
+        let is_forged = dmarc(self.mailbox, headers) == Dmarc::Fail;
         let is_bulk = origin.kind == keys::UNATTENDED && email.kind != Kind::Message;
         let is_direct = !is_forged && origin.relays.is_empty() && origin.forward.is_none();
         if origin.token.is_none() {
@@ -89,7 +89,8 @@ impl Arrival<'_> {
             self.message(email, origin).event.filter(|event| event.facts.contains_key(keys::PARENT))?;
         // Servers do not authenticate what their own users submit. Anything else may be a customer's forgery.
         let is_authentic = headers.authentication.is_none() && self.mailbox.authenticates_senders()
-            || headers.dmarc(trusted_server(self.mailbox)) == Dmarc::Pass;
+            || headers.is_from_own_organization(trusted_server(self.mailbox))
+            || dmarc(self.mailbox, headers) == Dmarc::Pass;
         event.addresses = vec![ChannelAddress::of_email(&origin.sender.address, is_authentic)];
         event
             .facts
