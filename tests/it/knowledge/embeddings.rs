@@ -64,7 +64,8 @@ async fn changed_request_fields_recompute_the_vectors() {
 async fn the_evaluation_enforces_its_minimum_and_never_measures_a_fallback() {
     let (mock, node) = (Mock::start(embed).await, start("").await);
     let file = node.scratch().join("questions.csv");
-    let command = ["knowledge", "eval", file.to_str().unwrap(), "--min-top3", "90", "--json"];
+    let command =
+        ["knowledge", "eval", file.to_str().unwrap(), "--min-top3", "90", "--json", "--unit", "demo"];
     let hybrid = [&command[..], &["--embeddings-url", mock.url.as_str()]].concat();
     std::fs::write(&file, format!("Question;Articles\n{QUESTION};returns\npostage;shipping\nzebra;\n"))
         .unwrap();

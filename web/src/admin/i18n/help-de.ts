@@ -119,7 +119,8 @@ export default {
   "agent.resume_allowance": "So viele Gespräche darf der Agent über seine Kapazität hinaus aus seiner Ablage fortsetzen.",
   "agent.away_until":
     "Tag oder Zeitpunkt der Rückkehr, etwa 2027-03-01 (UTC). Bis dahin sieht das Team sofort, was im Posteingang auf den Agenten wartet.",
-  "agent.disabled": "Meldet den Agenten ab und lehnt weitere Anmeldungen ab. Das Team sieht sofort, was im Posteingang auf ihn wartet.",
+  "agent.disabled":
+    "Meldet den Agenten ab und lehnt weitere Anmeldungen ab. Das Team sieht sofort, was im Posteingang auf ihn wartet.",
   "agent.temporary_password": "Ob der Agent das Passwort bei der nächsten Anmeldung ändern muss.",
   "key.units": "Die Einheiten, auf deren Gespräche der Schlüssel zugreifen kann.",
   "agent.email": "Wohin Einladungen und Links zum Zurücksetzen gehen. Standardmäßig der Anmeldename, wenn er eine Adresse ist.",

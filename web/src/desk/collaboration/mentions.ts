@@ -6,7 +6,8 @@ import { choices } from "../../staff/choices.ts";
 
 export type Colleague = Pick<AgentChoice, "agent" | "nick">;
 
-export const teamOf = (unit: string): AgentChoice[] => choices.value?.agents.filter(({ units, disabled }) => units.includes(unit) && !disabled) ?? [];
+export const teamOf = (unit: string): AgentChoice[] =>
+  choices.value?.agents.filter(({ units, disabled }) => units.includes(unit) && !disabled) ?? [];
 
 /** The display name, or the account name if the former could mean someone else. */
 export function handleOf({ agent, nick }: Colleague, team: readonly Colleague[]): string {

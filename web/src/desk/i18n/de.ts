@@ -17,7 +17,8 @@ const de: DeskTexts = {
   "own.menu": "Status wählen",
   "away.go": "Abwesend bis …",
   "away.title": "Abwesenheit",
-  "away.hint": "Ihre Gespräche bleiben Ihnen zugewiesen. Bis zu Ihrer Rückkehr sieht das Team sofort, welche eine Antwort brauchen.",
+  "away.hint":
+    "Ihre Gespräche bleiben Ihnen zugewiesen. Bis zu Ihrer Rückkehr sieht das Team sofort, welche eine Antwort brauchen.",
   "away.day": "Erster Tag nach der Rückkehr",
   "away.save": "Speichern",
   "away.end": "Ich bin zurück",

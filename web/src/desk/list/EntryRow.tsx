@@ -55,7 +55,8 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
   const isNew = isUnread(entry, desk.agent);
   const draft = desk.chosen.value !== session && desk.store.get<string>(`session.${session}.draft.all`);
   const place = [queue ? queueTitle(queue) : serviceTitle(entry.service), ...entry.tags.map(tagTitle)];
-  const state = found?.result || (entry.inbox?.with_bot && t("withBot")) || ((found || status === "wrap_up") && t(`status.${status}`));
+  const state =
+    found?.result || (entry.inbox?.with_bot && t("withBot")) || ((found || status === "wrap_up") && t(`status.${status}`));
   return (
     <Row
       desk={desk}

@@ -14,6 +14,9 @@ import { type Facts, follow, isActive, isServing, NOTHING, withAccess, withWait 
 import type { Rechecks } from "./recheck.ts";
 import { CustomerWait, mayChangeWait } from "./wait.ts";
 
+const readWait = async (session: string): Promise<string | null> =>
+  (await callStaff("GET /v1/sessions/{session}", { path: { session } })).waiting_since ?? null;
+
 /** The audience of the composer. */
 export type To = "all" | "staff";
 
@@ -37,7 +40,9 @@ interface Owner {
   agent: string;
   rechecks?: Pick<Rechecks, "soon">;
   lists?: { refresh: () => void };
-  waitingSince: (session: string) => Promise<string | null>;
+  conversations?: ReadonlySignal<ReadonlyMap<string, unknown>>;
+  /** Replaces the request to the server. */
+  waitingSince?: typeof readWait;
 }
 
 export class Conversation {
@@ -68,7 +73,8 @@ export class Conversation {
     this.source = signal(source);
     const openedAt = clock.now();
     const needsWait = () => source !== "record" && !this.next.inbox && !this.next.isClosed;
-    const wait = new CustomerWait(async () => (needsWait() ? desk.waitingSince(session) : null));
+    const isShown = () => desk.conversations?.peek().has(session) ?? true;
+    const wait = new CustomerWait(async () => (needsWait() && isShown() ? (desk.waitingSince ?? readWait)(session) : null));
     const onEvent = (event: Event) => {
       if (source !== "record" && Date.parse(event.at) >= openedAt) {
         if (CHANGES_LISTS.includes(event.type)) desk.lists?.refresh();

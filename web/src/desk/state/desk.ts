@@ -7,7 +7,7 @@ import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { learnChoices } from "../../staff/choices.ts";
 import { onErased } from "../../staff/erasures.ts";
-import { callStaff, type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
+import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
 import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
 import { Bulk } from "../inbox/actions.ts";
@@ -143,11 +143,6 @@ export class Desk {
     });
     if (before && before.session !== session) this.closeIfParked(before);
     if (session && byHand) void this.rechecks.now(session);
-  }
-
-  async waitingSince(session: string): Promise<string | null> {
-    if (!this.conversations.peek().has(session)) return null;
-    return (await callStaff("GET /v1/sessions/{session}", { path: { session } })).waiting_since ?? null;
   }
 
   /** Whether this is a live chat that the agent is working on. */
