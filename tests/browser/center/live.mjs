@@ -14,8 +14,8 @@ test("live chats are listed above every view, whatever its filter", async ({ sta
   await ann.setReady(true);
   const rosa = await Caller.come(node, "Rosa", "Is it in stock?");
   await ann.accept();
-  await ann.say("Let me check.");
-  await ann.sees("Let me check.");
+  await ann.say("Yes, we have three.");
+  await ann.sees("Yes, we have three.");
   await Caller.come(node, "Cleo", "Where is my parcel?");
   await ann.accept();
   const names = page.locator(".lines section:is(.waiting, .answered) .name > b");
