@@ -23,6 +23,7 @@ def tour(documents):
         for query in ("of=queue&step=day", "step=weekday_hour", "format=csv", "format=parquet"):
             report(query)
         report("zone=Nowhere", 400)
+        staff.request("GET /v1/statistics/backlog?of=channel", KEY)
         for query, status in (
             ("dataset=intervals", 200),
             ("dataset=conversations&format=parquet", 200),

@@ -14,6 +14,7 @@ const RELEASED: &str = "0.5.0";
 
 /// The types that could not avoid growing since that release, and why. The changelog must name each.
 const GROWN: &[(&str, &str)] = &[
+    ("conversation Head", "the backlog needs a snoozed customer's wait; `Session::head` builds it"),
     ("holdfast Convert", "the command line, which callers parse, has new subcommands"),
     ("store Restore", "only the metrics registry builds it"),
 ];

@@ -198,6 +198,16 @@ measures! {
     152 InboxInTime "inbox_in_time" Sum,
     /// Customers' waits in the inbox that passed the reply target.
     153 InboxLate "inbox_late" Sum,
+
+    /// Conversations with a request of their own, without spam.
+    160 Received "received" Sum,
+    /// Conversations that closed with their requests answered, without spam.
+    161 Resolved "resolved" Sum,
+    /// Conversations with a person's standing answer, measured from the first request.
+    162 FirstReplies "first_replies" Sum,
+    163 FirstReplyTime "first_reply_ms" Timed,
+    /// The part of `Started` and `Closed` that was counted with the four measures above, which need level 6.
+    164 Classified "classified" Sum,
 }
 
 /// The histogram of answered waits: each class with its inclusive upper bound in seconds. A wait counts only

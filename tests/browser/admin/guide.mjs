@@ -134,7 +134,7 @@ async function report(page) {
   await page.waitForURL("**/reports*");
   await until("the report counts the chat", 30_000, async () => {
     await reports.loaded();
-    if ((await reports.tile("offered").locator(".value").allTextContents())[0] === "1") return true;
+    if ((await reports.tile("received").locator(".value").allTextContents())[0] === "1") return true;
     await page.reload();
   });
 }

@@ -1,6 +1,7 @@
 // The demo's inbox, and its figures in the reports and on the board.
 
 import { expect } from "@playwright/test";
+import { look } from "../support/browser.mjs";
 import { test } from "../support/fixtures.mjs";
 import { daysAgo } from "./sample.mjs";
 
@@ -30,13 +31,21 @@ test("the demo opens on a morning that can be worked, and that reports judge by 
   await expect.poll(() => sue("/v1/inbox/counts")).toMatchObject({ open: 9, unattended: 5 });
 
   const page = await person({ width: 1366, height: 768 });
-  const email = page.getByRole("region", { name: "Inbox" }).getByRole("row", { name: "Email" }).getByRole("cell");
+  const cells = (card, row) => page.getByRole("region", { name: card }).getByRole("row", { name: row }).getByRole("cell");
+  const tiles = page.locator(".report-tiles .value");
   await page.goto(`${node.staff}/reports`);
   await page.locator("input[autocomplete=username]").fill("sue");
   await page.locator("input[type=password]").fill("holdfast-demo");
   await page.keyboard.press("Enter");
   await page.locator(".report-body").waitFor();
-  await expect(email).toHaveText(["5", "3", "3", "75.0%", "1", "41 min 20 s"]);
+  // Counted by hand from morning.txt: of the twelve customers, Mateo, Sam and Marie have their answer.
+  await expect(tiles).toHaveText(["12", "1", /min/, "87.5%", "9", "–"]);
+  await expect(page.locator(".report-tiles")).toContainText("Oldest wait: 21 h");
+  await expect(cells("Channel performance", "Email")).toHaveText(["", "6", "0", "45 min", "75.0%", "6", "21 h", "–"]);
+  await expect(cells("Where customers wait", "Snoozed")).toHaveText(["", "1"]);
+  await look(page, "morning-overview");
+  await page.getByRole("link", { name: "Agents" }).click();
+  await expect(cells("Agent performance", "Ben").nth(5)).toHaveText("2");
 
   await node.kill();
   await node.start();
@@ -47,5 +56,10 @@ test("the demo opens on a morning that can be worked, and that reports judge by 
   await expect.poll(later).toContain('"sent"');
   await expect.poll(report).toMatchObject({ total: { metrics: { inbox_replies: 8 } } });
   await page.goto(`${node.staff}/watch`);
-  await expect(email).toHaveText(["5", "3", /%/]);
+  await expect(page.locator(".tile", { hasText: "Oldest wait" })).toHaveText(/21 h\s*Email/);
+  await expect(cells("Backlog", "WhatsApp")).toHaveText(["2", "0", /min/, /%|–/]);
+  await look(page, "morning-monitor");
+  await page.goto(`${node.staff}/watch/wall`);
+  await page.getByText("Oldest wait").waitFor();
+  await look(page, "morning-wallboard");
 });

@@ -108,11 +108,12 @@ export class ReportsPage extends Agent {
     const { of, tilesFromTable } = TABS[tab];
     const table = await api.report({ ...query, of });
     const { total } = tilesFromTable ? table : await api.report(query);
-    const tiles = await this.page.locator(".report-tiles [data-metric]").evaluateAll(readFigures);
+    const inPeriod = ({ metric }) => !["target", "share", "backlog", "oldest_wait"].includes(metric);
+    const tiles = (await this.page.locator(".report-tiles [data-metric]").evaluateAll(readFigures)).filter(inPeriod);
     for (const { metric, text } of tiles) assertShows(text, shownValue(total, metric), `${tab}, tile ${metric}`);
 
     const all = await this.page.locator(".report-card > .scroller td[data-metric]").evaluateAll(readFigures);
-    const cells = all.filter(({ metric }) => !["target", "share", "open", "unattended"].includes(metric));
+    const cells = all.filter(inPeriod);
     for (const { metric, id, text } of cells) {
       const row = id === undefined ? table.total : table.rows.find((one) => one.id === id);
       const value = metric in total.metrics ? shownValue(row, metric) : total.breakdowns[metric][id];

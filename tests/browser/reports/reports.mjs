@@ -28,24 +28,28 @@ async function overview(sue, api) {
   const { page } = sue;
   await sue.tab("overview");
   const [{ total, rows }, previous] = [await api.report({ ...PERIOD, step: "day" }), await api.report(PREVIOUS)];
-  const [, arrow, percent, before] = (await sue.tile("offered").textContent()).match(/([↑↓])\D+([\d.]+%)\s+from ([\d,]+)/) ?? [];
-  const growth = total.metrics.offered / previous.total.metrics.offered - 1;
+  const [, arrow, percent, before] = (await sue.tile("received").textContent()).match(/([↑↓])\D+([\d.]+%)\s+from ([\d,]+)/) ?? [];
+  const growth = total.metrics.received / previous.total.metrics.received - 1;
   assert.equal(arrow, growth > 0 ? "↑" : growth < 0 ? "↓" : undefined);
   if (arrow) assertShows(percent, Math.abs(growth), "the change");
-  if (arrow) assertShows(before, previous.total.metrics.offered, "the previous period");
+  if (arrow) assertShows(before, previous.total.metrics.received, "the previous period");
 
-  const volume = await sue.chartFigures("Queue volume");
-  assert.equal(volume.length, rows.length * 4);
+  for (const metric of ["received", "resolved", "first_reply_time", "replies_in_time", "csat"]) {
+    assert.ok(total.metrics[metric] > 0, `the sample data has ${metric}`);
+  }
+
+  const volume = await sue.chartFigures("Received and resolved");
+  assert.equal(volume.length, rows.length * 2);
   for (const { metric, id, text } of volume) assertShows(text, rows[id].metrics[metric], `day ${id}, ${metric}`);
 
   const heat = await page.locator(".heat-map tbody td").allTextContents();
   for (const { weekday, hour, metrics } of (await api.report({ ...PERIOD, step: "weekday_hour" })).rows) {
-    assert.equal(Number(heat[(weekday - 1) * 24 + hour]), metrics.offered, `weekday ${weekday}, hour ${hour}`);
+    assert.equal(Number(heat[(weekday - 1) * 24 + hour]), metrics.received, `weekday ${weekday}, hour ${hour}`);
   }
 
   const { metrics } = await api.json("statistics/metrics");
-  await sue.tile("asa").getByRole("button").focus();
-  assert.equal(await page.getByRole("tooltip").textContent(), metrics.find(({ name }) => name === "asa").definition);
+  await sue.tile("resolved").getByRole("button").focus();
+  assert.equal(await page.getByRole("tooltip").textContent(), metrics.find(({ name }) => name === "resolved").definition);
   await page.keyboard.press("Escape");
   await page.getByRole("tooltip").waitFor({ state: "hidden" });
 }
@@ -56,6 +60,7 @@ async function downloads(sue, api) {
     const [file] = await Promise.all([sue.page.waitForEvent("download"), sue.page.getByRole("button", { name }).click()]);
     return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
   };
+  await sue.tab("queues");
   const table = await save("Queue table: CSV");
   assert.equal(table.name, `report-by-queue_${PERIOD.from}_${PERIOD.to}.csv`);
   const expected = await api.fetch("statistics", { ...PERIOD, of: "queue", format: "csv" });
@@ -154,6 +159,14 @@ async function states(sue, node) {
   });
   await page.getByText("Earlier conversations are still being added").waitFor();
   await page.getByText("The last 15 minutes are provisional").waitFor();
+
+  // As for the days that release 0.5.0 has counted.
+  await page.route(reports, async (route) => {
+    const text = await (await route.fetch()).text();
+    await route.fulfill({ json: JSON.parse(text, (key, value) => (["classified", "received"].includes(key) ? 0 : value)) });
+  });
+  await shows("", "holdfast statistics rebuild");
+  assert.equal(await sue.tile("received").locator(".value").textContent(), "–");
   await page.unrouteAll({ behavior: "ignoreErrors" });
 }
 

@@ -51,6 +51,8 @@ COUNTS = [
     "follow_ups",
     "inbox_replies",
     "inbox_late",
+    "received",
+    "resolved",
 ]
 
 # `{b}` becomes `business_` in business time.
@@ -71,6 +73,7 @@ QUOTIENTS = {
     "bot_containment": ("bot_contained", "bot_conversations"),
     "replies_in_time": ("inbox_in_time", "inbox_in_time + inbox_late"),
     "inbox_reply_time": ("{b}inbox_reply_ms", "inbox_replies"),
+    "first_reply_time": ("{b}first_reply_ms", "first_replies"),
     "csat": ("survey_satisfied", "survey_answers"),
     "mean_score": ("survey_points", "survey_answers"),
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use super::story::plan;
+use super::story::{plan, releases};
 use super::{below_level_3, unpack};
 use crate::support::http::ask;
 use crate::support::node::KEY;
@@ -56,6 +56,38 @@ async fn upgrade_and_report(folder: &Path) {
 async fn the_conversations_of_released_stores_are_reported_after_the_level_is_raised() {
     let folders = below_level_3();
     futures_util::future::join_all(folders.iter().map(|folder| upgrade_and_report(folder))).await;
+}
+
+#[tokio::test]
+async fn a_rebuild_at_level_6_adds_received_and_resolved_to_the_days_of_release_0_5_0() {
+    let folder = releases().into_iter().find(|folder| folder.ends_with("format-5")).expect("its folder");
+    let plan = plan(&folder);
+    unpack(&folder, &plan.data());
+    let node = plan.start().await;
+    let (key, days) = (Agent::with_token(&node, KEY), "--from 2026-12-25 --to 2027-01-31");
+    let totals = async || {
+        let path = "/v1/statistics?from=2026-12-25&to=2027-01-31";
+        key.ask("GET", path).send().await.good()["total"]["metrics"].take()
+    };
+    let (code, output) = statistics(&node, &format!("rebuild {days}")).await;
+    let before = totals().await;
+    assert!(code == 0 && before["started"].as_u64() > Some(0), "{output}{before}");
+    assert_eq!((&before["classified"], &before["received"]), (&json!(0), &json!(0)));
+
+    let active = node.admin("GET", "/v1/config").send().await;
+    let raised = format!("{}\n[storage]\nlevel = 6\n", active.text.replace("[storage]\nlevel = 5\n", ""));
+    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
+    for action in ["check", "rebuild", "check"] {
+        let (code, output) = statistics(&node, &format!("{action} {days}")).await;
+        assert_eq!(code, 0, "{action}: {output}");
+    }
+    let after = totals().await;
+    let count = |name: &str| after[name].as_u64().expect("a count");
+    assert_eq!(count("classified"), count("started") + count("closed"));
+    assert!(count("resolved") > 0 && count("received") >= count("resolved"), "{after}");
+    for name in ["started", "answered", "inbox_replies", "inbox_reply_time", "first_response_time"] {
+        assert_eq!(after[name], before[name], "{name}");
+    }
 }
 
 #[tokio::test]

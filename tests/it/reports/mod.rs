@@ -2,6 +2,7 @@
 
 mod export;
 mod figures;
+mod overview;
 mod record;
 mod search;
 pub mod support;

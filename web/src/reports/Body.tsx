@@ -1,12 +1,12 @@
 /** A loaded report: its period, notices, tiles, charts and tables. */
 
 import type { ComponentChildren } from "preact";
-import { hasInbox } from "../staff/backlog.ts";
 import { deferred } from "../staff/parts/deferred.tsx";
-import { Breakdown, HeatMap, Trend, Volume } from "./charts/deferred.ts";
+import { Backlog, Breakdown, HeatMap, Trend, Volume } from "./charts/deferred.ts";
 import { t } from "./i18n.ts";
 import type { Loaded } from "./load.ts";
 import { formatBounds, formatInstant } from "./logic/format.ts";
+import { lacksFigures } from "./logic/overview.ts";
 import { isProvisional } from "./logic/ranges.ts";
 import { baseQuery, queryString } from "./logic/selection.ts";
 import { GroupTable } from "./parts/GroupTable.tsx";
@@ -15,7 +15,6 @@ import { INBOX } from "./tabs.ts";
 import type { View } from "./view.ts";
 
 const Unanswered = deferred(async () => (await import("./parts/Unanswered.tsx")).Unanswered);
-const Inbox = deferred(async () => (await import("./parts/Inbox.tsx")).Inbox);
 const Comments = deferred(async () => (await import("./parts/Comments.tsx")).Comments);
 
 /** Statistics normally lag by seconds, or by a few minutes at a very large site. */
@@ -29,7 +28,6 @@ export function Body({ view, isBusy }: { view: View; isBusy: boolean }) {
   return (
     <div class="report-body" aria-busy={isBusy}>
       <Period data={data} />
-      {data.selection.tab === "overview" && (hasInbox() || hasInboxWork(data)) && <Inbox view={view} />}
       {isEmpty ? (
         <State title={t("empty.title")} text={t(data.selection.tab === "bots" ? "empty.bots" : "empty.text")} />
       ) : (
@@ -44,7 +42,7 @@ function Figures({ view }: { view: View }) {
   const { volume, trends, heatMap, tables, breakdowns } = view.tab;
   const beside = trends.length && !volume ? 1 : 0;
   const below = breakdowns.slice(beside).filter((metric) => !metric.startsWith("bot_"));
-  const { selection, total } = view.data;
+  const { selection, total, backlog } = view.data;
   const sharesRow = selection.tab === "satisfaction";
   return (
     <>
@@ -60,12 +58,13 @@ function Figures({ view }: { view: View }) {
       {breakdowns.slice(0, beside).map((metric) => (
         <Breakdown key={metric} view={view} metric={metric} half />
       ))}
-      {heatMap && <HeatMap view={view} metrics={heatMap} />}
+      {selection.tab === "overview" && !!backlog?.total.waiting && <Backlog view={view} backlog={backlog} />}
       {tables
         .filter((layout) => layout !== INBOX || hasInboxWork(view.data))
         .map((layout) => (
           <GroupTable key={layout.title} view={view} layout={layout} half={sharesRow} />
         ))}
+      {heatMap && <HeatMap view={view} metrics={heatMap} />}
       {below.map((metric) => (
         <Breakdown key={metric} view={view} metric={metric} half={sharesRow || below.length > 1} />
       ))}
@@ -82,7 +81,7 @@ function Figures({ view }: { view: View }) {
   );
 }
 
-function Period({ data: { selection, previous, series, now } }: { data: Loaded }) {
+function Period({ data: { selection, previous, series, backlog, now } }: { data: Loaded }) {
   const { range, zone } = selection;
   const period = formatBounds(range, zone);
   const asOf = series.as_of ? Date.parse(series.as_of) : null;
@@ -98,6 +97,8 @@ function Period({ data: { selection, previous, series, now } }: { data: Loaded }
         </span>
       </p>
       {series.backfilling && <p class="report-notice">{t("backfilling")}</p>}
+      {lacksFigures(series.total) && <p class="report-notice">{t("uncounted")}</p>}
+      {backlog?.partial && <p class="report-notice">{t("backlog.partial")}</p>}
       {isDelayed && <p class="report-notice">{t("delayed", { time })}</p>}
     </>
   );

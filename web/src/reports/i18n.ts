@@ -18,6 +18,6 @@ const metrics = Object.keys(en).flatMap((key) => key.match(/^metric\.(.*)/)?.[1]
 
 /** Empty in English, where the server's definition applies. */
 export const translatedDefinition = createTranslator(
-  Object.fromEntries(metrics.map((metric) => [metric, ""])) as Record<Metric, string>,
+  Object.fromEntries(metrics.map((metric) => [metric, ""])) as Record<Exclude<Metric, "backlog" | "oldest_wait">, string>,
   { de: () => import("./i18n/definitions-de.ts") },
 );

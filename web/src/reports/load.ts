@@ -1,8 +1,10 @@
 /** The requests behind a tab. They are shown together, so that no view mixes two selections. */
 
-import type { Report } from "../api/index.ts";
+import type { Backlog, Report } from "../api/index.ts";
 import { callStaff } from "../staff/index.ts";
+import { Problem } from "../transport/index.ts";
 import type { Metric } from "./i18n.ts";
+import { toRequest, withBacklog, withoutUncounted } from "./logic/overview.ts";
 import { type Bounds, previousPeriod } from "./logic/ranges.ts";
 import { baseQuery, type Selection } from "./logic/selection.ts";
 import { withoutEmptyWaits, withWitness } from "./logic/waits.ts";
@@ -21,30 +23,46 @@ export interface Loaded {
   series: Report;
   previousSeries: Report | null;
   weekdays: Report | null;
+  /** Null if the tab does not show it, or it could not be read. */
+  backlog: Backlog | null;
   /** The figures of the tiles and breakdowns. */
   total: Report["total"];
   previousTotal: Report["total"] | undefined;
+}
+
+/** The period's figures are shown even if this fails. */
+async function loadBacklog({ filters, group }: Selection): Promise<Backlog | null> {
+  try {
+    return await callStaff("GET /v1/statistics/backlog", { query: { ...filters, of: group }, timeoutMs: TIMEOUT_MS });
+  } catch (problem) {
+    if (problem instanceof Problem) return null;
+    throw problem;
+  }
 }
 
 export async function load(selection: Selection, now: number): Promise<Loaded> {
   const { range, zone, step, group } = selection;
   const { tiles, activity, volume, trends, tables, breakdowns, heatMap, tilesFromTable } = TABS[selection.tab];
   const previous = previousPeriod(range, now, zone);
-  const report = (metrics: Metric[], more: Partial<Bounds & Record<"of" | "step" | "service" | "channel", string>>) => {
-    const query = { ...baseQuery(selection), ...more, metrics: [...new Set(withWitness(metrics))].join() };
-    return callStaff("GET /v1/statistics", { query, timeoutMs: TIMEOUT_MS }).then(withoutEmptyWaits);
+  const report = async (metrics: Metric[], more: Partial<Bounds & Record<"of" | "step", string>>) => {
+    const query = { ...baseQuery(selection), ...more, metrics: [...new Set(toRequest(withWitness(metrics)))].join() };
+    const figures = await callStaff("GET /v1/statistics", { query, timeoutMs: TIMEOUT_MS });
+    return withoutUncounted(withoutEmptyWaits(figures), "from" in more);
   };
   const totals = [...tiles, ...activity, ...breakdowns];
-  const charted = [...trends, ...(volume?.bars ?? []), ...(volume?.more ?? [])];
-  // A tab without tables needs only the queues' targets, which a second dimension would make expensive to read.
-  const grouped = tables.length ? { of: group } : { of: group, service: "", channel: "" };
-  const [table, series, previousSeries, previousTable, weekdays] = await Promise.all([
-    report([...totals, ...tables.flatMap(({ columns }) => columns)], grouped),
+  const charted = [...trends, ...(volume?.bars ?? []), ...(volume?.more ?? []), ...(volume?.line ? [volume.line] : [])];
+  const [grouped, series, previousSeries, previousTable, weekdays, backlog] = await Promise.all([
+    report([...totals, ...tables.flatMap(({ columns }) => columns)], { of: group }),
     report([...totals, ...charted], { step }),
     previous ? report([...tiles, ...trends], { ...previous, step }) : null,
     previous && tilesFromTable ? report(tiles, { ...previous, of: group }) : null,
     heatMap ? report(heatMap, { step: "weekday_hour" }) : null,
+    tiles.includes("backlog") ? loadBacklog(selection) : null,
   ]);
-  const [total, previousTotal] = tilesFromTable ? [table.total, previousTable?.total] : [series.total, previousSeries?.total];
-  return { selection, now, previous, table, series, previousSeries, weekdays, total, previousTotal };
+  const complete = (figures: Report) => (backlog ? withBacklog(figures, backlog, now) : figures);
+  const table = complete(grouped);
+  const [total, previousTotal] = tilesFromTable
+    ? [table.total, previousTable?.total]
+    : [complete(series).total, previousSeries?.total];
+  return { selection, now, previous, table, series, previousSeries, weekdays, backlog, total, previousTotal };
 }

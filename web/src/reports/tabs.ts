@@ -25,8 +25,8 @@ export interface Tab {
   /** The tab is empty if all of these are zero. */
   activity: Metric[];
   tiles: Metric[];
-  /** Stacked bars over time, and metrics that appear only in their legend and table. */
-  volume?: { title: Key; bars: Metric[]; more?: Metric[] };
+  /** Stacked bars over time, a line across them, and metrics that appear only in their legend and table. */
+  volume?: { title: Key; bars: Metric[]; line?: Metric; more?: Metric[] };
   /** The metrics that the trend line can show. */
   trends: Metric[];
   heatMap?: Metric[];
@@ -35,11 +35,13 @@ export interface Tab {
 }
 
 const COMMON: Dimension[] = ["unit", "service", "queue", "channel"];
-const QUEUE_VOLUME: Tab["volume"] = {
-  title: "chart.volume",
-  bars: ["answered", "timed_out", "abandoned"],
-  more: ["offered"],
-};
+
+/** The figures that all channels have. */
+const MAIN: Metric[] = ["received", "resolved", "first_reply_time", "replies_in_time", "backlog", "csat"];
+const MAIN_COLUMNS: Metric[] = ["received", "resolved", "first_reply_time", "replies_in_time", "backlog", "oldest_wait", "csat"];
+const MAIN_TRENDS: Metric[] = ["first_reply_time", "replies_in_time", "csat", "received", "resolved"];
+const MAIN_VOLUME: Tab["volume"] = { title: "chart.received", bars: ["received"], line: "resolved" };
+const CHANNELS: TableLayout = { title: "table.channels", columns: MAIN_COLUMNS, bars: true };
 
 /** It is shown only if the period has such work. */
 export const INBOX: TableLayout = {
@@ -50,13 +52,13 @@ export const INBOX: TableLayout = {
 const tabs = {
   overview: {
     filters: COMMON,
-    groups: ["queue"],
-    activity: ["started", "closed", "offered", "answered", "handled", "inbox_replies", "inbox_late"],
-    tiles: ["offered", "service_level", "asa", "abandon_rate", "aht", "csat"],
-    volume: QUEUE_VOLUME,
-    trends: ["service_level", "offered", "asa", "abandon_rate", "aht", "csat"],
-    heatMap: ["offered", "service_level", "asa", "abandoned"],
-    tables: [],
+    groups: ["channel"],
+    activity: ["started", "closed", "received", "offered", "inbox_replies", "inbox_late", "backlog"],
+    tiles: MAIN,
+    volume: MAIN_VOLUME,
+    trends: MAIN_TRENDS,
+    heatMap: ["received", "first_reply_time"],
+    tables: [CHANNELS],
     breakdowns: [],
   },
   queues: {
@@ -65,7 +67,9 @@ const tabs = {
     tilesFromTable: true,
     activity: ["offered", "answered", "abandoned", "turned_away", "handled", "inbox_replies", "inbox_late"],
     tiles: ["offered", "answered", "service_level", "asa", "longest_wait", "abandon_rate"],
+    volume: { title: "chart.volume", bars: ["answered", "timed_out", "abandoned"], more: ["offered"] },
     trends: ["service_level", "offered", "asa", "longest_wait", "abandon_rate", "time_to_abandon", "first_response_time"],
+    heatMap: ["offered", "service_level", "asa", "abandoned"],
     tables: [
       {
         title: "table.queues",
@@ -94,13 +98,14 @@ const tabs = {
     filters: [...COMMON, "agent"],
     groups: ["agent"],
     tilesFromTable: true,
-    activity: ["handled", "signed_in_time", "inbox_replies", "inbox_late"],
-    tiles: ["handled", "aht", "response_time", "acceptance_rate", "occupancy", "csat"],
+    activity: ["received", "handled", "signed_in_time", "inbox_replies", "inbox_late", "backlog"],
+    tiles: MAIN,
     volume: { title: "chart.time", bars: ["busy_time", "available_time", "not_ready_time"] },
-    trends: ["handled", "aht", "wrap_up_time", "response_time", "acceptance_rate", "occupancy"],
+    trends: ["resolved", "first_reply_time", "handled", "aht", "wrap_up_time", "response_time", "acceptance_rate", "occupancy"],
     tables: [
+      { title: "table.agents", columns: [...MAIN_COLUMNS, "survey_answers"], bars: true },
       {
-        title: "table.agents",
+        title: "table.chats",
         columns: [
           "handled",
           "aht",
@@ -111,8 +116,6 @@ const tabs = {
           "offers_missed",
           "transfer_rate",
           "missed_deadlines",
-          "csat",
-          "survey_answers",
         ],
       },
       {
@@ -158,13 +161,14 @@ const tabs = {
   channels: {
     filters: COMMON,
     groups: ["channel"],
-    activity: ["started", "closed", "offered", "customer_messages", "inbox_replies", "inbox_late"],
-    tiles: ["started", "service_level", "first_response_time", "response_time", "resolution_time", "csat"],
-    volume: { title: "chart.started", bars: ["started"], more: ["closed"] },
-    trends: ["first_response_time", "response_time", "resolution_time", "service_level"],
+    activity: ["started", "closed", "offered", "customer_messages", "inbox_replies", "inbox_late", "backlog"],
+    tiles: MAIN,
+    volume: MAIN_VOLUME,
+    trends: [...MAIN_TRENDS, "first_response_time", "response_time", "resolution_time", "service_level"],
     tables: [
+      CHANNELS,
       {
-        title: "table.channels",
+        title: "table.traffic",
         columns: [
           "started",
           "customer_messages",
@@ -173,9 +177,7 @@ const tabs = {
           "first_response_time",
           "response_time",
           "resolution_time",
-          "csat",
         ],
-        bars: true,
       },
       INBOX,
     ],

@@ -1,11 +1,12 @@
 /** Turns the figures of a loaded report into the columns and cells of tables and charts. */
 
 import type { MetricCatalog, MetricInfo, ReportFigures } from "../api/index.ts";
-import { inboxAddress } from "../staff/index.ts";
+import { inboxAddress, waitTime } from "../staff/index.ts";
 import { commonTarget, heatOf } from "../staff/serviceLevel.ts";
 import { type Metric, t, translatedDefinition } from "./i18n.ts";
 import type { Loaded } from "./load.ts";
 import { formatValue, type Kind } from "./logic/format.ts";
+import { isCurrent } from "./logic/overview.ts";
 import { baseQuery, queryString } from "./logic/selection.ts";
 import type { Cell, Column } from "./logic/table.ts";
 import { TABS, type Tab } from "./tabs.ts";
@@ -41,16 +42,20 @@ export class View {
   }
 
   kind(metric: Metric): Kind {
+    if (isCurrent(metric)) return metric === "backlog" ? "count" : "duration";
     return KINDS[this.metrics.get(metric)?.unit ?? "number"];
   }
 
   column(metric: Metric): Column {
-    const definition = translatedDefinition(metric) || this.metrics.get(metric)?.definition;
+    const definition = isCurrent(metric)
+      ? t(`defined.${metric}`)
+      : translatedDefinition(metric) || this.metrics.get(metric)?.definition;
     return { key: metric, title: t(`metric.${metric}`), definition };
   }
 
   cell(metric: Metric, figures: ReportFigures | undefined, scope: Scope, target = this.target): Cell {
     const value = figures?.metrics[metric] ?? null;
+    if (metric === "oldest_wait" && value !== null) return { value, text: waitTime(value / 1000) };
     return { ...this.linked(metric, value, scope), heat: metric === "service_level" ? heatOf(value, target) : "" };
   }
 

@@ -83,6 +83,6 @@ const supervisor = new SupervisorState({ token: "", agent: "sue" });
 
 export const TheBoard = () => (
   <main class="page">
-    <Whole supervisor={supervisor} board={board} />
+    <Whole supervisor={supervisor} board={board} backlog={null} />
   </main>
 );

@@ -2,7 +2,7 @@
 
 import { useSignal, useSignalEffect } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import type { Board } from "../api/index.ts";
+import type { Backlog, Board } from "../api/index.ts";
 import { ask, asked } from "../staff/address.ts";
 import { choices } from "../staff/choices.ts";
 import { Frame, inboxAddress, isSupervisor, type Me, me, now, pageAddress, SignIn, waitTime, way } from "../staff/index.ts";
@@ -10,7 +10,8 @@ import { LIMITS, limit, setLimit } from "../staff/waitLimit.ts";
 import { Button, CloseIcon, GaugeIcon, TrayIcon } from "../ui/index.tsx";
 import { Dialogs } from "./Asks.tsx";
 import { Agents } from "./board/Agents.tsx";
-import { Backlog } from "./board/Backlog.tsx";
+import { useBacklog } from "./board/backlog.ts";
+import { Channels } from "./board/Channels.tsx";
 import { Overdue } from "./board/Overdue.tsx";
 
 import { Queues } from "./board/Queues.tsx";
@@ -34,6 +35,7 @@ function Page({ who }: { who: Me }) {
     return () => supervisor.stop();
   }, []);
   const board = supervisor.board.value;
+  const backlog = useBacklog(board);
   const isWatching = supervisor.chats.value.length > 0 || supervisor.followed.value.length > 0;
   return (
     <Frame page="watch" socket={supervisor.socket} status={<Own supervisor={supervisor} />}>
@@ -55,7 +57,7 @@ function Page({ who }: { who: Me }) {
         <News supervisor={supervisor} />
         {isSupervisor.value ? (
           board ? (
-            <Whole supervisor={supervisor} board={board} />
+            <Whole supervisor={supervisor} board={board} backlog={backlog} />
           ) : (
             <Waits isOld={supervisor.isUnsupported.value} />
           )
@@ -69,7 +71,7 @@ function Page({ who }: { who: Me }) {
 }
 
 /** The board. It is narrower beside monitored conversations. */
-export function Whole({ supervisor, board }: { supervisor: SupervisorState; board: Board }) {
+export function Whole({ supervisor, board, backlog }: { supervisor: SupervisorState; board: Board; backlog: Backlog | null }) {
   const trend = supervisor.trends.trend.value;
   const seen = inUnit(board, asked.value["unit"] ?? "");
   const isWatching = supervisor.chats.value.length > 0 || supervisor.followed.value.length > 0;
@@ -81,11 +83,11 @@ export function Whole({ supervisor, board }: { supervisor: SupervisorState; boar
         </p>
       )}
       <Overdue board={board} />
-      <Tiles board={seen} trend={trend} />
+      <Tiles board={seen} backlog={backlog} trend={trend} />
       <div class="split">
         <div class="stack">
           <Queues queues={seen.queues} trend={trend} />
-          {board.unattended !== undefined && <Backlog board={board} />}
+          {backlog && <Channels board={board} backlog={backlog} />}
 
           {isWatching && <Agents agents={seen.agents} supervisor={supervisor} />}
         </div>

@@ -8,6 +8,7 @@
 #![expect(deprecated, reason = "only the policy uses the raw router and the caller's roles")]
 
 mod articles;
+mod backlog;
 mod blocks;
 mod boards;
 mod caller;

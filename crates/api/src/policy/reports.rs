@@ -69,7 +69,7 @@ impl Caller {
 
 impl Reports {
     /// Limits a selection to the caller's scope, and rejects one that asks for more.
-    fn narrowed(&self, mut selection: Selection) -> Result<Selection, Problem> {
+    pub(super) fn narrowed(&self, mut selection: Selection) -> Result<Selection, Problem> {
         if let Some(AgentId(own)) = self.caller.rights().limited_to(Permission::ReadReports)? {
             let named =
                 selection.filters.insert(Dimension::Agent, BTreeSet::from([own.clone()])).unwrap_or_default();

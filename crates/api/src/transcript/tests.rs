@@ -153,6 +153,7 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         tags: Vec::new(),
         missed_deadlines: 0,
         inbox: None,
+        waiting_since: None,
         mentions: Vec::new(),
         excerpt: None,
         undelivered: Vec::new(),

@@ -75,3 +75,4 @@ pub(crate) use state::{
 };
 pub use state::{Excerpt, Head, Phase, Preview, RecordState, Session};
 pub use view::{Level, Reader};
+pub use waiting::history::{PersonsAnswer, WaitHistory};

@@ -2,6 +2,8 @@
 //! answer follows. Requests stay in the fold after they are answered, because the answer may still be lost.
 //! `follow_up` classifies the events, and every list, deadline and verdict reads the result.
 
+pub(super) mod history;
+
 use std::collections::VecDeque;
 
 use holdfast_base::codec::Row;

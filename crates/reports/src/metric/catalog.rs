@@ -205,6 +205,14 @@ pub static METRICS: &[Metric] = &[
         "Inbox replies within the reply target as a share of those and the missed targets. Spam is ignored."),
     quotient("inbox_reply_time", "Inbox reply time", Milliseconds, sum(&[InboxReplyTime]), sum(&[InboxReplies]),
         "Average time that a customer waited for a reply in the inbox."),
+    total("received", "Received", Count, &[Received],
+        "Conversations on any channel in which the customer asked for something. Spam is ignored."),
+    total("resolved", "Resolved", Count, &[Resolved],
+        "Conversations that closed with every request answered, for the last agent who answered."),
+    quotient("first_reply_time", "First reply", Milliseconds, sum(&[FirstReplyTime]), sum(&[FirstReplies]),
+        "Average time from the first request to a person's first answer that was not canceled or lost."),
+    total("classified", "Classified", Count, &[Classified],
+        "Starts and closes that Received, Resolved and First reply cover. Older ones need a rebuild."),
 ];
 
 #[rustfmt::skip]

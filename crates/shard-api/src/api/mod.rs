@@ -4,6 +4,7 @@
 
 pub mod access;
 pub mod background;
+pub mod backlog;
 pub mod capacity;
 pub mod contacts;
 mod corrections;

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use holdfast_base::types::{AgentId, SessionId, WorkbinId};
 
 use super::background::MaintenanceJob;
+use super::backlog::UnitBacklog;
 use super::overview::{Overview, SessionFilter};
 use super::{Principal, RecordPage, RecordQuery, RequestError, Wait};
 
@@ -104,6 +105,11 @@ pub trait ParkingLists {
 
     /// The counts of a list, which may be some seconds old.
     fn unit_counts(&self, _list: UnitList, _unit: String) -> Wait<Result<Arc<ListCounts>, RequestError>> {
+        Box::pin(ready(Ok(Arc::default())))
+    }
+
+    /// The customers who wait in a unit's lists. The result may be some minutes old if the lists are long.
+    fn backlog(&self, _unit: String) -> Wait<Result<Arc<UnitBacklog>, RequestError>> {
         Box::pin(ready(Ok(Arc::default())))
     }
 

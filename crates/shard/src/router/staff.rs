@@ -12,6 +12,7 @@ use holdfast_conversation::agent::event::AgentEvent;
 use holdfast_conversation::session::event::INBOX_LEVEL;
 use holdfast_shard_api::api::background::erasure::{Eraser, ErasurePorts};
 use holdfast_shard_api::api::background::{Background, JournalSource, MaintenanceJob, RecordFilter};
+use holdfast_shard_api::api::backlog::UnitBacklog;
 use holdfast_shard_api::api::overview::{Overview, Seen, SessionFilter};
 use holdfast_shard_api::api::parking::{ListCounts, Paging, ParkingLists, Selection, UnitList};
 use holdfast_shard_api::api::queues::QueueStatus;
@@ -239,6 +240,11 @@ for_node_routers!(impl ParkingLists for Router {
         Box::pin(
             async move { reader.unit_counts(&center, list, &unit).await.map_err(|_| RequestError::Unknown) },
         )
+    }
+
+    fn backlog(&self, unit: String) -> Wait<Result<Arc<UnitBacklog>, RequestError>> {
+        let reader = self.services().lists();
+        Box::pin(async move { reader.backlog(&unit).await.map_err(|_| RequestError::Unknown) })
     }
 
     fn latest_unit_counts(&self, list: UnitList, unit: &str) -> Option<Arc<ListCounts>> {

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::flow::steps::{Ask, Step, StepAction};
 use holdfast_config::center::{Center, Hours, Queue, Service, Survey};
+use holdfast_conversation::session::event::WAITING_LEVEL;
 
 use super::OTHER;
 
@@ -54,6 +55,15 @@ impl<'a> Settings<'a> {
 
     fn of_service<T>(&self, look_up: impl Fn(&'a Service) -> Option<T>) -> Option<T> {
         self.versions.find(|center| look_up(center.services.get(self.service)?))
+    }
+
+    pub(super) fn service(&self) -> Option<&'a Service> {
+        self.of_service(Some)
+    }
+
+    /// The active level decides, so that a rebuild adds these figures to earlier conversations.
+    pub(super) const fn counts_requests(&self) -> bool {
+        self.versions.current.level >= WAITING_LEVEL
     }
 
     pub(super) fn elapsed(&self, from: Time, to: Time) -> Elapsed {

@@ -76,6 +76,7 @@ async fn a_returning_customers_history_is_on_the_desk_and_nothing_waits_or_is_se
     for list in ["follow-ups", "inbox?view=waiting", "inbox?view=open", "inbox?view=unattended"] {
         assert_eq!(get(&node, &format!("/v1/{list}")).await["entries"], json!([]), "{list}");
     }
+    assert_eq!(get(&node, "/v1/statistics/backlog").await["total"]["waiting"], 0);
 
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;

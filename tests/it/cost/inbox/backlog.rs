@@ -64,6 +64,7 @@ pub fn conversation(number: u64, size: Size, now: Time, written: Option<Time>) -
         seq: Seq(3),
         queue: Some(if number.is_multiple_of(100) { "sales" } else { "support" }.into()),
         inbox: Some(Box::new(arrived)),
+        waiting_since: Some(at),
         parking: Some(Box::new(Parking { stage: ParkStage::Open, workbin: None, ..snooze.clone() })),
         excerpt: Some(Box::new(Excerpt { nick: "Kim".into(), subject: Some("My order".into()), preview })),
         ..blank_head(number)

@@ -2,6 +2,7 @@
 
 mod absence;
 mod backlog;
+mod overview;
 mod properties;
 
 use axum::Router;

@@ -20,7 +20,7 @@ function share(part: number, whole: number): Cell {
 }
 
 export function Breakdown({ view, metric, half }: { view: View; metric: BreakdownName; half: boolean }) {
-  if (metric === "wait_histogram") return <WaitHistogram view={view} />;
+  if (metric === "wait_histogram") return <WaitHistogram view={view} half={half} />;
   const { title, definition } = view.column(metric);
   const parts = Object.entries(view.data.total.breakdowns[metric] ?? {});
   const whole = sum(parts.map(([, value]) => value));
@@ -48,7 +48,7 @@ export function Breakdown({ view, metric, half }: { view: View; metric: Breakdow
   );
 }
 
-function WaitHistogram({ view }: { view: View }) {
+function WaitHistogram({ view, half }: { view: View; half: boolean }) {
   const { key, title, definition } = view.column("wait_histogram");
   const time = (seconds: string | undefined) => formatValue(Number(seconds) * 1000, "duration");
   const classes = [...WAIT_CLASSES, "longer"].map((part, index) => {
@@ -63,7 +63,7 @@ function WaitHistogram({ view }: { view: View }) {
   const cumulative = counts.map((_, index) => share(sum(counts.slice(0, index + 1)), sum(counts)));
   return (
     <Chart
-      half
+      half={half}
       title={title}
       definition={definition}
       axis={t("part.wait_histogram")}

@@ -56,7 +56,7 @@ function StepSelect({ view }: { view: View }) {
   return <Select label={t("step")} value={value} options={options} onChange={(next) => ask({ step: next })} />;
 }
 
-export function Volume({ view, volume: { title, bars, more = [] } }: { view: View; volume: NonNullable<Tab["volume"]> }) {
+export function Volume({ view, volume: { title, bars, line, more = [] } }: { view: View; volume: NonNullable<Tab["volume"]> }) {
   const series = [...bars, ...more].map(
     (metric, index): Series => ({
       ...view.column(metric),
@@ -65,6 +65,7 @@ export function Volume({ view, volume: { title, bars, more = [] } }: { view: Vie
       cells: cellsOf(view, metric, view.data.series),
     }),
   );
+  if (line) series.push({ ...view.column(line), mark: "line", color: "third", cells: cellsOf(view, line, view.data.series) });
   return (
     <TimeChart
       view={view}

@@ -2,9 +2,14 @@
 
 import type { Metric } from "../i18n.ts";
 
-const de: Record<Metric, string> = {
+const de: Record<Exclude<Metric, "backlog" | "oldest_wait">, string> = {
   started: "Gespräche, die im Zeitraum begonnen haben.",
   closed: "Gespräche, die im Zeitraum beendet wurden.",
+  received: "Gespräche auf allen Kanälen, in denen der Kunde etwas angefragt hat. Spam zählt nicht.",
+  resolved:
+    "Beendete Gespräche, in denen jede Anfrage beantwortet wurde. Sie zählen für den Agenten, der zuletzt geantwortet hat.",
+  first_reply_time:
+    "Durchschnittliche Zeit von der ersten Anfrage bis zur ersten Antwort eines Menschen, die weder abgebrochen wurde noch verloren ging.",
   inbox_replies: "Antworten an Kunden, die im Posteingang gewartet haben.",
   replies_in_time: "Anteil der rechtzeitigen Antworten an diesen und den verfehlten Antwortzielen. Spam zählt nicht.",
   inbox_late: "Wartezeiten im Posteingang, die das Antwortziel überschritten haben, auch ohne spätere Antwort.",

@@ -3,8 +3,18 @@
 import type { Metric } from "../i18n.ts";
 
 const BETTER: Record<"up" | "down", Metric[]> = {
-  up: ["service_level", "csat", "mean_score", "survey_response_rate", "acceptance_rate", "bot_containment"],
-  down: ["asa", "average_wait", "longest_wait", "abandon_rate", "aht", "first_response_time", "response_time", "resolution_time"],
+  up: ["replies_in_time", "service_level", "csat", "mean_score", "survey_response_rate", "acceptance_rate", "bot_containment"],
+  down: [
+    "first_reply_time",
+    "asa",
+    "average_wait",
+    "longest_wait",
+    "abandon_rate",
+    "aht",
+    "first_response_time",
+    "response_time",
+    "resolution_time",
+  ],
 };
 
 export function judge(metric: Metric, direction: "up" | "down"): "better" | "worse" | undefined {

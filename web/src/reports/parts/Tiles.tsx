@@ -33,7 +33,11 @@ function Tile({ view, metric }: { view: View; metric: Metric }) {
         <Figure cell={cell}>{kind === "duration" ? <span>{withSmallUnits(cell.text)}</span> : cell.text}</Figure>
       </dd>
       <dd>
-        <Change metric={metric} current={cell.value} previous={view.data.previousTotal?.metrics[metric] ?? null} kind={kind} />
+        {metric === "backlog" ? (
+          t("backlog.oldest", { time: view.cell("oldest_wait", view.data.total, {}).text })
+        ) : (
+          <Change metric={metric} current={cell.value} previous={view.data.previousTotal?.metrics[metric] ?? null} kind={kind} />
+        )}
       </dd>
       {target && <dd>{t(cell.heat ? "target.below" : "target.is", { target })}</dd>}
     </div>

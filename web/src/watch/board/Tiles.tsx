@@ -1,16 +1,16 @@
 /** The key figures of the monitor and the wallboard. */
 
-import type { Board } from "../../api/index.ts";
+import type { Backlog, Board } from "../../api/index.ts";
 import { asked } from "../../staff/address.ts";
-import { queueTitle } from "../../staff/choices.ts";
-import { now, waitTime } from "../../staff/index.ts";
+import { channelTitle, queueTitle } from "../../staff/choices.ts";
+import { now, secondsSince, waitTime } from "../../staff/index.ts";
 import { type Heat, limit, waitOf } from "../../staff/waitLimit.ts";
 import { tWatch } from "../i18n.ts";
-import { repliesInTime } from "./Backlog.tsx";
+import { oldestFirst, repliesInTime } from "./backlog.ts";
 import { isActive, loadOf } from "./board.ts";
 import { minutes, type Trend } from "./trend.ts";
 
-export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
+export function Tiles({ board, backlog, trend }: { board: Board; backlog: Backlog | null; trend: Trend }) {
   const { queues, agents, open, more } = board;
   const waiting = queues.reduce((sum, queue) => sum + queue.waiting, 0);
   const worst = queues
@@ -34,10 +34,10 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
         more={hourAgo === undefined ? "" : tWatch("tile.hourAgo", { count: hourAgo })}
       />
       <Tile
-        name={tWatch("tile.longest")}
+        name={tWatch("tile.longestInQueue")}
         value={worst ? waitTime(wait.seconds) : "–"}
         more={
-          worst ? tWatch("tile.where", { queue: queueTitle(worst.queue), time: waitTime(limit.value) }) : tWatch("tile.nobody")
+          worst ? tWatch("tile.where", { queue: queueTitle(worst.queue), time: waitTime(limit.value) }) : tWatch("tile.noQueue")
         }
         heat={wait.heat}
       />
@@ -52,17 +52,32 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
         value={String(open.filter(isActive).length + more.open)}
         more={tWatch("tile.more", { count: atLeast(room) })}
       />
-      {board.unattended !== undefined && (
-        <Tile
-          name={tWatch("inbox.tile")}
-          value={String(board.unattended)}
-          more={asked.value["unit"] ? tWatch("tile.allUnits") : tWatch("inbox.today", { share: repliesInTime(board) })}
-        />
-      )}
+      {backlog && <BacklogTiles board={board} backlog={backlog} />}
       {!!board.follow_ups && (
         <Tile name={tWatch("tile.followUps")} value={String(board.follow_ups)} more={tWatch("tile.allUnits")} />
       )}
     </dl>
+  );
+}
+
+function BacklogTiles({ board, backlog }: { board: Board; backlog: Backlog }) {
+  const { waiting, oldest_since: since } = backlog.total;
+  const [channel] = oldestFirst(backlog)[0] ?? [];
+  // The board counts the unattended conversations of all units together.
+  const unattended = asked.value["unit"] ? undefined : board.unattended;
+  return (
+    <>
+      <Tile
+        name={tWatch("backlog.title")}
+        value={`${waiting}${backlog.partial ? "+" : ""}`}
+        more={unattended === undefined ? "" : tWatch("backlog.team", { count: unattended, share: repliesInTime(board) })}
+      />
+      <Tile
+        name={tWatch("backlog.oldest")}
+        value={since ? waitTime(secondsSince(since)) : "–"}
+        more={channel ? channelTitle(channel) : tWatch("tile.nobody")}
+      />
+    </>
   );
 }
 

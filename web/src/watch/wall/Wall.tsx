@@ -13,6 +13,7 @@ import { readPreferences } from "../../staff/language.ts";
 import { keepTime } from "../../staff/time.ts";
 import { waitOf } from "../../staff/waitLimit.ts";
 import { Store, uid } from "../../transport/index.ts";
+import { useBacklog } from "../board/backlog.ts";
 import { worstFirst } from "../board/board.ts";
 import { Tiles } from "../board/Tiles.tsx";
 import { inUnit } from "../board/unit.ts";
@@ -72,9 +73,10 @@ function Screen({ who }: { who: Me }) {
 function Figures({ board }: { board: Board }) {
   // Absent below storage level 3, and on a node of an earlier release.
   const today = board.today?.queues;
+  const backlog = useBacklog(board);
   return (
     <>
-      <Tiles board={board} trend={{}} />
+      <Tiles board={board} backlog={backlog} trend={{}} />
       {today && <Today queues={today} />}
       <section class="card">
         <table>

@@ -84,7 +84,7 @@ impl Pages {
             Occasion::OpenPicker => below_v1(&["colleagues?limit=100&availability=true"]),
             Occasion::LoadChanged | Occasion::PollOwnList => below_v1(&[mine]),
             Occasion::PollTeamList => below_v1(&[waiting, "inbox?view=unattended&limit=50"]),
-            Occasion::PollBacklog => below_v1(&["inbox/counts?agents=none"]),
+            Occasion::PollBacklog => below_v1(&["statistics/backlog?of=channel"]),
         }
     }
 }

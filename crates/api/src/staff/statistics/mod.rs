@@ -1,5 +1,6 @@
 //! Historical reports. Supervisors see their units, and agents only their own figures.
 
+pub(crate) mod backlog;
 mod catalog;
 mod conversations;
 mod export;
@@ -20,6 +21,7 @@ use crate::resource::Routes;
 
 pub(super) fn routes() -> Routes {
     report::routes()
+        .merge(backlog::routes())
         .merge(catalog::routes())
         .merge(conversations::routes())
         .merge(record::routes())

@@ -21,7 +21,7 @@ impl Session {
     }
 
     /// On email, in the inbox and after a promise, the customer relies on a person.
-    fn trust(&self, is_promised: bool) -> Trust {
+    pub(in crate::session) fn trust(&self, is_promised: bool) -> Trust {
         if is_promised || self.inbox.current.is_some() || self.is_on_email() {
             Trust::None
         } else {
@@ -30,7 +30,7 @@ impl Session {
     }
 
     /// The wait without the form's question, which the verdict adds to the fold at the close.
-    pub(super) fn folded_wait(&self) -> Option<Wait> {
+    pub(in crate::session) fn folded_wait(&self) -> Option<Wait> {
         self.waits.wait(self.trust(false)).filter(|_| !self.follow_up.exchange.is_removed)
     }
 
@@ -142,7 +142,11 @@ impl Session {
         }
     }
 
-    fn has_form_question(&self, service: &Service, is_open: impl Fn(&str) -> bool) -> bool {
+    pub(in crate::session) fn has_form_question(
+        &self,
+        service: &Service,
+        is_open: impl Fn(&str) -> bool,
+    ) -> bool {
         let long = service.fields.iter().filter(|field| field.kind == FieldKind::Long);
         let mut names = long.map(|field| field.name.as_str()).chain(QUESTION_FIELDS);
         let is_filled = |name| {

@@ -105,6 +105,9 @@ pub struct Head {
     #[store(130)]
     #[show]
     pub inbox: Option<Box<Inbox>>,
+    /// Since when its customer waits, while it is in the inbox or parked. Stored from level 6 on.
+    #[store(160, level = 6)]
+    pub waiting_since: Option<Time>,
     /// The mentions that their agents have not seen.
     #[store(131)]
     #[show]
@@ -144,6 +147,15 @@ impl Head {
         }
     }
 
+    /// Since when its customer waits in the inbox, a workbin or the follow-ups. The inbox's own wait adds a form's
+    /// question, and is all that a head has below level 6.
+    #[must_use]
+    pub fn listed_wait(&self) -> Option<Time> {
+        let in_inbox = self.inbox.as_ref().and_then(|inbox| inbox.wait).filter(|wait| wait.is_customers);
+        let follow_up = self.open_follow_up().map(|entry| entry.since);
+        [self.waiting_since, in_inbox.map(|wait| wait.since), follow_up].into_iter().flatten().min()
+    }
+
     /// Its entry, if it is listed as needing a follow-up.
     #[must_use]
     pub fn open_follow_up(&self) -> Option<&FollowUp> {
@@ -152,6 +164,13 @@ impl Head {
 }
 
 impl Session {
+    /// See [`Head::waiting_since`].
+    #[must_use]
+    pub fn head_wait(&self) -> Option<Time> {
+        let is_listed = self.inbox().is_some() || self.paused().is_some();
+        is_listed.then(|| self.folded_wait())?.map(|wait| wait.since)
+    }
+
     /// The record's head.
     #[must_use]
     pub fn head(&self) -> Head {
@@ -189,6 +208,7 @@ impl Session {
             channel: self.channel().map(|channel| channel.name.clone()),
             follow_up: self.follow_up.entry.clone(),
             inbox: self.inbox().cloned().map(Box::new),
+            waiting_since: self.head_wait(),
             mentions: self.inbox.mentions.clone(),
             excerpt: self.head_excerpt(),
             erased: false,

@@ -33,6 +33,7 @@ fn full() -> Head {
         tags: Vec::new(),
         missed_deadlines: 0,
         inbox: None,
+        waiting_since: None,
         mentions: Vec::new(),
         excerpt: None,
         undelivered: Vec::new(),

@@ -1,6 +1,7 @@
 //! Workbins and follow-up lists: the rows that a head needs, and pages of the conversations whose heads agree
 //! with their rows. Desks poll these lists, so the callers on a node share first pages and counts.
 
+mod backlog;
 mod copy;
 mod hints;
 mod unit_lists;
@@ -23,6 +24,7 @@ use holdfast_store::store::rows::{Mutation, ReadError, Rows};
 
 use super::list_rows::{DAYS_LEVEL, Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
 use super::recent_reads::RecentReads;
+use crate::api::backlog::UnitBacklog;
 use crate::api::parking::{FOLLOW_UPS_COUNTED, ListCounts, Paging, Selection, UnitList};
 use crate::api::{RecordPage, RequestError};
 
@@ -131,6 +133,10 @@ pub struct SharedLists {
     /// By list, and whether it is unused.
     unit_counts: RecentReads<(List, bool), Arc<ListCounts>>,
     latest_unit_counts: Mutex<BTreeMap<List, Arc<ListCounts>>>,
+    /// By unit.
+    backlogs: RecentReads<String, Arc<UnitBacklog>>,
+    /// The number of heads that each unit's latest backlog took.
+    backlog_heads: Mutex<BTreeMap<String, u64>>,
     partitions: PartitionCache,
     /// Whether the workbins are known to have been copied.
     is_copied: AtomicBool,

@@ -163,6 +163,7 @@ fn a_head() -> Head {
         tags: Vec::new(),
         missed_deadlines: 0,
         inbox: None,
+        waiting_since: None,
         mentions: Vec::new(),
         excerpt: None,
         undelivered: Vec::new(),

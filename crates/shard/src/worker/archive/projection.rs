@@ -2,8 +2,8 @@
 //! written when their content changes. This never delays messages, and no decision depends on it.
 
 use futures_util::future::OptionFuture;
-use holdfast_base::types::{JournalId, Seq, WorkbinEntry};
-use holdfast_conversation::session::event::INBOX_LEVEL;
+use holdfast_base::types::{JournalId, Seq, Time, WorkbinEntry};
+use holdfast_conversation::session::event::{INBOX_LEVEL, WAITING_LEVEL};
 use holdfast_conversation::session::{Head, Session, Undelivered};
 use holdfast_shard_api::history::list_rows::DAYS_LEVEL;
 use holdfast_shard_api::history::records::{index_names, month, undelivered_rows};
@@ -34,6 +34,8 @@ pub struct Projection {
     entry: Option<Box<WorkbinEntry>>,
     /// The same for the rows in the lists of its agents and its unit.
     hints: Box<[Hint]>,
+    /// The customer's wait in the head that was last written or adopted.
+    wait: Option<Time>,
     /// The hashed names of the record lists to which this owner has sent an entry. Entries never change.
     lists: Vec<u64>,
     /// How many of those, from the first, are known to be stored. They are not written again.
@@ -51,11 +53,11 @@ impl Projection {
         let confirmed = adopted.rows.iter().rev().find(vouches).map(|(_, _, row)| row.last_final);
         let entry = workbin_entry(journal).map(Box::new);
         let hints = journal.session().map(|session| Hint::of(&session.head())).unwrap_or_default().into();
+        let known =
+            Self { entry, hints, wait: journal.session().and_then(Session::head_wait), ..Self::default() };
         match confirmed.filter(|upto| journal.recent_covers(*upto)) {
-            Some(upto) => {
-                Self { upto, is_due: false, written: upto, is_stored: true, entry, hints, ..Self::default() }
-            }
-            None => Self { upto: journal.checkpoint, is_due: true, entry, hints, ..Self::default() },
+            Some(upto) => Self { upto, is_due: false, written: upto, is_stored: true, ..known },
+            None => Self { upto: journal.checkpoint, is_due: true, ..known },
         }
     }
 
@@ -101,6 +103,7 @@ impl Worker {
         let lists = journal.projection.unstored(self.list_names(&head), journal.window.published());
         let (id, stamp) = (head.id, self.head_stamp(&head));
         let hints = Hint::of(&head);
+        journal.projection.wait = head.waiting_since;
         let mut rows = self.stamped_rows(head, &lists, stamp, &[]);
         // Adopted rows may be newer than the previous owner's last write.
         let are_stored = journal.projection.is_stored && journal.projection.stored_lists > 0;
@@ -154,6 +157,7 @@ impl Worker {
     ) -> Vec<Mutation> {
         let id = JournalId::Session(head.id);
         head.last_agent.take_if(|_| self.center.level < holdfast_conversation::contact::LEVEL);
+        head.waiting_since.take_if(|_| self.center.level < WAITING_LEVEL);
         let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
         let month = month(head.started);
         let level = self.shared.centers.current().level;
@@ -233,6 +237,9 @@ impl OpenJournal {
 /// Whether more than the last activity has changed since the head was written.
 fn has_changed(journal: &OpenJournal) -> bool {
     if workbin_entry(journal).as_ref() != journal.projection.entry.as_deref() {
+        return true;
+    }
+    if journal.session().and_then(Session::head_wait) != journal.projection.wait {
         return true;
     }
     let since = journal.projection.upto;

@@ -12,13 +12,14 @@ mod names;
 mod outcome;
 mod parties;
 mod queue;
+mod requests;
 
 use std::collections::BTreeMap;
 
 use holdfast_base::types::{AgentId, Audience, SessionId, Time};
 use holdfast_conversation::messaging_event;
-use holdfast_conversation::session::Session;
 use holdfast_conversation::session::event::{Actor, CloseWhy, Event, EventKind, SessionInit, StepState};
+use holdfast_conversation::session::{Session, WaitHistory};
 use holdfast_reports::{IntervalRow, Measure, Quarter};
 
 use self::engagements::Engagements;
@@ -92,6 +93,7 @@ pub(crate) fn tracker<'a>(id: SessionId, names: &'a Names, versions: Versions<'a
         parties: Parties::default(),
         waits: Waits::default(),
         inbox: InboxWaits::default(),
+        requests: WaitHistory::default(),
         engagements: Engagements::default(),
         lookups: Lookups::default(),
         exchange: Exchange::default(),
@@ -122,6 +124,7 @@ pub(crate) struct Tracker<'a> {
     parties: Parties<'a>,
     waits: Waits<'a>,
     inbox: InboxWaits<'a>,
+    requests: WaitHistory<Cell<'a>>,
     engagements: Engagements<'a>,
     lookups: Lookups<'a>,
     exchange: Exchange,
@@ -151,6 +154,7 @@ impl<'a> Tracker<'a> {
             None => self.dispatch(event, by),
         }
         self.track_inbox(event);
+        self.track_requests(by);
         if self.session.queue().is_none() {
             self.interrupt_entry(EntryEnd::FlowOut);
         }

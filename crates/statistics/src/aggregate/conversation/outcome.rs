@@ -186,6 +186,7 @@ impl<'a> Tracker<'a> {
         if let Some(closure) = closed {
             self.count_close(closure, last, disposition, score);
         }
+        self.count_requests(last);
         let channel = init.channel.as_ref().map_or(WEB, |channel| channel.name.as_str());
         let fixed = Dimensions {
             unit: init.unit.clone(),

@@ -9,5 +9,6 @@ mod inbox;
 mod outcomes;
 mod properties;
 mod queues;
+mod requests;
 mod responses;
 mod script;

@@ -81,6 +81,7 @@ impl Stub {
             tags: Vec::new(),
             missed_deadlines: 0,
             inbox: None,
+            waiting_since: None,
             mentions: Vec::new(),
             excerpt: None,
             channel,

@@ -2,6 +2,7 @@
 //! agree with an oracle that knows only what the customer sent and received, and what staff dismissed.
 
 mod examples;
+mod figures;
 mod oracle;
 mod setup;
 mod steps;
@@ -147,6 +148,7 @@ fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'s
     }
     if world.is_settled() {
         check_lists(world)?;
+        figures::check_backlog(world)?;
     }
     if world.is_settled() && is_open {
         check_deadlines(world, if expected_agent { world.play.now.since(began) } else { 0 })?;
@@ -161,7 +163,7 @@ fn play(world: &mut World, history: &[Move], mut observe: impl FnMut(&World)) ->
         checked(world, |world| world.perform(*step, *pick))?;
         observe(world);
     }
-    Ok(())
+    figures::check_reports(world)
 }
 
 #[test]

@@ -1,0 +1,64 @@
+//! The figures of reports, and the backlog, agree with the oracle.
+
+use holdfast_base::types::{Seq, Time};
+
+use super::THREAD_ORDER;
+use super::oracle::{Entry, Kind};
+use super::world::World;
+use crate::session::{Phase, Session, WaitHistory};
+
+/// The history of the latest conversation. Each answer's author is its `seq`.
+fn history(world: &World) -> WaitHistory<Seq> {
+    let (mut session, mut history) = (Session::new(world.play.session.id()), WaitHistory::default());
+    for event in &world.play.events {
+        session.apply(event);
+        history.observe(&session, Some(&world.play.service), event.seq);
+    }
+    history
+}
+
+/// The oldest wait in the heads of the thread.
+fn backlog(world: &World) -> Option<Time> {
+    world.earlier.iter().chain([&world.play]).filter_map(|play| play.session.head().listed_wait()).min()
+}
+
+/// Checks a conversation in the inbox, a workbin or the follow-ups. A live chat is not in the stored backlog.
+pub fn check_backlog(world: &World) -> Result<(), &'static str> {
+    let (session, wait) = (&world.play.session, world.oracle.wait());
+    let is_live = session.phase() == Phase::Online && session.head().inbox.is_none() && !session.is_parked();
+    let is_late = |since: Time| wait.latest.is_some_and(|latest| since.since(latest) > THREAD_ORDER);
+    match backlog(world) {
+        _ if is_live => Ok(()),
+        None if wait.latest.is_some() => Err("a waiting customer is not in the backlog"),
+        Some(_) if wait.earliest.is_none() => Err("a customer who does not wait is in the backlog"),
+        Some(since) if world.setup.level >= 6 && is_late(since) => Err("the backlog is too young"),
+        _ => Ok(()),
+    }
+}
+
+/// Checks the latest conversation after it has closed.
+pub fn check_reports(world: &World) -> Result<(), &'static str> {
+    let (history, entries) = (history(world), &world.oracle.entries);
+    let own = || entries.iter().filter(|entry| entry.key.0 == world.earlier.len() && entry.exists);
+    let is_request = |entry: &&Entry| entry.kind == Kind::Request && entry.key.1 > Seq(0);
+    if own().find(is_request).is_some_and(|request| history.own_request().is_none_or(|at| at > request.at)) {
+        return Err("a request is not received in time");
+    }
+    let certain = own().skip_while(|entry| !is_request(entry)).find(|entry| entry.kind == Kind::Answer);
+    let first = history.standing_answers().next();
+    if certain.is_some_and(|answer| first.is_none_or(|first| first.at > answer.at)) {
+        return Err("the first reply is missing or late");
+    }
+    if first.is_some_and(|first| own().all(|entry| entry.key.1 != first.author)) {
+        return Err("the first reply did not reach the customer");
+    }
+    let wait = world.oracle.wait();
+    let was_dismissed = entries.iter().any(|entry| entry.kind == Kind::Dismissal);
+    if history.is_answered() && wait.latest.is_some() && world.play.session.open_follow_up().is_some() {
+        Err("a waiting customer counts as resolved")
+    } else if !history.is_answered() && certain.is_some() && wait.earliest.is_none() && !was_dismissed {
+        Err("an answered customer does not count as resolved")
+    } else {
+        Ok(())
+    }
+}

@@ -1,0 +1,73 @@
+//! Finds the waiting customers of a unit in the heads of its lists. The backlog has no rows of its own, so it
+//! cannot disagree with the lists, and costs nothing while nobody asks for it.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use holdfast_base::types::SessionId;
+use holdfast_conversation::session::Head;
+use holdfast_store::store::rows::ReadError;
+
+use super::{COUNT_AGE, ListReader};
+use crate::api::backlog::{UnitBacklog, WaitPlace, WaitingCustomer};
+use crate::api::parking::UnitList;
+use crate::history::list_rows::{List, Wanted};
+
+/// The most heads that are read for one list.
+const HEADS_MAX: usize = 10_000;
+/// The most heads that are in memory at once.
+const HEADS_AT_ONCE: usize = 512;
+/// Milliseconds that each head adds to the time for which the result is shared. However many callers there are,
+/// a node then reads at most 100 heads a second for a unit.
+const AGE_PER_HEAD: u64 = 10;
+
+impl ListReader {
+    /// The waiting customers of a unit.
+    ///
+    /// # Errors
+    /// The store does not respond.
+    pub async fn backlog(&self, unit: &str) -> Result<Arc<UnitBacklog>, ReadError> {
+        let heads = self.shared.backlog_heads.lock().get(unit).copied().unwrap_or(0);
+        let age = (self.runtime.monotonic(), COUNT_AGE + AGE_PER_HEAD * heads);
+        self.shared.backlogs.get(unit.to_owned(), age, self.read_backlog(unit)).await
+    }
+
+    async fn read_backlog(&self, unit: &str) -> Result<Arc<UnitBacklog>, ReadError> {
+        let lists = [
+            (WaitPlace::Inbox, List::Unit(UnitList::Open, unit.to_owned())),
+            (WaitPlace::Snoozed, List::Unit(UnitList::Parked, unit.to_owned())),
+            (WaitPlace::FollowUp, List::FollowUps(unit.to_owned())),
+        ];
+        let mut threads = BTreeMap::<SessionId, WaitingCustomer>::new();
+        let (mut heads, mut is_partial) = (0, false);
+        for (place, list) in lists {
+            let keys = self.by_day(&list, Wanted::first(self.start(&list), HEADS_MAX)).await?.keys();
+            heads += keys.len() as u64;
+            is_partial |= keys.len() >= HEADS_MAX;
+            for chunk in keys.chunks(HEADS_AT_ONCE) {
+                let found = self.verify(&list, chunk.to_vec()).await?.into_iter();
+                found.filter_map(|(_, head)| head).for_each(|head| add(&mut threads, head, place));
+            }
+        }
+        self.shared.backlog_heads.lock().insert(unit.to_owned(), heads);
+        Ok(Arc::new(UnitBacklog { customers: threads.into_values().collect(), is_partial }))
+    }
+}
+
+/// A follow-up stays listed while its thread continues, so a thread keeps its first place and its oldest wait.
+fn add(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, place: WaitPlace) {
+    let Some(since) = head.listed_wait() else { return };
+    let assignee = head.inbox.as_ref().and_then(|inbox| inbox.assignee.as_ref());
+    let agent = assignee.or_else(|| head.parking.as_ref()?.agent()).filter(|_| place != WaitPlace::FollowUp);
+    let customer = WaitingCustomer {
+        session: head.id,
+        since,
+        place,
+        agent: agent.cloned(),
+        service: head.service,
+        channel: head.channel,
+        queue: head.queue,
+    };
+    let known = threads.entry(head.thread.unwrap_or(head.id)).or_insert(customer);
+    known.since = known.since.min(since);
+}

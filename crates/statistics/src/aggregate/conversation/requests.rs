@@ -1,0 +1,48 @@
+//! Received and resolved conversations and first replies, on all channels. The session's definition of a waiting
+//! customer decides what is a request and what answers it.
+
+use holdfast_conversation::session::SPAM;
+use holdfast_conversation::session::event::Actor;
+use holdfast_reports::Measure;
+
+use super::Tracker;
+use super::ledger::Cell;
+
+impl<'a> Tracker<'a> {
+    pub(super) fn track_requests(&mut self, by: &'a Actor) {
+        if self.settings.counts_requests() {
+            let sender = self.sender(by);
+            let agent = sender.name.filter(|_| sender.is_human_staff());
+            let author = Cell { queue: self.queue, agent, bot: None };
+            self.requests.observe(&self.session, self.settings.service(), author);
+        }
+    }
+
+    /// Runs after the latest event, because an answer may still be lost and the conversation may be spam. `last`
+    /// has its last queue, agent and bot.
+    pub(super) fn count_requests(&mut self, last: Cell<'a>) {
+        if !self.settings.counts_requests() {
+            return;
+        }
+        let (history, closed) = (&self.requests, self.closed.map(|(at, _)| at));
+        self.ledger.at(self.started, Cell::default()).add(Measure::Classified, 1);
+        if let Some(at) = closed {
+            self.ledger.at(at, last).add(Measure::Classified, 1);
+        }
+        if self.session.data().contains_key(SPAM) {
+            return;
+        }
+        if let Some(at) = history.own_request() {
+            self.ledger.at(at, last).add(Measure::Received, 1);
+        }
+        if let Some((since, answer)) = history.first_request().zip(history.standing_answers().next()) {
+            let vector = self.ledger.at(answer.at, answer.author);
+            vector.add(Measure::FirstReplies, 1);
+            self.settings.elapsed(since, answer.at).add_to(vector, Measure::FirstReplyTime);
+        }
+        if let Some(at) = closed.filter(|_| history.is_answered()) {
+            let agent = history.standing_answers().next_back().and_then(|answer| answer.author.agent);
+            self.ledger.at(at, Cell { agent, ..last }).add(Measure::Resolved, 1);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! Received and resolved conversations, and first replies.
+
+use holdfast_config::center::Center;
+use holdfast_conversation::session::event::Reopened;
+use holdfast_reports::Dimension::{Agent, Queue};
+use holdfast_reports::{Basis, Measure};
+
+use super::script::{Chat, Figures, ID, START, center};
+
+const INBOX: &str = "async = true\ninbox = true\nreply_target = '1h'";
+const BOT: &str =
+    "flow = 'main'\n[flow]\nmain = [{ step = 'bot', bot = 'robin' }, { step = 'agent', queue = 'support' }]";
+
+fn at_level(level: u32, service: &str) -> Center {
+    let mut center = Center { level, ..center(service) };
+    center.agents.retain(|_, agent| !agent.is_bot);
+    center
+}
+
+#[track_caller]
+fn play(service: &str, script: &str) -> Figures {
+    Chat::new(&at_level(6, service), START).run(script).figures()
+}
+
+#[test]
+fn the_first_and_the_last_answer_count_for_their_authors() {
+    play(
+        "",
+        "0 customer starts; 10 customer says Where is my parcel?; 20 eve answers; 25 eve says Let me check;
+         40 eve says It has left.; 50 sam transfers billing; 60 adam answers; 70 adam says It arrives today.;
+         80 customer says Thanks!; 90 customer closes",
+    )
+    .expect("received=1 resolved=1 first_replies=1 first_reply=30 classified=2")
+    .expect_of(Agent, "eve", "first_replies=1 resolved=0")
+    .expect_of(Agent, "adam", "received=1 resolved=1")
+    .expect_of(Queue, "billing", "received=1 resolved=1");
+}
+
+#[test]
+fn only_a_request_is_received() {
+    play("", "0 customer starts; 5 eve answers; 6 eve says We are open until five.; 9 customer closes")
+        .expect("received=0 resolved=0 first_replies=0 classified=2");
+    let center = at_level(6, "");
+    let mut chat = Chat::new(&center, START);
+    chat.init.data.insert("customer.question".into(), "Where is my parcel?".into());
+    chat.run("0 customer starts; 5 eve answers; 6 eve says It arrives today.; 9 customer closes");
+    chat.figures().expect("received=1 resolved=1 first_reply=6");
+}
+
+#[test]
+fn a_canceled_answer_is_neither_a_first_reply_nor_a_resolution() {
+    let canceled = "0 phone texts Where?; 60 eve says Today.; 70 eve cancels";
+    play(INBOX, &format!("{canceled}; 80 eve concludes")).expect("received=1 first_replies=0 resolved=0");
+    play(INBOX, &format!("{canceled}; 100 adam says Tomorrow.; 110 adam concludes")).expect_of(
+        Agent,
+        "adam",
+        "first_replies=1 first_reply=100 resolved=1",
+    );
+}
+
+#[test]
+fn spam_does_not_count_and_an_open_question_is_not_resolved() {
+    play(INBOX, "0 phone texts Interested?; 5 eve says No.; 9 eve discards")
+        .expect("received=0 resolved=0 first_replies=0 classified=2");
+    play(INBOX, "0 phone texts Where?; 5 eve says Today.; 7 phone texts When exactly?; 9 eve concludes")
+        .expect("received=1 resolved=0 first_replies=1");
+}
+
+#[test]
+fn a_bots_answer_resolves_but_is_no_first_reply() {
+    play(BOT, "0 customer starts Where is my parcel?; 1 robin replies solved; 9")
+        .expect("received=1 first_replies=0");
+    play(BOT, "0 customer starts Where is my parcel?; 1 robin replies agent; 9 customer closes")
+        .expect("received=1 resolved=0");
+}
+
+#[test]
+fn an_inherited_wait_is_resolved_without_being_received_again() {
+    let center = at_level(6, INBOX);
+    let mut chat = Chat::new(&center, START.plus(600_000));
+    chat.init.reopened = Some(Box::new(Reopened { waiting_since: Some(START), ..Reopened::new(ID, ID) }));
+    chat.run("0 eve reaches It arrives today.; 9 eve concludes");
+    chat.figures().expect("received=0 resolved=1 first_replies=1 first_reply=600");
+}
+
+#[test]
+fn the_first_reply_outlasts_what_the_session_remembers() {
+    let turns = (1..50).map(|turn| format!("{turn}0 phone texts Why?; {turn}5 adam says Because.;"));
+    let script =
+        format!("0 phone texts Where?; 3 eve says Today.; {} 900 adam concludes", String::from_iter(turns));
+    play(INBOX, &script).expect("received=1 resolved=1").expect_of(Agent, "eve", "first_reply=3");
+}
+
+#[test]
+fn level_6_adds_the_figures_to_an_earlier_conversation_and_changes_no_other() {
+    let (old, new) = (at_level(5, INBOX), at_level(6, INBOX));
+    let mut chat = Chat::new(&old, START);
+    chat.run("0 phone texts Where?; 60 eve says Today.; 70 eve concludes");
+    let (before, after) = (chat.figures(), chat.figures_with(&new));
+    before.expect("classified=0 received=0 resolved=0 first_replies=0");
+    after.expect("classified=2 received=1 resolved=1 first_reply=60");
+    for measure in Measure::ALL.iter().filter(|measure| **measure < Measure::Received) {
+        assert_eq!(before.total().get(*measure, Basis::Clock), after.total().get(*measure, Basis::Clock));
+    }
+}
