@@ -83,7 +83,8 @@ async fn a_rebuild_at_level_6_adds_received_and_resolved_to_the_days_of_release_
     }
     let after = totals().await;
     let count = |name: &str| after[name].as_u64().expect("a count");
-    assert_eq!(count("classified"), count("started") + count("closed"));
+    // Four conversations were erased, so their starts and closes cannot be counted again.
+    assert_eq!(count("classified"), count("started") + count("closed") - 8);
     assert!(count("resolved") > 0 && count("received") >= count("resolved"), "{after}");
     for name in ["started", "answered", "inbox_replies", "inbox_reply_time", "first_response_time"] {
         assert_eq!(after[name], before[name], "{name}");

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use holdfast_simulator::{Fault, Kind};
+use holdfast_simulator::Kind;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -21,7 +21,7 @@ imap_password = "secret"
 since = "2026-01-01"
 authentication_server = "mx.example.com"
 poll_every = "100ms"
-send_delay = "0s"
+send_delay = "1m"
 "#;
 
 struct Day {
@@ -127,20 +127,18 @@ impl Day {
     /// Spam, and five customers who still wait. Returns the oldest questions by email, WhatsApp and chat.
     async fn unanswered(&self) -> [Value; 3] {
         act(&self.ann, &self.email("offers").await.session, "conclude", json!({"spam": true})).await;
-        let promised = self.email("emil").await;
-        act(&self.ann, &promised.session, "messages", json!({"text": "Let me check."})).await;
+        let canceled = self.email("emil").await;
+        let sent = act(&self.ann, &canceled.session, "messages", json!({"text": ANSWER})).await;
+        act(&self.ann, &canceled.session, &format!("messages/{}/retract", sent["seq"]), json!({})).await;
 
         let snoozed = self.whatsapp(3).await;
         act(&self.ben, &snoozed.session, "park", json!({})).await;
-        let canceled = self.whatsapp(4).await;
-        self.harness.simulator.inject_randomly(Kind::WhatsApp, Fault::Throttle, 1.0);
-        let sent = act(&self.ann, &canceled.session, "messages", json!({"text": ANSWER})).await;
-        act(&self.ann, &canceled.session, &format!("messages/{}/retract", sent["seq"]), json!({})).await;
+        act(&self.ann, &self.whatsapp(4).await.session, "messages", json!({"text": "Let me check."})).await;
 
         let (customer, abandoned) = self.chat().await;
         customer.ask("POST", "/leave").json(&json!({})).send().await.good();
         self.chat().await;
-        [promised.at, snoozed.at, abandoned.at]
+        [canceled.at, snoozed.at, abandoned.at]
     }
 }
 
@@ -157,7 +155,7 @@ async fn expect(what: &str, expected: Value, figures: impl AsyncFn() -> Value) {
     .await;
 }
 
-/// The metrics of each row, in the order of their names.
+/// The metrics of each row, in the order of `names`.
 async fn rows(caller: &Agent, of: &str, names: &[&str]) -> Value {
     let report = report(caller, &format!("of={of}&metrics={}", names.join(","))).await;
     let row = |row: &Value| {
@@ -176,19 +174,20 @@ fn waiting([queued, inbox, snoozed, follow_up]: [u32; 4], oldest: &Value) -> Val
 async fn the_figures_and_the_backlog_of_all_channels_equal_a_count_by_hand() {
     let day = Day::start().await;
     let [chat, direct, follow_up, email] = day.answered().await.map(|time| time as f64);
-    let [promised, snoozed, abandoned] = day.unanswered().await;
+    let [canceled, snoozed, abandoned] = day.unanswered().await;
     let sue = Agent::sign_in(&day.harness.node, "sue").await;
 
     let names = ["received", "resolved", "first_reply_time", "inbox_replies", "replies_in_time", "csat"];
     let by_channel = json!({
         "web": [3, 1, chat, 0, null, 1.0],
-        "whatsapp": [4, 2, f64::midpoint(direct, follow_up), 2, 1.0, null],
-        "mail": [2, 0, email, 2, 1.0, null],
+        "whatsapp": [4, 2, f64::midpoint(direct, follow_up), 3, 1.0, null],
+        "mail": [2, 0, email, 1, 1.0, null],
     });
     expect("the channels", by_channel, async || rows(&sue, "channel", &names).await).await;
     let by_agent =
         json!({"ann": [1, f64::midpoint(chat, email)], "ben": [2, f64::midpoint(direct, follow_up)]});
     let mut agents = rows(&sue, "agent", &["resolved", "first_reply_time"]).await;
+    // Her time signed in may already have a row.
     agents.as_object_mut().expect("rows").remove("sue");
     assert_eq!(agents, by_agent);
 
@@ -197,14 +196,14 @@ async fn the_figures_and_the_backlog_of_all_channels_equal_a_count_by_hand() {
     let by_channel = json!({
         "web": waiting([1, 0, 0, 1], &abandoned),
         "whatsapp": waiting([0, 1, 1, 0], &snoozed),
-        "mail": waiting([0, 1, 0, 0], &promised),
+        "mail": waiting([0, 1, 0, 0], &canceled),
     });
     expect("the backlog", by_channel, async || backlog(&sue, "of=channel").await["rows"].take()).await;
     let all = backlog(&sue, "").await;
-    assert_eq!((&all["total"], &all["partial"]), (&waiting([1, 2, 1, 1], &promised), &json!(false)));
+    assert_eq!((&all["total"], &all["partial"]), (&waiting([1, 2, 1, 1], &canceled), &json!(false)));
     assert_eq!(all["ages"][0], json!({"from_hours": 0, "waiting": 5}));
     let of_ben = waiting([0, 0, 1, 0], &snoozed);
-    let by_agent = json!({"ann": waiting([0, 2, 0, 0], &promised), "ben": of_ben});
+    let by_agent = json!({"ann": waiting([0, 2, 0, 0], &canceled), "ben": of_ben});
     assert_eq!(backlog(&sue, "of=agent").await["rows"], by_agent);
     assert_eq!(backlog(&sue, "channel=mail,web&service=support").await["total"]["waiting"], 2);
 

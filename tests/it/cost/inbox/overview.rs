@@ -13,6 +13,9 @@ const BACKLOG: &str = "/v1/statistics/backlog?of=agent";
 #[tokio::test(start_paused = true)]
 async fn the_backlog_of_10000_agents_is_bounded_shared_and_free_for_idle_desks() {
     let cluster = Cluster::with_team(1).await;
+    let token = cluster.token_of("a0").await;
+    // The work that follows a sign-in also reads a head.
+    cluster.pass(180_000).await;
     let size = Size { open: 10_500, completed: 0, agents: 10_000, days: 2 };
     fill(&*cluster.store.inner, size, cluster.clock.now()).await;
     let (backlog, cost) = cluster.cost(cluster.get(BACKLOG)).await;
@@ -32,7 +35,6 @@ async fn the_backlog_of_10000_agents_is_bounded_shared_and_free_for_idle_desks()
     let ((), cost) = cluster.cost(polls).await;
     assert_eq!(cost.reads_of(Table::RecordHeads) + cost.reads_of(Table::Workbins), 0, "{cost:?}");
 
-    let token = cluster.token_of("a0").await;
     let idle_desk = async {
         for _ in 0..6 {
             cluster.pass(30_000).await;

@@ -190,7 +190,7 @@ const de: ReportTexts = {
   "error.query": "Wählen Sie einen kürzeren Zeitraum oder weniger Filter. Meldung des Servers: {detail}",
 
   uncounted:
-    "Eingegangen, Gelöst und Erste Antwort enthalten keine Gespräche aus der Zeit vor Speicherstufe 6. Um sie zu ergänzen, hebt die Administration die Stufe an und führt „holdfast statistics rebuild“ aus.",
+    "Eingegangen, Gelöst und Erste Antwort enthalten keine Gespräche aus der Zeit vor Speicherstufe 6. Um die nicht gelöschten zu ergänzen, hebt die Administration die Stufe an und führt „holdfast statistics rebuild“ aus.",
   "chart.received": "Eingegangen und gelöst",
   "table.chats": "Live-Chats",
   "table.traffic": "Nachrichten und Warteschlangen",

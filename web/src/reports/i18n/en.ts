@@ -188,13 +188,13 @@ const en = {
   "error.query": "Choose a shorter period or fewer filters. The server reported: {detail}",
 
   uncounted:
-    "Received, Resolved and First reply omit conversations from before storage level 6. To add them, an administrator raises the level and runs “holdfast statistics rebuild”.",
+    "Received, Resolved and First reply omit conversations from before storage level 6. To add those that were not erased, an administrator raises the level and runs “holdfast statistics rebuild”.",
   "chart.received": "Received and resolved",
   "table.chats": "Live chats",
   "table.traffic": "Messages and queues",
   "backlog.ages": "Backlog by age",
   "backlog.places": "Where customers wait",
-  "backlog.now": "Now, in any period",
+  "backlog.now": "Now, whatever the period",
   "backlog.place": "List",
   "backlog.queued": "In a queue",
   "backlog.inbox": "In the inbox",
