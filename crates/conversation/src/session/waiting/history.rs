@@ -46,7 +46,9 @@ impl<T: Copy> WaitHistory<T> {
         // A dismissal empties the fold, but answers nothing.
         if is_open || !waits.turns.is_empty() {
             let trust = session.trust(false);
-            self.is_answered = waits.wait(trust).is_none() && waits.has_answer(trust);
+            // The target of a merge is resolved in place of its source.
+            self.is_answered =
+                waits.wait(trust).is_none() && waits.has_answer(trust) && session.merged_into().is_none();
         }
     }
 

@@ -54,7 +54,10 @@ pub fn check_reports(world: &World) -> Result<(), &'static str> {
     }
     let wait = world.oracle.wait();
     let was_dismissed = entries.iter().any(|entry| entry.kind == Kind::Dismissal);
-    if history.is_answered() && wait.latest.is_some() && world.play.session.open_follow_up().is_some() {
+    if world.play.session.merged_into().is_some() {
+        if history.is_answered() { Err("a merged source counts as resolved") } else { Ok(()) }
+    } else if history.is_answered() && wait.latest.is_some() && world.play.session.open_follow_up().is_some()
+    {
         Err("a waiting customer counts as resolved")
     } else if !history.is_answered() && certain.is_some() && wait.earliest.is_none() && !was_dismissed {
         Err("an answered customer does not count as resolved")
