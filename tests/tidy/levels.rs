@@ -23,6 +23,8 @@ const EXEMPT: &[(&str, &str)] = &[
     ("CorrectionState", "part of Session 160, which has level 6"),
     ("Completion", "part of Session 160, which has level 6"),
     ("Session 140", "a checkpoint field; it is derived again after 0.5.0 has dropped it"),
+    ("Past 7", "a checkpoint field; without it, a duplicate read receipt is stored"),
+    ("Past 8", "a checkpoint field that counts for a limit"),
     ("Waits", "part of Session 140"),
     ("Turn", "part of Session 140"),
     ("TurnKind", "part of Session 140"),
