@@ -78,11 +78,12 @@ choices.value = {
   tags: [],
   contacts: true,
   redact_fields: true,
+  corrections: true,
 };
 const supervisor = new SupervisorState({ token: "", agent: "sue" });
 
 export const TheBoard = () => (
   <main class="page">
-    <Whole supervisor={supervisor} board={board} />
+    <Whole supervisor={supervisor} board={board} backlog={null} />
   </main>
 );

@@ -75,5 +75,6 @@ pub(crate) use state::{
 };
 pub use state::{Excerpt, Head, Phase, Preview, RecordState, Session};
 pub use view::{Level, Reader};
+pub use waiting::history::{PersonsAnswer, WaitHistory};
 #[doc(hidden)]
 pub use waiting::return_wait;

@@ -20,10 +20,7 @@ impl Node {
     /// The node with this number. Fails if the cluster has none.
     pub fn found(number: u8) -> anyhow::Result<Self> {
         let node = Self(number);
-        ensure!(
-            node.disk().is_dir(),
-            "there is no node {number}: `cargo xtask k8s status` shows those that are"
-        );
+        ensure!(node.disk().is_dir(), "there is no node {number}: `cargo xtask k8s status` lists the nodes");
         Ok(node)
     }
 
@@ -71,7 +68,7 @@ impl Node {
 
     /// Freezes all its processes.
     pub fn freeze(self) -> anyhow::Result<()> {
-        ensure!(self.machine().runs(), "node {} does not run", self.0);
+        ensure!(self.machine().runs(), "node {} is not running", self.0);
         self.set("FROZEN")
     }
 
@@ -175,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_is_frozen_by_its_own_group() {
+    fn a_node_is_frozen_through_its_own_cgroup() {
         let groups = "/sys/fs/cgroup/cpu/holdfast-n1\n/sys/fs/cgroup/freezer/holdfast-n1\n/sys/fs/cgroup/freezer/holdfast-n2\n";
         assert_eq!(freezer(groups, "n2"), Some("/sys/fs/cgroup/freezer/holdfast-n2"));
         assert_eq!(freezer(groups, "n3"), None);

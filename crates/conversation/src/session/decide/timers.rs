@@ -49,6 +49,8 @@ enum Due {
     Consult,
     Park,
     Inbox(InboxMove),
+    /// A completion can no longer be undone.
+    Completion,
     Reply,
     /// The journal ends within a decision, whose remaining events are due.
     Settle,
@@ -87,6 +89,7 @@ impl Session {
             && all_here
             && due.is_none()
             && self.inbox_deadline(rules).is_none()
+            && self.completion().is_none()
     }
 
     pub(super) fn tick(&self, presence: &mut Presence, rules: &DecisionContext<'_>, now: Time) -> Decision {
@@ -120,9 +123,12 @@ impl Session {
                 if let Some((at, next)) = self.inbox_deadline(rules) {
                     each(at, Due::Inbox(next));
                 }
+                if let Some(completion) = self.completion() {
+                    each(completion.plan.closes_at, Due::Completion);
+                }
                 match (self.park_due(), self.inbox()) {
                     (Some(at), _) => each(at, Due::Park),
-                    (None, Some(inbox)) if inbox.wait.is_some() => {}
+                    (None, Some(inbox)) if inbox.wait.is_some() || self.completion().is_some() => {}
                     (None, Some(_)) => self.idle_deadlines(presence, rules, &mut each),
                     (None, None) => self.online_deadlines(presence, rules, &mut each),
                 }
@@ -149,11 +155,14 @@ impl Session {
         if here.serves() && self.inbox().is_some() {
             return;
         }
-        if here.away.is_some_and(|away| presence.returned(party, away)) {
+        // A page view is no return, except for a customer who would otherwise be dropped.
+        let is_held =
+            |away| presence.background_until(party) > away && !self.never_leaves(here, rules.service);
+        if here.away.is_some_and(|away| presence.returned(party, away) || is_held(away)) {
             each(self.last_at, Due::Back(party));
             return;
         }
-        let Some(quiet) = presence.quiet_from(party, here.since) else { return };
+        let Some(quiet) = self.absent_from(here, presence) else { return };
         if here.is_bot_agent() {
             // A bot gets no grace period as away.
             each(quiet.plus(timers.absent_after), Due::Absent(party));
@@ -345,6 +354,7 @@ impl DecisionBuilder<'_> {
             Due::Consult => self.on_consult_due(),
             Due::Park => self.on_park_due(),
             Due::Inbox(next) => self.move_inbox(next),
+            Due::Completion => self.finish_completion(),
             Due::Reply => self.on_reply_due(),
             // `settle` has done it.
             Due::Settle => {}

@@ -213,6 +213,7 @@ impl PeerRights {
             | Act::Note { .. }
             | Act::Mention { .. }
             | Act::Dismiss { .. }
+            | Act::Correct(_)
             | Act::Seen
             | Act::GuardedNotice { .. }
             | Act::Disposition { .. }
@@ -246,7 +247,7 @@ fn customer(who: &Principal) -> Result<(), Denied> {
 }
 
 fn is_unprivileged(who: &Principal) -> bool {
-    who.roles.is_empty() && who.units.is_empty()
+    who.roles.is_empty() && (who.units.is_empty() || who.is_in_background())
 }
 
 #[cfg(test)]

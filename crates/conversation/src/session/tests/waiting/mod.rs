@@ -1,7 +1,9 @@
 //! Promise P14 from the customer's side: whenever the deliveries have settled, the lists, deadlines and surveys
 //! agree with an oracle that knows only what the customer sent and received, and what staff dismissed.
 
+mod corrections;
 mod examples;
+mod figures;
 mod oracle;
 mod setup;
 mod steps;
@@ -102,7 +104,11 @@ fn check_lists(world: &World) -> Result<(), &'static str> {
 fn check_team(world: &World) -> Result<(), &'static str> {
     let (Setup { channel, level, has_inbox, .. }, session) = (world.setup, &world.play.session);
     let Some(inbox) = session.head().inbox else {
-        let must_be_listed = channel.is_some() && has_inbox && level >= 6 && session.has_customer();
+        let must_be_listed = channel.is_some()
+            && has_inbox
+            && level >= 6
+            && session.has_customer()
+            && session.completion().is_none();
         return if must_be_listed { Err("a channel conversation is not in the inbox") } else { Ok(()) };
     };
     let is_at_work = |agent| world.play.center.is_at_work(agent, "main", world.play.now);
@@ -167,6 +173,7 @@ fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'s
     }
     if world.is_settled() {
         check_lists(world)?;
+        figures::check_backlog(world)?;
     }
     if is_open {
         check_team(world)?;
@@ -184,7 +191,7 @@ fn play(world: &mut World, history: &[Move], mut observe: impl FnMut(&World)) ->
         checked(world, |world| world.perform(*step, *pick))?;
         observe(world);
     }
-    Ok(())
+    figures::check_reports(world)
 }
 
 #[test]
