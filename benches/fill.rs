@@ -130,7 +130,8 @@ impl Template {
         };
         let mut builder =
             TemplateBuilder { session: Session::new(SessionId([0; 16])), rules, now, events: Vec::new() };
-        let (reservation, agent) = (ReservationId(1), AgentId(AGENT.into()));
+        let reservation = ReservationId(1);
+        let agent = AgentId(AGENT.into());
         let customer = Actor::Party(PartyId(1));
         let birth = SessionInit {
             service: SERVICE.into(),
@@ -246,7 +247,8 @@ impl Filler {
         }
         let mut state = Vec::new();
         codec::encode_session(&session, &mut state);
-        let (seq, ids) = (session.seq(), self.template.ids.clone());
+        let seq = session.seq();
+        let ids = self.template.ids.clone();
         let point = Checkpoint { seq, writer: self.epoch, chain: vec![(self.epoch, seq)], ids, state };
         out.put(point.put(&journal)).await?;
         let shard = place::shard_of_session(id, SHARDS);

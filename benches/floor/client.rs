@@ -44,7 +44,8 @@ pub async fn run(url: &str, sessions: u64, seconds: u64, bytes: usize) -> Result
         let text = "x".repeat(bytes);
         tasks.spawn(async move { converse(customer, &text, began, time).await });
     }
-    let (mut total, mut sends) = (Spread::new(), 0);
+    let mut total = Spread::new();
+    let mut sends = 0;
     while let Some(done) = tasks.join_next().await {
         let (spread, count) = done??;
         total.add(&spread);
@@ -59,7 +60,8 @@ pub async fn run(url: &str, sessions: u64, seconds: u64, bytes: usize) -> Result
 async fn open_session(url: &str, number: u64) -> Result<WebSocketStream<TcpStream>> {
     let body = serde_json::json!({ "service": "default", "nick": format!("Customer {number}") });
     let response = reqwest::Client::new().post(format!("{url}/v1/sessions")).json(&body).send().await?;
-    let (status, text) = (response.status(), response.text().await?);
+    let status = response.status();
+    let text = response.text().await?;
     ensure!(status.is_success(), "a session was refused: {text}");
     let created: CreatedSession = serde_json::from_str(&text)?;
     let host = url.strip_prefix("http://").context("an http address")?;

@@ -60,7 +60,9 @@ impl Insert {
 
     /// Reads two rows that do not exist, as a fence check does.
     pub async fn check_fence(&self) -> Result<()> {
-        let (partition, none, own) = (&[1_u8][..], &[0_u8; 8][..], &[1_u8; 8][..]);
+        let partition = &[1_u8][..];
+        let none = &[0_u8; 8][..];
+        let own = &[1_u8; 8][..];
         self.session.execute_unpaged(&self.fence_check, (partition, none, own)).await?;
         Ok(())
     }

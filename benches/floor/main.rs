@@ -28,11 +28,13 @@ fn main() -> Result<()> {
             runtime.block_on(serve::serve(directory, points, public.parse()?, ops.parse()?))
         }
         ["send", url, sessions, seconds, bytes] => {
-            let (sessions, seconds) = (sessions.parse()?, seconds.parse()?);
+            let sessions = sessions.parse()?;
+            let seconds = seconds.parse()?;
             runtime.block_on(client::run(url, sessions, seconds, bytes.parse()?))
         }
         ["bare", points, at_once, seconds, bytes] => {
-            let (at_once, seconds) = (at_once.parse()?, seconds.parse()?);
+            let at_once = at_once.parse()?;
+            let seconds = seconds.parse()?;
             runtime.block_on(bare::run(points, at_once, seconds, bytes.parse()?))
         }
         [] => {

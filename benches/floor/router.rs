@@ -54,7 +54,8 @@ impl Floor {
             Act::Send { text, .. } => text,
             _ => String::new(),
         };
-        let (seq, at) = (Seq(known.last), self.runtime.now());
+        let seq = Seq(known.last);
+        let at = self.runtime.now();
         let what = EventKind::message(text);
         let event = Event { seq, at, by: ask.by, audience: Audience::All, id: Some(ask.id), masked: 0, what };
         (event, known.followers.clone())
@@ -88,7 +89,8 @@ impl SessionRouter for Floor {
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
         match request {
             Request::Change { session, ask, .. } => {
-                let (insert, next) = (Arc::clone(&self.insert), self.next(session, ask));
+                let insert = Arc::clone(&self.insert);
+                let next = self.next(session, ask);
                 Box::pin(async move { store(&insert, session, next).await.map(Response::Receipt) })
             }
             Request::Page { session, .. } => {
@@ -102,7 +104,8 @@ impl SessionRouter for Floor {
     }
 
     fn submit(&self, _who: Principal, session: SessionId, ask: ActRequest, (mailbox, tag): (Mailbox, u64)) {
-        let (insert, next) = (Arc::clone(&self.insert), self.next(session, ask));
+        let insert = Arc::clone(&self.insert);
+        let next = self.next(session, ask);
         self.runtime.spawn(Box::pin(async move {
             let result = store(&insert, session, next).await;
             mailbox.put(Delivery::Answer { tag, result });

@@ -142,20 +142,23 @@ pub async fn run(
     let runtime = drill::clock::runtime(settings.node.drills);
     let mut signals = Signals::catch()?;
     let listeners = Listeners::bind(settings)?;
-    let (addresses, settings) = (listeners.addresses(), &listeners.known(settings));
+    let addresses = listeners.addresses();
+    let settings = &listeners.known(settings);
     let certificates = listeners.certificates();
-    let (version, node) = (env!("CARGO_PKG_VERSION"), &settings.node.name);
+    let version = env!("CARGO_PKG_VERSION");
+    let node = &settings.node.name;
     match settings.node.role {
         Role::Node => tracing::info!(version, node, "starting the node"),
         Role::Edge => tracing::info!(version, node, "starting the edge"),
     }
     runtime.beside(Box::new(holdfast_outbound::outbound::http_client::check_root_certificates));
     let serving = Serving::new(Arc::clone(&runtime));
-    let ops = Ops::new(serving.life.clone(), Arc::clone(&runtime));
+    let ops = Ops::new(serving.lifecycle.clone(), Arc::clone(&runtime));
     let Listeners { public, staff, ops: ops_listener, peer, mutual } = listeners;
     serving.serve(ops_listener, App::Http(ops.router(settings.node.role)), &serving.last.clone());
 
-    let inside = (serving.life.clone(), Peering { socket: peer.map(Listener::into_socket), tls: mutual });
+    let inside =
+        (serving.lifecycle.clone(), Peering { socket: peer.map(Listener::into_socket), tls: mutual });
     let building = build.build(settings, Arc::clone(&runtime), inside);
     let built = tokio::select! {
         built = building => built.map_err(RunError::Build)?,
@@ -170,7 +173,7 @@ pub async fn run(
         ops.open(inside);
         serving.serve(listener, App::Http(staff), &closing);
     }
-    serving.life.enter(Phase::Ready);
+    serving.lifecycle.enter(Phase::Ready);
     addresses::write(&settings.store.directory, &addresses)?;
     ready(&addresses);
     serving.watch_certificates(certificates.clone());
@@ -185,7 +188,7 @@ pub async fn run(
 
 /// The running listeners and their shutdown signals.
 struct Serving {
-    life: Lifecycle,
+    lifecycle: Lifecycle,
     runtime: Arc<dyn Runtime>,
     /// Stops the public and staff listeners.
     closing: Closing,
@@ -198,12 +201,15 @@ struct Serving {
 impl Serving {
     fn new(runtime: Arc<dyn Runtime>) -> Self {
         let (ended, all_ended) = tokio::sync::mpsc::channel(4);
-        let (closing, last) = (Closing::default(), Closing::default());
-        Self { life: Lifecycle::default(), runtime, closing, last, ended, all_ended }
+        let closing = Closing::default();
+        let last = Closing::default();
+        Self { lifecycle: Lifecycle::default(), runtime, closing, last, ended, all_ended }
     }
 
     fn serve(&self, listener: Listener, app: App, closing: &Closing) {
-        let (runtime, ended, closing) = (Arc::clone(&self.runtime), self.ended.clone(), closing.clone());
+        let runtime = Arc::clone(&self.runtime);
+        let ended = self.ended.clone();
+        let closing = closing.clone();
         self.runtime.spawn(Box::pin(async move {
             listener.serve(app, runtime, closing).await;
             let _ = ended.send(()).await;
@@ -215,7 +221,8 @@ impl Serving {
         if certificates.is_empty() {
             return;
         }
-        let (runtime, closing) = (Arc::clone(&self.runtime), self.closing.clone());
+        let runtime = Arc::clone(&self.runtime);
+        let closing = self.closing.clone();
         self.runtime.spawn(Box::pin(async move {
             while !closing.gently.is_cancelled() {
                 runtime.sleep(Duration::from_millis(limits::TLS_RELOAD_MS)).await;
@@ -227,7 +234,7 @@ impl Serving {
     /// Shuts down in order: fail readiness, wait for the notice period, redirect HTTP clients, stop
     /// accepting, drain, close the connections, stop the ops listener and close the store.
     async fn stop(mut self, settings: &Settings, ends: ShutdownSteps, hurried: CancellationToken) -> Exit {
-        self.life.enter(Phase::Draining);
+        self.lifecycle.enter(Phase::Draining);
         let deadline = self.runtime.sleep(settings.stop.deadline.duration());
         let notice = self.runtime.sleep(settings.stop.notice.duration());
         let (part, drain, close) = ends;
@@ -255,7 +262,7 @@ impl Serving {
         self.last.gently.cancel();
         self.last.now.cancel();
         close().await;
-        self.life.enter(Phase::Stopped);
+        self.lifecycle.enter(Phase::Stopped);
         exit
     }
 }

@@ -30,22 +30,22 @@ impl Servers {
     }
 
     /// Runs a subcommand of `cargo xtask cassandra`, such as `kill 2` or `cut 3 --one-way out`.
-    pub fn tell(&self, what: &str) {
+    pub fn run_xtask(&self, what: &str) {
         let mut xtask = Command::new(&self.xtask);
-        let told = xtask.arg("cassandra").args(what.split_whitespace()).status();
-        assert!(told.expect("xtask runs").success(), "cargo xtask cassandra {what} failed");
+        let exit_status = xtask.arg("cassandra").args(what.split_whitespace()).status();
+        assert!(exit_status.expect("xtask runs").success(), "cargo xtask cassandra {what} failed");
     }
 
     /// Undoes every fault, and waits until all servers see each other.
-    pub fn mend(&self) {
-        self.tell("mend");
+    pub fn clear_faults(&self) {
+        self.run_xtask("mend");
     }
 }
 
 impl Drop for Servers {
     fn drop(&mut self) {
         if !std::thread::panicking() {
-            self.mend();
+            self.clear_faults();
             return;
         }
         // Avoid a double panic. If restoring fails, the next test reports it.
@@ -72,10 +72,10 @@ async fn servers_can_be_partitioned_killed_and_restored() {
             eprintln!("\n!!! SKIPPED: cutting links between servers needs root\n");
             continue;
         }
-        servers.tell(fault);
+        servers.run_xtask(fault);
         session.query_unpaged(write(Consistency::Quorum), ()).await.expect("two of three are a quorum");
         session.query_unpaged(write(Consistency::All), ()).await.expect_err(fault);
-        servers.mend();
+        servers.clear_faults();
         session.query_unpaged(write(Consistency::All), ()).await.expect("all servers are connected");
     }
 }

@@ -48,7 +48,8 @@ fn common_metadata_reaches_every_object_but_no_immutable_field() {
     let common = "commonLabels.team=chat,commonAnnotations.owner=ann,extraObjects=null";
     for file in [WHOLE, "ci/embedded-values.yaml", "ci/cassandra-values.yaml", "values-demo.yaml"] {
         for object in render(&tools, file, common).0 {
-            let (metadata, spec) = (&object["metadata"], &object["spec"]);
+            let metadata = &object["metadata"];
+            let spec = &object["spec"];
             assert_eq!(metadata["labels"]["team"], "chat", "{metadata}");
             assert_eq!(metadata["annotations"]["owner"], "ann", "{metadata}");
             let immutable = json!([spec["selector"], spec["volumeClaimTemplates"]]);
@@ -107,7 +108,8 @@ fn drills_keep_their_reports_and_a_backup_runs_inside_its_pause() {
     let objects = render(&tools, PLATFORM, "backup.timeoutMinutes=30,backup.serviceAccountName=medusa");
     let pod =
         |name: &str| objects.one("CronJob", name)["spec"]["jobTemplate"]["spec"]["template"]["spec"].clone();
-    let (drill, backup) = (pod("chat-holdfast-drill"), pod("chat-holdfast-backup"));
+    let drill = pod("chat-holdfast-drill");
+    let backup = pod("chat-holdfast-backup");
     assert!(list(&drill["containers"][0]["args"]).contains(&json!("--keep=52")));
     assert_eq!(drill["volumes"][2]["persistentVolumeClaim"]["claimName"], "drills");
     assert_eq!(backup["initContainers"][0]["args"][3], "--expires=30m");
@@ -150,7 +152,8 @@ fn values_of_an_earlier_release_keep_the_ids_and_the_timeout() {
 #[test]
 fn the_chart_works_as_a_conditional_subchart() {
     let Some(tools) = tools() else { return };
-    let (parent, child) = (tempfile::tempdir().expect("a directory"), copy());
+    let parent = tempfile::tempdir().expect("a directory");
+    let child = copy();
     std::fs::create_dir(parent.path().join("charts")).expect("created");
     std::fs::rename(child.path(), parent.path().join("charts/holdfast")).expect("moved");
     let dependency = json!({"name": "holdfast", "version": ">=0.0.0-0", "condition": "holdfast.enabled"});

@@ -13,7 +13,8 @@ fn for_each_pod(mut check: impl FnMut(&super::support::Pod<'_>)) {
 #[test]
 fn every_pod_meets_the_restricted_security_standard() {
     for_each_pod(|pod| {
-        let (spec, own) = (&pod.spec["securityContext"], &pod.container()["securityContext"]);
+        let spec = &pod.spec["securityContext"];
+        let own = &pod.container()["securityContext"];
         assert_eq!(spec["runAsNonRoot"], true, "{}", pod.of);
         assert_eq!(spec["seccompProfile"]["type"], "RuntimeDefault", "{}", pod.of);
         assert_eq!(own["allowPrivilegeEscalation"], false, "{}", pod.of);
@@ -58,11 +59,11 @@ fn every_mount_has_a_volume_and_every_volume_is_mounted() {
                 .find(|set| pod.of.ends_with(set["metadata"]["name"].as_str().unwrap()));
             let claims = claims.map_or(&[][..], |set| list(&set["spec"]["volumeClaimTemplates"]));
             let claimed = claims.iter().filter_map(|claim| claim["metadata"]["name"].as_str());
-            let there: BTreeSet<&str> =
+            let declared: BTreeSet<&str> =
                 each(&pod.spec["volumes"], "name").into_iter().chain(claimed).collect();
             let mounted: BTreeSet<&str> =
                 each(&pod.container()["volumeMounts"], "name").into_iter().collect();
-            assert_eq!(there, mounted, "{shape:?} {}", pod.of);
+            assert_eq!(declared, mounted, "{shape:?} {}", pod.of);
         }
     });
 }
@@ -105,10 +106,10 @@ fn only_cluster_nodes_get_kubernetes_api_access_and_only_to_pod_status() {
         }
         for pod in objects.pods().iter().filter(|pod| pod.is_ours()) {
             let env = list(&pod.container()["env"]);
-            let tells = env.iter().any(|set| set["name"] == "HOLDFAST_CLUSTER__PODS");
+            let watches_pods = env.iter().any(|set| set["name"] == "HOLDFAST_CLUSTER__PODS");
             let signs_in = env.iter().any(|set| set["name"] == "HOLDFAST_ENCRYPTION__VAULT__ROLE");
             let account = pod.spec["serviceAccountName"].as_str();
-            assert_eq!(account.is_some(), tells || signs_in, "{shape:?} {}", pod.of);
+            assert_eq!(account.is_some(), watches_pods || signs_in, "{shape:?} {}", pod.of);
             assert!(account.is_none_or(|name| objects.one("ServiceAccount", name).is_object()), "{}", pod.of);
         }
     });

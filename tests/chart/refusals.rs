@@ -84,12 +84,12 @@ const ALONE: [(&str, &str); 10] = [
 #[test]
 fn invalid_values_are_rejected_with_the_fix() {
     let Some(tools) = tools() else { return };
-    let refused = |base: &[&str], (values, says): (&str, &str)| {
+    let refused = |base: &[&str], (values, expected): (&str, &str)| {
         for helm in ["helm3", "helm4"] {
             let given = [base, &["--set", values]].concat();
             match tools.manifests(helm, &chart(), &given) {
                 Ok(_) => panic!("{helm}: {values} was accepted"),
-                Err(said) => assert!(said.contains(says), "{helm}: {values}: {said}"),
+                Err(output) => assert!(output.contains(expected), "{helm}: {values}: {output}"),
             }
         }
     };
@@ -100,11 +100,11 @@ fn invalid_values_are_rejected_with_the_fix() {
 #[test]
 fn all_errors_are_reported_together() {
     let Some(tools) = tools() else { return };
-    let said = tools
+    let output = tools
         .manifests("helm4", &chart(), &["--set", "store=cassandra"])
         .expect_err("the required values are missing");
     for missing in ["cassandra.contactPoints", "cassandra.datacenter", "center.secretName"] {
-        assert!(said.contains(missing), "{missing}: {said}");
+        assert!(output.contains(missing), "{missing}: {output}");
     }
 }
 
@@ -114,8 +114,8 @@ fn the_notes_name_services_that_exist() {
     super::support::for_each_shape(|shape| {
         let path = chart().display().to_string();
         let install = ["install", "chat", &path, "--namespace", "talk", "--dry-run=client"];
-        let said = tools.run("helm4", &[&install[..], shape].concat()).expect("a dry run");
-        let notes = said.split("NOTES:").nth(1).expect("notes");
+        let output = tools.run("helm4", &[&install[..], shape].concat()).expect("a dry run");
+        let notes = output.split("NOTES:").nth(1).expect("notes");
         let objects = tools.render(shape);
         let named: Vec<&str> =
             notes.split("svc/").skip(1).filter_map(|rest| rest.split(' ').next()).collect();

@@ -82,7 +82,8 @@ fn the_index_can_have_its_own_volume() {
 #[test]
 fn the_decision_log_reaches_nodes_learners_and_the_job_that_replaces_them_in_a_restore() {
     let Some(tools) = tools() else { return };
-    let (name, log) = ("HOLDFAST_DECISION_LOG__URL", "settings.decision_log.url=s3://log");
+    let name = "HOLDFAST_DECISION_LOG__URL";
+    let log = "settings.decision_log.url=s3://log";
     let objects = tools.render(&["--set", CLUSTER, "--set", log, "--set", "restore=null,decisionLog=null"]);
     assert_eq!(variable(&objects, name), [Some("s3://log"), Some("s3://log"), None]);
     let objects = tools.render(&["--set", CLUSTER, "--set", log, "--set", "restore.enabled=true"]);

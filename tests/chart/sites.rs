@@ -23,7 +23,8 @@ fn setting<'a>(workload: &'a Value, path: &str) -> &'a str {
 fn the_sites_agree_on_the_cluster_and_each_has_one_voter() {
     let Some(tools) = tools() else { return };
     let egress = "networkPolicy.egress.enabled=true,networkPolicy.egress.nodes[0].ports[0].port=9042";
-    let (mut seeds, mut advertised) = (Vec::new(), Vec::new());
+    let mut seeds = Vec::new();
+    let mut advertised = Vec::new();
     for site in ["east", "north", "west"] {
         let objects = render(&tools, &format!("site.name={site},{egress}")).unwrap();
         let object = |kind, suffix: &str| objects.one(kind, &format!("holdfast-{site}{suffix}"));

@@ -171,11 +171,11 @@ pub fn copy() -> tempfile::TempDir {
     fn copy(from: &Path, to: &Path) {
         std::fs::create_dir_all(to).expect("a folder");
         for entry in std::fs::read_dir(from).expect("a folder").map(|entry| entry.expect("an entry").path()) {
-            let there = to.join(entry.file_name().expect("a name"));
+            let destination = to.join(entry.file_name().expect("a name"));
             if entry.is_dir() {
-                copy(&entry, &there)
+                copy(&entry, &destination)
             } else {
-                std::fs::copy(&entry, there).map(drop).expect("copied")
+                std::fs::copy(&entry, destination).map(drop).expect("copied")
             }
         }
     }

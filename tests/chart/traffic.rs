@@ -22,7 +22,8 @@ fn every_service_leads_to_an_open_port() {
     for_each_release(|objects, shape| {
         let pods = objects.pods();
         for service in objects.of("Service") {
-            let (name, ports) = (&service["metadata"]["name"], list(&service["spec"]["ports"]));
+            let name = &service["metadata"]["name"];
+            let ports = list(&service["spec"]["ports"]);
             let found = selected(&pods, &service["spec"]["selector"]);
             assert!(!found.is_empty(), "{shape}: {name} selects no pod");
             for (pod, port) in found.iter().flat_map(|pod| ports.iter().map(move |port| (pod, port))) {

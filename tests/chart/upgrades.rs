@@ -69,7 +69,8 @@ fn a_new_version_of_the_chart_alone_restarts_nothing() {
         .collect();
     assert_ne!(text, newer);
     std::fs::write(about, newer).expect("written");
-    let (before, after) = (tools.render(&CLUSTER), tools.render_chart(next.path(), &CLUSTER));
+    let before = tools.render(&CLUSTER);
+    let after = tools.render_chart(next.path(), &CLUSTER);
     assert_ne!(before.0, after.0, "other objects have the version in their labels");
     assert_eq!(templates(&before), templates(&after));
 }
@@ -111,8 +112,8 @@ fn budgets_allow_one_eviction_and_do_not_block_a_single_node() {
 fn nodes_start_in_parallel_and_the_first_three_bootstrap_one_cluster() {
     let Some(tools) = tools() else { return };
     let objects = tools.render(&CLUSTER);
-    let (nodes, learners) =
-        (objects.one("StatefulSet", "chat-holdfast"), objects.one("StatefulSet", "chat-holdfast-learner"));
+    let nodes = objects.one("StatefulSet", "chat-holdfast");
+    let learners = objects.one("StatefulSet", "chat-holdfast-learner");
     assert_eq!(nodes["spec"]["podManagementPolicy"], "Parallel");
     // Every node that may bootstrap the cluster must be in every node's join list.
     for set in [nodes, learners] {

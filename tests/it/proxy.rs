@@ -99,7 +99,8 @@ async fn talk(nginx: &Nginx, ann: &Client) {
     let own = format!("/v1/sessions/{session}");
     let page = Socket::open(&format!("{}{own}/ws", nginx.public), &cora.token).await;
     let desk = Socket::open(&format!("{}/v1/agents/me/ws", nginx.staff), &ann.token).await;
-    let (mut page, mut desk) = (page.expect("a socket"), desk.expect("a socket"));
+    let mut page = page.expect("a socket");
+    let mut desk = desk.expect("a socket");
     let events = format!("{own}/events?from=0");
     let mut stream = cora.ask("GET", &events).header("accept", "text/event-stream").open().await;
     assert!(desk.send(&json!({"op": "state", "state": "ready"})).await);
@@ -109,7 +110,8 @@ async fn talk(nginx: &Nginx, ann: &Client) {
     let reservation = desk.find(offered).await;
     assert!(desk.send(&json!({"op": "accept", "session": session, "reservation": reservation})).await);
     for n in 0..20 {
-        let (id, text) = (format!("m{n}"), format!("word {n}"));
+        let id = format!("m{n}");
+        let text = format!("word {n}");
         assert!(page.send(&json!({"op": "send", "id": id, "text": text})).await);
         page.ack(&id).await;
         desk.message(&text).await;

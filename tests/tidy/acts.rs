@@ -67,10 +67,8 @@ fn an_act_without_a_route_or_a_test_is_found() {
     let declaration = (DECLARATION, "pub enum Act {\n    #[peer(1)]\n    Flag { reason: String },\n}\n");
     let others = ("crates/outbound/src/json/acts.rs", "BotAct::Flag; Act::Flagged");
     assert_eq!(check(&Tree::of(&[declaration, others])).len(), 2);
-    let (route, test) = (
-        ("crates/outbound/src/json/acts.rs", "Ok(Act::Flag {"),
-        ("crates/conversation/src/session/tests/a.rs", "Act::Flag"),
-    );
+    let route = ("crates/outbound/src/json/acts.rs", "Ok(Act::Flag {");
+    let test = ("crates/conversation/src/session/tests/a.rs", "Act::Flag");
     expect_none(&check(&Tree::of(&[declaration, route, test])));
 }
 

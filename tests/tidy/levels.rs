@@ -64,7 +64,9 @@ impl Inventory {
         let member = pattern(r"#\[(?:store|row)\((\d+)(?:[^\]]*level = (\d+))?");
         let guard = pattern(r"(\w*LEVEL): u32 = (\d+)|(require_level|has_level)\((\d+)\)");
         let number = |text: &str| text.parse::<u32>().expect("digits");
-        let (mut inventory, mut owner, mut outer) = (Self::default(), String::new(), (String::new(), 0));
+        let mut inventory = Self::default();
+        let mut owner = String::new();
+        let mut outer = (String::new(), 0);
         let is_relevant = |line: &&str| {
             ["struct ", "enum ", "#[store(", "#[row(", "LEVEL", "_level("]
                 .iter()
@@ -112,7 +114,8 @@ impl Inventory {
 
 #[test]
 fn a_released_level_gains_nothing() {
-    let (tree, path) = (Tree::repository(), format!("tests/golden/level_{RELEASED}.txt"));
+    let tree = Tree::repository();
+    let path = format!("tests/golden/level_{RELEASED}.txt");
     let mut inventory = Inventory::of_sources(tree);
     inventory.add_keys("center", &center::keys());
     for table in Table::ALL {

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::step;
+use holdfast_testkit::step;
 
 /// A test target that compiles in a moment. Selecting it makes Cargo apply the features of all
 /// dev-dependencies, so the tests reuse the libraries of a debug build instead of compiling them again.

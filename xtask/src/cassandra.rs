@@ -3,7 +3,7 @@
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::cql::Consistency;
-use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Cut, Settings, there};
+use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Cut, Settings, external};
 use holdfast_testkit::process::State;
 use holdfast_testkit::wait::now;
 
@@ -107,7 +107,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
             eprintln!("    ready after {:.1} s", took.as_secs_f64());
             Ok(())
         }
-        What::Mend => Cluster::found(layout)?.mend(),
+        What::Mend => Cluster::found(layout)?.clear_faults(),
         What::Cut { node, cut } => found(&[*node])?.cut(*node, cut),
         What::Nodetool { node, arguments } => {
             std::process::exit(found(&[*node])?.server(*node).nodetool(arguments)?)
@@ -116,10 +116,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 fn up(layout: ClusterLayout, settings: &Settings, fresh: bool) -> anyhow::Result<()> {
-    if let Some(points) = there::named() {
-        eprintln!("--- using the existing cluster in {}", there::VARIABLE);
-        there::check(&points)?;
-        println!("{}={points}", there::VARIABLE);
+    if let Some(points) = external::named() {
+        eprintln!("--- using the existing cluster in {}", external::VARIABLE);
+        external::check(&points)?;
+        println!("{}={points}", external::VARIABLE);
         return Ok(());
     }
     let began = now();

@@ -4,14 +4,15 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::plan::Plan;
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::Cluster;
-use holdfast_testkit::cluster::{key, look, node, ready};
+use holdfast_testkit::cluster::{key, node, ready, snapshot};
 use holdfast_testkit::process::State;
+use holdfast_testkit::step;
 
 use crate::binaries::{self, Profile};
-use crate::{providers, step};
+use crate::providers;
 
 /// The names of the keyspace and the directory are derived from this.
 const NAME: &str = "cluster";
@@ -238,7 +239,9 @@ fn greet(cluster: &Cluster) {
         );
     }
     for slot in &cluster.plan.edges {
-        let (name, public, ops) = (slot.name(), slot.public(), slot.ops());
+        let name = slot.name();
+        let public = slot.public();
+        let ops = slot.ops();
         println!("{name}  customers http://{public}/?service=support  metrics http://{ops}/metrics");
     }
     if let (Some(key), Some(slot)) = (&cluster.plan.key, cluster.plan.nodes.first()) {
@@ -272,9 +275,9 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
     println!("{}", cluster.plan.store.about());
     for node in cluster.nodes() {
         let state = match node.state() {
-            State::Running => {
-                node.look().map_or_else(|error| format!("does not respond: {error:#}"), |look| serves(&look))
-            }
+            State::Running => node
+                .snapshot()
+                .map_or_else(|error| format!("does not respond: {error:#}"), |snapshot| serves(&snapshot)),
             State::Paused => "is stopped".to_owned(),
             State::Gone => "is not running".to_owned(),
         };
@@ -282,11 +285,12 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
         println!("node {} {} {state}{about}, {}", node.slot.number, node.slot.public(), node.log().display());
     }
     for edge in cluster.edges() {
-        let describe_links =
-            |look: look::Look| format!("connected to {} nodes", look.count("holdfast_edge_nodes_heard"));
+        let describe_links = |snapshot: snapshot::Snapshot| {
+            format!("connected to {} nodes", snapshot.count("holdfast_edge_nodes_heard"))
+        };
         let state = match edge.state() {
             State::Running => {
-                edge.look().map_or_else(|error| format!("does not respond: {error:#}"), describe_links)
+                edge.snapshot().map_or_else(|error| format!("does not respond: {error:#}"), describe_links)
             }
             State::Paused => "is stopped".to_owned(),
             State::Gone => "is not running".to_owned(),
@@ -304,8 +308,8 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn serves(look: &look::Look) -> String {
-    let ready = if look.is_ready { "is ready" } else { "is not ready" };
-    let leads = if look.leads() { ", leads" } else { "" };
-    format!("{ready}{leads}, {} shards, knows {} nodes", look.owned(), look.up())
+fn serves(snapshot: &snapshot::Snapshot) -> String {
+    let ready = if snapshot.is_ready { "is ready" } else { "is not ready" };
+    let leads = if snapshot.leads() { ", leads" } else { "" };
+    format!("{ready}{leads}, {} shards, knows {} nodes", snapshot.owned(), snapshot.up())
 }

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::Context as _;
+use holdfast_testkit::step;
 
 use crate::cluster::Program;
-use crate::step;
 
 /// The Python package with the conversations (MIT), pinned to the version whose format the converter reads.
 const PACKAGE: &str = "chitchat-dataset==0.9.0";

@@ -85,7 +85,10 @@ fn tree_ticks(pid: u32) -> Option<u64> {
 
 /// Writes out the dirty pages of the benchmarks' file system, so that the next round does not wait for them.
 pub fn flush_disk() -> anyhow::Result<()> {
-    let status = std::process::Command::new("sync").arg("--file-system").arg(crate::step::target()).status();
+    let status = std::process::Command::new("sync")
+        .arg("--file-system")
+        .arg(holdfast_testkit::step::target())
+        .status();
     anyhow::ensure!(status.context("cannot run sync")?.success(), "sync failed");
     Ok(())
 }

@@ -17,7 +17,6 @@ mod report;
 mod test;
 
 use clap::Parser;
-use holdfast_testkit::step;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -107,6 +106,7 @@ mod tests {
     use std::path::{Path, PathBuf};
 
     use clap::CommandFactory as _;
+    use holdfast_testkit::step;
 
     use super::*;
 

@@ -40,7 +40,8 @@ pub struct Args {
 /// Builds, then becomes the simulator.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let mut simulator = Command::new(build(Profile::Debug)?);
-    let (port, seed) = (args.port.to_string(), args.seed.to_string());
+    let port = args.port.to_string();
+    let seed = args.seed.to_string();
     simulator.args(["--port", &port, "--holdfast", &args.holdfast, "--seed", &seed]);
     println!("Add the channels to center.toml:  curl 'http://127.0.0.1:{port}/control/config?service=NAME'");
     println!("Then open the phone:");
@@ -88,7 +89,8 @@ impl Simulator {
 
     /// A request to the control API: a `POST` if there is a body.
     pub fn request(&self, path: &str, body: Option<&Value>) -> anyhow::Result<Response> {
-        let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(Value::to_string));
+        let method = if body.is_some() { "POST" } else { "GET" };
+        let body = body.map(Value::to_string);
         let client =
             Client::with_timeouts(self.address, Timeouts { response: PATIENCE, ..Timeouts::DEFAULT });
         client.send(method, &format!("/control/{path}"), (None, body.as_deref()))

@@ -56,11 +56,11 @@ impl Report {
 
     /// A figure without a bound that the summary shows.
     pub fn headline(&mut self, name: impl Into<String>, value: f64, unit: &'static str) {
-        self.bounded(name, value, (unit, Bound::None));
+        self.bounded(name, value, unit, Bound::None);
     }
 
     /// A figure with a bound. The summary shows a count, which has no unit, only if it misses the bound.
-    pub fn bounded(&mut self, name: impl Into<String>, value: f64, (unit, bound): (&'static str, Bound)) {
+    pub fn bounded(&mut self, name: impl Into<String>, value: f64, unit: &'static str, bound: Bound) {
         self.lines.push(Line { name: name.into(), value, unit, bound, is_headline: !unit.is_empty() });
     }
 
@@ -92,7 +92,8 @@ impl Report {
             let _ = writeln!(text, "  {line}");
         }
         let limits = self.lines.iter().filter(|line| !matches!(line.bound, Bound::None));
-        let (met, all) = (limits.clone().filter(|line| line.holds()).count(), limits.count());
+        let met = limits.clone().filter(|line| line.holds()).count();
+        let all = limits.count();
         let result = if met == all { "passed" } else { "FAILED" };
         let _ = writeln!(text, "{}: {result}, {met} of {all} limits met", self.name);
         text
@@ -151,8 +152,8 @@ mod tests {
     #[test]
     fn a_missed_bound_is_reported_and_rounded() {
         let mut report = Report::new("test");
-        report.bounded("rate", 0.8, ("", Bound::Least(0.75)));
-        report.bounded("time", 3.5, ("ms", Bound::Most(3.0 * 1.1)));
+        report.bounded("rate", 0.8, "", Bound::Least(0.75));
+        report.bounded("time", 3.5, "ms", Bound::Most(3.0 * 1.1));
         assert!(report.is_missed());
         let lines: Vec<_> = report.text(true).lines().map(str::to_owned).collect();
         assert!(lines[2].ends_with(" at least 0.75: ok"), "{lines:?}");
@@ -164,9 +165,9 @@ mod tests {
         let mut report = Report::new("test");
         report.headline("throughput", 9.0, "1/s");
         report.figure("detail", 1.0, "ms");
-        report.bounded("errors", 0.0, ("", Bound::Most(0.0)));
+        report.bounded("errors", 0.0, "", Bound::Most(0.0));
         assert!(report.text(false).ends_with("test: passed, 1 of 1 limits met\n"));
-        report.bounded("lost", 1.0, ("", Bound::Most(0.0)));
+        report.bounded("lost", 1.0, "", Bound::Most(0.0));
         let names = ["throughput", "detail", "errors", "lost"];
         assert_eq!(names.map(|name| report.text(false).contains(name)), [true, false, false, true]);
         assert_eq!(names.map(|name| report.text(true).contains(name)), [true; 4]);

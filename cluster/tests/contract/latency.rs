@@ -10,7 +10,7 @@ use holdfast_cluster::ownership::Command;
 use holdfast_cluster::transport::local::{Accept, Network};
 use holdfast_cluster::{Config, Status};
 
-use crate::ground::{Members, Wire};
+use crate::fixture::{Members, Wire};
 
 /// With these timeouts, only the test changes the leader.
 fn without_spontaneous_elections(mut config: Config) -> Config {

@@ -4,7 +4,9 @@
 #![expect(clippy::disallowed_methods, reason = "these tests spawn tasks directly on tokio")]
 
 #[cfg(test)]
-mod ground;
+mod fixture;
+#[cfg(test)]
+mod foreign_pipes;
 #[cfg(test)]
 mod latency;
 #[cfg(test)]
@@ -12,13 +14,11 @@ mod members;
 #[cfg(test)]
 mod rate;
 #[cfg(test)]
-mod strangers;
-#[cfg(test)]
 mod zones;
 
 use std::time::Duration;
 
-use ground::{Members, Wire, shown};
+use fixture::{Members, Wire, shown};
 use holdfast_cluster::contract::{self, Ground};
 use holdfast_cluster::transport::local::Network;
 use tokio::sync::Mutex;
@@ -29,19 +29,19 @@ static SERIAL: Mutex<()> = Mutex::const_new(());
 async fn keeps_the_contract(wire: Wire, size: usize) {
     let _one = SERIAL.lock().await;
     let members = Members::new(wire, size).founded(16).await.all_vote().await;
-    let ground: &dyn Ground = &members;
-    contract::bootstrapped(ground).await;
-    contract::calm(ground).await;
-    contract::idempotent(ground).await;
+    let fixture: &dyn Ground = &members;
+    contract::bootstrapped(fixture).await;
+    contract::calm(fixture).await;
+    contract::idempotent(fixture).await;
     let mut killed = Vec::<Duration>::new();
     for _ in 0..3 {
-        killed.push(contract::leader_killed(ground).await);
+        killed.push(contract::leader_killed(fixture).await);
     }
     println!("{size} members: leader killed, the new leader responded after {}", shown(&killed));
-    if let Some(gap) = contract::cut_off(ground).await {
+    if let Some(gap) = contract::cut_off(fixture).await {
         println!("{size} members: leader cut off, the new leader responded after {} ms", gap.as_millis());
     }
-    contract::restarted(ground).await;
+    contract::restarted(fixture).await;
     members.end().await;
 }
 

@@ -8,7 +8,7 @@ use holdfast_cluster::transport::local::Network;
 use holdfast_cluster::{BootstrapError, Cluster, Config, JoinError, MemberError, ProposeError};
 
 use crate::SERIAL;
-use crate::ground::{Members, Wire, shown};
+use crate::fixture::{Members, Wire, shown};
 
 fn local(size: usize) -> Members {
     Members::new(Wire::Local(Network::default()), size)

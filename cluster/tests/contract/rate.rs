@@ -9,7 +9,7 @@ use holdfast_cluster::ownership::Answer;
 use holdfast_cluster::transport::local::Network;
 
 use crate::SERIAL;
-use crate::ground::{Members, Wire};
+use crate::fixture::{Members, Wire};
 
 /// Makes `lanes` concurrent proposals at one member. They are duplicate joins, so the map does not grow.
 async fn measure(members: &Members, at: usize, lanes: usize) -> String {

@@ -7,7 +7,7 @@ use holdfast_cluster::contract::{insist, join_of, name_of};
 use holdfast_cluster::ownership::{Command, Join, Reason};
 use holdfast_cluster::transport::local::Network;
 
-use crate::ground::{Members, Wire};
+use crate::fixture::{Members, Wire};
 
 const ZONES: [&str; 4] = ["a", "b", "c", "b"];
 

@@ -94,7 +94,8 @@ pub(crate) async fn read_newest(
     if range.is_empty() {
         return Ok((Vec::new(), false));
     }
-    let (from, to) = (key(range.start), Some(key(range.end)));
+    let from = key(range.start);
+    let to = Some(key(range.end));
     let slice = Slice { table: Table::Audit, partition, from, to, limit, bytes: READ_BYTES, reverse: true };
     let page = rows.read(slice).await?;
     Ok((page.rows, page.more))

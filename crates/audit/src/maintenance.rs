@@ -37,7 +37,8 @@ pub async fn expire(rows: &dyn Rows, cutoff: Time) -> Result<u64, StoreError> {
 /// Each step removes the rows through which the previous step's rows are found.
 async fn delete_period(rows: &dyn Rows, class: Class, period: Time) -> Result<u64, StoreError> {
     let partition = class.partition(period);
-    let (mut end, mut deleted) = (Position::MAX, 0);
+    let mut end = Position::MAX;
+    let mut deleted = 0;
     loop {
         let (page, more) = layout::read_newest(rows, partition.clone(), 0..end, PAGE_ROWS).await?;
         let mut mutations = Vec::new();
@@ -66,7 +67,8 @@ async fn delete_period(rows: &dyn Rows, class: Class, period: Time) -> Result<u6
 /// # Errors
 /// The store cannot be read.
 pub async fn contains(rows: &dyn Rows, entry: &Entry) -> Result<bool, StoreError> {
-    let (partition, at) = (entry.class.partition(entry.class.period(entry.at)), position(entry.at, entry.id));
+    let partition = entry.class.partition(entry.class.period(entry.at));
+    let at = position(entry.at, entry.id);
     let (found, _) = layout::read_newest(rows, partition, at..at.saturating_add(1), 1).await?;
     Ok(!found.is_empty())
 }

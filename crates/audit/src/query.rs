@@ -105,7 +105,8 @@ pub async fn query(
 }
 
 fn is_named(stored: &str, wanted: &str) -> bool {
-    let (stored, wanted) = (stored.to_lowercase(), wanted.to_lowercase());
+    let stored = stored.to_lowercase();
+    let wanted = wanted.to_lowercase();
     stored == wanted || stored.split_once(':').is_some_and(|(_, name)| name == wanted)
 }
 

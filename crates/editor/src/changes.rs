@@ -77,7 +77,8 @@ pub(crate) fn deltas<'a>(old: &'a Value, new: &'a Value) -> Vec<Delta<'a>> {
     for (section, _) in sections() {
         let [old, new] = [old, new].map(|root| BTreeMap::from_iter(entries(root, section)));
         for name in old.keys().chain(new.keys()).copied().collect::<BTreeSet<_>>() {
-            let (from, to) = (old.get(name).copied(), new.get(name).copied());
+            let from = old.get(name).copied();
+            let to = new.get(name).copied();
             Delta { section, name, key: Vec::new(), from, to }.split(&mut deltas);
         }
     }
@@ -121,7 +122,8 @@ impl<'a> Delta<'a> {
         let find = |steps: &'a [Value], name: &str| {
             steps.iter().find(|step| identity(step).is_some_and(|id| id == name))
         };
-        let (before, after) = (names(old), names(new));
+        let before = names(old);
+        let after = names(new);
         if !before
             .iter()
             .filter(|name| after.contains(name))

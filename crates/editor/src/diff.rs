@@ -51,9 +51,11 @@ impl Diff {
     pub(crate) fn between(old: &Outline, new: &Outline) -> Self {
         let scrubber = scrubber(&[old, new]);
         let (old, new) = (old.redacted(&scrubber, None), new.redacted(&scrubber, Some(old)));
-        let (old, new): (Vec<_>, Vec<_>) = (old.lines().collect(), new.lines().collect());
+        let old: Vec<_> = old.lines().collect();
+        let new: Vec<_> = new.lines().collect();
         let lines = TextDiff::from_slices(&old, &new);
-        let (mut diff, mut room) = (Self::default(), LINES_MAX);
+        let mut diff = Self::default();
+        let mut room = LINES_MAX;
         for group in lines.grouped_ops(CONTEXT_LINES) {
             let mut changes = group.iter().flat_map(|op| lines.iter_changes(op));
             let shown = changes.by_ref().take(room).map(|change| DiffLine {

@@ -118,7 +118,8 @@ impl Edit {
         };
         let has_keys = !self.set.is_empty() || !self.unset.is_empty();
         let has_other_keys = self.set.keys().any(|key| key != "steps") || !self.unset.is_empty();
-        let (is_single, is_flow) = (kind == SectionKind::Single, kind == SectionKind::Flows);
+        let is_single = kind == SectionKind::Single;
+        let is_flow = kind == SectionKind::Flows;
         let rules = [
             (is_single && !self.name.is_empty(), "is a single table, which has no `name`"),
             (!is_single && self.name.is_empty(), "requires a `name`"),
@@ -199,7 +200,8 @@ impl<'a> Draft<'a> {
         }
         for (key, value) in &edit.set {
             check_value(value, 0).map_err(|why| Finding::at(key, &why))?;
-            let (path, mut value) = (path(key)?, value.clone());
+            let path = path(key)?;
+            let mut value = value.clone();
             let stored = values::get(&self.base.outline.values, &path);
             if !restore(&mut value, stored, Node::at(&path), &self.base.scrubber) {
                 return Err(Finding::at(key, NOT_STORED));
@@ -230,8 +232,10 @@ impl<'a> Draft<'a> {
 
     /// The text of a flow with its hidden parts restored, and its steps.
     fn read_flow(&self, path: &[String], flow: &FlowText) -> Result<(String, Value), Finding> {
-        let (mut document, sent) = (Document::parse(&flow.toml), &flow.steps);
-        let (mut steps, scrubber) = (sent.clone(), &self.base.scrubber);
+        let mut document = Document::parse(&flow.toml);
+        let sent = &flow.steps;
+        let mut steps = sent.clone();
+        let scrubber = &self.base.scrubber;
         if !restore(&mut steps, values::get(&self.base.outline.values, path), Node::at(path), scrubber) {
             return Err(Finding::new(NOT_STORED));
         }
@@ -248,7 +252,8 @@ impl<'a> Draft<'a> {
 
     /// Writes the values that differ into the text of the base version.
     pub fn write(self) -> Edited {
-        let (mut document, mut old) = (Document::parse(self.base.text()), self.base.outline.values.clone());
+        let mut document = Document::parse(self.base.text());
+        let mut old = self.base.outline.values.clone();
         let mut inserted = Vec::new();
         for (name, text) in self.flows {
             let path = entry_path("flow", &name);

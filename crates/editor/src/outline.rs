@@ -39,7 +39,8 @@ impl Outline {
         })?;
         let mut locator = Locator::default();
         locator.table(document.as_table(), Node::at(&[]));
-        let (values, strings) = (of_table(document.as_table()), locator.found);
+        let values = of_table(document.as_table());
+        let strings = locator.found;
         Ok(Self { text, values, strings })
     }
 

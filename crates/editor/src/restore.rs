@@ -88,7 +88,8 @@ impl Overwrite {
 
     /// The lost changes on top of `current`, and a warning for each whose entry no longer exists.
     pub(crate) fn reapply<'a>(&self, current: &'a Snapshot) -> (Draft<'a>, Vec<Finding>) {
-        let (mut draft, mut skipped) = (Draft::new(current), Vec::new());
+        let mut draft = Draft::new(current);
+        let mut skipped = Vec::new();
         for delta in self.lost_deltas() {
             let path = delta.path();
             if !delta.key.is_empty()

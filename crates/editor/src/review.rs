@@ -102,8 +102,8 @@ impl Proposal {
         let outline = Outline::parse(stored).map_err(|(line, why)| {
             vec![Finding::new(format!("the edited text has an error on line {line}: {why}"))]
         })?;
-        let (changes, diff) =
-            (Changes::between(&base.outline, &outline), Diff::between(&base.outline, &outline));
+        let changes = Changes::between(&base.outline, &outline);
+        let diff = Diff::between(&base.outline, &outline);
         let locate = |problems: Vec<&Problem>, outline: &Outline| {
             self.locate(problems, &edited, &[&base.outline, outline])
         };
@@ -122,7 +122,8 @@ impl Proposal {
         let new = parsed.warnings.iter().filter(|warning| !known.contains(&(&warning.key, &warning.message)));
         warnings.extend(locate(new.collect(), &outline));
         let result = Snapshot::new(outline, parsed);
-        let (old, new) = (base.center(), result.center());
+        let old = base.center();
+        let new = result.center();
         warnings.extend(old.channels.keys().filter(|name| !new.channels.contains_key(*name)).filter_map(
             |name| {
                 let change = center::Change { path: format!("channel.{name}"), how: Difference::Removed };
@@ -167,8 +168,8 @@ impl Proposal {
         let assign = |(path, message): (String, String)| {
             let mut ends = [path.len()].into_iter().chain(path.rmatch_indices('.').map(|(at, _)| at));
             let found = ends.find_map(|end| Some((*edits.get(&path[..end])?, path.get(end + 1..))));
-            let (edit, key) =
-                (found.map(|(edit, _)| edit), found.and_then(|(_, key)| key).map(str::to_owned));
+            let edit = found.map(|(edit, _)| edit);
+            let key = found.and_then(|(_, key)| key).map(str::to_owned);
             Finding { path: path.clone(), message, edit, key, line: None }
         };
         messages.map(assign).collect()

@@ -12,7 +12,8 @@ static ROOT: LazyLock<Shape> = LazyLock::new(|| Shape::Table(center::keys()));
 
 /// The names of all keys that hold a secret in some table.
 static SECRET_NAMES: LazyLock<BTreeSet<&'static str>> = LazyLock::new(|| {
-    let (mut names, mut tables) = (BTreeSet::new(), Vec::from_iter(ROOT.table()));
+    let mut names = BTreeSet::new();
+    let mut tables = Vec::from_iter(ROOT.table());
     while let Some(table) = tables.pop() {
         names.extend(all_keys(table).filter(|key| is_secret(key)).map(|key| key.name));
         tables.extend(all_keys(table).filter_map(|key| key.shape.table()));

@@ -30,7 +30,8 @@ impl Aead {
     }
 
     fn decrypt(&self, nonce: [u8; NONCE_BYTES], context: &[u8], encrypted: &[u8]) -> Option<Vec<u8>> {
-        let (nonce, mut out) = (Nonce::assume_unique_for_key(nonce), encrypted.to_vec());
+        let nonce = Nonce::assume_unique_for_key(nonce);
+        let mut out = encrypted.to_vec();
         let length = self.0.open_in_place(nonce, Aad::from(context), &mut out).ok()?.len();
         out.truncate(length);
         Some(out)

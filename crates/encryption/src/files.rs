@@ -80,7 +80,8 @@ pub struct Encryptor(Chunks);
 impl Encryptor {
     /// Returns the chunks that are now known not to be the last.
     pub fn push(&mut self, plain: &[u8]) -> Bytes {
-        let (chunks, mut out) = (&mut self.0, Vec::new());
+        let chunks = &mut self.0;
+        let mut out = Vec::new();
         chunks.pending.extend_from_slice(plain);
         while chunks.pending.len() > CHUNK_BYTES {
             out.extend(chunks.cipher.encrypt(&chunks.context(false), &[], &chunks.pending[..CHUNK_BYTES]));

@@ -74,7 +74,8 @@ impl Key {
     }
 
     fn derive(&self, purpose: &str) -> Zeroizing<[u8; 32]> {
-        let (mut derived, info) = (Zeroizing::new([0; 32]), [purpose.as_bytes()]);
+        let mut derived = Zeroizing::new([0; 32]);
+        let info = [purpose.as_bytes()];
         let extracted = Salt::new(HKDF_SHA256, &[]).extract(self.0.expose_secret());
         let filled = extracted.expand(&info, HKDF_SHA256).and_then(|output| output.fill(&mut derived[..]));
         filled.expect("the output has the length of the hash");

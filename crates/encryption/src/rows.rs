@@ -57,7 +57,8 @@ impl RowCipher {
 
     /// Also applies the slice's byte limit to the decrypted rows.
     fn decrypt_page(&self, slice: &Slice, stored: Page) -> Result<Page, ReadError> {
-        let (mut rows, mut bytes) = (Vec::with_capacity(stored.rows.len()), 0);
+        let mut rows = Vec::with_capacity(stored.rows.len());
+        let mut bytes = 0;
         for mut row in stored.rows {
             row.value = self.decrypt((slice.table, &slice.partition[..], &row.clustering[..]), &row.value)?;
             bytes += row.clustering.len() + row.value.len();
@@ -111,7 +112,8 @@ impl Encrypted {
     ) -> Pending<Result<Page, ReadError>> {
         // A page has as many rows as without encryption, so no caller needs another read.
         let bytes = slice.bytes.saturating_add(slice.limit.saturating_mul(OVERHEAD));
-        let (page, cipher) = (read(Slice { bytes, ..slice.clone() }), self.cipher.clone());
+        let page = read(Slice { bytes, ..slice.clone() });
+        let cipher = self.cipher.clone();
         Box::pin(async move { cipher.decrypt_page(&slice, page.await?) })
     }
 }

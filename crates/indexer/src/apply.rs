@@ -142,7 +142,9 @@ impl Applier {
     /// Brings the documents of these subjects up to date.
     pub async fn apply(&self, jobs: Vec<Job>, batch: Batch) -> Result<Outcome, IndexError> {
         let mut jobs = self.with_writer(|writer| needed(jobs, writer)).await?.into_iter().peekable();
-        let (mut outcome, mut updates, mut bytes) = (Outcome::default(), Vec::new(), 0);
+        let mut outcome = Outcome::default();
+        let mut updates = Vec::new();
+        let mut bytes = 0;
         while jobs.peek().is_some() {
             let group: Vec<Job> = jobs.by_ref().take(READS).collect();
             let results = join_all(group.iter().map(|job| self.read(job))).await;
@@ -158,8 +160,9 @@ impl Applier {
                 updates.extend(update);
             }
             if bytes >= COLLECTED_BYTES || jobs.peek().is_none() {
-                let (updates, batch, center) =
-                    (std::mem::take(&mut updates), batch.clone(), self.source.center());
+                let updates = std::mem::take(&mut updates);
+                let batch = batch.clone();
+                let center = self.source.center();
                 let written =
                     self.with_writer(move |writer| write_all(writer, updates, &batch, &center)).await?;
                 outcome.has_changed |= written.has_changed;

@@ -113,7 +113,8 @@ impl Indexer {
         peers: Arc<dyn IndexPeers>,
     ) -> Self {
         let directory = options.directory.clone();
-        let (shared, runtime) = (Arc::<Shared>::default(), source.runtime());
+        let shared = Arc::<Shared>::default();
+        let runtime = source.runtime();
         let (stop, stopping) = watch::channel(());
         runtime.spawn(Box::pin(task::run(options, source, peers.clone(), shared.clone(), stopping)));
         Self { shared, runtime, stop, directory, peers }
@@ -123,7 +124,8 @@ impl Indexer {
     pub async fn serve_copy(&self, request: &[u8]) -> Option<Vec<u8>> {
         let request: CopyRequest =
             serde_json::from_slice(request).ok().filter(|_| self.status() == Status::Complete)?;
-        let (directory, is_kept) = (self.directory.clone(), self.peers.should_index());
+        let directory = self.directory.clone();
+        let is_kept = self.peers.should_index();
         blocking(&*self.runtime, move || Ok(request.serve(&directory, is_kept)?)).await.ok()
     }
 

@@ -43,7 +43,8 @@ impl Overflow {
         if self.seen.len() > SEEN_MAX {
             self.seen.clear();
         }
-        let (whole, before) = (hash(fragment), self.seen.len());
+        let whole = hash(fragment);
+        let before = self.seen.len();
         if self.seen.contains(&whole) {
             return false;
         }

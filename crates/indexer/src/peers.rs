@@ -108,7 +108,8 @@ impl Context {
     /// The index, its payload, and whether a copy was attempted because the index was not complete.
     pub(crate) async fn open_or_copy(&self) -> Result<(Index, Option<String>, bool), IndexError> {
         let (mut index, mut payload) = self.open_local().await?;
-        let (stored, now) = (payload.as_deref().and_then(Progress::decode), self.runtime.now());
+        let stored = payload.as_deref().and_then(Progress::decode);
+        let now = self.runtime.now();
         let is_complete = stored.is_some_and(|it| !it.is_rebuilding() && !it.cursor.is_expired(now));
         let sources = if is_complete { Vec::new() } else { self.sources().await? };
         for peer in &sources {
@@ -135,8 +136,8 @@ impl Context {
     /// The peers whose index equals the result of a rebuild and fits on the disk, the most current first.
     pub(crate) async fn sources(&self) -> Result<Vec<String>, IndexError> {
         let space = self.on_disk(free_bytes).await?.saturating_sub(self.options.reserve.saturating_mul(2));
-        let (oldest, regions) =
-            (progress::oldest(self.runtime.now(), self.options.max_age), self.phone_regions());
+        let oldest = progress::oldest(self.runtime.now(), self.options.max_age);
+        let regions = self.phone_regions();
         let mut offers = self.offers().await;
         offers.retain(|(_, offer, progress)| {
             progress.oldest <= oldest
@@ -165,7 +166,8 @@ impl Context {
     }
 
     async fn open_local(&self) -> Result<(Index, Option<String>), IndexError> {
-        let (directory, owner) = (self.options.directory.clone(), self.owner());
+        let directory = self.options.directory.clone();
+        let owner = self.owner();
         let opening = self.applier.with_slot(move |slot| {
             let Opened { writer, payload, discarded } = Writer::open(&directory, &owner)?;
             Ok((slot.insert(writer).index(), payload, discarded))
@@ -216,7 +218,8 @@ impl Context {
                 let chunk = self.call(peer, request, CHUNK_WITHIN).await;
                 let Some(chunk) = chunk.filter(|chunk| !chunk.is_empty()) else { return Ok(false) };
                 missing.start += chunk.len() as u64;
-                let (target, name) = (replica.clone(), name.clone());
+                let target = replica.clone();
+                let name = name.clone();
                 self.on_disk(move |_| Ok(target.append(&name, &chunk)?)).await?;
                 // As in a rebuild, only a lack of progress counts as lag.
                 self.as_of.store(self.runtime.now().0, Ordering::Relaxed);
@@ -233,7 +236,8 @@ impl Context {
         &self,
         work: impl FnOnce(&Path) -> Result<T, IndexError> + Send + 'static,
     ) -> Wait<Result<T, IndexError>> {
-        let (directory, runtime) = (self.options.directory.clone(), self.runtime.clone());
+        let directory = self.options.directory.clone();
+        let runtime = self.runtime.clone();
         Box::pin(async move { blocking(&*runtime, move || work(&directory)).await })
     }
 }

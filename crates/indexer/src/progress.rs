@@ -45,7 +45,8 @@ struct Stored {
 impl Progress {
     /// The start of a rebuild.
     pub fn new(now: Time, oldest: Time) -> Self {
-        let (cursor, recheck_at) = (FeedCursor::starting(now), now.plus(SETTLED_AFTER));
+        let cursor = FeedCursor::starting(now);
+        let recheck_at = now.plus(SETTLED_AFTER);
         let [conversations, items] = walks(oldest, latest(now));
         Self {
             cursor,

@@ -26,7 +26,8 @@ pub async fn scan_excerpts(
     reader: Reader,
     query: Query,
 ) -> Result<Option<Excerpts>, SourceError> {
-    let (runtime, mut amendments) = (source.runtime(), Amendments::default());
+    let runtime = source.runtime();
+    let mut amendments = Amendments::default();
     let collect = |event: &Event| {
         if reader.may_see(event) {
             amendments.collect(event);
@@ -34,7 +35,8 @@ pub async fn scan_excerpts(
     };
     scan.for_each(collect).await?;
     let (passages, _) = fold(&*runtime, scan, (Passages::new(amendments), reader), add_visible).await?;
-    let (center, service) = (source.center(), scan.state.service().to_owned());
+    let center = source.center();
+    let service = scan.state.service().to_owned();
     off_thread(&*runtime, move || passages.excerpts(&query, &center, Some(&service))).await
 }
 
@@ -52,7 +54,8 @@ async fn fold<T: Send + 'static>(
     mut state: T,
     add: fn(&mut T, &Event),
 ) -> Result<T, SourceError> {
-    let (mut pages, mut is_first) = (scan.pages(), true);
+    let mut pages = scan.pages();
+    let mut is_first = true;
     while let Some(page) = pages.next().await? {
         let work = move || {
             page.iter().for_each(|event| add(&mut state, event));

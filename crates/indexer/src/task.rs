@@ -86,7 +86,8 @@ pub async fn run(
     shared: Arc<Shared>,
     mut stopping: watch::Receiver<()>,
 ) {
-    let (runtime, applier) = (source.runtime(), Applier::new(source, &options.secret));
+    let runtime = source.runtime();
+    let applier = Applier::new(source, &options.secret);
     let context = Context { options, applier, runtime, peers, shared, as_of: AtomicU64::new(u64::MAX) };
     tokio::select! {
         _ = stopping.changed() => {}
@@ -107,7 +108,8 @@ impl Context {
             self.runtime.sleep(LEVEL_PAUSE).await;
         }
         self.as_of.store(self.runtime.now().0, Ordering::Relaxed);
-        let (mut backoff, mut is_replaced) = (Duration::ZERO, false);
+        let mut backoff = Duration::ZERO;
+        let mut is_replaced = false;
         loop {
             let opened_at = self.runtime.monotonic();
             let work = async {
@@ -183,7 +185,8 @@ impl<'a> Task<'a> {
     async fn open(context: &'a Context) -> Result<Self, IndexError> {
         let (index, payload, has_tried_copy) = context.open_or_copy().await?;
         context.shared.is_suspect.store(false, Ordering::Relaxed);
-        let (now, clock) = (context.runtime.now(), Steady::new(context.runtime.clone()));
+        let now = context.runtime.now();
+        let clock = Steady::new(context.runtime.clone());
         let stored = payload.as_deref().and_then(Progress::decode).filter(|it| !it.cursor.is_expired(now));
         let is_outdated = payload.is_some() && stored.is_none();
         let progress =
@@ -475,8 +478,8 @@ impl<'a> Task<'a> {
     fn publish(&self) {
         let now = self.context.runtime.now();
         let complete_from = |walk: &ListWalk| walk.reached().map(|reached| reached.plus(1).min(now).0);
-        let (conversations_from, items_from) =
-            (complete_from(&self.progress.conversations), complete_from(&self.progress.items));
+        let conversations_from = complete_from(&self.progress.conversations);
+        let items_from = complete_from(&self.progress.items);
         metrics::reports().search_rebuilding.set(conversations_from.or(items_from).is_some().into());
         *self.context.shared.published.lock() =
             Some(Published { index: self.index.clone(), conversations_from, items_from });

@@ -96,7 +96,8 @@ impl<'a> Evidence<'a> {
         }
         let numbers =
             CITATION.find_iter(reply).flat_map(|it| it.as_str().split(|c: char| !c.is_ascii_digit()));
-        let (mut sources, mut supported) = (Vec::<Hit>::new(), BTreeSet::new());
+        let mut sources = Vec::<Hit>::new();
+        let mut supported = BTreeSet::new();
         for number in numbers.filter(|number| !number.is_empty()).collect::<BTreeSet<_>>() {
             let cited = number.parse::<usize>().ok().and_then(|number| self.0.get(number.checked_sub(1)?));
             let (hit, passage) = cited.ok_or(Rejection::UnknownCitation)?;
@@ -120,7 +121,8 @@ impl<'a> Evidence<'a> {
 
 /// The links, addresses and numbers of a text. Each is compared whole, so `30` does not support `3` or `300`.
 fn facts(text: &str) -> BTreeSet<String> {
-    let (mut facts, mut last_item) = (BTreeSet::new(), 0);
+    let mut facts = BTreeSet::new();
+    let mut last_item = 0;
     for mut line in INVISIBLE.replace_all(text, "").lines() {
         if let Some((number, rest)) = line.trim_start().split_once(['.', ')'])
             && let Ok(number) = number.parse::<u32>()

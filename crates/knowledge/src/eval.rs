@@ -43,7 +43,8 @@ pub fn questions_with_warnings(
         if bytes.len() > BYTES_MAX { Err(Cause::TooLarge) } else { records::read(path, bytes, COLUMNS, 2) };
     let file = file.map_err(|cause| Skipped { source_name: path.to_owned(), cause })?;
     let partial = file.partial.map(|why| Warning { source_name: path.to_owned(), message: why.to_owned() });
-    let (mut questions, mut warnings) = (Vec::new(), Vec::from_iter(partial));
+    let mut questions = Vec::new();
+    let mut warnings = Vec::from_iter(partial);
     for (place, entry) in file.entries {
         if let Some((kind, why)) = file.not_data.get(&place) {
             let is_counted = *kind == NotData::Note;
@@ -168,7 +169,8 @@ pub struct Share {
 
 fn share(trials: &[Trial], applies: impl Fn(&Trial) -> bool, holds: impl Fn(&Trial) -> bool) -> Share {
     let all: Vec<_> = trials.iter().filter(|trial| applies(trial)).collect();
-    let (count, of) = (all.iter().filter(|trial| holds(trial)).count(), all.len());
+    let count = all.iter().filter(|trial| holds(trial)).count();
+    let of = all.len();
     Share { count, of, percent: (of > 0).then(|| 100.0 * count as f64 / of as f64) }
 }
 

@@ -62,7 +62,9 @@ fn check_tags(html: &str) -> Result<(), HtmlError> {
         return Err(HtmlError::TooLarge);
     }
     let html = html.to_ascii_lowercase();
-    let (mut rest, mut open, mut tags) = (html.as_str(), Vec::new(), 0);
+    let mut rest = html.as_str();
+    let mut open = Vec::new();
+    let mut tags = 0;
     while let Some((_, after)) = rest.split_once('<') {
         let tag = after.strip_prefix('/').unwrap_or(after);
         if !tag.starts_with(|c: char| c.is_ascii_alphabetic()) {
@@ -110,7 +112,10 @@ fn close(open: &mut Vec<&str>, name: &str) {
 
 /// The bytes before the `>` that ends a tag. The parser compares each attribute with all earlier ones.
 fn tag_length(tag: &str) -> Result<usize, HtmlError> {
-    let (mut quote, mut last, mut is_separated, mut attributes) = (None, 0, false, 0);
+    let mut quote = None;
+    let mut last = 0;
+    let mut is_separated = false;
+    let mut attributes = 0;
     for (at, byte) in tag.bytes().enumerate() {
         match (quote, byte) {
             (Some(open), _) if open == byte => (quote, last, is_separated) = (None, byte, true),
@@ -151,7 +156,8 @@ pub(crate) fn page(html: &str, base: Option<&Url>, fields: &mut Fields) -> Resul
     let canonical_url = canonical.and_then(|link| Some(link.attr("href")?.to_string()));
     let own = canonical_url.and_then(|url| resolve(&url, base));
     let base = own.as_ref().or(base);
-    let (hidden, mut concern) = (HiddenElements::of(&root), None);
+    let hidden = HiddenElements::of(&root);
+    let mut concern = None;
     let markdown = match first("main").or(only_article) {
         Some(content) => convert_visible(&content, &hidden, &NAVIGATION, base, &mut concern)?,
         None => {

@@ -129,7 +129,8 @@ impl Index {
     /// The best articles within the query's scope.
     pub fn search(&self, query: &Query<'_>) -> Result<Vec<Hit>, IndexError> {
         let text = &query.text[..query.text.floor_char_boundary(QUERY_BYTES)];
-        let (weighted, candidates) = (self.keywords.weigh(text)?, self.candidates(query));
+        let weighted = self.keywords.weigh(text)?;
+        let candidates = self.candidates(query);
         let articles: Vec<_> =
             candidates.iter().map(|(position, entry)| (*position, &entry.article)).collect();
         let scores = self.keywords.scores(text, &weighted, &articles)?;

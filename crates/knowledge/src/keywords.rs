@@ -87,7 +87,8 @@ impl Keywords {
             let subjects =
                 words(title).into_iter().filter(|(it, kind)| *kind == Kind::Word && !is_stop_word(it));
             title_words.extend(subjects.map(|(word, _)| word));
-            let (title, examples) = (terms(title), terms(&questions.join("\n")));
+            let title = terms(title);
+            let examples = terms(&questions.join("\n"));
             let mut document = TantivyDocument::new();
             for part in [&title, &title, &terms(&without_link_targets(text)), &examples] {
                 document.add_text(ALL, part);
@@ -104,7 +105,8 @@ impl Keywords {
     pub(crate) fn weigh(&self, text: &str) -> Result<Vec<Weighted>> {
         let frequency = |term: &str| self.searcher.doc_freq(&Term::from_field_text(ALL, term));
         let weigh = |(term, usage): (String, Usage)| {
-            let (with, all) = (frequency(&term)? as f32, self.searcher.num_docs());
+            let with = frequency(&term)? as f32;
+            let all = self.searcher.num_docs();
             let idf = |all: u64| ((all as f32 - with + 0.5) / (with + 0.5)).ln_1p();
             let limit = if usage.role > Role::Filler { f32::MAX } else { STOP_WORD_WEIGHT };
             let weight = idf(all.max(ARTICLES_MIN)).min(limit) * usage.emphasis;
@@ -131,11 +133,13 @@ impl Keywords {
         let text_cost = cost(|it| it.questions.iter().chain([&it.text]).map(String::len).sum(), MANY_BYTES)
             .max(title_cost);
         let required: f32 = weighted.iter().filter(|it| !it.usage.is_optional).map(|it| it.weight).sum();
-        let (overlaps, asked) = (self.overlaps(weighted)?, terms(text));
+        let overlaps = self.overlaps(weighted)?;
+        let asked = terms(text);
         let is_listed = |it: &Article| it.questions.iter().chain([&it.title]).any(|own| terms(own) == asked);
         let score = |&(position, article): &(usize, &Article)| {
             let own = overlaps[position];
-            let (missing, heading) = (required - own.required, own.title.max(own.examples));
+            let missing = required - own.required;
+            let heading = own.title.max(own.examples);
             let share = |missing: f32| own.bm25 / SATURATION / (own.matched + missing);
             let scale = if heading > Role::Filler { 1.0 } else { TEXT_ONLY };
             let score = match own.anywhere {

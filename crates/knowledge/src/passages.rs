@@ -16,7 +16,8 @@ impl Article {
     /// The parts of its text, in order.
     #[must_use]
     pub fn passages(&self) -> Vec<&str> {
-        let (mut passages, mut rest) = (Vec::new(), self.text.trim());
+        let mut passages = Vec::new();
+        let mut rest = self.text.trim();
         while !rest.is_empty() {
             let (passage, after) = rest.split_at(first_length(rest));
             passages.push(passage.trim_end());

@@ -21,7 +21,9 @@ impl Protected {
     pub fn new(original: &str, mut ranges: Vec<Range<usize>>) -> Self {
         ranges.extend(PLACEHOLDER.find_iter(original).map(|found| found.range()));
         ranges.sort_by_key(|range| range.start);
-        let (mut text, mut values, mut done) = (String::new(), Vec::new(), 0);
+        let mut text = String::new();
+        let mut values = Vec::new();
+        let mut done = 0;
         for range in ranges {
             let start = range.start.max(done);
             if start < range.end {
@@ -36,7 +38,8 @@ impl Protected {
     /// Puts the values into a translation; `None` unless it has each placeholder exactly once, and no other.
     #[must_use]
     pub fn restore(&self, translated: &str) -> Option<String> {
-        let (mut unused, mut is_valid) = (self.values.iter().map(Some).collect::<Vec<_>>(), true);
+        let mut unused = self.values.iter().map(Some).collect::<Vec<_>>();
+        let mut is_valid = true;
         let restored = PLACEHOLDER.replace_all(translated, |found: &Captures<'_>| {
             let value =
                 found[1].parse::<usize>().ok().and_then(|it| unused.get_mut(it.checked_sub(1)?)?.take());

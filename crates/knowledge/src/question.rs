@@ -52,8 +52,10 @@ pub(crate) fn read(
     is_known: impl Fn(&str) -> bool,
 ) -> BTreeMap<String, Usage> {
     let plain = without_references(text, &is_known);
-    let (words, has_reference) = (words(&plain), plain != text);
-    let (mut terms, mut comparisons) = (BTreeMap::new(), 0..COMPARED_MAX);
+    let words = words(&plain);
+    let has_reference = plain != text;
+    let mut terms = BTreeMap::new();
+    let mut comparisons = 0..COMPARED_MAX;
     for ((word, kind), role) in words.iter().zip(roles(&plain, &words)) {
         let is_optional = has_reference && LABELS.split(' ').any(|it| it == word);
         let emphasis = match role {
@@ -82,7 +84,8 @@ fn without_references(text: &str, is_known: impl Fn(&str) -> bool) -> String {
     static REFERENCE: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r"[!-~]*(?:\d|[!-~]@|://)[!-~\d]*").expect("a valid pattern"));
     let replace = |found: &Captures<'_>| {
-        let (reference, mut parts) = (&found[0], words(&found[0]));
+        let reference = &found[0];
+        let mut parts = words(&found[0]);
         let is_address = reference.contains('@') || reference.contains("://");
         if !is_address && parts.iter().all(|(part, _)| is_known(part)) {
             return reference.to_owned();

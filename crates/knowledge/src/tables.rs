@@ -12,8 +12,11 @@ pub(crate) fn as_lists(markdown: &str) -> String {
     if markdown.len() > MARKDOWN_BYTES {
         return markdown.to_owned();
     }
-    let (mut text, mut done) = (String::new(), 0);
-    let (mut labels, mut cells, mut items) = (Vec::new(), Vec::new(), String::new());
+    let mut text = String::new();
+    let mut done = 0;
+    let mut labels = Vec::new();
+    let mut cells = Vec::new();
+    let mut items = String::new();
     for (event, range) in Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter() {
         match event {
             Event::Start(Tag::TableCell) => cells.push(markdown[range].trim()),

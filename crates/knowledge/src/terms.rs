@@ -56,7 +56,9 @@ pub(crate) fn is_number(word: &str) -> bool {
 
 /// The folded tokens. A run of katakana becomes one word, because unrelated loanwords share many pairs.
 pub(crate) fn words(text: &str) -> Vec<(String, Kind)> {
-    let (tokens, mut words, mut run_end) = (Tokens::of(text), Vec::<(String, Kind)>::new(), None);
+    let tokens = Tokens::of(text);
+    let mut words = Vec::<(String, Kind)>::new();
+    let mut run_end = None;
     for token in tokens.list() {
         let word = tokens.text(token);
         if !word.contains(is_katakana) {

@@ -12,9 +12,11 @@ pattern!(TABLE = r"(?m)^([^>\n].*)?\t.*\n.*\t");
 
 /// The plain version, unless the formatted one has a table or says more. If they differ altogether, both.
 pub(crate) fn choose(plain: &str, formatted: &str) -> String {
-    let (plain_words, formatted_words) = (words(plain), words(formatted));
+    let plain_words = words(plain);
+    let formatted_words = words(formatted);
     let shared = plain_words.intersection(&formatted_words).count();
-    let (has_plain, says_more) = (shared == plain_words.len(), 2 * shared < formatted_words.len());
+    let has_plain = shared == plain_words.len();
+    let says_more = 2 * shared < formatted_words.len();
     let is_short = plain.len() <= PLACEHOLDER_BYTES;
     let is_preview = is_short
         && shared < formatted_words.len()

@@ -71,7 +71,9 @@ impl AuthenticationResults {
 
 /// Drops comments, and the separators within quoted strings. Both can repeat what the sender wrote.
 fn without_comments(value: &str) -> String {
-    let (mut plain, mut depth, mut is_quoted) = (String::new(), 0_usize, false);
+    let mut plain = String::new();
+    let mut depth = 0_usize;
+    let mut is_quoted = false;
     let mut chars = value.chars();
     while let Some(c) = chars.next() {
         match c {

@@ -128,7 +128,8 @@ impl Body {
 impl Collector {
     fn visit(&mut self, part: &Part<'_>, wants_text: bool) -> Result<(), Unreadable> {
         if part.mime == "multipart/alternative" {
-            let (mut forms, before): (Vec<_>, _) = (part.children.iter().collect(), self.text.len());
+            let mut forms: Vec<_> = part.children.iter().collect();
+            let before = self.text.len();
             forms.retain(|form| !matches!(form.mime.as_str(), "text/x-amp-html" | "text/watch-html"));
             forms.sort_by_key(|form| form.mime != "text/plain");
             forms.into_iter().try_for_each(|form| self.visit_alternative(form, wants_text, before))
@@ -153,7 +154,9 @@ impl Collector {
         wants_text: bool,
         start: usize,
     ) -> Result<(), Unreadable> {
-        let (known, files, source_bytes) = (self.text.split_off(start), self.files.len(), self.source_bytes);
+        let known = self.text.split_off(start);
+        let files = self.files.len();
+        let source_bytes = self.source_bytes;
         match self.visit(form, wants_text) {
             // Its text is optional, but it may still have files.
             Err(_) if wants_text && !known.is_empty() => {
@@ -202,7 +205,8 @@ impl Collector {
     }
 
     fn add_file(&mut self, part: &Part<'_>) -> Result<(), Unreadable> {
-        let (encoding, name) = (part.encoding(), part.head.file_name());
+        let encoding = part.encoding();
+        let name = part.head.file_name();
         if SIGNATURES.contains(&part.mime.as_str()) {
             return Ok(());
         }
@@ -210,8 +214,8 @@ impl Collector {
         if content.is_empty() {
             return Ok(());
         }
-        let (range, container) =
-            (part.offset..part.offset + part.content.len(), Container::of(part, &content));
+        let range = part.offset..part.offset + part.content.len();
+        let container = Container::of(part, &content);
         let unpacked = container.and_then(|container| self.unpack(container, part, &content));
         if unpacked.is_none() && container == Some(Container::Email) {
             append(&mut self.appendix, &format!("{ATTACHED_EMAIL}\n{NOT_READ}"));
@@ -281,7 +285,8 @@ impl Collector {
     fn unpack(&mut self, container: Container, part: &Part<'_>, content: &[u8]) -> Option<Opened> {
         let unpacked = container.open(content, part.head.file_name(), self.depth, &mut self.budget)?;
         let (head, _) = mime::head(&unpacked.entity);
-        let (headers, root) = (Headers::read(&head), self.budget.parse(&unpacked.entity));
+        let headers = Headers::read(&head);
+        let root = self.budget.parse(&unpacked.entity);
         let mut inner = Self {
             depth: self.depth + 1,
             source_bytes: self.source_bytes,
@@ -356,7 +361,8 @@ pub(crate) fn is_attached(part: &Part<'_>) -> bool {
 
 /// Joins the soft line breaks of `format=flowed` (RFC 3676).
 fn unflow(text: &str, deletes_space: bool) -> String {
-    let (mut joined, mut open_depth) = (String::new(), None);
+    let mut joined = String::new();
+    let mut open_depth = None;
     for line in text.lines() {
         let (marks, rest) = line.split_at(line.len() - line.trim_start_matches('>').len());
         let content = rest.strip_prefix(' ').unwrap_or(rest);

@@ -77,7 +77,8 @@ pub(crate) fn has_robot_subject(head: &Head) -> bool {
 pub(crate) fn classify(head: &Head, headers: &Headers, parts: &[&Part<'_>]) -> Kind {
     let report = parts.iter().find(|part| part.mime.ends_with("delivery-status"));
     let from = headers.from.as_ref().map_or_else(|| head.value("From"), |from| from.address.clone());
-    let (submitted, precedence) = (head.keyword("Auto-Submitted"), head.keyword("Precedence"));
+    let submitted = head.keyword("Auto-Submitted");
+    let precedence = head.keyword("Precedence");
     let report_type = head.parameter("report-type").unwrap_or_default().to_ascii_lowercase();
     // An abuse report quotes an email of ours that was delivered.
     if report_type == "feedback-report" || parts.iter().any(|part| part.mime == "message/feedback-report") {

@@ -66,8 +66,8 @@ impl Headers {
         if references.len() > REFERENCES_MAX {
             references.drain(1..=references.len() - REFERENCES_MAX);
         }
-        let (to, cc): (Vec<_>, Vec<_>) =
-            (addresses(message.and_then(Message::to)), addresses(message.and_then(Message::cc)));
+        let to: Vec<_> = addresses(message.and_then(Message::to));
+        let cc: Vec<_> = addresses(message.and_then(Message::cc));
         let reply_to = || senders(message.and_then(Message::reply_to)).take(RECIPIENTS_MAX);
         Self {
             from: senders(from).next(),

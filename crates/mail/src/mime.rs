@@ -85,7 +85,8 @@ impl<'a> Walk<'a> {
         if depth > DEPTH_MAX || self.header_bytes > ALL_HEADER_BYTES {
             return Err(Unreadable::TooComplex);
         }
-        let (mime, mut children) = (head.mime(), Vec::new());
+        let mime = head.mime();
+        let mut children = Vec::new();
         if mime.starts_with("multipart/") {
             let boundary = head.parameter("boundary").ok_or(Unreadable::Malformed)?;
             for child in self.split(offset..range.end, format!("--{}", boundary.trim_end()).as_bytes())? {
@@ -97,7 +98,8 @@ impl<'a> Walk<'a> {
 
     /// The ranges between the delimiters. The closing one may be missing.
     fn split(&mut self, range: Range<usize>, delimiter: &[u8]) -> Result<Vec<Range<usize>>, Unreadable> {
-        let (mut ranges, mut open) = (Vec::new(), None);
+        let mut ranges = Vec::new();
+        let mut open = None;
         for (at, line) in lines(&self.raw[range.clone()]) {
             self.lines += 1;
             if self.lines > LINES_MAX || self.parts > PARTS_MAX {

@@ -109,7 +109,8 @@ impl TokenKey {
     /// The token as the part of a message id before the `@`.
     #[must_use]
     pub fn seal(&self, token: &ReplyToken, recipient: &str) -> String {
-        let (seq, issued) = (token.seq.to_be_bytes(), token.issued.to_be_bytes());
+        let seq = token.seq.to_be_bytes();
+        let issued = token.issued.to_be_bytes();
         let mut bytes =
             [&[token.thread as u8][..], &token.session, &seq, &issued, &self.hash(recipient)].concat();
         bytes.extend(token.service.iter().flat_map(|service| service.0));
@@ -148,7 +149,8 @@ impl TokenKey {
             Thread::UnverifiedWithCc,
         ];
         let thread = *kinds.get(usize::from(*thread))?;
-        let (seq, issued) = (u32::from_be_bytes(*seq), u32::from_be_bytes(*issued));
+        let seq = u32::from_be_bytes(*seq);
+        let issued = u32::from_be_bytes(*issued);
         let token = ReplyToken { thread, session: *session, seq, issued, service, topic };
         recipient.is_none_or(|recipient| self.hash(recipient) == hash).then_some(token)
     }

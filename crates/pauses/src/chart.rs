@@ -68,7 +68,8 @@ fn write_axes(svg: &mut String, scale: &Scale) {
     for (pause, label) in
         [(1.0, "1 ms"), (10.0, "10 ms"), (100.0, "100 ms"), (1e3, "1 s"), (1e4, "10 s"), (1e5, "100 s")]
     {
-        let (y, end) = (y(pause), MARGIN + WIDTH);
+        let y = y(pause);
+        let end = MARGIN + WIDTH;
         let _ = writeln!(
             svg,
             "<line x1=\"{MARGIN}\" x2=\"{end}\" y1=\"{y:.1}\" y2=\"{y:.1}\" stroke=\"#ddd\"/>\
@@ -90,7 +91,8 @@ fn write_axes(svg: &mut String, scale: &Scale) {
 }
 
 fn write_mark(svg: &mut String, scale: &Scale, Mark { span, label }: &Mark) {
-    let (x, end) = (scale.x(span.from), scale.x(span.to));
+    let x = scale.x(span.from);
+    let end = scale.x(span.to);
     let _ = writeln!(
         svg,
         "<rect x=\"{x:.1}\" y=\"{MARGIN}\" width=\"{:.1}\" height=\"{HEIGHT}\" fill=\"#fdecea\"/>\
@@ -106,13 +108,15 @@ fn write_mark(svg: &mut String, scale: &Scale, Mark { span, label }: &Mark) {
 /// Dots at the same position are drawn once.
 fn write_dots(svg: &mut String, scale: &Scale, messages: &[Message]) {
     let position = |message: &Message| {
-        let (x, y) = (scale.x(message.scheduled), y(message.pause()));
+        let x = scale.x(message.scheduled);
+        let y = y(message.pause());
         ((x * 2.0).round() as i64, (y * 2.0).round() as i64, message.acknowledged.is_none())
     };
     let positions: BTreeSet<_> = messages.iter().map(position).collect();
     for (x, y, is_lost) in positions {
         let color = if is_lost { "#c0392b" } else { "#1f5fa8" };
-        let (x, y) = (x as f64 / 2.0, y as f64 / 2.0);
+        let x = x as f64 / 2.0;
+        let y = y as f64 / 2.0;
         let _ = writeln!(svg, "<circle cx=\"{x}\" cy=\"{y}\" r=\"1.2\" fill=\"{color}\"/>");
     }
 }

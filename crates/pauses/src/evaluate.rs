@@ -62,8 +62,8 @@ impl Evaluator {
             Some(Finding { what: what.to_owned(), found, most: 0.0, unit: "" })
         };
         match check {
-            Check::Median(group, limit) => self.pause(("median", |all| all.p50), group, limit, rounds),
-            Check::P99(group, limit) => self.pause(("p99", |all| all.p99), group, limit, rounds),
+            Check::Median(group, limit) => self.pause("median", |all| all.p50, group, limit, rounds),
+            Check::P99(group, limit) => self.pause("p99", |all| all.p99, group, limit, rounds),
             Check::NoFailure(group) => {
                 let of = if group == Group::All { String::new() } else { format!(" of {}", group.label()) };
                 none(&format!("failed requests{of}"), &|round| round.failures(group).count())
@@ -90,7 +90,8 @@ impl Evaluator {
 
     fn pause(
         &self,
-        (statistic, select): (&str, fn(Percentiles) -> f64),
+        statistic: &str,
+        select: fn(Percentiles) -> f64,
         group: Group,
         limit: Limit,
         rounds: &[&Impact],

@@ -148,7 +148,8 @@ impl Parser {
 
     fn send(&mut self, line: &Value) -> anyhow::Result<()> {
         self.record_activity(line, "b")?;
-        let (scheduled, sent) = (self.start + u64_field(line, "i")?, self.start + u64_field(line, "b")?);
+        let scheduled = self.start + u64_field(line, "i")?;
+        let sent = self.start + u64_field(line, "b")?;
         let attempt = u64_field(line, "n")?;
         let pending = self.pending.entry(message_key(line)?).or_default();
         pending.scheduled = scheduled;
@@ -159,7 +160,8 @@ impl Parser {
 
     fn answer(&mut self, line: &Value) -> anyhow::Result<()> {
         self.record_activity(line, "e")?;
-        let (session, at) = (u32_field(line, "s")?, self.start + u64_field(line, "e")?);
+        let session = u32_field(line, "s")?;
+        let at = self.start + u64_field(line, "e")?;
         let pending = self.pending.get_mut(&message_key(line)?).context("a response without a request")?;
         pending.unanswered.remove(&u64_field(line, "n")?);
         let outcome = line["r"].as_object().and_then(|outcomes| outcomes.iter().next());
@@ -198,7 +200,8 @@ impl Parser {
     }
 
     fn record_activity(&mut self, line: &Value, time: &str) -> anyhow::Result<()> {
-        let (actor, session) = (u64_field(line, "a")?, u32_field(line, "s")?);
+        let actor = u64_field(line, "a")?;
+        let session = u32_field(line, "s")?;
         let Some((count, is_new)) = self.connections.get_mut(&actor) else { return Ok(()) };
         if std::mem::take(is_new) && *count > 1 {
             self.history.reconnections.push((session, self.start + u64_field(line, time)?));

@@ -40,7 +40,8 @@ impl ContactHolds {
         Ok(match change {
             Change::DeleteNote { contact, .. } => self.held(*contact).await?.is_some(),
             Change::Edit { contact, edit, .. } => self.held(*contact).await?.is_some_and(|held| {
-                let (attributes, identifiers) = (held.attributes(), held.identifiers());
+                let attributes = held.attributes();
+                let identifiers = held.identifiers();
                 let is_stored = |removed: &Identifier| {
                     held.holds(removed)
                         || identifiers

@@ -118,7 +118,8 @@ impl Privacy {
     }
 
     async fn direct_forwards(&self, source: &Head) -> Result<Vec<Member>> {
-        let (links, mut members) = (self.links_of(source).await?, Vec::new());
+        let links = self.links_of(source).await?;
+        let mut members = Vec::new();
         for copy in links.email.unwrap_or_default().forwards {
             let Some(copy) = SessionId::parse(&copy) else { continue };
             // A stub names no source, but later conversations of its thread may quote the forward.

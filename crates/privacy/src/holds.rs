@@ -211,7 +211,8 @@ impl<'a> Coverage<'a> {
         if self.holds.is_empty() {
             return Ok(false);
         }
-        let (mut next, mut visited) = (Some(session), BTreeSet::new());
+        let mut next = Some(session);
+        let mut visited = BTreeSet::new();
         while let Some(session) = next.filter(|session| visited.insert(*session)) {
             if self.names(&HoldTarget::Session { session }) {
                 return Ok(true);

@@ -38,7 +38,8 @@ impl Privacy {
 
     /// Its target, and the sources that confirm their link. An interrupted merge has left one that does not.
     async fn merge_partners(&self, head: &Head) -> Result<Vec<Head>> {
-        let (links, mut partners) = (self.email_links(head).await?, Vec::new());
+        let links = self.email_links(head).await?;
+        let mut partners = Vec::new();
         if let Some(target) = links.merged_into {
             partners.extend(self.find_head(target).await?);
         }

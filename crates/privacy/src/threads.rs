@@ -35,8 +35,11 @@ impl Privacy {
     /// The conversations and stubs of a thread, in two reads each. It also walks on from the named one,
     /// because a restored backup can lack an earlier one.
     pub(crate) async fn thread_members(&self, named: &Head, end: End) -> Result<Vec<Member>> {
-        let (hasher, reader, rows) = (Hasher::new(&self.secret), self.contacts(), self.source.rows());
-        let (mut members, mut visited) = (Vec::new(), BTreeSet::new());
+        let hasher = Hasher::new(&self.secret);
+        let reader = self.contacts();
+        let rows = self.source.rows();
+        let mut members = Vec::new();
+        let mut visited = BTreeSet::new();
         for mut next in [thread_of(named), named.id] {
             while visited.insert(next) {
                 if visited.len() > CONVERSATIONS_MAX {

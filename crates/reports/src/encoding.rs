@@ -53,7 +53,8 @@ impl<'a> Reader<'a> {
     /// Reads what [`put_integer`] wrote.
     #[inline]
     pub fn integer(&mut self) -> Result<u64, DecodeError> {
-        let (mut value, mut shift) = (0, 0);
+        let mut value = 0;
+        let mut shift = 0;
         while shift < u64::BITS {
             let byte = self.byte()?;
             value |= u64::from(byte & 0x7f) << shift;

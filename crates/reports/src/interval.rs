@@ -58,7 +58,8 @@ impl IntervalRow {
         while !reader.is_empty() {
             let mut dimensions = Dimensions::default();
             for _ in 0..reader.integer()? {
-                let (number, value) = (reader.byte()?, reader.text()?);
+                let number = reader.byte()?;
+                let value = reader.text()?;
                 if let Some(dimension) = Dimension::ALL.into_iter().find(|each| *each as u8 == number) {
                     dimensions.insert(dimension, value.to_owned());
                 }

@@ -129,7 +129,8 @@ pub struct Period {
 impl Period {
     /// Parses two bounds. Each is a local date, which is included, or an instant on a quarter hour.
     pub fn parse(zone: Zone, from: &str, to: &str) -> Result<Self, PeriodError> {
-        let (start, end) = (zone.boundary("from", from)?, zone.boundary("to", to)?);
+        let start = zone.boundary("from", from)?;
+        let end = zone.boundary("to", to)?;
         if end <= start {
             return Err(PeriodError::Reversed);
         }
@@ -288,7 +289,9 @@ impl Intervals {
 /// Starts a span wherever the ordinal reaches a new maximum. It can fall when the clocks go back across
 /// midnight; the new day has begun all the same.
 fn spans(quarters: impl Iterator<Item = (Quarter, i64)>) -> (Vec<usize>, Vec<Interval>) {
-    let (mut positions, mut spans, mut highest) = (Vec::new(), Vec::new(), i64::MIN);
+    let mut positions = Vec::new();
+    let mut spans = Vec::new();
+    let mut highest = i64::MIN;
     for (quarter, ordinal) in quarters {
         match spans.last_mut() {
             Some(Interval::Span { end, .. }) if ordinal <= highest => *end = quarter.next(),

@@ -79,7 +79,8 @@ impl Vector {
     pub fn merge_encoded(&mut self, encoded: &[u8]) -> Result<(), DecodeError> {
         const UNKNOWN: DecodeError = DecodeError("a measure number is out of range");
         let mut reader = Reader(encoded);
-        let (mut key, mut position) = (0u32, 0);
+        let mut key = 0u32;
+        let mut position = 0;
         for _ in 0..reader.integer()? {
             let header = reader.integer()?;
             key = u32::try_from(u64::from(key) + (header >> 1)).map_err(|_| UNKNOWN)?;

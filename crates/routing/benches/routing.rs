@@ -80,8 +80,8 @@ struct Simulation {
 impl Simulation {
     fn new(center: Arc<Center>) -> Self {
         let free = center.agents.keys().map(|agent| (agent.clone(), CAPACITY)).collect();
-        let (matchmaker, agents) =
-            (Matchmaker::new(center.clone()), center.agents.keys().cloned().collect::<Vec<_>>());
+        let matchmaker = Matchmaker::new(center.clone());
+        let agents = center.agents.keys().cloned().collect::<Vec<_>>();
         let mut simulation = Self {
             center,
             matchmaker,
@@ -117,7 +117,8 @@ impl Simulation {
 
     /// A fifth of the requests are heavy, a third need a second skill, and a tenth prefer an agent.
     fn arrive(&mut self) {
-        let (n, number) = (self.arrivals, pick(self.arrivals, 0, QUEUES));
+        let n = self.arrivals;
+        let number = pick(self.arrivals, 0, QUEUES);
         let queue = format!("q{number}");
         let mut needs = requirements(&self.center, &self.center.services[&queue], &queue);
         needs.weight = 1 + u32::from(pick(n, 1, 5) == 0);
@@ -176,7 +177,8 @@ fn measure(center: &Arc<Center>, backlog: u64, active: usize) -> f64 {
     while simulation.decisions < DECISIONS / 5 {
         simulation.step(backlog, active);
     }
-    let (started, before) = (Instant::now(), simulation.decisions);
+    let started = Instant::now();
+    let before = simulation.decisions;
     while simulation.decisions < before + DECISIONS {
         simulation.step(backlog, active);
     }

@@ -93,7 +93,8 @@ impl Member {
 
     /// A proposal in flight counts like the offer that it will become.
     pub(super) fn turn(&self) -> Turn {
-        let (load, since) = (self.announced.load.saturating_add(self.proposed), self.announced.idle_since);
+        let load = self.announced.load.saturating_add(self.proposed);
+        let since = self.announced.idle_since;
         let idle_since = if self.proposed > 0 { since.max(self.proposed_at) } else { since };
         Turn { is_busy: load > 0, idle_since, load }
     }

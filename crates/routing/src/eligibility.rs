@@ -67,7 +67,8 @@ impl Class {
         let positions = center.skills.keys().enumerate();
         let levels: Vec<_> =
             positions.filter_map(|(index, skill)| Some((index, *skills.get(skill)?))).collect();
-        let (unit, weight) = (request.unit.clone(), request.requirements.weight);
+        let unit = request.unit.clone();
+        let weight = request.requirements.weight;
         let unit_position = center.units.keys().position(|name| Some(name) == unit.as_ref());
         let mut hasher = Xxh3::new();
         (queue, &levels, weight, &unit).hash(&mut hasher);

@@ -22,12 +22,12 @@ use std::sync::Arc;
 
 // The derive macros expand to `crate::codec`.
 use holdfast_base::codec;
-use holdfast_base::limits;
 
 pub use self::explain::WaitReport;
 pub use self::proposals::Proposal;
 pub use self::request::Ignored;
 
+use holdfast_base::limits::{AVOID_MAX, REFUSED_PAUSE, SEEKS_MAX};
 use holdfast_base::types::routing::{Availability, RequestId, RoutingRequest};
 use holdfast_base::types::{AgentId, ReservationId, SessionId, Time};
 use holdfast_config::center::Center;
@@ -96,12 +96,12 @@ impl Matchmaker {
     /// false if the matchmaker is full.
     pub fn register(&mut self, session: SessionId, mut request: RoutingRequest, now: Time) -> bool {
         let id = RequestId { session, consult: request.consult };
-        request.avoid.truncate(limits::AVOID_MAX);
+        request.avoid.truncate(AVOID_MAX);
         if self.queues.renew(id, &request, now) {
             return true;
         }
         let replaced = self.remove(id, now);
-        if self.queues.len() >= limits::SEEKS_MAX {
+        if self.queues.len() >= SEEKS_MAX {
             return false;
         }
         if replaced.is_none() && id.consult.is_none() && !request.avoid.is_empty() {
@@ -173,7 +173,7 @@ impl Matchmaker {
     /// The agent's journal rejected the reservation. The request waits again, and the agent is paused briefly.
     pub fn denied(&mut self, reservation: ReservationId, now: Time) {
         if let Some(agent) = self.end_proposal(reservation) {
-            self.roster.pause(&agent, now.plus(limits::REFUSED_PAUSE));
+            self.roster.pause(&agent, now.plus(REFUSED_PAUSE));
         }
     }
 

@@ -143,7 +143,8 @@ impl Waiting {
     /// The only agent who may be offered the request now. A preference does not apply while its agent is signed
     /// out, does not serve the queue, or is not in the unit.
     pub(super) fn exclusive_agent(&self, roster: &Roster) -> Option<&AgentId> {
-        let (agent, request) = (&self.preferred.as_ref()?.agent, &self.request);
+        let agent = &self.preferred.as_ref()?.agent;
+        let request = &self.request;
         let member = roster.get(agent)?;
         (member.serves(&request.queue) && member.is_in(request.unit.as_ref())).then_some(agent)
     }

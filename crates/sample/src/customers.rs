@@ -56,7 +56,8 @@ impl Customers {
         }
         self.count += 1;
         let spoken = random.weighted(languages, |language| language.weight);
-        let (first, last) = (spoken.phrase("first", random), spoken.phrase("last", random));
+        let first = spoken.phrase("first", random);
+        let last = spoken.phrase("last", random);
         let mut attributes = BTreeMap::new();
         if random.chance(0.75) {
             let words =

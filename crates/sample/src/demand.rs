@@ -45,8 +45,10 @@ pub(crate) fn slots(plan: Plan, hours: &Hours, random: &mut Random) -> Result<Ve
         local(plan.end).and_then(|end| end.checked_sub(plan.days.cast_signed().days())?.start_of_day());
     let first = first.map_err(invalid)?.timestamp().as_millisecond().unsigned_abs();
     let last = Time(plan.end.0 - LAST_START);
-    let (mut slots, mut weights) = (Vec::new(), Vec::new());
-    let (mut of_day, mut incident_hours) = (1.0, 0_u8);
+    let mut slots = Vec::new();
+    let mut weights = Vec::new();
+    let mut of_day = 1.0;
+    let mut incident_hours = 0_u8;
     for start in (first..last.0).step_by(HOUR as usize).map(Time) {
         let at = local(start).map_err(invalid)?;
         if at.hour() == 0 {
@@ -62,7 +64,8 @@ pub(crate) fn slots(plan: Plan, hours: &Hours, random: &mut Random) -> Result<Ve
         slots.push(Slot { start, length, is_open, forecast, arrivals: 0 });
     }
     let scale = plan.conversations as f64 / weights.iter().sum::<f64>();
-    let (mut cumulative, mut assigned) = (0.0, 0);
+    let mut cumulative = 0.0;
+    let mut assigned = 0;
     for (slot, weight) in slots.iter_mut().zip(weights) {
         cumulative += weight;
         let reached = (cumulative * scale).round() as u64;

@@ -50,9 +50,11 @@ pub async fn fill_inbox(router: &dyn StaffRouter) -> Result<(), SampleError> {
 }
 
 fn generate(router: &dyn StaffRouter, script: &str) -> Result<(SessionId, Vec<Mutation>), SampleError> {
-    let (center, runtime) = (router.center(), router.journals().runtime());
+    let center = router.center();
+    let runtime = router.journals().runtime();
     let service = center.services.get(SERVICE).ok_or_else(|| invalid("its service is missing"))?;
-    let (masks, end) = (center.masks_of(service), runtime.now());
+    let masks = center.masks_of(service);
+    let end = runtime.now();
     let id =
         SessionId(uuid::Builder::from_random_bytes(runtime.random().to_be_bytes()).into_uuid().into_bytes());
     let mut thread = Thread {
@@ -142,7 +144,8 @@ impl Thread<'_> {
             has_excerpt: false,
             channel: (channel != "web").then(|| Box::new(origin)),
         });
-        let (is_new, nick) = (self.session.seq() == Seq(0), Some(name.to_owned()));
+        let is_new = self.session.seq() == Seq(0);
+        let nick = Some(name.to_owned());
         let act = if birth.channel.is_some() {
             let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
             Act::ReceiveChannelEvent(Box::new(ChannelEvent {
@@ -174,7 +177,8 @@ impl Thread<'_> {
 
     fn act(&mut self, by: Actor, act: Act) -> Result<(), SampleError> {
         let seq = self.session.seq();
-        let (id, after) = (MessageId(format!("sample-{}", seq.0)), Some(seq));
+        let id = MessageId(format!("sample-{}", seq.0));
+        let after = Some(seq);
         self.input(&Input::Request(ActRequest { by, id, after, act }))
     }
 
@@ -183,7 +187,8 @@ impl Thread<'_> {
             self.session.decide(&mut self.presence, input, &self.rules, self.now).map_err(invalid)?;
         let id = JournalId::Session(self.session.id());
         for draft in decision.drafts {
-            let (event, mut body) = (draft.at(self.session.seq().next(), self.now), Vec::new());
+            let event = draft.at(self.session.seq().next(), self.now);
+            let mut body = Vec::new();
             self.session.apply(&event);
             encode_event(&event, &mut body);
             self.rows.push(claim::put_event(&id, EPOCH, event.seq, &Stored::new(Seq(0), 0, &body)));

@@ -32,7 +32,8 @@ impl Record {
         self.archive(session.seq(), state, out);
         let head = session.head();
         out.push(record::put_head(&self.id, encode_head(&head), head.seq.0.cast_signed()));
-        let (month, lists) = (record_month(head.started), index_names(&head, Some(hasher)));
+        let month = record_month(head.started);
+        let lists = index_names(&head, Some(hasher));
         out.extend(lists.iter().map(|list| record::index(list, &month, head.started, &self.id, 1)));
     }
 

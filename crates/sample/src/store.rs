@@ -54,7 +54,8 @@ pub async fn fill(
     let mut simulation = Simulation::new(plan, &center, &languages, Hasher::new(secret))?;
     let mut mutations = simulation.next_rows(BATCH_ROWS)?;
     while !mutations.is_empty() {
-        let (batch, finished) = (Batch { mutations }, simulation.finished());
+        let batch = Batch { mutations };
+        let finished = simulation.finished();
         // The store writes this batch while the next one is generated.
         let pending = rows.write(batch.clone());
         mutations = simulation.next_rows(BATCH_ROWS)?;

@@ -59,7 +59,8 @@ pub(crate) fn languages() -> Result<Vec<Language>, SampleError> {
 impl Language {
     fn parse(code: &'static str, weight: u64, text: &'static str) -> Result<Self, SampleError> {
         let invalid = |what: &str| SampleError::Configuration(format!("text/{code}.txt: {what}"));
-        let (mut sections, mut name) = (BTreeMap::<_, Vec<Turn>>::new(), "");
+        let mut sections = BTreeMap::<_, Vec<Turn>>::new();
+        let mut name = "";
         for line in text.lines().filter(|line| !line.is_empty()) {
             if let Some(section) = line.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
                 name = section;

@@ -22,7 +22,8 @@ pub(crate) struct Number {
 
 /// The phone numbers in a text, in order.
 pub(crate) fn numbers(text: &str, phones: PhoneTerms<'_>) -> Vec<Number> {
-    let (mut found, mut from) = (Vec::new(), 0);
+    let mut found = Vec::new();
+    let mut from = 0;
     while let Some(offset) = text[from..].find(|c| digit(c).is_some()) {
         let before = &text[from..from + offset];
         let (digits, length) = digits_at(&text[from + offset..]);

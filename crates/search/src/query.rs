@@ -154,9 +154,11 @@ fn quoted(text: &str, phones: PhoneTerms<'_>) -> Option<Clause> {
 }
 
 fn unquoted<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, Clause)>, QueryError> {
-    let (mut clauses, mut from) = (Vec::new(), 0);
+    let mut clauses = Vec::new();
+    let mut from = 0;
     for number in phone::numbers(text, phones) {
-        let (before, after) = (&text[..number.source.start], &text[number.source.end..]);
+        let before = &text[..number.source.start];
+        let after = &text[number.source.end..];
         let is_in_word = |rest: Option<&str>| {
             rest.is_some_and(|rest| rest.contains(|c: char| c.is_alphanumeric() || c == '*'))
         };
@@ -178,7 +180,8 @@ fn unquoted<'a>(text: &'a str, phones: PhoneTerms<'_>) -> Result<Vec<(&'a str, C
 fn groups(text: &str) -> Result<Vec<(&str, Clause)>, QueryError> {
     let is_group = |word: &str| word.contains(char::is_numeric) && !word.contains('@');
     let pieces: Vec<&str> = text.split_inclusive(char::is_whitespace).collect();
-    let (mut clauses, mut rest) = (Vec::new(), text);
+    let mut clauses = Vec::new();
+    let mut rest = text;
     for run in pieces.chunk_by(|one, next| is_group(one) && is_group(next)) {
         let (part, after) = rest.split_at(run.iter().map(|piece| piece.len()).sum());
         rest = after;

@@ -43,7 +43,8 @@ impl Reference {
 
     /// Its bytes in a text, if it starts with the token at index `first`.
     pub(crate) fn occurrence(&self, tokens: &Tokens, first: usize) -> Option<Range<usize>> {
-        let (list, mut rest) = (&tokens.list()[first..], self.text.as_str());
+        let list = &tokens.list()[first..];
+        let mut rest = self.text.as_str();
         for token in list {
             let text = tokens.text(token);
             if text == rest || (self.is_prefix && text.starts_with(rest)) {

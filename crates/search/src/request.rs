@@ -81,7 +81,8 @@ impl Hit {
             return None;
         }
         let (time, id) = cursor.split_at(16);
-        let (time, id) = (u64::from_str_radix(time, 16).ok()?, u128::from_str_radix(id, 16).ok()?);
+        let time = u64::from_str_radix(time, 16).ok()?;
+        let id = u128::from_str_radix(id, 16).ok()?;
         Some(Self { time, id: id.to_be_bytes() })
     }
 }

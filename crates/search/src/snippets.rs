@@ -66,7 +66,8 @@ pub fn excerpts<'a>(
     phones: PhoneTerms<'_>,
 ) -> Option<Excerpts> {
     let has_phones = query.clauses.iter().any(|clause| !clause.phones.is_empty());
-    let (mut tokens, mut found) = (Tokens::default(), Vec::new());
+    let mut tokens = Tokens::default();
+    let mut found = Vec::new();
     for (key, text) in passages {
         tokens.read(text);
         let numbers = if has_phones { phone::numbers(text, phones) } else { Vec::new() };
@@ -82,7 +83,8 @@ pub fn excerpts<'a>(
                 .flat_map(|passage| &passage.matches)
                 .any(|it| (it.clause, it.phrase) == (index, phrase))
         };
-        let (has_all, has_whole) = ((0..clause.phrases.len()).all(|phrase| has(Some(phrase))), has(None));
+        let has_all = (0..clause.phrases.len()).all(|phrase| has(Some(phrase)));
+        let has_whole = has(None);
         if !has_all && !has_whole && clause.granted.is_empty() {
             return None;
         }
@@ -140,7 +142,8 @@ fn matches(query: &Query, tokens: &Tokens, numbers: &[Number]) -> Vec<Match> {
 /// The bytes of the phrase, if it starts with the token at index `first`.
 fn occurrence(phrase: &Phrase, tokens: &Tokens, first: usize) -> Option<Range<usize>> {
     let mut rest = tokens.list()[first..].iter();
-    let (start, (head, tail)) = (rest.next()?, phrase.terms.split_first()?);
+    let start = rest.next()?;
+    let (head, tail) = phrase.terms.split_first()?;
     let is = |term: &Term, token: &Token| term.matches(tokens.text(token));
     let mut last = Some(start).filter(|token| is(head, token))?;
     for term in tail {
@@ -210,10 +213,12 @@ fn cut(passage: &Passage<'_>, window: Range<usize>) -> Snippet {
         Some(last) if last.is_match == is_match => last.text.push_str(text),
         _ => parts.push(Part { text: text.to_owned(), is_match }),
     };
-    let (text, mut done) = (passage.text, window.start);
+    let text = passage.text;
+    let mut done = window.start;
     push(if window.start > 0 { "…" } else { "" }, false);
     for Match { source, .. } in &passage.matches {
-        let (start, end) = (source.start.clamp(done, window.end), source.end.clamp(done, window.end));
+        let start = source.start.clamp(done, window.end);
+        let end = source.end.clamp(done, window.end);
         push(&text[done..start], false);
         push(&text[start..end], true);
         done = end;

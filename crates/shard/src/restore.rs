@@ -85,7 +85,8 @@ impl Reconciler<'_> {
             Some(Proof::Record(_) | Proof::Erased(_)) => return Ok((Vec::new(), true)),
         };
         let mut read = reading::heads(self.rows, id).await?;
-        let (checkpoint, starts) = (read.checkpoint.take(), read.cuts.clone());
+        let checkpoint = read.checkpoint.take();
+        let starts = read.cuts.clone();
         read.cuts.values_mut().for_each(|start| start.watermark = Seq(0));
         let mut promises = self.read_events(id, &mut read).await?;
         let (chain, last) = match adopt(&read, Epoch(u64::MAX)) {
@@ -106,12 +107,14 @@ impl Reconciler<'_> {
             writes.push(self.delete(Table::Journal, partition, keys::event(epoch, seq)));
         }
         for (epoch, start) in starts {
-            let (table, clustering) = (Table::Heads, keys::epoch_start(epoch));
+            let table = Table::Heads;
+            let clustering = keys::epoch_start(epoch);
             if last == Seq(0) {
                 writes.push(delete(table, clustering));
             } else if start.watermark > last {
                 let value = EpochStart { watermark: last, ..start }.bytes().into();
-                let (partition, timestamp) = (keys::journal(id).into(), self.now.0.cast_signed());
+                let partition = keys::journal(id).into();
+                let timestamp = self.now.0.cast_signed();
                 writes.push(Mutation::Put { table, partition, clustering, value, timestamp });
             }
         }
@@ -132,7 +135,8 @@ impl Reconciler<'_> {
     async fn read_events(&self, id: &JournalId, read: &mut Read) -> Result<Vec<Promise>, ReadError> {
         let mut promises = Vec::new();
         for segment in 0..u32::MAX {
-            let (partition, known) = (keys::segment_partition(id, segment), promises.len());
+            let partition = keys::segment_partition(id, segment);
+            let known = promises.len();
             let mut rows = PartitionRows::new(self.rows, Table::Journal, partition, Bytes::new());
             while let Some(row) = rows.next().await? {
                 let Some(at) = read.note(keys::parse_event(&row.clustering)) else { continue };

@@ -82,7 +82,8 @@ pub(crate) fn standard_signature(key: &[u8], id: &str, timestamp: &str, body: &[
 }
 
 pub(crate) fn has_standard_signature(request: &Request) -> bool {
-    let (id, timestamp) = (request.header("webhook-id"), request.header("webhook-timestamp"));
+    let id = request.header("webhook-id");
+    let timestamp = request.header("webhook-timestamp");
     let expected = standard_signature(STANDARD_KEY, id, timestamp, &request.body);
     is_recent(timestamp.parse().ok(), TOLERANCE)
         && request.header("webhook-signature").split(' ').any(|signature| signature == expected)
@@ -102,7 +103,8 @@ pub(crate) fn verified_jwt(
     let (signed, signature) = token.rsplit_once('.')?;
     let (header, claims) = signed.split_once('.')?;
     let parse = |part: &str| serde_json::from_slice::<Value>(&from_base64url(part)?).ok();
-    let (header, claims) = (parse(header)?, parse(claims)?);
+    let header = parse(header)?;
+    let claims = parse(claims)?;
     (header["alg"] == algorithm && verify(signed.as_bytes(), &from_base64url(signature)?))
         .then_some((header, claims))
 }

@@ -87,7 +87,8 @@ impl Request {
 
     async fn read_multipart(&mut self, boundary: String) -> Result<(), multer::Error> {
         let body = futures_util::stream::iter([Ok::<_, std::io::Error>(self.body.clone())]);
-        let (mut parts, mut fields) = (multer::Multipart::new(body, boundary), Map::new());
+        let mut parts = multer::Multipart::new(body, boundary);
+        let mut fields = Map::new();
         while let Some(part) = parts.next_field().await? {
             let field = part.name().unwrap_or_default().to_owned();
             let mime = part.content_type().map(ToString::to_string).unwrap_or_default();

@@ -97,7 +97,9 @@ impl Simulator {
 
     /// The table `[channel.KIND]`, to which further keys can be appended.
     pub fn channel_toml(&self, kind: Kind, service: &str) -> String {
-        let (name, title, api_url) = (kind.name(), kind.title(), self.world().api_url(kind));
+        let name = kind.name();
+        let title = kind.title();
+        let api_url = self.world().api_url(kind);
         let host = self.url().trim_start_matches("http://");
         format!(
             "[channel.{name}]\nkind = \"{name}\"\ntitle = \"{title}\"\nservice = \"{service}\"\n\

@@ -39,7 +39,9 @@ pub(crate) struct Measured {
 pub(crate) async fn run(simulator: &Simulator, load: &Load) -> anyhow::Result<Measured> {
     ensure!(load.rate > 0 && load.phones > 0, "rate and phones must be at least 1");
     ensure!((1..=WEBHOOKS_MAX).contains(&load.count), "count must be 1 to {WEBHOOKS_MAX}");
-    let (start, mut posts, mut results) = (Instant::now(), JoinSet::new(), Vec::new());
+    let start = Instant::now();
+    let mut posts = JoinSet::new();
+    let mut results = Vec::new();
     for index in 0..load.count {
         let due = start + Duration::from_secs(index.into()) / load.rate;
         tokio::time::sleep_until(due).await;

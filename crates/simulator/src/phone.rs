@@ -115,9 +115,12 @@ impl Phone {
     }
 
     pub(crate) fn prepare(&self, action: &Action) -> anyhow::Result<Vec<Webhook>> {
-        let (kind, mut world) = (self.kind, self.simulator.world());
-        let (url, api_url) = (world.webhook_url(kind), world.api_url(kind));
-        let (id, serial) = (world.next_id(kind, self.number), world.next_serial());
+        let kind = self.kind;
+        let mut world = self.simulator.world();
+        let url = world.webhook_url(kind);
+        let api_url = world.api_url(kind);
+        let id = world.next_id(kind, self.number);
+        let serial = world.next_serial();
         let file = store_file(&mut world, kind, action);
         let thread = world.thread(kind, self.number);
         let Some(input) = resolve(thread, action, file.as_ref())? else {

@@ -61,7 +61,8 @@ pub(crate) struct DeviceState {
 impl Simulator {
     /// The table `[push.SERVICE]`, to which further keys can be appended.
     pub fn push_toml(&self, service: Push) -> String {
-        let (url, host) = (self.url(), self.url().trim_start_matches("http://"));
+        let url = self.url();
+        let host = self.url().trim_start_matches("http://");
         let key = pem(P256_KEY.to_pkcs8v1().expect("a PKCS #8 key").as_ref());
         match service {
             Push::Web => {
@@ -212,7 +213,9 @@ fn has_vapid(world: &World, request: &Request) -> Option<bool> {
 
 /// RFC 8291, for one record.
 fn decrypt(device: &DeviceState, body: &[u8]) -> Option<Value> {
-    let (salt, sender, record) = (body.get(..16)?, body.get(21..86)?, body.get(86..)?);
+    let salt = body.get(..16)?;
+    let sender = body.get(21..86)?;
+    let record = body.get(86..)?;
     let peer = agreement::UnparsedPublicKey::new(&agreement::ECDH_P256, sender);
     let shared = agreement::agree(&device.key, peer, (), |secret| Ok(secret.to_vec())).ok()?;
     let hkdf =
@@ -222,7 +225,8 @@ fn decrypt(device: &DeviceState, body: &[u8]) -> Option<Value> {
     let key = hkdf(salt, &material, b"Content-Encoding: aes128gcm\0");
     let nonce = hkdf(salt, &material, b"Content-Encoding: nonce\0");
     let key = aead::LessSafeKey::new(aead::UnboundKey::new(&aead::AES_128_GCM, &key[..16]).ok()?);
-    let (nonce, mut record) = (aead::Nonce::try_assume_unique_for_key(&nonce[..12]).ok()?, record.to_vec());
+    let nonce = aead::Nonce::try_assume_unique_for_key(&nonce[..12]).ok()?;
+    let mut record = record.to_vec();
     let padded = key.open_in_place(nonce, aead::Aad::empty(), &mut record).ok()?;
     let delimiter = padded.iter().rposition(|byte| *byte != 0).filter(|at| padded[*at] == 2)?;
     serde_json::from_slice(&padded[..delimiter]).ok()

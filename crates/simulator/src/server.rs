@@ -127,7 +127,8 @@ fn accept(
     message: Message,
     failure: Option<Failure>,
 ) -> (Response, Vec<Webhook>) {
-    let (id, url) = (world.next_id(kind, number), world.webhook_url(kind));
+    let id = world.next_id(kind, number);
+    let url = world.webhook_url(kind);
     let fault = world.faults.first(kind, &[Fault::NoReceipts, Fault::ReorderReceipts]);
     let status = if failure.is_some() { Status::Failed } else { Status::Delivered };
     let message = Message { id, from_business: true, time: now(), status, ..message };
@@ -181,7 +182,8 @@ async fn forward(simulator: &Simulator, head: Parts, body: Bytes) -> Response {
     let forwarded = async {
         let request = simulator.0.client.request(head.method, url?).headers(head.headers).body(body);
         let response = request.send().await.ok()?;
-        let (status, mut headers) = (response.status(), response.headers().clone());
+        let status = response.status();
+        let mut headers = response.headers().clone();
         headers.remove("transfer-encoding");
         Some((status, headers, response.bytes().await.ok()?).into_response())
     };

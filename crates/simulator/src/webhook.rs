@@ -79,7 +79,8 @@ impl Simulator {
     pub(crate) fn send_receipts(&self, receipts: Vec<Webhook>) {
         let Some(first) = receipts.first() else { return };
         let is_late = self.world().faults.occurs(first.kind, Fault::LateReceipts);
-        let (simulator, mut release) = (self.clone(), self.0.release.subscribe());
+        let simulator = self.clone();
+        let mut release = self.0.release.subscribe();
         tokio::spawn(async move {
             if is_late {
                 let _ = tokio::time::timeout(LATE, release.changed()).await;
@@ -93,7 +94,8 @@ impl Simulator {
 
     /// Posts a webhook as often as its provider would. The error is the last status.
     pub(crate) async fn deliver(&self, webhook: &Webhook) -> Result<(), Option<u16>> {
-        let (mut backoff, mut status) = (FIRST_BACKOFF, self.post(webhook).await);
+        let mut backoff = FIRST_BACKOFF;
+        let mut status = self.post(webhook).await;
         for _ in 1..webhook.kind.provider().attempts() {
             // The same signature or size would be rejected again.
             if matches!(status, Some(200..300 | 400 | 403 | 413)) {
@@ -108,7 +110,8 @@ impl Simulator {
         }
         // An SMS center never repeats a delivery whose response it has received.
         if webhook.kind != Kind::Smpp && self.world().faults.occurs(webhook.kind, Fault::DuplicateWebhook) {
-            let (simulator, webhook) = (self.clone(), webhook.clone());
+            let simulator = self.clone();
+            let webhook = webhook.clone();
             tokio::spawn(async move { simulator.post(&webhook).await });
         }
         Ok(())

@@ -78,7 +78,8 @@ impl<'a> Options<'a> {
     fn read(bytes: &'a [u8]) -> Self {
         // Some SMS centers terminate `short_message` with a NUL, which is also the first byte of many tags.
         let after_nul = bytes.strip_prefix(b"\0").filter(|rest| !is_aligned(bytes) && is_aligned(rest));
-        let (mut fields, mut options) = (Fields(after_nul.unwrap_or(bytes)), Self::default());
+        let mut fields = Fields(after_nul.unwrap_or(bytes));
+        let mut options = Self::default();
         while let Some((tag, length)) = fields.tlv_header() {
             let value = fields.up_to(length);
             match tag {
@@ -124,7 +125,8 @@ impl<'a> Fields<'a> {
     }
 
     fn tlv_header(&mut self) -> Option<(u16, usize)> {
-        let (tag, length) = (self.bytes()?, self.bytes()?);
+        let tag = self.bytes()?;
+        let length = self.bytes()?;
         Some((u16::from_be_bytes(tag), u16::from_be_bytes(length).into()))
     }
 }
@@ -156,13 +158,15 @@ impl Incoming {
     pub(crate) fn read(command: CommandId, body: &[u8]) -> Option<Self> {
         let mut fields = Fields(body);
         let _service_type = fields.string()?;
-        let (source, destination) = (fields.address()?, fields.address()?);
+        let source = fields.address()?;
+        let destination = fields.address()?;
         let content = if command == CommandId::DataSm {
             let [esm_class, _registered_delivery, data_coding] = fields.bytes()?;
             content(esm_class, data_coding, &[], fields.0)
         } else {
             let [esm_class, _protocol, _priority] = fields.bytes()?;
-            let (_schedule, _validity) = (fields.string()?, fields.string()?);
+            let _schedule = fields.string()?;
+            let _validity = fields.string()?;
             let [_registered_delivery, _replace, data_coding, _default_message, length] = fields.bytes()?;
             let short_message = fields.up_to(length.into());
             content(esm_class, data_coding, short_message, fields.0)

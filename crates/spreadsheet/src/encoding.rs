@@ -116,8 +116,10 @@ impl Encoding {
 
 /// UTF-8, unless most bytes outside ASCII contradict it: one damaged row must not garble all others.
 fn narrow(file: impl Read) -> io::Result<&'static encoding_rs::Encoding> {
-    let (mut file, mut line) = (BufReader::with_capacity(CHUNK_BYTES, file), Vec::new());
-    let (mut valid, mut invalid) = (0, 0);
+    let mut file = BufReader::with_capacity(CHUNK_BYTES, file);
+    let mut line = Vec::new();
+    let mut valid = 0;
+    let mut invalid = 0;
     while file.by_ref().take(LINE_BYTES).read_until(b'\n', &mut line)? > 0 {
         for chunk in line.utf8_chunks().filter(|_| !line.is_ascii()) {
             valid += chunk.valid().chars().filter(|c| !c.is_ascii()).count();

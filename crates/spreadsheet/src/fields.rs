@@ -235,7 +235,8 @@ fn complete_contacts(keys: &[String], mapped: &mut [Option<String>]) {
         names.for_each(|(to, _)| *to = Some("last_name".to_owned()));
     }
     // Further and repeated address columns are numbered from left to right.
-    let (mut counts, mut seen) = (BTreeMap::new(), BTreeSet::new());
+    let mut counts = BTreeMap::new();
+    let mut seen = BTreeSet::new();
     for (key, to) in keys.iter().zip(mapped) {
         let Some(family) = addresses::family(key) else { continue };
         let count = counts.entry(family).or_insert(0);

@@ -72,7 +72,8 @@ impl<B: BufRead> Records<B> {
                 self.width = partial.column + 1;
                 return partial.end_of_file();
             }
-            let (mut used, mut is_complete) = (0, false);
+            let mut used = 0;
+            let mut is_complete = false;
             while used < buffer.len() && !is_complete {
                 let byte = buffer[used];
                 used += 1;

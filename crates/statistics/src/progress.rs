@@ -46,7 +46,8 @@ pub async fn status(rows: &dyn Rows) -> Result<Status, ReadError> {
 /// them, and changes again when that pass completes.
 pub async fn day_revisions(rows: &dyn Rows, first: Day, last: Day) -> Result<BTreeMap<Day, i64>, ReadError> {
     let completed = Progress::read(rows).await?.map_or(0, |progress| progress.stamp);
-    let (from, to) = (day_key(first), Some(after(&day_key(last))));
+    let from = day_key(first);
+    let to = Some(after(&day_key(last)));
     let found = Range { partition: REVISIONS, from, to }.all(rows).await?;
     let revisions = found.iter().filter_map(|row| {
         let day = Day(u32::from_be_bytes(*row.clustering.first_chunk()?));
@@ -73,7 +74,8 @@ fn day_key(day: Day) -> Bytes {
 
 /// The body of a job's progress row.
 pub async fn load(rows: &dyn Rows, job: &str) -> Result<Option<Bytes>, ReadError> {
-    let (from, to) = (Bytes::copy_from_slice(job.as_bytes()), Some(after(job.as_bytes())));
+    let from = Bytes::copy_from_slice(job.as_bytes());
+    let to = Some(after(job.as_bytes()));
     Ok(Range { partition: PROGRESS, from, to }.all(rows).await?.pop().map(|row| row.value))
 }
 
@@ -132,7 +134,8 @@ impl Progress {
 
     fn decode(value: &[u8]) -> Result<Self, DecodeError> {
         let mut row = Reader::versioned(value, VERSION)?;
-        let (stamp, as_of) = (row.integer()?.cast_signed(), Time(row.integer()?));
+        let stamp = row.integer()?.cast_signed();
+        let as_of = Time(row.integer()?);
         let next_night = Day(small(&mut row)?);
         let recheck = Recheck { due: Time(row.integer()?), from: Time(row.integer()?) };
         let cursor =

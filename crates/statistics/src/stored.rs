@@ -52,7 +52,8 @@ impl StoredSummary {
 
     pub(crate) fn encode(&self) -> Vec<u8> {
         let mut value = vec![VERSION, self.state.code()];
-        let (definition, count) = (self.definition.into(), self.hashes.len() as u64);
+        let definition = self.definition.into();
+        let count = self.hashes.len() as u64;
         for number in [self.seq.0, definition, self.config, self.until.0, self.stamp.cast_unsigned(), count] {
             put_integer(&mut value, number);
         }
@@ -67,8 +68,11 @@ impl StoredSummary {
     pub(crate) fn decode(value: &[u8]) -> Result<Self, DecodeError> {
         let mut row = Reader::versioned(value, VERSION)?;
         let state = ChangeState::from_code(row.byte()?).ok_or(DecodeError("unknown journal state"))?;
-        let (seq, definition, config) = (Seq(row.integer()?), small(&mut row)?, row.integer()?);
-        let (until, stamp) = (Time(row.integer()?), row.integer()?.cast_signed());
+        let seq = Seq(row.integer()?);
+        let definition = small(&mut row)?;
+        let config = row.integer()?;
+        let until = Time(row.integer()?);
+        let stamp = row.integer()?.cast_signed();
         let mut hashes = BTreeMap::new();
         for _ in 0..row.integer()? {
             hashes.insert(Quarter(small(&mut row)?), row.integer()?);

@@ -20,7 +20,8 @@ pub(crate) async fn track(
     is_selected: impl Fn(&Event) -> bool,
     versions: Versions<'_>,
 ) -> Result<Option<(Tracked, Seq)>, SourceError> {
-    let (mut names, mut last) = (Names::default(), Seq(0));
+    let mut names = Names::default();
+    let mut last = Seq(0);
     let collect = |event: &Event| {
         if is_selected(event) {
             names.collect(event);

@@ -42,7 +42,8 @@ pub fn import(journal: &JournalId, value: Bytes, period: &Interval<Time>) -> Res
     if !intervals.iter().all(|(quarter, _)| period.contains(&Time(quarter.start_millis()))) {
         return Err(DecodeError("a time is out of range"));
     }
-    let (partition, clustering) = (partition(journal), Bytes::new());
+    let partition = partition(journal);
+    let clustering = Bytes::new();
     Ok(Mutation::Put { table: Table::Statistics, partition, clustering, value, timestamp: 1 })
 }
 

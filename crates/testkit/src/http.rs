@@ -180,7 +180,8 @@ mod tests {
 
     #[test]
     fn a_request_moves_on_from_a_stopped_and_a_failing_node() {
-        let (stopped, server) = (Reserved::loopback(), TcpListener::bind("127.0.0.1:0").unwrap());
+        let stopped = Reserved::loopback();
+        let server = TcpListener::bind("127.0.0.1:0").unwrap();
         let nodes = Nodes::new(vec![stopped.address(), server.local_addr().unwrap()], Timeouts::DEFAULT);
         let retried = RefCell::new(Vec::new());
         let response = std::thread::scope(|scope| {

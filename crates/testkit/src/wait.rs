@@ -57,7 +57,8 @@ impl Wait {
         what: &str,
         mut check: impl FnMut() -> anyhow::Result<anyhow::Result<T>>,
     ) -> anyhow::Result<T> {
-        let (began, mut printed) = (now(), now());
+        let began = now();
+        let mut printed = now();
         loop {
             let missing = match check()? {
                 Ok(value) => return Ok(value),

@@ -59,7 +59,8 @@ impl Tokens {
         self.list.clear();
         self.folded.clear();
         self.class = Class::Separator;
-        let (bytes, mut start) = (text.as_bytes(), 0);
+        let bytes = text.as_bytes();
+        let mut start = 0;
         while let Some(&byte) = bytes.get(start) {
             let is_plain = byte.is_ascii() && bytes.get(start + 1).is_none_or(u8::is_ascii);
             let end = if is_plain { start + 1 } else { cluster_end(text, start) };

@@ -83,7 +83,7 @@ enum PreflightError {
 pub(super) async fn start(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
-    (life, peer): (&Lifecycle, Peering),
+    (lifecycle, peer): (&Lifecycle, Peering),
 ) -> anyhow::Result<Running> {
     let refusal = SchemaGate::default();
     let check = refusal.check(&settings.store.cassandra.keyspace);
@@ -93,11 +93,11 @@ pub(super) async fn start(
     let starting = Starting { settings, runtime, store: &store, last_findings: LastFindings::default() };
     // The first round of checks runs before any write. The checks of an encrypted cluster row need the key,
     // so they run later.
-    let mut facts = starting.wait_until_checked(&refusal, life, None).await?;
-    let OpenStore { rows: direct, keys } = open_for_node(settings, store.clone(), runtime, life).await?;
+    let mut facts = starting.wait_until_checked(&refusal, lifecycle, None).await?;
+    let OpenStore { rows: direct, keys } = open_for_node(settings, store.clone(), runtime, lifecycle).await?;
     let cipher = keys.as_ref().map(Keys::cipher);
     if cipher.is_some() {
-        facts = starting.wait_until_checked(&refusal, life, cipher.as_ref()).await?;
+        facts = starting.wait_until_checked(&refusal, lifecycle, cipher.as_ref()).await?;
     }
     let given = &settings.store.cassandra;
     // Space fence checks at least as far apart as writes. Otherwise, every shard with rows in one write
@@ -105,11 +105,11 @@ pub(super) async fn start(
     let apart = Duration::from_millis(given.look_pace_ms.max(given.write_pace_ms));
     let fence_checks = CheckPace { apart, in_flight: given.looks_in_flight };
     let rows = FaultyStore::around(direct.clone(), runtime.clone(), settings.node.drills);
-    let (rows, decisions) = restore::logged(settings, runtime, rows, life).await?;
+    let (rows, decisions) = restore::logged(settings, runtime, rows, lifecycle).await?;
     let join_within = Duration::from_millis(limits::JOIN_WITHIN);
-    let ground =
-        cluster::Ground { settings, runtime, rows: rows.clone(), life, peer, fence_checks, join_within };
-    let member = cluster::start(ground).await?;
+    let inputs =
+        cluster::Inputs { settings, runtime, rows: rows.clone(), lifecycle, peer, fence_checks, join_within };
+    let member = cluster::start(inputs).await?;
     watch::note(&*direct, &facts).await;
     let watching = watch::keep(
         Arc::downgrade(&store),
@@ -148,18 +148,18 @@ impl Starting<'_> {
     async fn wait_until_checked(
         &self,
         refusal: &SchemaGate,
-        life: &Lifecycle,
+        lifecycle: &Lifecycle,
         cipher: Option<&RowCipher>,
     ) -> anyhow::Result<Facts> {
         let (mut pause, longest) = limits::START_AGAIN_MS;
         loop {
-            self.wait_until_reachable(refusal, life).await?;
+            self.wait_until_reachable(refusal, lifecycle).await?;
             match self.checked(cipher).await {
                 Ok(facts) => return Ok(facts),
                 Err(PreflightError::Refused(error)) => return Err(error),
                 Err(PreflightError::Again(error)) => {
                     tracing::warn!(%error, "the store is not ready; retrying");
-                    life.wait_for(Some(error));
+                    lifecycle.wait_for(Some(error));
                 }
             }
             self.runtime.sleep(Duration::from_millis(pause)).await;
@@ -168,7 +168,7 @@ impl Starting<'_> {
     }
 
     /// Waits until Cassandra is reachable. Fails if its schema is unusable.
-    async fn wait_until_reachable(&self, refusal: &SchemaGate, life: &Lifecycle) -> anyhow::Result<()> {
+    async fn wait_until_reachable(&self, refusal: &SchemaGate, lifecycle: &Lifecycle) -> anyhow::Result<()> {
         loop {
             let pause = self.runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.0));
             tokio::select! {
@@ -178,7 +178,8 @@ impl Starting<'_> {
             if let Some(why) = refusal.why() {
                 bail!(why);
             }
-            life.wait_for(self.store.trouble().map(|trouble| format!("waiting for Cassandra: {trouble}")));
+            lifecycle
+                .wait_for(self.store.trouble().map(|trouble| format!("waiting for Cassandra: {trouble}")));
         }
     }
 
@@ -190,7 +191,7 @@ impl Starting<'_> {
             preflight::check_with(&session, self.runtime, cluster_config(self.settings), cipher).await;
         let (facts, mut findings) = checked.map_err(|error| PreflightError::Again(error.to_string()))?;
         findings.push(placement(self.settings).check(&session, &facts));
-        watch::tell(&self.last_findings, &findings);
+        watch::log_findings(&self.last_findings, &findings);
         let refused = findings.iter().filter(|finding| finding.severity == Severity::Refuse);
         // A lost quorum may recover by itself. Every other failure needs an operator.
         let refused: Vec<String> =
@@ -217,7 +218,8 @@ impl SchemaGate {
 
     /// The schema check that every new driver session must pass.
     fn check(&self, keyspace: &str) -> Check {
-        let (refusal, keyspace) = (self.clone(), keyspace.to_owned());
+        let refusal = self.clone();
+        let keyspace = keyspace.to_owned();
         Arc::new(move |session| Box::pin(refusal.clone().check_schema(session, keyspace.clone())))
     }
 

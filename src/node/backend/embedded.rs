@@ -22,25 +22,26 @@ use crate::node::lifecycle::Lifecycle;
 pub(super) async fn start(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
-    life: &Lifecycle,
+    lifecycle: &Lifecycle,
 ) -> anyhow::Result<Running> {
     let mut options = Options::new(&settings.store.directory);
     options.cache_bytes = usize::try_from(settings.store.cache.0)?;
     options.reserve_bytes = settings.store.reserve.0;
     let store = open(runtime, options).await?;
-    let OpenStore { rows, keys } = open_for_node(settings, store.clone(), runtime, life).await?;
+    let OpenStore { rows, keys } = open_for_node(settings, store.clone(), runtime, lifecycle).await?;
     let directory = settings.store.directory.clone();
     if let Err(error) = key_row_file::write(&directory, keys.as_ref().map(|keys| &keys.stored)) {
         tracing::warn!(%error, "cannot copy the key row, so `holdfast doctor` cannot compare a key with it");
     }
     let rows = FaultyStore::around(rows, runtime.clone(), settings.node.drills);
-    let (rows, decisions) = restore::logged(settings, runtime, rows, life).await?;
+    let (rows, decisions) = restore::logged(settings, runtime, rows, lifecycle).await?;
     let outside = Arc::new(Outbound::new(runtime.clone(), holdfast_api::auth::links::seal));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
     let shards =
         shard::start_reaching(runtime.clone(), rows.clone(), pace, outside.clone(), settings.local());
     let shards = shards.await.context("cannot start the shards")?;
-    let (runtime, router) = (runtime.clone(), shards.router.clone());
+    let runtime = runtime.clone();
+    let router = shards.router.clone();
     let stop = Box::new(move |deadline| -> Pending<()> { Box::pin(shards.stop(deadline)) });
     Ok(Running {
         router,

@@ -33,8 +33,9 @@ pub(super) fn start(settings: &Settings, router: &dyn StaffRouter) -> anyhow::Re
             }
         }
         Some(ExportAt::Bucket { name, prefix }) => {
-            let (endpoint, region, key) =
-                (export.endpoint.clone(), export.region.clone(), settings.export_bucket_key());
+            let endpoint = export.endpoint.clone();
+            let region = export.region.clone();
+            let key = settings.export_bucket_key();
             let store = open_bucket(&Bucket { name: name.to_owned(), endpoint, region, key });
             let store = store.context("cannot use the export bucket (export.url)")?;
             ObjectLocation {

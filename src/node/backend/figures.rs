@@ -39,7 +39,8 @@ pub(super) fn embedded(stats: &Stats) {
 
 /// Copies the number of follow-ups of each unit, and triggers a recount for the next scrape.
 pub(super) fn follow_ups(router: &dyn StaffRouter) {
-    let (gauge, center) = (&metrics::shard().follow_ups, router.center());
+    let gauge = &metrics::shard().follow_ups;
+    let center = router.center();
     gauge.reset();
     if !router.keeps_house() || center.level < FOLLOW_UP_LEVEL {
         return;

@@ -31,7 +31,8 @@ pub(super) fn open(
         FilesAt::Directory(path) => FileBackend::directory(&path)
             .with_context(|| format!("cannot store files in {} (files.url)", path.display()))?,
         FilesAt::Bucket(name) => {
-            let (endpoint, region) = (settings.files.endpoint.clone(), settings.files.region.clone());
+            let endpoint = settings.files.endpoint.clone();
+            let region = settings.files.region.clone();
             let bucket = Bucket { name, endpoint, region, key: settings.bucket_key() };
             FileBackend::bucket(&bucket).context("cannot use the file bucket (files.url)")?
         }

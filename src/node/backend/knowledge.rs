@@ -20,7 +20,8 @@ pub(super) fn start(router: &dyn StaffRouter, outbound: &Outbound) -> Arc<Knowle
 /// Stores the demo's articles as the first version of the knowledge base, unless another node has done so. A
 /// store error is logged, and does not fail startup.
 pub(super) async fn fill_demo(router: &dyn StaffRouter) -> anyhow::Result<()> {
-    let (mut importer, empty) = (Importer::default(), Catalog::default());
+    let mut importer = Importer::default();
+    let empty = Catalog::default();
     importer.add("demo-articles.jsonl", || Ok(DEMO_ARTICLES.into()));
     let first = empty.with(importer.finish(true)?.articles, |_| false)?;
     match knowledge::store_version(&*router.journals(), &empty, &first, "demo".to_owned()).await {

@@ -13,12 +13,12 @@ impl Story {
     /// A bootstrapped cluster without nodes.
     pub(super) fn begin() -> Self {
         let mut story = Self::default();
-        story.tell(&Command::Found { generation: 1, shards: 4 });
+        story.commit(&Command::Found { generation: 1, shards: 4 });
         story
     }
 
     /// Applies a command. For a join, the result is the new incarnation.
-    pub(super) fn tell(&mut self, command: &Command) -> Incarnation {
+    pub(super) fn commit(&mut self, command: &Command) -> Incarnation {
         self.index += 1;
         apply(&mut self.map, command, self.index).expect("the command applies");
         Incarnation(self.index)
@@ -26,8 +26,10 @@ impl Story {
 
     /// Joins a new incarnation of a node that supports `level`.
     pub(super) fn join(&mut self, name: &str, level: u32) -> Incarnation {
-        let (node, addresses, zone) = (NodeName::from(name), Addresses::default(), String::new());
+        let node = NodeName::from(name);
+        let addresses = Addresses::default();
+        let zone = String::new();
         let nonce = Nonce(self.index.into());
-        self.tell(&Command::Join(Join { node, addresses, zone, level, nonce }))
+        self.commit(&Command::Join(Join { node, addresses, zone, level, nonce }))
     }
 }

@@ -90,19 +90,19 @@ impl Build for Inside {
         self: Box<Self>,
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
-        (life, peer): (Lifecycle, Peering),
+        (lifecycle, peer): (Lifecycle, Peering),
     ) -> Wait<anyhow::Result<Built>> {
         let settings = settings.clone();
         Box::pin(async move {
             let running = match settings.store.kind {
                 // The embedded store has no peers, so the peer socket is not served.
-                StoreKind::Embedded => embedded::start(&settings, &runtime, &life).await?,
-                StoreKind::Cassandra => cassandra::start(&settings, &runtime, (&life, peer)).await?,
+                StoreKind::Embedded => embedded::start(&settings, &runtime, &lifecycle).await?,
+                StoreKind::Cassandra => cassandra::start(&settings, &runtime, (&lifecycle, peer)).await?,
             };
             initialize(running.router.as_ref(), &runtime, self.initial).await?;
             let restored = (running.router.journals().status(), running.decisions.clone());
             let built = built(&settings, runtime.clone(), running)?;
-            restore::finish(&settings.node.name, restored, &*runtime, &life).await?;
+            restore::finish(&settings.node.name, restored, &*runtime, &lifecycle).await?;
             Ok(built)
         })
     }
@@ -110,7 +110,7 @@ impl Build for Inside {
 
 fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> anyhow::Result<Built> {
     let deadline = settings.stop.deadline.duration();
-    let strangers = strangers(settings);
+    let client_rules = client_rules(settings);
     let Running { router, outside, rows, keys, decisions, cluster, isolated, relay, stop, close } = running;
     let holds = Arc::new(admin::privacy::privacy(&*router));
     let files = files::open(settings, &runtime, rows.clone(), holds, keys)?;
@@ -132,7 +132,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     metrics::before_scrape(move || scraped.upgrade().iter().for_each(|it| figures::follow_ups(&**it)));
     export::start(settings, &*router)?;
     let shared =
-        holdfast_api::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
+        holdfast_api::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), client_rules, files);
     shared.audit_log.get_or_init(|| audit_log.clone());
     restore::connect(settings, decisions, &shared, &router, &outside);
     configure_console(settings, &shared.console);
@@ -193,7 +193,8 @@ fn configure_console(settings: &Settings, console: &admin::config::Console) {
 
 fn start_audit_log(settings: &Settings, router: &dyn StaffRouter) -> AuditLog {
     let source = router.journals();
-    let (rows, runtime) = (source.rows(), source.runtime());
+    let rows = source.rows();
+    let runtime = source.runtime();
     let is_enabled = move || source.center().level >= admin::LEVEL;
     AuditLog::start(rows, runtime, &settings.node.name, is_enabled)
 }
@@ -219,7 +220,7 @@ fn start_indexer(
 }
 
 /// The limits on anonymous session creation, and the proxies trusted to report client addresses.
-fn strangers(settings: &Settings) -> (auth::creations::Bounds, Proxies) {
+fn client_rules(settings: &Settings) -> (auth::creations::Bounds, Proxies) {
     let Create { per_address, per_node } = settings.create;
     (auth::creations::Bounds { per_address, per_node }, Proxies::new(settings.listen.proxies.0.clone()))
 }

@@ -32,7 +32,8 @@ impl JobPorts for Ports {
     }
 
     fn audit(&self, event: JobEvent) -> Wait<Result<(), String>> {
-        let (log, event) = (self.audit_log.clone(), describe(event));
+        let log = self.audit_log.clone();
+        let event = describe(event);
         Box::pin(async move {
             log.store_done(&event).await.map_err(|error| error.to_string())?;
             logs::audit(

@@ -81,8 +81,8 @@ pub(in crate::node) fn location(settings: &Settings) -> anyhow::Result<Option<Lo
             Some(Location::new(open_directory(&path).with_context(cannot)?.0, ""))
         }
         Some(ExportAt::Bucket { name, prefix }) => {
-            let (endpoint, region) =
-                (settings.decision_log.endpoint.clone(), settings.decision_log.region.clone());
+            let endpoint = settings.decision_log.endpoint.clone();
+            let region = settings.decision_log.region.clone();
             let bucket =
                 Bucket { name: name.to_owned(), endpoint, region, key: settings.decision_log_bucket_key() };
             let open = |checksum| {
@@ -99,12 +99,12 @@ pub(super) async fn logged(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
-    life: &Lifecycle,
+    lifecycle: &Lifecycle,
 ) -> anyhow::Result<(Arc<dyn Rows>, Option<DecisionLog>)> {
     if is_per_node(settings) {
         tracing::warn!("{NOT_SHARED}");
     }
-    let checked = unprepared::check_at_start(settings, &**runtime, &*rows, life).await;
+    let checked = unprepared::check_at_start(settings, &**runtime, &*rows, lifecycle).await;
     if let Ok(Some(found)) = checked {
         return Err(found.into());
     }
@@ -181,7 +181,7 @@ pub(super) async fn finish(
     node: &str,
     (status, log): (StatusCell, Option<DecisionLog>),
     runtime: &dyn Runtime,
-    life: &Lifecycle,
+    lifecycle: &Lifecycle,
 ) -> anyhow::Result<()> {
     let scraped = status.clone();
     metrics::before_scrape(move || copy_metrics(&scraped.get()));
@@ -189,10 +189,10 @@ pub(super) async fn finish(
         if log.is_none() {
             bail!("a restore is waiting for its decisions to be replayed; set decision_log.url");
         }
-        life.wait_for(Some("replaying the decision log after a restore".into()));
+        lifecycle.wait_for(Some("replaying the decision log after a restore".into()));
         runtime.sleep(POLL).await;
     }
-    life.wait_for(None);
+    lifecycle.wait_for(None);
     if status.get().is_held() {
         tracing::warn!("after a restore, deliveries and retention wait for `holdfast store release`");
     }
@@ -385,7 +385,8 @@ fn system() -> Principal {
 /// restore.
 fn settle(subject: &str, result: Result<(), Problem>) -> anyhow::Result<()> {
     let Err(problem) = result else { return Ok(()) };
-    let (status, error) = (problem.code.spec().status, format!("{subject}: {}", problem.detail));
+    let status = problem.code.spec().status;
+    let error = format!("{subject}: {}", problem.detail);
     if problem.code != Code::Quarantined && (status >= 500 || status == 429) {
         bail!(error);
     }

@@ -41,7 +41,8 @@ async fn fill(
         return Ok(None);
     }
     tracing::info!("generating sample data");
-    let (bar, mut tenths) = (progress(Some(0), "sample conversations"), 0);
+    let bar = progress(Some(0), "sample conversations");
+    let mut tenths = 0;
     let report = |Progress { stored, total }| {
         bar.set_length(total);
         bar.set_position(stored);

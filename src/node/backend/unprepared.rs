@@ -65,21 +65,21 @@ pub(super) async fn check_at_start(
     settings: &Settings,
     runtime: &dyn Runtime,
     rows: &dyn Rows,
-    life: &Lifecycle,
+    lifecycle: &Lifecycle,
 ) -> anyhow::Result<Option<Unprepared>> {
     let mut checked = check(settings, runtime, rows).await;
     while let Err(error) = &checked
         && settings.decision_log.at().is_some()
         && !matches!(may_start_unchecked(runtime, rows).await, Ok(true))
     {
-        if life.waits_for().as_deref() != Some(WAITING) {
+        if lifecycle.waits_for().as_deref() != Some(WAITING) {
             tracing::warn!(%error, "{WAITING}");
-            life.wait_for(Some(WAITING.into()));
+            lifecycle.wait_for(Some(WAITING.into()));
         }
         runtime.sleep(RETRY_PAUSE).await;
         checked = check_within(RETRY_TIMEOUT, settings, runtime, rows).await;
     }
-    life.wait_for(None);
+    lifecycle.wait_for(None);
     checked
 }
 
@@ -110,7 +110,9 @@ fn stops_a_member(settings: &Settings, found: &Unprepared) -> bool {
 /// store is behind the log.
 pub(super) fn check_later(settings: &Settings, runtime: &Arc<dyn Runtime>, log: &DecisionLog) {
     log.set_suspended(true);
-    let (settings, own, log) = (settings.clone(), runtime.clone(), log.clone());
+    let settings = settings.clone();
+    let own = runtime.clone();
+    let log = log.clone();
     runtime.spawn(Box::pin(async move {
         let found = loop {
             own.sleep(RETRY_PAUSE).await;

@@ -42,12 +42,13 @@ impl LastFindings {
 }
 
 /// Logs new findings, and updates their metric.
-pub(super) fn tell(last_findings: &LastFindings, findings: &[Finding]) {
+pub(super) fn log_findings(last_findings: &LastFindings, findings: &[Finding]) {
     for finding in findings {
         metrics::cassandra().assumption(finding.code, finding.severity.metric_value());
     }
     for finding in last_findings.news(findings) {
-        let (code, runbook) = (finding.code, finding.runbook());
+        let code = finding.code;
+        let runbook = finding.runbook();
         match finding.severity {
             Severity::Ok => {
                 tracing::info!(code, "store check passes again: {}", finding.message)
@@ -78,7 +79,7 @@ pub(super) async fn keep(
         match preflight::check_with(&session, &runtime, cluster_config.clone(), cipher.as_ref()).await {
             Ok((facts, mut findings)) => {
                 findings.push(placement.check(&session, &facts));
-                tell(&last_findings, &findings);
+                log_findings(&last_findings, &findings);
                 if worst(&findings) < Severity::Refuse {
                     note(&*Encrypted::around(store, cipher.clone()), &facts).await;
                 }
@@ -103,8 +104,9 @@ mod tests {
     #[test]
     fn unchanged_findings_are_not_logged_again() {
         let last_findings = LastFindings::default();
-        let (bad, worse, good) =
-            (Finding::warn("ttl", "a"), Finding::refuse("ttl", "a"), Finding::ok("ttl", "b"));
+        let bad = Finding::warn("ttl", "a");
+        let worse = Finding::refuse("ttl", "a");
+        let good = Finding::ok("ttl", "b");
         let other = Finding::ok("shards", "c");
         let news = |findings: &[&Finding]| {
             let findings: Vec<Finding> = findings.iter().map(|finding| (*finding).clone()).collect();

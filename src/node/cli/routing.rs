@@ -208,12 +208,14 @@ async fn from_node(
         return Err(Wrong("--to must be after --from, by at most 31 days".into()).into());
     }
     let node = Node::of(remote)?;
-    let (from, to) = (Moment(from).to_string(), Moment(to).to_string());
+    let from = Moment(from).to_string();
+    let to = Moment(to).to_string();
     let period = [("from", from.as_str()), ("to", to.as_str())];
     let (waits, mut agents) = recorded_waits(&node, period).await?;
     anyhow::ensure!(!waits.is_empty(), "no conversation that started from {from} to {to} entered a queue");
     agents.extend(waits.iter().filter_map(|wait| Some(wait.actual.as_ref()?.answer.as_ref()?.agent.clone())));
-    let (bar, mut rosters) = (progress(Some(agents.len()), "agents read"), Vec::new());
+    let bar = progress(Some(agents.len()), "agents read");
+    let mut rosters = Vec::new();
     for agent in &agents {
         let roster: Roster =
             node.get("/routing/roster", &[period[0], period[1], ("agent", agent.as_str())]).await?;
@@ -233,7 +235,9 @@ async fn recorded_waits(
     period: [(&str, &str); 2],
 ) -> anyhow::Result<(Vec<Wait>, BTreeSet<String>)> {
     let bar = progress(None, "customers read");
-    let (mut waits, mut agents, mut cursor) = (Vec::new(), BTreeSet::new(), None::<String>);
+    let mut waits = Vec::new();
+    let mut agents = BTreeSet::new();
+    let mut cursor = None::<String>;
     loop {
         let query: Vec<_> =
             period.into_iter().chain(cursor.as_deref().map(|cursor| ("cursor", cursor))).collect();

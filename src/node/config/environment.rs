@@ -129,7 +129,7 @@ pub(super) fn bare(text: &str) -> &str {
 
 /// Converts a setting's text to the type of its default: a Boolean, a number or one of its allowed words.
 /// Case is ignored. Any other text stays a string.
-pub(super) fn meant(path: &str, text: &str) -> Value {
+pub(super) fn coerce(path: &str, text: &str) -> Value {
     let Some(key) = Key::find(path) else { return Value::from(text) };
     let word = fold(text);
     if key.default.parse::<bool>().is_ok() {
@@ -150,13 +150,13 @@ pub(super) fn meant(path: &str, text: &str) -> Value {
     }
 }
 
-/// Applies [`meant`] to every string of a table, recursively, and drops the empty tables of settings.
-pub(super) fn all_meant(path: &str, values: Dict) -> Dict {
+/// Applies [`coerce`] to every string of a table, recursively, and drops the empty tables of settings.
+pub(super) fn coerce_all(path: &str, values: Dict) -> Dict {
     let convert = |(name, value): (String, Value)| {
         let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
         let value = match value {
-            Value::Dict(tag, inner) => Value::Dict(tag, all_meant(&path, inner)),
-            Value::String(_, text) => meant(&path, &text),
+            Value::Dict(tag, inner) => Value::Dict(tag, coerce_all(&path, inner)),
+            Value::String(_, text) => coerce(&path, &text),
             other => other,
         };
         let is_absent = value.as_dict().is_some_and(Dict::is_empty) && is_table(&path);

@@ -14,7 +14,7 @@ use holdfast_base::text::normalize::nearest;
 use secrecy::SecretString;
 use serde::de::DeserializeOwned;
 
-use super::environment::{all_meant, bare, meant};
+use super::environment::{bare, coerce, coerce_all};
 use super::finding::{Finding, Findings, Lines, Origin, is_table};
 use super::keys::{KEYS, Key};
 use super::{Listen, Networks, Role, Settings, encryption, role, validate};
@@ -162,7 +162,7 @@ fn environment(sources: &Sources) -> Dict {
 fn nest(values: impl Iterator<Item = (&'static str, String)>) -> Dict {
     let mut root = Dict::new();
     for (path, text) in values {
-        put(&mut root, path, meant(path, bare(&text)));
+        put(&mut root, path, coerce(path, bare(&text)));
     }
     root
 }
@@ -232,7 +232,7 @@ impl Reading {
             .map_err(|error| figment::Error::from(error.to_string()))
             .and_then(Value::serialize)
         {
-            self.merge(FILE_LAYER, all_meant("", values));
+            self.merge(FILE_LAYER, coerce_all("", values));
         }
     }
 

@@ -74,7 +74,8 @@ fn check_cluster(settings: &Settings, problems: &mut Vec<Problem>) {
 
 /// Nodes authenticate each other, so a certificate requires a CA and vice versa.
 fn check_peer_tls(peer: &ListenerConfig, problems: &mut Vec<Problem>) {
-    let (ca, name) = ("listen.peer.tls_ca", "listen.peer.tls_name");
+    let ca = "listen.peer.tls_ca";
+    let name = "listen.peer.tls_name";
     match (&peer.tls_ca, &peer.tls_certificate) {
         (Some(file), Some(_)) => require_file(ca, file, problems),
         (Some(_), None) => {

@@ -70,7 +70,7 @@ pub(super) async fn open_for_node(
     settings: &Settings,
     store: Arc<dyn Rows>,
     runtime: &Arc<dyn Runtime>,
-    life: &Lifecycle,
+    lifecycle: &Lifecycle,
 ) -> Result<OpenStore, KeyError> {
     let (mut pause, longest) = limits::START_AGAIN_MS;
     loop {
@@ -79,7 +79,8 @@ pub(super) async fn open_for_node(
                 let copies = opened.keys.as_ref().map_or(0, |keys| keys.row.copies.len());
                 metrics::restore().encryption_keys.set(i64::try_from(copies).unwrap_or(i64::MAX));
                 if let Some(keys) = &opened.keys {
-                    let (settings, store) = (settings.encryption.clone(), Arc::downgrade(&store));
+                    let settings = settings.encryption.clone();
+                    let store = Arc::downgrade(&store);
                     runtime.spawn(Box::pin(monitor::run(
                         settings,
                         store,
@@ -87,7 +88,7 @@ pub(super) async fn open_for_node(
                         runtime.clone(),
                     )));
                 }
-                life.wait_for(None);
+                lifecycle.wait_for(None);
                 return Ok(opened);
             }
             Err(error @ KeyError::Vault(_)) => error,
@@ -95,7 +96,7 @@ pub(super) async fn open_for_node(
             Err(error) => return Err(error),
         };
         tracing::warn!(%error, "cannot open the store yet; retrying");
-        life.wait_for(Some(error.to_string()));
+        lifecycle.wait_for(Some(error.to_string()));
         runtime.sleep(Duration::from_millis(pause)).await;
         pause = (pause * 2).min(longest);
     }
@@ -177,7 +178,8 @@ pub(super) async fn replace_key_row(
 }
 
 fn slice(key: (&'static [u8], &'static [u8])) -> Slice {
-    let (partition, from) = (Bytes::from_static(key.0), Bytes::from_static(key.1));
+    let partition = Bytes::from_static(key.0);
+    let from = Bytes::from_static(key.1);
     Slice { table: Table::Cluster, partition, from, to: None, limit: 1, bytes: usize::MAX, reverse: false }
 }
 

@@ -32,7 +32,8 @@ pub(super) async fn run(
             key_row = current;
         }
         let (done, checked) = oneshot::channel();
-        let (settings, key_row) = (settings.clone(), key_row.clone());
+        let settings = settings.clone();
+        let key_row = key_row.clone();
         runtime.beside(Box::new(move || drop(done.send(check(&settings, key_row)))));
         let result = match select(checked, runtime.sleep(CHECK_TIMEOUT)).await {
             Either::Left((result, _)) => result,

@@ -49,7 +49,8 @@ impl KeySource {
 
     /// The data key, and the name of the newest copy that this key unwraps.
     pub(super) async fn unlock(&self, row: &KeyRow) -> Result<(Key, String), KeyError> {
-        let (name, mut reason) = (self.name(), String::new());
+        let name = self.name();
+        let mut reason = String::new();
         for copy in row.copies.iter().rev() {
             let unwrapped = match self {
                 Self::File(key) => key.unwrap_key(&copy.wrapped),

@@ -133,8 +133,8 @@ impl Transit {
             request = request.header("x-vault-namespace", namespace);
         }
         let failed = |error| format!("no response from {url}: {}", http_client::describe(error));
-        let (mut response, mut bytes) =
-            (request.send().await.map_err(failed)?, Zeroizing::new(Vec::<u8>::new()));
+        let mut response = request.send().await.map_err(failed)?;
+        let mut bytes = Zeroizing::new(Vec::<u8>::new());
         while let Some(piece) = response.chunk().await.map_err(failed)? {
             if bytes.len() + piece.len() > RESPONSE_BYTES {
                 break;

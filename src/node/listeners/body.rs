@@ -26,7 +26,8 @@ pub(super) fn timed(request: Request<Incoming>, runtime: &Arc<dyn Runtime>) -> R
     }
     let is_sending = !request.headers().contains_key(header::EXPECT);
     request.map(|incoming| {
-        let (state, runtime) = (State::Open(incoming), Arc::clone(runtime));
+        let state = State::Open(incoming);
+        let runtime = Arc::clone(runtime);
         Body::new(Timed { state, runtime, is_sending, credit_ms: UPLOAD_SLOW, waiting: None })
     })
 }
@@ -55,7 +56,8 @@ impl Timed {
     }
 
     fn poll_timeout(&mut self, context: &mut Context<'_>) -> Poll<()> {
-        let (now, patience) = (self.now_ms(), Duration::from_millis(self.credit_ms.min(UPLOAD_STALLED)));
+        let now = self.now_ms();
+        let patience = Duration::from_millis(self.credit_ms.min(UPLOAD_STALLED));
         let (_, timer) = self.waiting.get_or_insert_with(|| (now, self.runtime.sleep(patience)));
         timer.as_mut().poll(context)
     }

@@ -92,7 +92,7 @@ pub struct Inside {
 /// The shared state of the ops routes.
 #[derive(Clone)]
 pub struct Ops {
-    life: Lifecycle,
+    lifecycle: Lifecycle,
     runtime: Arc<dyn Runtime>,
     inside: Arc<OnceLock<Inside>>,
     /// The additional check of `/readyz`.
@@ -103,8 +103,14 @@ pub struct Ops {
 impl Ops {
     /// The state of a node that has not started yet.
     #[must_use]
-    pub fn new(life: Lifecycle, runtime: Arc<dyn Runtime>) -> Self {
-        Self { life, runtime, inside: Arc::default(), check: Arc::default(), drill: drill::Held::default() }
+    pub fn new(lifecycle: Lifecycle, runtime: Arc<dyn Runtime>) -> Self {
+        Self {
+            lifecycle,
+            runtime,
+            inside: Arc::default(),
+            check: Arc::default(),
+            drill: drill::Held::default(),
+        }
     }
 
     /// Sets the additional check of `/readyz`.

@@ -24,10 +24,10 @@ pub(super) async fn live() -> &'static str {
 
 /// Reports whether the node accepts traffic, with the reason if it does not.
 pub(super) async fn ready(State(ops): State<Ops>) -> (StatusCode, Json<Answer>) {
-    let phase = ops.life.phase();
+    let phase = ops.lifecycle.phase();
     let check = ops.check.get().map_or(Ok(()), |check| check());
     let ready = phase == Phase::Ready && check.is_ok();
     let status = if ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
-    let reason = check.err().or_else(|| ops.life.waits_for());
+    let reason = check.err().or_else(|| ops.lifecycle.waits_for());
     (status, Json(Answer { ready, phase: phase.to_string(), reason }))
 }

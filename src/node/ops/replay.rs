@@ -44,8 +44,11 @@ async fn waits(
     uri: Uri,
 ) -> Result<Json<WaitPage>, Problem> {
     let (inside, person) = admin(&ops, &headers, READ)?;
-    let ((from, to), cursor) = (period(&uri)?, parameter(&uri, "cursor"));
-    let (router, center, now) = (&*inside.router, inside.router.center(), ops.runtime.now());
+    let (from, to) = period(&uri)?;
+    let cursor = parameter(&uri, "cursor");
+    let router = &*inside.router;
+    let center = inside.router.center();
+    let now = ops.runtime.now();
     let mut agents = Vec::new();
     if cursor.is_none() {
         audit(&person.name, READ, &format!("{} to {}", Moment(from), Moment(to)), "done");
@@ -73,7 +76,8 @@ async fn session_waits(
     head: &Head,
     now: Time,
 ) -> Result<Vec<Wait>, RequestError> {
-    let (mut waits, mut from) = (SessionWaits::new(head, center, now), Seq(0));
+    let mut waits = SessionWaits::new(head, center, now);
+    let mut from = Seq(0);
     for _ in 0..PAGES_MAX {
         let page = match router.page(system(), head.id, from, limits::PAGE_EVENTS).await {
             Ok(page) => page,

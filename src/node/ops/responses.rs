@@ -72,7 +72,8 @@ async fn apply_responses(
     let applied = trail.change(event, apply, |version| format!("version {version}")).await;
     let outcome = if applied.is_ok() { "done" } else { "refused" };
     audit(&person.name, "apply the standard responses", &format!("on version {base}"), outcome);
-    let (version, warning) = (applied?, removal_warning(old.len(), new.len()));
+    let version = applied?;
+    let warning = removal_warning(old.len(), new.len());
     if warning.is_some() {
         tracing::warn!(version, count = old.len(), "an empty file removed standard responses");
     }

@@ -99,7 +99,8 @@ impl DateRange {
             let invalid = || format!("`{name}` must be a UTC date from 1970 on, such as 2026-03-01");
             start.map(|start| Quarter::containing(start.0).day()).ok_or_else(invalid)
         };
-        let (first, last) = (day("from", &self.from)?, day("to", &self.to)?);
+        let first = day("from", &self.from)?;
+        let last = day("to", &self.to)?;
         match last.0.checked_sub(first.0) {
             None => Err("`to` must not be before `from`".to_owned()),
             Some(DAYS_MAX..) => Err(format!("`from` and `to` must span at most {DAYS_MAX} days")),

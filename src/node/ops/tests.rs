@@ -18,25 +18,25 @@ async fn get_from(router: &Router, path: &str) -> (StatusCode, String) {
 
 #[tokio::test]
 async fn probes_follow_the_phase() {
-    let life = Lifecycle::default();
-    let router = Ops::new(life.clone(), Real::start()).router(Role::Node);
+    let lifecycle = Lifecycle::default();
+    let router = Ops::new(lifecycle.clone(), Real::start()).router(Role::Node);
     assert_eq!(get_from(&router, "/livez").await.0, StatusCode::OK);
     let (status, body) = get_from(&router, "/readyz").await;
     assert_eq!(
         (status, body.as_str()),
         (StatusCode::SERVICE_UNAVAILABLE, r#"{"ready":false,"phase":"starting"}"#)
     );
-    life.wait_for(Some("Cassandra".into()));
+    lifecycle.wait_for(Some("Cassandra".into()));
     let (status, body) = get_from(&router, "/readyz").await;
     assert_eq!(status, StatusCode::SERVICE_UNAVAILABLE);
     assert_eq!(body, r#"{"ready":false,"phase":"starting","reason":"Cassandra"}"#);
-    life.enter(Phase::Ready);
+    lifecycle.enter(Phase::Ready);
     assert_eq!(
         get_from(&router, "/readyz").await,
         (StatusCode::OK, r#"{"ready":true,"phase":"ready"}"#.into())
     );
-    life.enter(Phase::Draining);
-    life.enter(Phase::Ready);
+    lifecycle.enter(Phase::Draining);
+    lifecycle.enter(Phase::Ready);
     let (status, body) = get_from(&router, "/readyz").await;
     assert_eq!(
         (status, body.as_str()),

@@ -44,7 +44,8 @@ impl Journal {
 
     /// Sends the acts that bring the agent into this state.
     pub(super) fn change(&mut self, shift: &Shift, center: &Center, now: Time) {
-        let (device, work) = (DEVICE.to_owned(), "external".to_owned());
+        let device = DEVICE.to_owned();
+        let work = "external".to_owned();
         let mut acts = Vec::new();
         if shift.signed_in {
             if self.day.seq() == Seq(0) {

@@ -198,7 +198,8 @@ impl Columns {
             ("whole milliseconds", max)
         };
         millis.filter(|millis| *millis <= max).ok_or_else(|| {
-            let (title, found) = (column.title(), shorten(cell));
+            let title = column.title();
+            let found = shorten(cell);
             format!("`{title}` must be {unit} from 0 to {most}, without thousands separators, not `{found}`")
         })
     }

@@ -1,8 +1,8 @@
 //! Injects faults into every statement with the proxy, and checks that the store reports each outcome
 //! correctly and loses nothing. The servers themselves stay healthy.
 
-mod ground;
-mod looks_and_claims;
+mod checks_and_claims;
+mod fixture;
 pub mod node;
 mod order;
 mod pressure;

@@ -11,7 +11,7 @@ use holdfast::runtime::Real;
 use holdfast::tools::corpus;
 use holdfast::tools::load::{self, Content, Credential, Pace, Transport};
 
-use super::ground::{of_reads, of_writes};
+use super::fixture::{of_reads, of_writes};
 use crate::contact_points;
 use crate::keyspace;
 use crate::proxy::{Action, Fault, Hits, On, Proxy, before};
@@ -65,7 +65,8 @@ async fn messages_are_stored_once_under_every_fault() {
     let report = load::run(load(&node)).await.expect("the load run completes");
     report.print();
     let made = |fault: &ScheduledFault| fault.hits.iter().map(Hits::count).sum::<usize>();
-    let (count, all) = (ordered.iter().filter(|fault| made(fault) > 0).count(), ordered.len());
+    let count = ordered.iter().filter(|fault| made(fault) > 0).count();
+    let all = ordered.len();
     eprintln!("{count} of {all} faults were injected");
     assert!(report.verdict.is_ok(), "{}", report.verdict);
     for fault in ordered.iter().filter(|fault| FREQUENT_STATEMENTS.contains(&fault.statement)) {

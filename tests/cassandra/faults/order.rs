@@ -5,20 +5,20 @@ use futures_util::future::join_all;
 use holdfast::store::rows::contract::{put, row, whole};
 use holdfast::store::rows::{Rows, Table};
 
-use super::ground::{Ground, promised, write};
+use super::fixture::{Fixture, promised, write};
 use crate::proxy::{Action, On, Shuffle};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn reordered_responses_match_their_requests() {
-    let Some(ground) = Ground::new().await else { return };
-    for proxy in &ground.proxies {
+    let Some(fixture) = Fixture::new().await else { return };
+    for proxy in &fixture.proxies {
         proxy.always(On::ours(), Action::Shuffle(Shuffle::of(4)));
     }
-    let keys = (0..64).map(|number| (number, ground.key("order"))).collect::<Vec<(u32, Bytes)>>();
+    let keys = (0..64).map(|number| (number, fixture.key("order"))).collect::<Vec<(u32, Bytes)>>();
     let rounds = keys.iter().map(async |(number, key)| {
         let value = number.to_be_bytes();
-        assert_eq!(write(&ground.store, &[put(Table::Journal, key, b"k", &value)]).await, Ok(()));
-        let page = promised("a read", ground.store.read(whole(Table::Journal, key)))
+        assert_eq!(write(&fixture.store, &[put(Table::Journal, key, b"k", &value)]).await, Ok(()));
+        let page = promised("a read", fixture.store.read(whole(Table::Journal, key)))
             .await
             .expect("the read should succeed");
         assert_eq!(page.rows, [row(b"k", &value)], "each read gets its own row");

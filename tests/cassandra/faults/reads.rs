@@ -7,7 +7,7 @@ use holdfast::limits;
 use holdfast::store::rows::contract::{put, whole};
 use holdfast::store::rows::{Rows, Slice, Table};
 
-use super::ground::{Ground, in_time, of_reads, promised, write};
+use super::fixture::{Fixture, in_time, of_reads, promised, write};
 use crate::proxy::{Action, Fault, On};
 
 /// Enough rows to need more than one page.
@@ -30,11 +30,11 @@ fn slices(partition: &Bytes) -> [Slice; 4] {
     [of(None, false), of(None, true), of(Some(&END), false), of(Some(&END), true)]
 }
 
-async fn filled(ground: &Ground, about: &str) -> (Bytes, On) {
-    let partition = ground.key(about);
+async fn filled(fixture: &Fixture, about: &str) -> (Bytes, On) {
+    let partition = fixture.key(about);
     let rows = (0..ROWS).map(|row| put(Table::Journal, &partition, &row.to_be_bytes(), b"row"));
     assert_eq!(
-        write(&ground.truth, &rows.collect::<Vec<_>>()).await,
+        write(&fixture.truth, &rows.collect::<Vec<_>>()).await,
         Ok(()),
         "the direct connection should store the rows"
     );
@@ -44,13 +44,13 @@ async fn filled(ground: &Ground, about: &str) -> (Bytes, On) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn rejected_read_is_an_error() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     join_all(of_reads().into_iter().map(async |fault| {
-        let (partition, on) = filled(&ground, "refused").await;
+        let (partition, on) = filled(&fixture, "refused").await;
         for action in [Action::Answer(fault), Action::AnswerAfter(fault)] {
             for slice in slices(&partition).into_iter().filter(|slice| fails_quickly(fault, slice)) {
-                let rules = ground.always(&on, &action);
-                let result = in_time("a rejected read", ground.store.read(slice.clone())).await;
+                let rules = fixture.always(&on, &action);
+                let result = in_time("a rejected read", fixture.store.read(slice.clone())).await;
                 assert!(
                     result.is_err(),
                     "{action:?}, {slice:?}: {} rows",
@@ -59,7 +59,7 @@ async fn rejected_read_is_an_error() {
                 let requests = rules.count();
                 assert!((1..=MAX_REQUESTS).contains(&requests), "{action:?}, {slice:?}: {requests} requests");
                 rules.end();
-                assert_readable(&ground, slice).await;
+                assert_readable(&fixture, slice).await;
             }
         }
     }))
@@ -75,15 +75,15 @@ fn fails_quickly(fault: Fault, slice: &Slice) -> bool {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn read_without_response_is_an_error() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     join_all([Action::Swallow, Action::DropAnswer].iter().map(async |action| {
-        let (partition, on) = filled(&ground, "silent").await;
+        let (partition, on) = filled(&fixture, "silent").await;
         for slice in slices(&partition) {
-            let rules = ground.always(&on, action);
-            let result = promised("a read", ground.store.read(slice.clone())).await;
+            let rules = fixture.always(&on, action);
+            let result = promised("a read", fixture.store.read(slice.clone())).await;
             assert!(result.is_err(), "{action:?}: {:?}", result.map(|page| page.rows.len()));
             rules.end();
-            assert_readable(&ground, slice).await;
+            assert_readable(&fixture, slice).await;
         }
     }))
     .await;
@@ -92,33 +92,33 @@ async fn read_without_response_is_an_error() {
 /// The first page arrives and the second fails. The partial result must not be returned.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn failed_second_page_fails_the_read() {
-    let Some(ground) = Ground::new().await else { return };
-    let (partition, on) = filled(&ground, "pages").await;
+    let Some(fixture) = Fixture::new().await else { return };
+    let (partition, on) = filled(&fixture, "pages").await;
     let faults = of_reads().into_iter().map(Action::Answer);
     for action in
         faults.chain([Action::Swallow, Action::Cut, Action::CutAfter, Action::Answer(Fault::Unprepared)])
     {
         for slice in slices(&partition) {
-            let pages = ground.always(&on, &Action::Count);
-            let rules = ground.proxies.iter().map(|proxy| proxy.rule(on.clone(), (1, 1), action.clone()));
+            let pages = fixture.always(&on, &Action::Count);
+            let rules = fixture.proxies.iter().map(|proxy| proxy.rule(on.clone(), (1, 1), action.clone()));
             let rules = rules.collect::<Vec<_>>();
-            let result = in_time("a read of several pages", ground.store.read(slice.clone())).await;
+            let result = in_time("a read of several pages", fixture.store.read(slice.clone())).await;
             assert!(pages.count() > 1, "the read should request more than one page");
             if let Ok(page) = result {
                 assert_eq!((page.rows.len(), page.more), (usize::from(ROWS), false), "{action:?}, {slice:?}");
             }
             rules.iter().for_each(crate::proxy::Hits::end);
             pages.end();
-            assert_readable(&ground, slice).await;
+            assert_readable(&fixture, slice).await;
         }
     }
 }
 
 /// Checks that the slice is complete and ordered. Retries, because the driver may still be reconnecting.
-async fn assert_readable(ground: &Ground, slice: Slice) {
+async fn assert_readable(fixture: &Fixture, slice: Slice) {
     let read = async {
         loop {
-            if let Ok(page) = ground.store.read(slice.clone()).await {
+            if let Ok(page) = fixture.store.read(slice.clone()).await {
                 break page;
             }
             tokio::task::yield_now().await;

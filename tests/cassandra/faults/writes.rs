@@ -8,7 +8,7 @@ use futures_util::future::join_all;
 use holdfast::store::rows::contract::{delete_at, put, put_at};
 use holdfast::store::rows::{FenceKey, Mutation, Table, WriteError, fences};
 
-use super::ground::{Ground, of_writes, write};
+use super::fixture::{Fixture, of_writes, write};
 use crate::proxy::{Action, Fault, Late, On};
 
 #[derive(Clone, Copy, Debug)]
@@ -35,8 +35,8 @@ struct TestWrite {
 
 impl TestWrite {
     /// Prepares a write to a new partition, and stores the rows that it needs.
-    async fn new(ground: &Ground, way: WriteKind, about: &str) -> Self {
-        let mut partition = ground.key(&format!("{about}/{way:?}"));
+    async fn new(fixture: &Fixture, way: WriteKind, about: &str) -> Self {
+        let mut partition = fixture.key(&format!("{about}/{way:?}"));
         let mut table = Table::ActiveSessions;
         let before = [put(table, &partition, b"a", b"a"), put(table, &partition, b"b", b"b")];
         let (mutations, text) = match way {
@@ -58,15 +58,15 @@ impl TestWrite {
             }
         };
         if matches!(way, WriteKind::Delete | WriteKind::DeletePartition) {
-            write(&ground.truth, &before).await.expect("the direct write succeeds");
+            write(&fixture.truth, &before).await.expect("the direct write succeeds");
         }
         let on = On::statement(text).carrying(&partition);
         Self { way, table, partition, mutations, on }
     }
 
     /// Whether the partition shows exactly this write's effect.
-    async fn landed(&self, ground: &Ground) -> bool {
-        let keys = ground.rows(self.table, &self.partition).await.into_iter().map(|row| row.clustering);
+    async fn landed(&self, fixture: &Fixture) -> bool {
+        let keys = fixture.rows(self.table, &self.partition).await.into_iter().map(|row| row.clustering);
         let keys = keys.collect::<Vec<_>>();
         let (before, after): (&[&[u8]], &[&[u8]]) = match self.way {
             WriteKind::Put => (&[], &[b"a"]),
@@ -80,28 +80,29 @@ impl TestWrite {
     }
 
     /// Writes while every server applies `action`, then retries without the fault.
-    async fn under(self, ground: &Ground, action: Action, lands: bool) {
-        let (way, what) = (self.way, format!("{action:?}"));
-        let rules = ground.always(&self.on, &action);
-        let result = write(&ground.store, &self.mutations).await;
+    async fn under(self, fixture: &Fixture, action: Action, lands: bool) {
+        let way = self.way;
+        let what = format!("{action:?}");
+        let rules = fixture.always(&self.on, &action);
+        let result = write(&fixture.store, &self.mutations).await;
         assert!(matches!(result, Err(WriteError::Unknown(_))), "{way:?} under {what}: {result:?}");
         assert!(rules.count() > 0, "{way:?} under {what}: the fault was not injected");
-        assert_eq!(self.landed(ground).await, lands, "{way:?} under {what}: unexpected stored state");
+        assert_eq!(self.landed(fixture).await, lands, "{way:?} under {what}: unexpected stored state");
         rules.end();
-        ground.store_at_last(&self.mutations).await;
-        assert!(self.landed(ground).await, "{way:?} after {what}: the retry must be stored");
+        fixture.store_at_last(&self.mutations).await;
+        assert!(self.landed(fixture).await, "{way:?} after {what}: the retry must be stored");
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn write_with_error_response_is_unknown() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     for fault in of_writes() {
         let both = [(Action::Answer(fault), false), (Action::AnswerAfter(fault), true)];
         let tried = WRITE_KINDS.iter().flat_map(|way| both.iter().map(move |how| (way, how)));
         join_all(tried.map(async |(way, (action, lands))| {
-            let written = TestWrite::new(&ground, *way, &format!("{fault:?}")).await;
-            written.under(&ground, action.clone(), *lands).await;
+            let written = TestWrite::new(&fixture, *way, &format!("{fault:?}")).await;
+            written.under(&fixture, action.clone(), *lands).await;
         }))
         .await;
     }
@@ -109,45 +110,45 @@ async fn write_with_error_response_is_unknown() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn write_without_response_is_unknown() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     let late = Action::Delay(Duration::from_secs(30));
     let silences = [(Action::Swallow, false), (Action::DropAnswer, true), (late, true)];
     let tried = WRITE_KINDS.iter().flat_map(|way| silences.iter().map(move |how| (way, how)));
     join_all(tried.map(async |(way, (action, lands))| {
-        let written = TestWrite::new(&ground, *way, "silence").await;
-        written.under(&ground, action.clone(), *lands).await;
+        let written = TestWrite::new(&fixture, *way, "silence").await;
+        written.under(&fixture, action.clone(), *lands).await;
     }))
     .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn write_on_broken_connection_is_unknown() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     for (action, lands) in [(Action::Cut, false), (Action::CutAfter, true)] {
         for way in WRITE_KINDS {
             // Run sequentially, because the writes share a connection.
-            let written = TestWrite::new(&ground, way, "cut").await;
-            written.under(&ground, action.clone(), lands).await;
+            let written = TestWrite::new(&fixture, way, "cut").await;
+            written.under(&fixture, action.clone(), lands).await;
         }
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn write_with_transient_fault_is_stored_or_unknown() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     for fault in of_writes() {
         join_all(WRITE_KINDS.iter().map(async |way| {
-            let written = TestWrite::new(&ground, *way, &format!("once/{fault:?}")).await;
-            let _rules = ground.proxies[0].once(written.on.clone(), Action::Answer(fault));
-            let result = write(&ground.store, &written.mutations).await;
+            let written = TestWrite::new(&fixture, *way, &format!("once/{fault:?}")).await;
+            let _rules = fixture.proxies[0].once(written.on.clone(), Action::Answer(fault));
+            let result = write(&fixture.store, &written.mutations).await;
             let known = result.is_ok();
             assert!(known || matches!(result, Err(WriteError::Unknown(_))), "{way:?}, {fault:?}: {result:?}");
             assert!(
-                !known || written.landed(&ground).await,
+                !known || written.landed(&fixture).await,
                 "{way:?}, {fault:?}: a confirmed write must be stored"
             );
-            ground.store_at_last(&written.mutations).await;
-            assert!(written.landed(&ground).await, "{way:?}, {fault:?}: the retry must be stored");
+            fixture.store_at_last(&written.mutations).await;
+            assert!(written.landed(&fixture).await, "{way:?}, {fault:?}: the retry must be stored");
         }))
         .await;
     }
@@ -155,24 +156,24 @@ async fn write_with_transient_fault_is_stored_or_unknown() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn unprepared_statement_is_prepared_again() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     join_all(WRITE_KINDS.iter().map(async |way| {
-        let written = TestWrite::new(&ground, *way, "forgotten").await;
-        let rules = ground.once(&written.on, &Action::Answer(Fault::Unprepared));
-        assert_eq!(write(&ground.store, &written.mutations).await, Ok(()), "{way:?}");
-        assert!(rules.count() > 0 && written.landed(&ground).await, "{way:?}");
+        let written = TestWrite::new(&fixture, *way, "forgotten").await;
+        let rules = fixture.once(&written.on, &Action::Answer(Fault::Unprepared));
+        assert_eq!(write(&fixture.store, &written.mutations).await, Ok(()), "{way:?}");
+        assert!(rules.count() > 0 && written.landed(&fixture).await, "{way:?}");
     }))
     .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn slow_response_is_awaited() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     join_all(WRITE_KINDS.iter().map(async |way| {
-        let written = TestWrite::new(&ground, *way, "slow").await;
-        let rules = ground.always(&written.on, &Action::Delay(Duration::from_millis(300)));
-        assert_eq!(write(&ground.store, &written.mutations).await, Ok(()), "{way:?}");
-        assert!(rules.count() > 0 && written.landed(&ground).await, "{way:?}");
+        let written = TestWrite::new(&fixture, *way, "slow").await;
+        let rules = fixture.always(&written.on, &Action::Delay(Duration::from_millis(300)));
+        assert_eq!(write(&fixture.store, &written.mutations).await, Ok(()), "{way:?}");
+        assert!(rules.count() > 0 && written.landed(&fixture).await, "{way:?}");
     }))
     .await;
 }
@@ -180,47 +181,51 @@ async fn slow_response_is_awaited() {
 /// A timed-out write arrives after its retry and after a delete. Timestamps decide, not arrival order.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn late_write_has_no_effect() {
-    let Some(ground) = Ground::new().await else { return };
-    let (late, table) = (Late::default(), Table::ActiveSessions);
-    let partition = ground.key("late");
+    let Some(fixture) = Fixture::new().await else { return };
+    let late = Late::default();
+    let table = Table::ActiveSessions;
+    let partition = fixture.key("late");
     let row = [put_at(table, &partition, b"a", (b"value", 1))];
     let on = On::statement("insert into active_sessions").carrying(&partition);
-    let rules = ground.always(&on, &Action::Late(late.clone(), Some(Fault::WriteTimeout)));
-    let result = write(&ground.store, &row).await;
+    let rules = fixture.always(&on, &Action::Late(late.clone(), Some(Fault::WriteTimeout)));
+    let result = write(&fixture.store, &row).await;
     assert!(matches!(result, Err(WriteError::Unknown(_))), "{result:?}");
     rules.end();
-    assert!(ground.rows(table, &partition).await.is_empty(), "the held write is not stored yet");
-    ground.store_at_last(&row).await;
-    ground.store_at_last(&[delete_at(table, &partition, b"a", 2)]).await;
+    assert!(fixture.rows(table, &partition).await.is_empty(), "the held write is not stored yet");
+    fixture.store_at_last(&row).await;
+    fixture.store_at_last(&[delete_at(table, &partition, b"a", 2)]).await;
     assert!(
-        late.land(ground.proxies[0].server()).await.expect("the server should be reachable") > 0,
+        late.land(fixture.proxies[0].server()).await.expect("the server should be reachable") > 0,
         "the held write is delivered"
     );
-    assert!(ground.rows(table, &partition).await.is_empty(), "the later delete wins");
+    assert!(fixture.rows(table, &partition).await.is_empty(), "the later delete wins");
 }
 
 /// Coalesced writes share a request and fail together. A row that always fails must not starve the others,
 /// however often it is retried.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn failing_row_does_not_starve_coalesced_writes() {
-    let Some(ground) = Ground::at_once(1).await else { return };
-    let written =
-        (0..8).map(async |number| TestWrite::new(&ground, WriteKind::Put, &format!("beside/{number}")).await);
+    let Some(fixture) = Fixture::at_once(1).await else { return };
+    let written = (0..8)
+        .map(async |number| TestWrite::new(&fixture, WriteKind::Put, &format!("beside/{number}")).await);
     let written = join_all(written).await;
     let (bad, good) = written.split_first().expect("the list is not empty");
-    let rules = ground.always(&bad.on, &Action::Answer(Fault::WriteFailure));
-    let others = join_all(good.iter().map(|good| ground.store_at_last(&good.mutations)));
-    let never = async { while write(&ground.store, &bad.mutations).await.is_err() {} };
+    let rules = fixture.always(&bad.on, &Action::Answer(Fault::WriteFailure));
+    let others = join_all(good.iter().map(|good| fixture.store_at_last(&good.mutations)));
+    let never = async { while write(&fixture.store, &bad.mutations).await.is_err() {} };
     // The first healthy write takes the only slot, so the failing one is queued with the rest.
     tokio::select! {
         biased;
         _ = others => {}
         () = never => panic!("the faulty write must never succeed"),
     }
-    assert!(rules.count() > 0 && !bad.landed(&ground).await, "the faulty write was attempted but not stored");
+    assert!(
+        rules.count() > 0 && !bad.landed(&fixture).await,
+        "the faulty write was attempted but not stored"
+    );
     for good in good {
-        assert!(good.landed(&ground).await, "every healthy write should be stored");
+        assert!(good.landed(&fixture).await, "every healthy write should be stored");
     }
     rules.end();
-    ground.store_at_last(&bad.mutations).await;
+    fixture.store_at_last(&bad.mutations).await;
 }

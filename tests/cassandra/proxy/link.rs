@@ -43,7 +43,8 @@ pub async fn serve(client: TcpStream, shared: Arc<Shared>) -> io::Result<()> {
     let (from_server, server) = server.into_split();
     let (to_client, for_client) = mpsc::unbounded_channel();
     let (to_server, for_server) = mpsc::unbounded_channel();
-    let (asked, waiting) = (Mutex::default(), Mutex::default());
+    let asked = Mutex::default();
+    let waiting = Mutex::default();
     let link = Arc::new(Link { shared, to_client, to_server, asked, waiting });
     tokio::select! {
         ended = up(&link, from_client) => ended,

@@ -83,8 +83,10 @@ impl Proxy {
     async fn at(address: SocketAddr, server: SocketAddr) -> io::Result<Self> {
         let port = Reserved::at(address)?;
         let listener = TcpListener::bind(port.address()).await?;
-        let (frozen, made) = (watch::Sender::new(false), watch::Sender::new(0));
-        let (rules, cut) = (Mutex::default(), Mutex::default());
+        let frozen = watch::Sender::new(false);
+        let made = watch::Sender::new(0);
+        let rules = Mutex::default();
+        let cut = Mutex::default();
         let shared = Arc::new(Shared { server, rules, frozen, cut, made });
         let mut proxy = Self { shared, port, listening: None, tasks: JoinSet::new() };
         proxy.listen(listener);

@@ -123,7 +123,8 @@ pub struct Rules {
 impl Rules {
     /// Appends a rule.
     pub fn add(&mut self, on: On, (skip, times): (usize, usize), action: Action) -> Given {
-        let ((hits, seen), over) = (watch::channel(0), Arc::<AtomicBool>::default());
+        let (hits, seen) = watch::channel(0);
+        let over = Arc::<AtomicBool>::default();
         self.rules.push(Rule { on, skip, times, action, hits, over: over.clone() });
         Given { hits: seen, over }
     }

@@ -32,7 +32,7 @@ async fn recovers_from_outage() {
     assert!(store.trouble().is_some(), "the store reports why it is unavailable");
     assert_unavailable(&store).await;
 
-    wire.mend();
+    wire.open_relay();
     within("connecting", store.reachable()).await;
     assert_eq!((store.admits(), store.trouble()), (None, None), "the store should be available");
     let partition = Bytes::from(format!("outage/{:032x}", Real::start().random()));
@@ -48,7 +48,7 @@ async fn recovers_from_outage() {
     );
 
     // Writes may fail until the store has reconnected, so the test retries.
-    wire.mend();
+    wire.open_relay();
     let stored = within("retrying the write", async { while store.write(batch(b"after")).await.is_err() {} });
     stored.await;
     let page = store.read(whole(Table::Journal, &partition)).await.expect("reads should work again");
@@ -66,11 +66,11 @@ async fn assert_unavailable(store: &Cassandra) {
     let mutations = vec![put(Table::Journal, &partition, b"never", b"row")];
     let write = store.write(Batch { mutations });
     let read = store.read(whole(Table::Journal, &partition));
-    let look = store.check_fence(FenceKey { generation: 1, number: 1 });
-    let answers = tokio::time::timeout(patience, async { tokio::join!(write, read, look) }).await;
-    let (write, read, look) = answers.expect("requests should fail quickly during an outage");
+    let fence_check = store.check_fence(FenceKey { generation: 1, number: 1 });
+    let answers = tokio::time::timeout(patience, async { tokio::join!(write, read, fence_check) }).await;
+    let (write, read, fence_check) = answers.expect("requests should fail quickly during an outage");
     assert_eq!(write, Err(WriteError::Refused(Refused::Busy)), "the write should be rejected");
-    assert!(read.is_err() && look.is_err(), "reads and fence checks fail");
+    assert!(read.is_err() && fence_check.is_err(), "reads and fence checks fail");
 }
 
 async fn until(holds: impl Fn() -> bool) {

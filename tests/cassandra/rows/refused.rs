@@ -36,7 +36,8 @@ async fn rejected_range_is_read_in_parts() {
         // Reject the first three requests, and one more after part of the range was read. A real server would
         // not keep rejecting the same empty subrange.
         let on = On::statement("from active_sessions").carrying(&partition);
-        let (first, later) = (3 / proxies.len(), 9 / proxies.len());
+        let first = 3 / proxies.len();
+        let later = 9 / proxies.len();
         let times = [(0, first), (later, 1)].into_iter();
         let times = times.flat_map(|when| proxies.iter().map(move |proxy| (proxy, when)));
         let refuse =

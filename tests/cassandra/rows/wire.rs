@@ -27,7 +27,7 @@ impl Wire {
     }
 
     /// Lets connections through.
-    pub fn mend(&self) {
+    pub fn open_relay(&self) {
         self.whole.send_replace(true);
     }
 

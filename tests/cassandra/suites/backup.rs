@@ -101,8 +101,9 @@ impl Operator {
     /// Takes a backup while customers send messages. Returns those customers, each with its number of
     /// acknowledged messages when the backup began.
     async fn back_up_under_traffic(&self, node: &Node) -> Vec<(Arc<Writer>, usize)> {
-        let (is_over, mut tasks, mut writers) =
-            (Arc::new(AtomicBool::new(false)), JoinSet::new(), Vec::new());
+        let is_over = Arc::new(AtomicBool::new(false));
+        let mut tasks = JoinSet::new();
+        let mut writers = Vec::new();
         tasks.spawn(open_and_close(node.public(), is_over.clone()));
         for _ in 0..WRITERS {
             let customer = Customer::create(node, "inbox").await;
@@ -185,7 +186,8 @@ impl Writer {
     /// Checks that the restored conversation has at least `acknowledged` messages without gaps, and accepts a
     /// new message.
     async fn continues(&self, acknowledged: usize) {
-        let (sent, seq) = (self.sent.load(SeqCst), self.seq.load(SeqCst));
+        let sent = self.sent.load(SeqCst);
+        let seq = self.seq.load(SeqCst);
         let rejected = self.customer.ask("GET", &format!("/events?from={seq}")).send().await;
         assert_eq!((rejected.status, rejected.code().as_str()), (409, "rewound"), "{}", rejected.text);
         let restored = self.numbers().await;

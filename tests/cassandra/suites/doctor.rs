@@ -10,7 +10,7 @@ use holdfast::shard::generation::{self, Change, GenerationError};
 
 use super::fresh::Fresh;
 
-async fn look(fresh: &Fresh, change: impl FnOnce(&mut ClusterConfig)) -> (Facts, Vec<Finding>) {
+async fn diagnose(fresh: &Fresh, change: impl FnOnce(&mut ClusterConfig)) -> (Facts, Vec<Finding>) {
     let mut cluster_config = ClusterConfig {
         datacenter: fresh.options.datacenter.clone(),
         keyspace: fresh.options.keyspace.clone(),
@@ -39,12 +39,12 @@ async fn store(fresh: &Fresh) -> Arc<Cassandra> {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn inspects_cluster_before_and_after_first_start() {
     let Some(fresh) = Fresh::of("looked").await else { return };
-    let (_, findings) = look(&fresh, |_| {}).await;
+    let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "schema", Severity::Refuse, "run holdfast schema apply");
     is(&findings, "strategy", Severity::Refuse, "does not exist");
 
     fresh.tables().await;
-    let (facts, findings) = look(&fresh, |_| {}).await;
+    let (facts, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "schema", Severity::Ok, "complete");
     is(&findings, "redundancy", Severity::Warn, "no redundancy");
     is(&findings, "shards", Severity::Ok, "no node has started yet");
@@ -69,11 +69,11 @@ async fn inspects_cluster_before_and_after_first_start() {
         let born = generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
         assert_eq!(born.generation, generation);
     }
-    let (facts, findings) = look(&fresh, |_| {}).await;
+    let (facts, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "generation", Severity::Ok, "generation 2");
     is(&findings, "fences", Severity::Ok, "of generation 1");
     assert_eq!(facts.cluster.as_ref().map(|cluster| cluster.generation), Some(2));
-    let (_, findings) = look(&fresh, |cluster_config| cluster_config.shards = 64).await;
+    let (_, findings) = diagnose(&fresh, |cluster_config| cluster_config.shards = 64).await;
     is(&findings, "shards", Severity::Refuse, "created with 256 shards");
     let refused = generation::generation(&*store, 64, [9; 32]).await;
     assert!(matches!(refused, Err(GenerationError::Shards { stored: 256, wanted: 64 })), "{refused:?}");
@@ -92,7 +92,7 @@ async fn detects_altered_table_options() {
     fresh.run("ALTER TABLE @.journal WITH read_repair = 'NONE'").await;
     fresh.run("ALTER TABLE @.active_sessions WITH gc_grace_seconds = 864000").await;
     fresh.run("ALTER TABLE @.journal WITH compaction = {'class': 'TimeWindowCompactionStrategy'}").await;
-    let (_, findings) = look(&fresh, |_| {}).await;
+    let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "ttl", Severity::Refuse, "fences has default_time_to_live = 86400");
     is(&findings, "read_repair", Severity::Warn, "journal has read_repair = 'NONE'");
     is(&findings, "gc_grace", Severity::Warn, "active_sessions has gc_grace_seconds = 864000 instead of");
@@ -101,19 +101,19 @@ async fn detects_altered_table_options() {
     // Fences that are written while the table has a default TTL keep that TTL after the option is reset.
     generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     fresh.run("ALTER TABLE @.fences WITH default_time_to_live = 0").await;
-    let (_, findings) = look(&fresh, |_| {}).await;
+    let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "ttl", Severity::Ok, "");
     is(&findings, "fences", Severity::Refuse, "of generation 2 have a TTL");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000203").await;
     generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000305").await;
-    let (_, findings) = look(&fresh, |_| {}).await;
+    let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "fences", Severity::Refuse, "1 fences of generation 3 are missing");
     // Restore the missing fence as the runbook describes.
     fresh
         .run("INSERT INTO @.fences (bucket, incarnation, body) VALUES (0x0000000305, 0x0000000000000000, 0x)")
         .await;
-    let (_, findings) = look(&fresh, |_| {}).await;
+    let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "fences", Severity::Ok, "of generation 3");
     store.close();
 }
@@ -137,17 +137,18 @@ async fn a_replication_change_is_rejected_until_accepted() {
     fresh.tables().await;
     let store = store(&fresh).await;
     generation::generation(&*store, 256, [9; 32]).await.expect("a generation should start");
-    let (noted, later) = (fresh.replicas(1).to_string(), fresh.replicas(3).to_string());
+    let noted = fresh.replicas(1).to_string();
+    let later = fresh.replicas(3).to_string();
     generation::note_replication(&*store, &noted, Change::First)
         .await
         .expect("the replication should be recorded");
-    let (_, findings) = look(&fresh, |_| {}).await;
+    let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "replication_changed", Severity::Ok, &noted);
 
     // After the replication factor is raised, a quorum read may miss the row that records the old factor.
     // With three servers, the check must still find that row. With fewer servers, no quorum is available.
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(3).cql())).await;
-    let (facts, findings) = look(&fresh, |_| {}).await;
+    let (facts, findings) = diagnose(&fresh, |_| {}).await;
     if facts.local_servers().count() < 3 {
         is(&findings, "quorum", Severity::Refuse, "could not read at quorum");
         is(&findings, "redundancy", Severity::Refuse, "a quorum is 2");
@@ -156,16 +157,17 @@ async fn a_replication_change_is_rejected_until_accepted() {
         is(&findings, "replication_changed", Severity::Refuse, &what);
     }
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(2).cql())).await;
-    let (_, findings) = look(&fresh, |_| {}).await;
+    let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "redundancy", Severity::Refuse, "even");
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
     accept(&fresh, &store, &later).await;
-    let (_, findings) = look(&fresh, |_| {}).await;
+    let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "replication_changed", Severity::Refuse, &format!("but {later} was recorded"));
-    let (_, findings) = look(&fresh, |cluster_config| cluster_config.datacenter = "elsewhere".into()).await;
+    let (_, findings) =
+        diagnose(&fresh, |cluster_config| cluster_config.datacenter = "elsewhere".into()).await;
     is(&findings, "datacenter", Severity::Refuse, "no server is in datacenter elsewhere");
     fresh.run("ALTER KEYSPACE @ WITH durable_writes = false").await;
-    let (_, findings) = look(&fresh, |_| {}).await;
+    let (_, findings) = diagnose(&fresh, |_| {}).await;
     is(&findings, "durable_writes", Severity::Refuse, "commit log");
     store.close();
 }

@@ -23,7 +23,7 @@ async fn member(fresh: &Fresh, name: &str, join: &str) -> Node {
 }
 
 /// Waits until a node is in one of `states`, and owns shards if and only if `owns` is set.
-async fn wait_for_state(asked: &Node, name: &str, (states, owns): (&[&str], bool)) {
+async fn wait_for_state(asked: &Node, name: &str, states: &[&str], owns: bool) {
     until(&format!("{name} to be {states:?}"), || async {
         let report = asked.admin("GET", "/cluster.json").send().await.json();
         let node = report["nodes"].as_array()?.iter().find(|node| node["name"] == name)?.clone();
@@ -47,14 +47,14 @@ async fn cluster_runbook_commands_work() {
         nodes.push(member(&fresh, name, &join).await);
     }
     for name in ["n1", "n2", "n3", "n4"] {
-        wait_for_state(&first, name, (&["up"], true)).await;
+        wait_for_state(&first, name, &["up"], true).await;
     }
     let ops = first.ops();
     let drills = include_str!("../../../docs/runbook/drills.md");
     desk.follows(drills, &[("http://127.0.0.1:7082", &ops), ("hk_...", KEY)]).await;
 
     nodes[1].kill();
-    wait_for_state(&first, "n3", (&["deposed", "gone"], false)).await;
+    wait_for_state(&first, "n3", &["deposed", "gone"], false).await;
     for runbook in
         [include_str!("../../../docs/runbook/alerts.md"), include_str!("../../../docs/runbook/cluster.md")]
     {

@@ -73,11 +73,11 @@ impl Fresh {
 
     /// Runs a migration on a new session, and returns the number of statements executed.
     pub async fn apply(&self, config: MigrationConfig) -> Result<usize, SchemaError> {
-        self.apply_told(config, &mut |_| {}).await
+        self.apply_with_progress(config, &mut |_| {}).await
     }
 
     /// Like [`Self::apply`], with a progress callback.
-    pub async fn apply_told(
+    pub async fn apply_with_progress(
         &self,
         config: MigrationConfig,
         say: &mut (dyn FnMut(Progress) + Send),

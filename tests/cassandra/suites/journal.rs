@@ -45,7 +45,8 @@ async fn long_session_opens_quickly() {
     let Some(ground) = ground(true).await else { return };
     let corner = ground.corner(31);
     contract::sizes::long_journal(&corner, true).await;
-    let (mut next, id) = (corner.owner(9), corner.session(1));
+    let mut next = corner.owner(9);
+    let id = corner.session(1);
     let took = fastest(5, async || drop(next.open(&id).await.expect("the read should succeed"))).await;
     eprintln!("a session of 100,000 events opens in {took:?}");
     assert!(took <= Duration::from_millis(50), "{took:?}");

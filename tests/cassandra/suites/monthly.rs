@@ -18,7 +18,8 @@ const ID: JournalId = JournalId::Session(SessionId([7; 16]));
 
 /// A month's keys starting at `from`, read in pages of `limit`.
 async fn keys(rows: &dyn Rows, month: &Bytes, from: Bytes, limit: usize) -> Vec<Bytes> {
-    let (mut found, mut next) = (Vec::new(), Some(from));
+    let mut found = Vec::new();
+    let mut next = Some(from);
     while let Some(from) = next {
         let slice = Slice { from, limit, ..whole(Table::RecordIndex, month) };
         let page = monthly::read(rows, slice).await.expect("the read should succeed");
@@ -36,7 +37,8 @@ async fn a_list_that_became_busy_is_read_in_order_and_its_entries_can_be_deleted
     let list = format!("{:032x}", runtime.random());
     let store = Cassandra::open(runtime, options, unchecked());
     store.reachable().await;
-    let (writer, month) = (ListWriter::default(), index_partition(&list, MONTH));
+    let writer = ListWriter::default();
+    let month = index_partition(&list, MONTH);
     let entry = |at: &Time| index(&list, MONTH, *at, &ID, 1);
 
     // Three entries in each of 20 quarter hours. The first 20 entries go to the month's partition and the

@@ -12,7 +12,8 @@ use holdfast::cassandra::statements::columns;
 use holdfast::store::rows::Table;
 
 use self::story::{
-    Names, Played, Story, extract, kept, log_beside, names, pack, plan, read, releases, restore, save_names,
+    Names, Responses, Story, extract, kept, log_beside, names, pack, plan, read, releases, restore,
+    save_names,
 };
 use super::documents::store;
 use super::fresh::Fresh;
@@ -30,13 +31,14 @@ fn plan_on(folder: &Path, fresh: &Fresh) -> Plan {
 }
 
 /// Loads and opens a release's tables. Returns `None` if the test is skipped.
-async fn open(folder: &Path, (test, story): (&str, &Story)) -> Option<Played> {
+async fn open(folder: &Path, test: &str, story: &Story) -> Option<Responses> {
     let fresh = Fresh::of(test).await?;
     fresh.tables().await;
     for row in read(folder, TABLES).lines() {
         fresh.run(row).await;
     }
-    let (plan, mut known) = (plan_on(folder, &fresh), kept(folder));
+    let plan = plan_on(folder, &fresh);
+    let mut known = kept(folder);
     if folder.join(LOG).exists() {
         extract(&folder.join(LOG), &log_beside(&plan.data()));
         known.extend(serde_json::from_str::<Names>(&read(folder, NAMES)).expect("a valid names file"));
@@ -49,8 +51,8 @@ async fn open(folder: &Path, (test, story): (&str, &Story)) -> Option<Played> {
 async fn continues_from_tables_of_earlier_releases() {
     // A release that did not change the stored format may have no tables of its own.
     for folder in releases().into_iter().filter(|folder| folder.join(TABLES).exists()) {
-        let Some(played) = open(&folder, ("released", &Story::read(&folder, OPENED))).await else { return };
-        played.expect_as_told();
+        let Some(responses) = open(&folder, "released", &Story::read(&folder, OPENED)).await else { return };
+        responses.assert_as_recorded();
     }
 }
 
@@ -74,8 +76,8 @@ async fn record_tables() {
     save_names(&folder.join(NAMES), known);
     std::fs::write(folder.join(TABLES), rows(&fresh).await).expect("the file should be writable");
     let opened = Story::read(&folder, "opened.jsonl").without_answers();
-    let first = open(&folder, ("recorded_1", &opened)).await.expect("Cassandra should be configured");
-    let second = open(&folder, ("recorded_2", &opened)).await.expect("Cassandra should be configured");
+    let first = open(&folder, "recorded_1", &opened).await.expect("Cassandra should be configured");
+    let second = open(&folder, "recorded_2", &opened).await.expect("Cassandra should be configured");
     let lines = first.both(&second, true);
     let lines = lines.iter().map(|line| serde_json::to_string(line).expect("a line is serializable") + "\n");
     std::fs::write(folder.join(OPENED), lines.collect::<String>()).expect("the file should be writable");

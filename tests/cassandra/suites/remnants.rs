@@ -49,16 +49,16 @@ async fn verify_deletes_erased_rows_that_only_one_server_has() {
     assert_eq!(stored_messages(&fresh).await, CONVERSATIONS);
 
     // A drain announces the shutdown. Otherwise requests can time out until gossip notices it.
-    servers.tell("nodetool 3 -- drain");
-    servers.tell("kill 3");
+    servers.run_xtask("nodetool 3 -- drain");
+    servers.run_xtask("kill 3");
     for session in &sessions {
         story::erase(&node, session).await;
     }
     verify(&node, &["--repair"], 1, &format!("not confirmed by every replica: {CONVERSATIONS}")).await;
     for (server, command) in [(1, "flush"), (2, "flush"), (1, "compact"), (2, "compact")] {
-        servers.tell(&format!("nodetool {server} -- {command} {keyspace} journal"));
+        servers.run_xtask(&format!("nodetool {server} -- {command} {keyspace} journal"));
     }
-    servers.mend();
+    servers.clear_faults();
 
     verify(&node, &["--repair"], 0, &format!(" {CONVERSATIONS} repaired")).await;
     until("the last replica's deletes", || async { (stored_messages(&fresh).await == 0).then_some(()) })

@@ -60,7 +60,7 @@ async fn steps_match_full_schema_and_are_idempotent() {
     let whole = Fresh::of("whole").await.expect("Cassandra should be configured");
     let mut reported = Vec::new();
     let did = steps
-        .apply_told(steps.config(), &mut |progress| reported.push(progress))
+        .apply_with_progress(steps.config(), &mut |progress| reported.push(progress))
         .await
         .expect("the migration should succeed");
     assert_eq!(did, all());
@@ -70,7 +70,8 @@ async fn steps_match_full_schema_and_are_idempotent() {
     for statement in statements(WHOLE) {
         whole.run(&named(&statement, "@")).await;
     }
-    let (by_steps, by_whole) = (described(&steps).await, described(&whole).await);
+    let by_steps = described(&steps).await;
+    let by_whole = described(&whole).await;
     assert!(by_steps.len() > 30, "{by_steps:?}");
     assert_eq!(by_steps, by_whole);
 
@@ -165,7 +166,8 @@ async fn lease_is_taken_over_after_expiry() {
         owner: owner.into(),
         seconds,
     };
-    let (dead, other) = (lease("a dead one", 2), lease("another", 60));
+    let dead = lease("a dead one", 2);
+    let other = lease("another", 60);
     assert_eq!(book.take(&dead).await, Ok(true));
     assert_eq!(book.take(&other).await, Ok(false));
     assert_eq!(book.keep(&other).await, Ok(false));
@@ -178,7 +180,7 @@ async fn lease_is_taken_over_after_expiry() {
     let refused = fresh.apply(impatient).await;
     assert!(matches!(&refused, Err(SchemaError::Busy(owner)) if owner == "a dead one"), "{refused:?}");
     let mut reported = Vec::new();
-    let did = fresh.apply_told(fresh.config(), &mut |progress| reported.push(progress)).await;
+    let did = fresh.apply_with_progress(fresh.config(), &mut |progress| reported.push(progress)).await;
     assert_eq!(did, Ok(all()));
     assert!(
         matches!(&reported[0], Progress::Waits { owner, .. } if owner == "a dead one"),

@@ -42,7 +42,7 @@ impl Drop for Unhinted {
 }
 
 fn nodetool_on_all(servers: &Servers, what: &str) {
-    (1..=servers.points().len()).for_each(|node| servers.tell(&format!("nodetool {node} -- {what}")));
+    (1..=servers.points().len()).for_each(|node| servers.run_xtask(&format!("nodetool {node} -- {what}")));
 }
 
 async fn setting(session: &Session, name: &str) -> String {

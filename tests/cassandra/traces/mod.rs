@@ -9,8 +9,8 @@ mod hints;
 mod links;
 mod owner;
 mod scripts;
-mod stage;
 mod table;
+mod testbed;
 mod through;
 mod turns;
 mod verdict;
@@ -22,7 +22,7 @@ use futures_util::future::{join, join_all};
 use self::hints::Unhinted;
 use self::links::Cable;
 use self::scripts::Trace;
-use self::stage::{Play, Stage};
+use self::testbed::{Play, Testbed};
 use self::turns::Turns;
 use crate::{contact_points, keyspace};
 
@@ -34,15 +34,15 @@ async fn each_trace_is_safe_only_with_its_rule() {
     let repairing = keyspace::prepared(points()).await;
     let Some(unhinted) = Unhinted::new(&plain).await else { return };
     let turns = Turns::new(Cable::new(&servers), unhinted.patience);
-    let stages = [Stage::new(&servers, &plain).await, Stage::new(&servers, &repairing).await];
+    let stages = [Testbed::new(&servers, &plain).await, Testbed::new(&servers, &repairing).await];
     let run = uuid_of_the_run();
     let traces = scripts::all();
     let mut plays = Vec::new();
-    for (repairs, stage) in stages.iter().enumerate() {
+    for (repairs, testbed) in stages.iter().enumerate() {
         for kept in [true, false] {
             for trace in &traces {
                 let number = u16::try_from(plays.len()).expect("the number of runs fits in u16");
-                let play = Play::new(stage, &turns, (run, number));
+                let play = Play::new(testbed, &turns, (run, number));
                 plays.push((trace, play, (repairs == 1, kept)));
             }
         }
@@ -57,12 +57,14 @@ async fn each_trace_is_safe_only_with_its_rule() {
 /// Runs a trace, and describes the result if it is unexpected.
 async fn played(trace: &Trace, play: Play<'_>, (repairs, kept): (bool, bool)) -> Option<String> {
     (trace.script)(&play, kept).await;
-    let harm = play.history.harm();
+    let violations = play.history.violations();
     let harmless = kept || (repairs && trace.repaired);
     let where_ = if repairs { "read repair" } else { "no read repair" };
-    match (harm.is_empty(), harmless) {
+    match (violations.is_empty(), harmless) {
         (true, true) | (false, false) => None,
-        (false, true) => Some(format!("{} ({where_}, rule kept: {kept}): {}", trace.name, harm.join("; "))),
+        (false, true) => {
+            Some(format!("{} ({where_}, rule kept: {kept}): {}", trace.name, violations.join("; ")))
+        }
         (true, false) => Some(format!("{} ({where_}): breaking its rule caused no violation", trace.name)),
     }
 }

@@ -16,7 +16,7 @@ use holdfast::store::rows::{FenceKey, FenceState, Mutation, Row, Table};
 use holdfast::types::Seq;
 
 use super::flight::Flight;
-use super::stage::{Pair, Play};
+use super::testbed::{Pair, Play};
 
 /// An owner's observable behavior.
 #[derive(Debug, Default)]

@@ -46,7 +46,8 @@ pub struct Turn<'a> {
 impl Turns {
     /// Creates a scheduler that controls `cable`.
     pub fn new(cable: Cable, expiry: Duration) -> Self {
-        let (state, stirred) = (RefCell::default(), tokio::sync::Notify::new());
+        let state = RefCell::default();
+        let stirred = tokio::sync::Notify::new();
         Self { cable, expiry, state, now: watch::Sender::new(Links::Whole), stirred }
     }
 

@@ -19,9 +19,9 @@ pub struct History {
     /// Decisions of several events.
     decisions: RefCell<Vec<Vec<String>>>,
     /// Messages reported as stored (`true`) or absent.
-    told: RefCell<Vec<(String, bool)>>,
+    responses: RefCell<Vec<(String, bool)>>,
     /// Violations that the script detected itself.
-    harm: RefCell<Vec<String>>,
+    violations: RefCell<Vec<String>>,
 }
 
 impl History {
@@ -46,60 +46,60 @@ impl History {
     }
 
     /// Records that a message was reported as stored or absent.
-    pub fn told(&self, message: &str, stored: bool) {
-        self.told.borrow_mut().push((message.to_owned(), stored));
+    pub fn record_response(&self, message: &str, stored: bool) {
+        self.responses.borrow_mut().push((message.to_owned(), stored));
     }
 
     /// Records a violation if the session has published events but was not found in the active list.
     pub fn listed(&self, found: bool) {
-        let lives = self.owners.borrow().values().any(|known| !known.borrow().published.is_empty());
-        self.must("P6: an open session is not listed", found || !lives);
+        let has_events = self.owners.borrow().values().any(|known| !known.borrow().published.is_empty());
+        self.must("P6: an open session is not listed", found || !has_events);
     }
 
     /// Records a violation unless `holds`.
     pub fn must(&self, what: &str, holds: bool) {
         if !holds {
-            self.harm.borrow_mut().push(what.to_owned());
+            self.violations.borrow_mut().push(what.to_owned());
         }
     }
 
     /// Returns all violations.
-    pub fn harm(&self) -> Vec<String> {
-        let mut harm = self.harm.borrow().clone();
-        harm.extend(self.journal());
-        harm.extend(self.partial_decisions());
-        harm.extend(self.contradicted_responses());
-        harm
+    pub fn violations(&self) -> Vec<String> {
+        let mut violations = self.violations.borrow().clone();
+        violations.extend(self.journal());
+        violations.extend(self.partial_decisions());
+        violations.extend(self.contradicted_responses());
+        violations
     }
 
     /// Finds violations of guarantees P1 to P5 and P11 in `docs/promises.md`.
     fn journal(&self) -> Vec<String> {
-        let mut harm = Vec::new();
+        let mut violations = Vec::new();
         let owners = self.owners.borrow();
         let published = owners.values().map(|known| known.borrow().published.clone()).collect::<Vec<_>>();
         for (at, older) in published.iter().enumerate() {
             let newer = owners.values().skip(at + 1).filter_map(|known| known.borrow().adopted.clone());
             newer.filter(|adopted| !adopted.starts_with(older)).for_each(|adopted| {
-                harm.push(format!("P1, P5: {older:?} was published, a later owner found {adopted:?}"));
+                violations.push(format!("P1, P5: {older:?} was published, a later owner found {adopted:?}"));
             });
         }
         let shown = published.iter().chain(&*self.shown.borrow()).cloned().collect::<Vec<_>>();
         for (at, one) in shown.iter().enumerate() {
             let apart = |other: &&Vec<String>| !other.starts_with(one) && !one.starts_with(other);
             shown[at + 1..].iter().filter(apart).for_each(|other| {
-                harm.push(format!("P2, P4: {one:?} and {other:?} were shown"));
+                violations.push(format!("P2, P4: {one:?} and {other:?} were shown"));
             });
         }
         let adopted = owners.values().filter_map(|known| known.borrow().adopted.clone());
         let twice = |all: &Vec<String>| (1..all.len()).any(|at| all[..at].contains(&all[at]));
         shown.iter().cloned().chain(adopted).filter(twice).for_each(|all| {
-            harm.push(format!("P3: {all:?} holds a message twice"));
+            violations.push(format!("P3: {all:?} holds a message twice"));
         });
         let tails = owners.values().map(|known| known.borrow().tail);
         tails.filter(|tail| *tail > window::EVENTS).for_each(|tail| {
-            harm.push(format!("P11: a claim rewrites {tail} events, the window is {}", window::EVENTS));
+            violations.push(format!("P11: a claim rewrites {tail} events, the window is {}", window::EVENTS));
         });
-        harm
+        violations
     }
 
     /// Finds decisions that were only partly observed.
@@ -110,15 +110,16 @@ impl History {
             [Some(known.published.clone()), known.adopted.clone()]
         });
         let seen = seen.flatten().collect::<Vec<_>>();
-        let mut harm = Vec::new();
+        let mut violations = Vec::new();
         for decision in &*self.decisions.borrow() {
             let part = |all: &&Vec<String>| {
                 let known = decision.iter().filter(|event| all.contains(event)).count();
                 (1..decision.len()).contains(&known)
             };
-            harm.extend(seen.iter().filter(part).map(|all| format!("half of a decision is in {all:?}")));
+            violations
+                .extend(seen.iter().filter(part).map(|all| format!("half of a decision is in {all:?}")));
         }
-        harm
+        violations
     }
 
     /// Finds responses that the last owner's journal contradicts.
@@ -131,8 +132,8 @@ impl History {
                 adopted || last.published.contains(message)
             })
         };
-        let told = self.told.borrow();
-        let broken = told.iter().filter(|(message, stored)| known(message) != *stored);
+        let responses = self.responses.borrow();
+        let broken = responses.iter().filter(|(message, stored)| known(message) != *stored);
         broken.map(|(message, stored)| format!("{message:?} was misreported as stored={stored}")).collect()
     }
 }

@@ -21,7 +21,8 @@ pub type Signed = (Box<dyn ChannelAdapter>, RawRequest);
 pub const ALL: [fn(&[u8]) -> Signed; 8] = [apple, messenger, open, telegram, twilio, wechat, whatsapp, x];
 
 pub fn context() -> Context {
-    let (now, webhook_url) = (Time::from_seconds(NOW), URL.to_owned());
+    let now = Time::from_seconds(NOW);
+    let webhook_url = URL.to_owned();
     Context { now, webhook_url, token: Some(SECRET.into()), random: [7; 32] }
 }
 
@@ -104,7 +105,8 @@ pub fn wechat(document: &[u8]) -> Signed {
     bytes.resize(bytes.len() + padding, padding as u8);
     let key = UnboundCipherKey::new(&AES_256, &KEY).and_then(EncryptingKey::cbc).expect("a key");
     key.less_safe_encrypt(&mut bytes, EncryptionContext::Iv128([0_u8; 16].into())).expect("whole blocks");
-    let (encrypted, timestamp) = (BASE64_STANDARD.encode(bytes), NOW.to_string());
+    let encrypted = BASE64_STANDARD.encode(bytes);
+    let timestamp = NOW.to_string();
     let mut parts = [SECRET, &timestamp, "n", &encrypted];
     parts.sort_unstable();
     let signature = hex(digest(&SHA1_FOR_LEGACY_USE_ONLY, parts.concat().as_bytes()).as_ref());

@@ -52,7 +52,8 @@ fn events((adapter, request): Signed) -> usize {
     assert!(events.iter().all(|event| !event.addresses.is_empty() && !event.provider_id.is_empty()));
     if let Some(first) = events.first() {
         // Forwarding parses the body again, to remove the customers who are served here.
-        let (upstream, served_here) = (context().webhook_url, first.addresses.clone());
+        let upstream = context().webhook_url;
+        let served_here = first.addresses.clone();
         let job = Job::Forward(Box::new(Forward { request, upstream, served_here }));
         adapter.next_step(&context(), &job, &[]);
     }

@@ -14,7 +14,8 @@ pub const READERS: [(&str, Reader); 4] = [
 
 /// The type of a file does not depend on how it arrives.
 fn file_types(bytes: &[u8]) {
-    let (mut whole, mut chunked) = (Detector::default(), Detector::default());
+    let mut whole = Detector::default();
+    let mut chunked = Detector::default();
     whole.push(bytes);
     bytes.chunks(1 + bytes.len() % 200).for_each(|chunk| chunked.push(chunk));
     for name in ["a", "a.csv", "a.xls", "a.pdf"] {

@@ -91,7 +91,8 @@ fn session_replay(bytes: &[u8]) {
     let stored = written(|out| encode_session(&session, out));
     assert!(decode_session(&stored).is_ok_and(|read| read == session), "the state changed in a round trip");
     let _ = session.effects();
-    let (service, queue) = (&CENTER.services["support"], &CENTER.queues["support"]);
+    let service = &CENTER.services["support"];
+    let queue = &CENTER.queues["support"];
     let masks = holdfast::masking::Masks::default();
     let rules = DecisionContext {
         service,

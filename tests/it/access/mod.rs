@@ -30,7 +30,8 @@ impl Run {
         let token = self.scene.variables[self.caller].clone();
         let response = self.scene.send(request, &token).await;
         let Request { first: rule, method, url, body, .. } = request;
-        let (status, is_permitted) = (response.status, self.permissions.permits(rule, self.caller, subject));
+        let status = response.status;
+        let is_permitted = self.permissions.permits(rule, self.caller, subject);
         let mut fail = |what: String| {
             self.failures
                 .push(format!("{rule}({subject}) {method} {url}: {what}: {status} {:.160}", response.body));
@@ -71,7 +72,8 @@ async fn try_everything(caller: &'static str, plan: Plan, has_assist: bool, perm
     let api = Api::read();
     let mut scene = Scene::start(plan, has_assist, &permissions).await;
     scene.prepare(&format!("let token {{{caller}}}"));
-    let (lines, visible) = (script::lines("operations.txt", &permissions), permissions.visible_to(caller));
+    let lines = script::lines("operations.txt", &permissions);
+    let visible = permissions.visible_to(caller);
     let mut run = Run { caller, permissions, scene, visible, seen: BTreeSet::new(), failures: Vec::new() };
     for (line, subject) in lines {
         let Some(request) = run.scene.prepare(&line) else { continue };

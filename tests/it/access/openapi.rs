@@ -27,7 +27,8 @@ impl Operation {
         }
         // The variable holds a whole path.
         let path = request.url.split('?').next().unwrap_or_default().replace("{link}", "/v1/files/link");
-        let (own, other) = (self.path.split('/'), path.split('/'));
+        let own = self.path.split('/');
+        let other = path.split('/');
         own.clone().count() == other.clone().count()
             && own.zip(other).all(|(own, other)| own == other || own.starts_with('{'))
     }
@@ -48,7 +49,8 @@ impl Api {
                 for (method, operation) in methods.as_object().expect("methods") {
                     let all = operation["parameters"].as_array().into_iter().flatten();
                     let names = all.filter(|it| it["in"] == "query").filter_map(|it| it["name"].as_str());
-                    let (method, parameters) = (method.to_uppercase(), names.map(str::to_owned).collect());
+                    let method = method.to_uppercase();
+                    let parameters = names.map(str::to_owned).collect();
                     operations.push(Operation { listener, method, path: path.clone(), parameters });
                 }
             }
@@ -85,7 +87,8 @@ impl Api {
 
 #[test]
 fn every_documented_operation_and_filter_is_classified() {
-    let (api, lines) = (Api::read(), script::lines("operations.txt", &Permissions::read()));
+    let api = Api::read();
+    let lines = script::lines("operations.txt", &Permissions::read());
     let requests = lines.iter().map(|(line, _)| Request::parse(line));
     let requests: Vec<_> = requests.filter_map(|request| Some((api.operation(&request)?, request))).collect();
     let mut missing = Vec::new();

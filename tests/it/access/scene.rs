@@ -142,8 +142,8 @@ pub async fn http(url: &str, request: &Request, token: &str) -> Response {
 }
 
 fn unzip(file: &[u8]) -> Vec<u8> {
-    let (mut archive, mut content) =
-        (zip::ZipArchive::new(Cursor::new(file)).expect("a ZIP file"), Vec::new());
+    let mut archive = zip::ZipArchive::new(Cursor::new(file)).expect("a ZIP file");
+    let mut content = Vec::new();
     for index in 0..archive.len() {
         archive.by_index(index).expect("an entry").read_to_end(&mut content).expect("its content");
     }

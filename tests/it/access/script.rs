@@ -36,7 +36,8 @@ pub fn read(file: &str) -> String {
 /// The lines of a script, each with its subject, which is empty if the line has none.
 pub fn lines(file: &str, permissions: &Permissions) -> Vec<(String, String)> {
     let text = read(file).replace("\n    ", " ");
-    let (mut lines, mut subjects) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut subjects = Vec::new();
     for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         if let Some(list) = line.strip_prefix("each ") {
             subjects = permissions.expand(list);

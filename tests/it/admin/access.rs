@@ -42,7 +42,8 @@ async fn every_admin_operation_rejects_everyone_but_admins() {
         ("a supervisor", Agent::sign_in(&node, "sam").await.token, 403),
         ("a key without the role", SUPERVISOR_KEY.to_owned(), 403),
     ];
-    let (both, ops_only) = (operations(&edge::openapi(Surface::Staff)), operations(&ops::openapi()));
+    let both = operations(&edge::openapi(Surface::Staff));
+    let ops_only = operations(&ops::openapi());
     assert!(both.contains(&("GET".to_owned(), "/v1/admin/audit".to_owned())), "{both:?}");
     assert_eq!(operations(&edge::openapi(Surface::Public)), []);
 

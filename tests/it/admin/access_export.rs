@@ -34,7 +34,8 @@ pub async fn export(node: &Node, body: &Value) -> Entries {
     let mut zip = zip::ZipArchive::new(Cursor::new(bytes)).expect("a ZIP file");
     let count = zip.len();
     let read = |index| {
-        let (mut entry, mut content) = (zip.by_index(index).expect("an entry"), Vec::new());
+        let mut entry = zip.by_index(index).expect("an entry");
+        let mut content = Vec::new();
         entry.read_to_end(&mut content).expect("a correct checksum");
         (String::from_utf8_lossy(entry.name_raw()).into_owned(), content)
     };
@@ -55,7 +56,8 @@ fn picture() -> Vec<u8> {
 }
 
 async fn visit(node: &Node, service: &str, text: &str) -> Customer {
-    let (contact, data) = (json!({"email": "kim@example.com"}), json!({"customer.order": "order-17"}));
+    let contact = json!({"email": "kim@example.com"});
+    let data = json!({"customer.order": "order-17"});
     let body = json!({"service": service, "nick": "<b>Kim", "contact": contact, "data": data, "text": text});
     Customer::create_with(node, &body).await
 }
@@ -135,8 +137,8 @@ fn check_customers_part(entries: &Entries) {
 async fn an_export_has_the_persons_data_and_keeps_internal_data_apart() {
     let node = start(&format!("{TABLES}{}", account("adam", "admin", "other"))).await;
     let main = visit(&node, "support", MARKUP).await;
-    let (other, excluded) =
-        (visit(&node, "other", "otherunitword").await, visit(&node, "support", "excludedword").await);
+    let other = visit(&node, "other", "otherunitword").await;
+    let excluded = visit(&node, "support", "excludedword").await;
     other.ask("POST", "/close").json(&json!({})).send().await.good();
     let contact = fill(&node, &main).await;
     until("the links", || async {

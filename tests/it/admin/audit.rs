@@ -81,7 +81,8 @@ async fn reads_and_blocks(node: &Node) {
     let contact = json!({"email": format!("{CANARY}@example.com")});
     let body = json!({"service": "support", "nick": CANARY, "text": CANARY, "contact": contact});
     let session = Customer::create_with(node, &body).await.session;
-    let (sue, ann) = (Agent::sign_in(node, "sue").await, Agent::sign_in(node, "ann").await);
+    let sue = Agent::sign_in(node, "sue").await;
+    let ann = Agent::sign_in(node, "ann").await;
     let get = async |who: &Agent, path: String| who.ask("GET", &path).send().await;
     let contact = until("the conversation's contact", || async {
         let found = get(&sue, format!("/v1/contacts?q={CANARY}@example.com")).await.good();
@@ -150,7 +151,8 @@ async fn operations(node: &Node) {
 
 async fn pages_and_files(node: &Node) {
     let all = audit_entries(node, "").await;
-    let (mut paged, mut cursor) = (Vec::new(), json!(""));
+    let mut paged = Vec::new();
+    let mut cursor = json!("");
     while let Some(from) = cursor.as_str() {
         let page = admin(node, "GET", &format!("/v1/admin/audit?limit=4&cursor={from}")).send().await.good();
         paged.extend(page["entries"].as_array().expect("entries").iter().cloned());

@@ -42,7 +42,8 @@ async fn admins_who_edit_at_once_lose_nothing() {
     let admins = [Agent::sign_in(&node, "sue").await, Agent::with_token(&node, KEY)];
     let add_tag = async |number: usize| {
         let name = format!("t{number}");
-        let (body, mut base) = (json!({ "edits": [{ "section": "tag", "name": name, "create": true }] }), 1);
+        let body = json!({ "edits": [{ "section": "tag", "name": name, "create": true }] });
+        let mut base = 1;
         loop {
             let answer = send(admins[number % 2].ask("POST", CHANGES), (base, &name), &body).await;
             if answer.status == 200 {
@@ -239,7 +240,8 @@ async fn apply_warns_of_overwritten_changes_and_of_retention() {
     let warnings = async |command: &str| {
         String::from_utf8_lossy(&node.command_line(&[command, "git.toml"]).await.stderr).into_owned()
     };
-    let (diff, apply) = (warnings("diff").await, warnings("apply").await);
+    let diff = warnings("diff").await;
+    let apply = warnings("apply").await;
     for expected in
         ["service.short: keep = \"30d\" deletes existing conversations (estimate: up to 0)", "contacts_keep"]
     {
@@ -337,8 +339,8 @@ async fn the_command_line_shows_the_level_and_warns_of_a_raise() {
         (["apply", "raised.toml"], "is active", false),
     ] {
         let output = node.command_line(&line).await;
-        let (stdout, stderr) =
-            (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+        let stdout = String::from_utf8_lossy(&output.stdout);
+        let stderr = String::from_utf8_lossy(&output.stderr);
         assert!(stdout.contains(expected) && stderr.contains(WARNING) == warns, "{line:?}: {stdout}{stderr}");
     }
 }

@@ -152,7 +152,8 @@ async fn the_preview_shows_what_each_conversation_supplied() {
 #[tokio::test]
 async fn an_erased_message_is_dropped_whatever_time_its_redelivery_has() {
     let harness = Harness::start(&[Kind::Open]).await;
-    let (node, phone) = (&harness.node, harness.phone(Kind::Open, 1));
+    let node = &harness.node;
+    let phone = harness.phone(Kind::Open, 1);
     let original = phone.webhook(Action::text("zqcanaryzq"));
     let deliver = async |time: Option<String>| {
         let mut body: Value = serde_json::from_str(&original.body).expect("JSON");
@@ -178,8 +179,8 @@ async fn an_erased_message_is_dropped_whatever_time_its_redelivery_has() {
 #[tokio::test]
 async fn parked_and_newly_archived_conversations_are_erased_on_a_full_store() {
     let node = start(INBOX).await;
-    let ((parked, contact), sue) =
-        (open_chat(&node, "inbox", "quokka").await, Agent::sign_in(&node, "sue").await);
+    let (parked, contact) = open_chat(&node, "inbox", "quokka").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     let act = |name: &str| sue.ask("POST", &format!("/v1/sessions/{}/{name}", parked.session));
     let after = act("pull").json(&json!({})).send().await.good()["seq"].clone();
     act("park").json(&json!({"after": after})).send().await.good();

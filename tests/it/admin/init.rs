@@ -26,7 +26,8 @@ async fn the_printed_commands_start_a_center_that_the_console_can_complete() {
     let scratch = tempfile::tempdir().expect("a directory");
     let arguments = ["Ann's center", "--admin", "ann.lee@example.com", "--encryption-key"];
     let output = init(scratch.path(), &arguments, format!("\u{feff}{PASSWORD}\r\n \r\n").as_bytes()).await;
-    let (printed, directory) = (String::from_utf8_lossy(&output.stdout), scratch.path().join(arguments[0]));
+    let printed = String::from_utf8_lossy(&output.stdout);
+    let directory = scratch.path().join(arguments[0]);
     assert!(output.status.success() && printed.contains("http://127.0.0.1:7081/admin"), "{output:?}");
     for file in FILES {
         assert_eq!(directory.join(file).metadata().expect("it exists").permissions().mode() & 0o777, 0o600);

@@ -40,7 +40,8 @@ async fn a_test_names_the_failing_stage_and_health_follows_tests_and_traffic() {
         _ => reply(500, &json!({ "message": PRIVATE })),
     })
     .await;
-    let (smtp, provider) = (SmtpServer::start(Behavior::PlainOnly).await, Provider::start().await);
+    let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+    let provider = Provider::start().await;
     let closed = holdfast_testkit::ports::Reserved::loopback();
     let table = |kind: &str, name: &str, base: &str| {
         format!("[{kind}.{name}]\nurl = \"{base}/{name}\"\nsecret = \"{SECRET}\"\n")

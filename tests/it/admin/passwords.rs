@@ -39,9 +39,10 @@ async fn apply(node: &Node, old: &str, new: &str) {
 #[tokio::test]
 async fn a_chosen_password_revokes_old_tokens_and_lasts_until_an_admin_configures_another() {
     let mut node = start("").await;
-    let (desk, phone) =
-        (Agent::sign_in(&node, "ann").await, sign_in(&node, ("ann", "phone"), PASSWORD).await);
-    let (phone, ben) = (agent(&node, &phone), Agent::sign_in(&node, "ben").await);
+    let desk = Agent::sign_in(&node, "ann").await;
+    let phone = sign_in(&node, ("ann", "phone"), PASSWORD).await;
+    let phone = agent(&node, &phone);
+    let ben = Agent::sign_in(&node, "ben").await;
     let mut socket = phone.socket().await.expect("a socket");
     let long = "x".repeat(5_000);
     let invalid = [

@@ -136,10 +136,8 @@ async fn a_contact_is_erased_except_what_is_held_and_the_reports_stay() {
 
 async fn certificates_verify_unless_altered(node: &Node, request: &str) {
     let response = get(&key(node), &format!("{request}/certificate")).await;
-    let (jws, earlier) = (
-        response["certificate"].as_str().expect("a string"),
-        response["earlier"][0].as_str().expect("a string"),
-    );
+    let jws = response["certificate"].as_str().expect("a string");
+    let earlier = response["earlier"][0].as_str().expect("a string");
     let public_key = get(&key(node), "/v1/admin/erasure-key").await;
     let mut validation = Validation::new(Algorithm::EdDSA);
     validation.required_spec_claims.clear();

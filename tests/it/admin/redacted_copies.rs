@@ -57,7 +57,8 @@ async fn archive(node: &Node, session: &str) {
 
 /// A conversation that has answered all questions, and the seq of each answer.
 async fn answered(node: &Node) -> (Customer, Vec<Value>) {
-    let (customer, mut seqs) = (Customer::create(node, "asking").await, Vec::new());
+    let customer = Customer::create(node, "asking").await;
+    let mut seqs = Vec::new();
     for (id, text) in [("a", "😀 Canary é&1 ok"), ("b", "42"), ("c", "It is canary@example.com, thanks")] {
         seqs.push(customer.send(id, text).await.good()["seq"].clone());
     }
@@ -86,7 +87,8 @@ async fn expect_no_copies(node: &Node, session: &str) {
 #[tokio::test]
 async fn an_answer_is_redacted_with_the_copies_that_a_flow_made() {
     let mut node = start(FLOW).await;
-    let ((open, open_seqs), (archived, archived_seqs)) = (answered(&node).await, answered(&node).await);
+    let (open, open_seqs) = answered(&node).await;
+    let (archived, archived_seqs) = answered(&node).await;
     archive(&node, &archived.session).await;
     for (customer, seqs) in [(&open, &open_seqs), (&archived, &archived_seqs)] {
         redact_answers(&node, &customer.session, seqs).await;
@@ -104,7 +106,8 @@ async fn an_answer_is_redacted_with_the_copies_that_a_flow_made() {
 
 #[tokio::test]
 async fn a_repeated_import_carries_over_the_redaction_of_copies() {
-    let (source, target) = (start(FLOW).await, start(FLOW).await);
+    let source = start(FLOW).await;
+    let target = start(FLOW).await;
     let (customer, seqs) = answered(&source).await;
     archive(&source, &customer.session).await;
     for name in ["before", "after"] {
@@ -217,7 +220,8 @@ async fn a_redacted_name_and_address_leave_the_profile_the_thread_and_the_resume
 async fn a_redacted_address_stays_in_the_profile_if_another_conversation_supplied_it() {
     let node = start("").await;
     let body = json!({"service": "support", "contact": {"email": "cora@example.com"}});
-    let (first, key) = (Customer::create_with(&node, &body).await, Agent::with_token(&node, KEY));
+    let first = Customer::create_with(&node, &body).await;
+    let key = Agent::with_token(&node, KEY);
     profile(&node, &first.session).await;
     let second = Customer::create_with(&node, &body).await;
     profile(&node, &second.session).await;
@@ -230,7 +234,8 @@ async fn a_redacted_address_stays_in_the_profile_if_another_conversation_supplie
 #[tokio::test]
 async fn below_level_4_only_messages_are_redacted() {
     let node = Plan::new().at_level_3().start().await;
-    let (customer, key) = (Customer::create(&node, "support").await, Agent::with_token(&node, KEY));
+    let customer = Customer::create(&node, "support").await;
+    let key = Agent::with_token(&node, KEY);
     let seq = customer.send("m", "pin").await.good()["seq"].clone();
     redact(&key, &customer.session, &seq, json!({})).await.good();
     assert!(texts(&customer.events().await).contains(&"***".to_owned()));
@@ -249,7 +254,8 @@ async fn inherited_values_are_redacted_along_a_chain_of_replies() {
     let sue = Agent::sign_in(&node, "sue").await;
     let data = json!({"customer.question": "pin canary kept", "customer.hint": "finch"});
     let customer = Customer::create_with(&node, &json!({"service": "asking", "data": data})).await;
-    let (first, seq) = (&customer.session, customer.send("a", "sparrow").await.good()["seq"].clone());
+    let first = &customer.session;
+    let seq = customer.send("a", "sparrow").await.good()["seq"].clone();
     archive(&node, first).await;
     let second = continued(&sue, &format!("/v1/follow-ups/{first}/reply")).await;
     post(&sue, &second, "conclude", json!({})).await.good();
@@ -282,7 +288,8 @@ async fn an_inherited_value_is_redacted_in_another_unit_with_other_masks() {
     let moved = format!("{}\n{common}\nunit = 'other'\nqueue = 'other'\nmasks = ['email']", center());
     let version = node.admin("GET", "/v1/config").send().await.tag;
     node.admin("PUT", "/v1/config").header("if-match", &version).text(moved).send().await.good();
-    let (agent, sue) = (Agent::sign_in(&node, "both").await, Agent::sign_in(&node, "sue").await);
+    let agent = Agent::sign_in(&node, "both").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     let second = continued(&agent, &format!("/v1/follow-ups/{first}/reply")).await;
     let path = format!("/v1/sessions/{second}/events");
     let before = agent.ask("GET", &path).send().await.good().to_string();

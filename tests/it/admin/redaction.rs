@@ -160,7 +160,8 @@ async fn gms_history(node: &Node, sue: &Agent) {
 async fn redacted_text_leaves_every_read_path_whether_open_parked_or_archived() {
     let staff = [account("otto", "supervisor", "other"), account("adam", "admin", "demo")];
     let mut node = start(&format!("{TABLES}{}", staff.concat())).await;
-    let (sue, customer) = (Agent::sign_in(&node, "sue").await, Customer::create(&node, "inbox").await);
+    let sue = Agent::sign_in(&node, "sue").await;
+    let customer = Customer::create(&node, "inbox").await;
     let session = &customer.session;
     while_open(&node, &sue, &customer).await;
     gms_history(&node, &sue).await;

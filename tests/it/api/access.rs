@@ -70,7 +70,8 @@ impl Reading {
 }
 
 async fn conversation(node: &Node) -> (Customer, Value) {
-    let (ann, customer) = (Agent::sign_in(node, "ann").await, Customer::create(node, "support").await);
+    let ann = Agent::sign_in(node, "ann").await;
+    let customer = Customer::create(node, "support").await;
     ann.accept(&mut ann.ready().await, &customer.session).await;
     let photo = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR and so on".to_vec();
     let sent = customer.ask("POST", "/files?id=p1&name=a.png").text_body(photo).send().await.good();
@@ -86,7 +87,8 @@ async fn every_transport_ends_with_a_sign_out_a_removal_or_a_change_of_rights() 
     assert_eq!(sam.ask("POST", "/v1/sign-out").send().await.status, 204);
     reading.ends(("token_expired", 4001, 401)).await;
 
-    let (sam, wall) = (Agent::sign_in(&node, "sam").await, Agent::with_token(&node, WALL_KEY));
+    let sam = Agent::sign_in(&node, "sam").await;
+    let wall = Agent::with_token(&node, WALL_KEY);
     for (rights, end) in [
         (None, ("token_expired", 4001, 401)),
         (Some("roles = [\"supervisor\"]\nunits = [\"other\"]"), ("\"resume\":true", 4000, 404)),
@@ -130,7 +132,8 @@ async fn an_admin_without_another_role_changes_no_conversation_over_rest_or_a_so
 async fn a_demoted_supervisor_loses_the_conversation_that_they_were_monitoring() {
     let node = Plan::new().center(&center(Some(SUPERVISOR))).start().await;
     let (customer, file) = conversation(&node).await;
-    let (sam, sue) = (Agent::sign_in(&node, "sam").await, Agent::sign_in(&node, "sue").await);
+    let sam = Agent::sign_in(&node, "sam").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     let path = format!("/v1/sessions/{}", customer.session);
     let join = json!({"as": "supervisor", "audience": "supervisors"});
     sam.ask("POST", &format!("{path}/join")).json(&join).send().await.good();
@@ -148,7 +151,8 @@ async fn a_demoted_supervisor_loses_the_conversation_that_they_were_monitoring()
 #[tokio::test]
 async fn a_sign_out_revokes_all_tokens_of_the_device_across_restarts() {
     let mut node = Node::start().await;
-    let (first, second) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "sue").await);
+    let first = Agent::sign_in(&node, "sue").await;
+    let second = Agent::sign_in(&node, "sue").await;
     let body = json!({"agent": "sue", "password": "holdfast-demo", "device": "laptop"});
     let laptop = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
     let laptop = Agent::with_token(&node, laptop["token"].as_str().expect("a token"));
@@ -175,7 +179,8 @@ async fn a_sign_out_revokes_all_tokens_of_the_device_across_restarts() {
 async fn an_agent_who_is_offline_can_sign_out() {
     // Restoring a copy from before the sign-in leaves a valid token without a device, as a minute offline does.
     let mut node = Node::start().await;
-    let (data, copy) = (node.data(), node.scratch().join("copy"));
+    let data = node.data();
+    let copy = node.scratch().join("copy");
     node.stop().await;
     assert!(std::process::Command::new("cp").arg("-a").args([&data, &copy]).status().expect("cp").success());
     node.start_again().await;

@@ -20,7 +20,8 @@ async fn apply(node: &Node, change: impl FnOnce(String) -> String) {
 #[tokio::test]
 async fn a_sign_out_notifies_and_requeues_the_customer() {
     let node = Node::start().await;
-    let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let ben = Agent::sign_in(&node, "ben").await;
     let customer = Customer::create(&node, "support").await;
     let mut socket = ann.ready().await;
     ann.accept(&mut socket, &customer.session).await;

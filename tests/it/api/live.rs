@@ -102,7 +102,8 @@ async fn many_sends_in_flight_are_acknowledged_and_shown_in_order() {
             page.send(&json!({"op": "send", "id": format!("m{number}"), "text": format!("t{number}")})).await
         );
     }
-    let (mut acks, mut shown) = (Vec::new(), Vec::new());
+    let mut acks = Vec::new();
+    let mut shown = Vec::new();
     while acks.len() < 50 || shown.len() < 50 {
         let frame = page.find(|frame| Some(frame.clone())).await;
         assert!(frame.get("refused").is_none(), "{frame}");

@@ -7,7 +7,7 @@ mod content;
 mod decisions;
 mod flows;
 mod live;
-mod meant;
+mod normalization;
 pub mod outbound;
 mod pages;
 mod provider;

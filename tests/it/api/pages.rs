@@ -73,7 +73,8 @@ fn row(rows: &Value, field: &str, value: &str) -> Option<Value> {
 #[tokio::test]
 async fn a_supervisor_sees_the_board_change_and_agents_see_their_part() {
     let node = Node::start().await;
-    let (sue, ann) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "ann").await);
+    let sue = Agent::sign_in(&node, "sue").await;
+    let ann = Agent::sign_in(&node, "ann").await;
     let mut watch = sue.socket().await.expect("a socket");
     assert!(watch.send(&json!({"op": "follow", "what": "board"})).await);
     let board = watch.find(|frame| frame.get("board").cloned()).await;
@@ -111,7 +112,8 @@ async fn a_supervisor_sees_the_board_change_and_agents_see_their_part() {
 async fn following_an_agent_monitors_their_conversations_with_an_anonymous_notice() {
     let text = node::center().replacen("title = \"Demo\"", "title = \"Demo\"\nmonitoring = \"shown\"", 1);
     let node = Plan::new().center(&text).start().await;
-    let (sue, ann) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "ann").await);
+    let sue = Agent::sign_in(&node, "sue").await;
+    let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
     let customer = Customer::create(&node, "sales").await;
     ann.accept(&mut desk, &customer.session).await;
@@ -143,10 +145,11 @@ async fn following_an_agent_monitors_their_conversations_with_an_anonymous_notic
 #[tokio::test]
 async fn an_agent_reads_only_the_current_customers_earlier_conversations() {
     let node = Node::start().await;
-    let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let ben = Agent::sign_in(&node, "ben").await;
     let body = |email: &str| json!({"service": "support", "nick": "Cora", "contact": {"email": email}, "text": "Hello"});
-    let (before, other) =
-        (Customer::create_with(&node, &body("c@d")).await, Customer::create_with(&node, &body("x@y")).await);
+    let before = Customer::create_with(&node, &body("c@d")).await;
+    let other = Customer::create_with(&node, &body("x@y")).await;
     let mut files = Vec::new();
     for customer in [&before, &other] {
         let upload = customer.ask("POST", "/files?id=f1&name=receipt.txt").text_body(b"Paid".to_vec());
@@ -230,7 +233,8 @@ async fn a_desk_searches_its_colleagues_instead_of_loading_them() {
     );
     assert_eq!(picker["available"], json!({"sales": 0, "support": 0}));
 
-    let (mut paged, mut cursor) = (Vec::new(), Some(String::new()));
+    let mut paged = Vec::new();
+    let mut cursor = Some(String::new());
     while let Some(from) = cursor {
         let page = get(&format!("colleagues?limit=500&cursor={from}")).await.good();
         paged.extend(ids(&page));
@@ -244,7 +248,8 @@ async fn a_desk_searches_its_colleagues_instead_of_loading_them() {
 #[tokio::test]
 async fn a_follower_gets_only_its_parts_and_no_frame_for_other_changes() {
     let node = Node::start().await;
-    let (sue, ann) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "ann").await);
+    let sue = Agent::sign_in(&node, "sue").await;
+    let ann = Agent::sign_in(&node, "ann").await;
     let board = |frame: &Value| frame.get("board").cloned();
     let follow = async |agent: &Agent, parts: Value| {
         let mut socket = agent.socket().await.expect("a socket");

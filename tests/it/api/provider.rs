@@ -141,7 +141,8 @@ async fn an_account_belongs_to_one_subject_until_an_admin_rebinds_it() {
 async fn user_info_completes_a_thin_token_and_errors_name_their_cause() {
     let provider = Provider::start().await;
     let node = Plan::new().center(&center(&provider)).start().await;
-    let (thin, email) = (json!({"sub": "1"}), "sean.o'brien+cc@example.com");
+    let thin = json!({"sub": "1"});
+    let email = "sean.o'brien+cc@example.com";
     let info = json!({"sub": "1", "email": email, "groups": ["CC Support"]});
     let signed = sign_in(&node, &provider, &thin, &info).await;
     assert_eq!(signed.good()["agent"], email);
@@ -168,7 +169,8 @@ async fn provider_settings_apply_at_once_and_a_wrong_secret_is_logged() {
         let version = node.admin("GET", "/v1/config").send().await.tag;
         node.admin("PUT", "/v1/config").header("if-match", &version).text(text).send().await.good();
     };
-    let (ann, sue) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "sue").await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     let claims = |verified: Option<bool>| json!({"sub": "1", "email": "lea@example.com", "email_verified": verified, "groups": ["CC Support"]});
     for (policy, statuses) in
         [("required", [200, 401, 401]), ("if_present", [200, 200, 401]), ("ignored", [200; 3])]
@@ -197,7 +199,8 @@ async fn provider_settings_apply_at_once_and_a_wrong_secret_is_logged() {
 
 #[tokio::test]
 async fn single_sign_on_over_http_needs_no_root_certificates() {
-    let (provider, empty) = (Provider::start().await, tempfile::tempdir().expect("a directory"));
+    let provider = Provider::start().await;
+    let empty = tempfile::tempdir().expect("a directory");
     let path = empty.path().to_str().expect("a path");
     let plan = Plan::new().set("SSL_CERT_DIR", path).set("SSL_CERT_FILE", "/dev/null");
     let node = plan.center(&center(&provider)).start().await;

@@ -119,7 +119,8 @@ async fn a_supervisor_cannot_read_or_take_the_responses_and_files_of_another_uni
     let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
     let key = format!("[key.lead]\nkey_sha256 = \"{hash}\"\nroles = [\"supervisor\"]\nunits = [\"demo\"]\n");
     let node = Plan::new().center(&format!("{}{key}[unit.bank]\ntitle = \"Bank\"\n", center())).start().await;
-    let (secret, terms) = (format!("{:032x}-5", 0xbad), format!("{:032x}-5", 0x600d));
+    let secret = format!("{:032x}-5", 0xbad);
+    let terms = format!("{:032x}-5", 0x600d);
     let all = format!(
         "files = {{ \"rates.pdf\" = \"{secret}\", \"terms.pdf\" = \"{terms}\" }}\n\
          # Bank only.\n[response.rates]\nunits = [\"bank\"]\ntext.en = \"Bank rates\"\nfile = \"rates.pdf\"\n\
@@ -148,7 +149,8 @@ async fn a_supervisor_cannot_read_or_take_the_responses_and_files_of_another_uni
     assert_eq!(ask("DELETE", &entry).bearer(SUPERVISOR).header("if-match", "1").send().await.status, 403);
 
     put_document(&node, SUPERVISOR, 1, &adding("terms.pdf")).await.good();
-    let (before, mut after) = (read("r", &all).unwrap(), read("r", &get(KEY, "").await).unwrap());
+    let before = read("r", &all).unwrap();
+    let mut after = read("r", &get(KEY, "").await).unwrap();
     assert!(after.remove("mine").is_some());
     assert_eq!(after, before, "the other unit keeps its response and its file");
 }

@@ -82,7 +82,8 @@ async fn records_are_listed_by_filter_and_page() {
     let count = |page: &Value| page["records"].as_array().expect("records").len();
     // Record heads are written after the events are published, so the last one may be late.
     until("all records", || async { (count(&list("limit=500".into()).await) == 6).then_some(()) }).await;
-    let (mut all, mut cursor) = (Vec::new(), None::<String>);
+    let mut all = Vec::new();
+    let mut cursor = None::<String>;
     loop {
         let at = cursor.as_ref().map_or(String::new(), |cursor| format!("&cursor={cursor}"));
         let page = list(format!("limit=2{at}")).await;

@@ -34,7 +34,8 @@ async fn guess(node: &Node, from: impl Fn(usize) -> String) -> usize {
 #[tokio::test]
 async fn guesses_at_an_account_lock_out_neither_its_owner_nor_others() {
     let node = Plan::new().set("HOLDFAST_LISTEN__PROXIES", "127.0.0.1").start().await;
-    let (office, home) = ("198.51.100.1", "203.0.113.7");
+    let office = "198.51.100.1";
+    let home = "203.0.113.7";
     sign_in(&node, "ann", PASSWORD, office, Some("desk")).await.good();
     let checked = guess(&node, |_| office.to_owned()).await;
     assert!((10..50).contains(&checked), "{checked}");

@@ -71,13 +71,15 @@ async fn ten_thousand_idle_connections_do_not_block_a_conversation() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
-    let (before, began) = (memory(&node).await, Instant::now());
+    let before = memory(&node).await;
+    let began = Instant::now();
     let idle = open(address(&node), IDLE).await;
     until("all connections to be accepted", || async {
         (open_connections(&node).await >= IDLE as f64).then_some(())
     })
     .await;
-    let (opened, began) = (began.elapsed(), Instant::now());
+    let opened = began.elapsed();
+    let began = Instant::now();
 
     let customer = Customer::create(&node, "support").await;
     ann.accept(&mut desk, &customer.session).await;

@@ -57,7 +57,8 @@ async fn invalid_bodies_are_rejected() {
 #[tokio::test]
 async fn repeated_ids_closed_sessions_and_foreign_tokens() {
     let node = Node::start().await;
-    let (one, two) = (Customer::create(&node, "support").await, Customer::create(&node, "support").await);
+    let one = Customer::create(&node, "support").await;
+    let two = Customer::create(&node, "support").await;
     assert_eq!(one.send("m1", "hello").await.good()["repeated"], false);
     assert_eq!(one.send("m1", "hello").await.good()["repeated"], true);
     refused(&one.send("m1", "other").await, 409, "message_id_reused");
@@ -110,7 +111,8 @@ async fn failed_sign_ins_do_not_reveal_which_accounts_exist() {
     let node = Node::start().await;
     let url = format!("{}/v1/sign-in", node.staff());
     let try_as = |agent: &str| ask("POST", &url).json(&json!({"agent": agent, "password": "wrong"}));
-    let (known, unknown) = (try_as("ben").send().await, try_as("nobody").send().await);
+    let known = try_as("ben").send().await;
+    let unknown = try_as("nobody").send().await;
     assert_eq!((known.status, &known.text), (401, &unknown.text));
     for _ in 0..9 {
         refused(&try_as("ben").send().await, 401, "sign_in_failed");

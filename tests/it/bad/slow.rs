@@ -22,7 +22,9 @@ fn seq(frame: &Value) -> Option<u64> {
 
 /// Sends all messages over one socket, reads the acknowledgements, and returns the last seq.
 async fn send_all(page: &mut Socket, text: &str) -> u64 {
-    let (mut sent, mut acked, mut last) = (0, 0, 0);
+    let mut sent = 0;
+    let mut acked = 0;
+    let mut last = 0;
     while acked < MESSAGES {
         while sent < MESSAGES && sent - acked < IN_FLIGHT {
             let text = if sent < LARGE { text } else { "x" };

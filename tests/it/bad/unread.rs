@@ -18,7 +18,9 @@ const PAGE_LIMIT: usize = 1_100_000;
 /// Returns the number of large messages and the size of the largest page.
 async fn read_all(node: &Node, customer: &Customer, is_gms: bool) -> (usize, usize) {
     let (list, position) = if is_gms { ("messages", "index") } else { ("events", "seq") };
-    let (mut seen, mut messages, mut largest) = (0, 0, 0);
+    let mut seen = 0;
+    let mut messages = 0;
+    let mut largest = 0;
     loop {
         let request = if is_gms {
             ask("POST", &format!("{}/genesys/2/chat/bulk/{}/refresh", node.public(), customer.session))
@@ -92,8 +94,8 @@ async fn pages_are_small_while_readers_stall() {
     let customer = Customer::create(&node, "bulk").await;
     large::fill(&customer, 35).await;
     customer.send("last", "last").await.good();
-    let (url, mut stalled) =
-        (format!("{}/v1/sessions/{}/events", node.public(), customer.session), Vec::new());
+    let url = format!("{}/v1/sessions/{}/events", node.public(), customer.session);
+    let mut stalled = Vec::new();
     for _ in 0..20 {
         stalled.push(stall(&url, &customer.token).await);
     }
@@ -136,7 +138,8 @@ async fn streams_deliver_every_page_of_a_long_conversation() {
 
     let (_, _, body) = customer.ask("GET", "/events").header("accept", "text/event-stream").raw().await;
     assert!(texts(&sse_events(&body)) == expected, "SSE");
-    let (mut socket, mut events) = (customer.socket(0).await.expect("a socket"), Vec::new());
+    let mut socket = customer.socket(0).await.expect("a socket");
+    let mut events = Vec::new();
     while let Next::Frame(mut frame) = socket.next().await {
         events.push(frame["event"].take());
     }

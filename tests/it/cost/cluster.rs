@@ -62,7 +62,8 @@ pub struct Member {
 impl Cluster {
     /// Starts nodes that support these storage levels, and lets the work that follows a first start finish.
     pub async fn start(levels: [u32; 3]) -> Self {
-        let (clock, store) = (Clock::starting(START), Arc::new(Faulty::new(Arc::new(Memory::default()))));
+        let clock = Clock::starting(START);
+        let store = Arc::new(Faulty::new(Arc::new(Memory::default())));
         let generation =
             generation::generation(&*store, SHARDS, SECRET).await.expect("a generation").generation;
         let view = Mutex::new(Arc::new(View { map: Arc::default(), applied: 0 }));
@@ -91,7 +92,8 @@ impl Cluster {
     }
 
     pub async fn join(&mut self, level: u32) {
-        let (log, servers) = (self.log.clone(), self.servers.clone());
+        let log = self.log.clone();
+        let servers = self.servers.clone();
         let name = format!("n{}", self.nodes.len());
         let ports = Ports {
             ownership_log: log,
@@ -111,7 +113,8 @@ impl Cluster {
         let running =
             start_many((self.clock.clone(), self.store.clone()), ports, identity).await.expect("a node");
         servers.lock().insert(name.clone(), running.serve.clone());
-        let (router, directory) = (running.router.clone(), tempfile::tempdir().expect("a directory"));
+        let router = running.router.clone();
+        let directory = tempfile::tempdir().expect("a directory");
         let peers = IndexLinks { votes: self.nodes.len() < VOTERS, indexers: Arc::downgrade(&self.indexers) };
         let indexer = start_jobs(&*router, &directory, peers);
         self.indexers.lock().insert(name, indexer.clone());
@@ -123,15 +126,16 @@ impl Cluster {
             limits,
             None,
         );
-        let (public, staff) = (edge::public(api.clone()), edge::staff(api, router.clone(), &[]));
+        let public = edge::public(api.clone());
+        let staff = edge::staff(api, router.clone(), &[]);
         self.nodes.push(Member { router, public, staff, indexer, _running: running, directory });
     }
 }
 
 fn start_jobs(router: &dyn StaffRouter, directory: &TempDir, peers: IndexLinks) -> Indexer {
     let statistics = MaintenanceTask::new(router.journals());
-    let (privacy, ports) =
-        (Privacy::new(router.journals(), &SECRET), Arc::new(Unaudited(statistics.finalizer())));
+    let privacy = Privacy::new(router.journals(), &SECRET);
+    let ports = Arc::new(Unaudited(statistics.finalizer()));
     router.maintain(Arc::new(PrivacyJob::new(privacy, router.eraser(), ports)));
     router.maintain(Arc::new(statistics));
     router.maintain(Arc::new(ServiceLevelMetrics::new(router.journals())));
@@ -175,7 +179,8 @@ impl OwnershipLog for SharedLog {
 
     fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>> {
         let before = self.view();
-        let (mut map, applied) = (Map::clone(&before.map), before.applied + 1);
+        let mut map = Map::clone(&before.map);
+        let applied = before.applied + 1;
         let result = apply(&mut map, &command, applied).map_err(|error| ProposalUnknown(error.to_string()));
         *self.view.lock() = Arc::new(View { map: Arc::new(map), applied });
         self.changed.send_replace(applied);

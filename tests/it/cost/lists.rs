@@ -40,7 +40,8 @@ async fn every_page_of_a_sparse_history_takes_six_round_trips_at_most() {
         let mut expected = vec![cluster.converse(&cluster.sign_in().await, "support", 0).await];
         let earlier = (1..=120).map(|number| head(number, Time(START.0 - u64::from(number) * 11 * DAY)));
         expected.extend(earlier.map(|head| list_directly(&cluster, &head)));
-        let (mut listed, mut query) = (Vec::new(), Some(String::new()));
+        let mut listed = Vec::new();
+        let mut query = Some(String::new());
         while let Some(next) = query {
             let page = cluster.get_within(6, &format!("/v1/records{next}")).await;
             listed.extend(sessions(&page));
@@ -74,7 +75,8 @@ async fn a_list_skips_empty_months_until_an_import_fills_one() {
 
     let imported = [head(2, Time(17_000 * DAY)), head(1, Time(19_000 * DAY))];
     for head in &imported {
-        let (journal, head) = (JournalId::Session(head.id), Some(encode_head(head).into()));
+        let journal = JournalId::Session(head.id);
+        let head = Some(encode_head(head).into());
         let import =
             RecordImport { journal, part: 1, value: record::encode_part(&[]).into(), head, end: None };
         cluster.nodes[0].router.send(Request::Import(Box::new(import))).await.unwrap();

@@ -82,12 +82,15 @@ impl Cluster {
     /// The store operations of all nodes during `work`.
     async fn cost<T>(&self, work: impl Future<Output = T>) -> (T, Cost) {
         let store = &self.store;
-        let (written, swaps, checks) = (store.written().len(), store.swaps(), store.fence_checks());
+        let written = store.written().len();
+        let swaps = store.swaps();
+        let checks = store.fence_checks();
         store.take_reads();
         let committed = store.committed_reads();
         let result = work.await;
         let committed_reads = store.committed_reads() - committed;
-        let (swaps, fence_checks) = (store.swaps() - swaps, store.fence_checks() - checks);
+        let swaps = store.swaps() - swaps;
+        let fence_checks = store.fence_checks() - checks;
         let mut cost = Cost { swaps, committed_reads, fence_checks, ..Cost::default() };
         for slice in store.take_reads() {
             *cost.reads.entry(slice.table).or_default() += 1;
@@ -122,8 +125,8 @@ impl Cluster {
     }
 
     async fn sign_in_as(&self, agent: &str) -> String {
-        let (staff, body) =
-            (&self.nodes[0].staff, json!({"agent": agent, "password": "holdfast-demo", "device": "d"}));
+        let staff = &self.nodes[0].staff;
+        let body = json!({"agent": agent, "password": "holdfast-demo", "device": "d"});
         let token = text(&call(staff, "/v1/sign-in", "", body).await["token"]);
         call(staff, "/v1/agents/me/state", &token, json!({"state": "ready"})).await;
         token
@@ -141,13 +144,15 @@ impl Cluster {
 
     /// A new customer's conversation of ten messages, with `pause` milliseconds before each step.
     async fn converse(&self, agent: &str, service: &str, pause: u64) -> String {
-        let (public, staff) = (&self.nodes[2].public, &self.nodes[0].staff);
+        let public = &self.nodes[2].public;
+        let staff = &self.nodes[0].staff;
         let id = || format!("{:032x}", self.clock.random());
         let contact = json!({"name": "Kim Lee", "email": format!("{}@example.com", id())});
         let chat =
             call(public, "/v1/sessions", "", json!({"service": service, "nick": "Kim", "contact": contact}))
                 .await;
-        let (session, customer) = (text(&chat["session"]), text(&chat["token"]));
+        let session = text(&chat["session"]);
+        let customer = text(&chat["token"]);
         let accept = self.offer_path(agent, &session).await;
         let path = |act: &str| format!("/v1/sessions/{session}/{act}");
         let mut steps = vec![(staff, agent, accept, json!({"session": session}))];

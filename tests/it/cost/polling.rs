@@ -39,7 +39,8 @@ async fn assert_revoked_within_a_second(cluster: &Cluster, device: &str) {
 
 #[tokio::test(start_paused = true)]
 async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
-    let (mixed, cluster) = (Cluster::start([4, NEWEST[1], NEWEST[2]]).await, Cluster::start(NEWEST).await);
+    let mixed = Cluster::start([4, NEWEST[1], NEWEST[2]]).await;
+    let cluster = Cluster::start(NEWEST).await;
     for (cluster, swaps, device) in [(&mixed, 0, "entry"), (&mixed, 1, "revision"), (&cluster, 0, "entry")] {
         cluster.store.hang_swap_after(swaps);
         tokio::select! {
@@ -51,8 +52,10 @@ async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
 
     // A writer whose clock was far ahead must not hide later announcements.
     let cluster = mixed;
-    let (clustering, timestamp) = (Bytes::from(vec![(xxh3_64(b"revocations") % 64) as u8]), 1_i64 << 48);
-    let (table, value) = (Table::RecordIndex, Bytes::copy_from_slice(&timestamp.to_be_bytes()));
+    let clustering = Bytes::from(vec![(xxh3_64(b"revocations") % 64) as u8]);
+    let timestamp = 1_i64 << 48;
+    let table = Table::RecordIndex;
+    let value = Bytes::copy_from_slice(&timestamp.to_be_bytes());
     let store = &cluster.store.inner;
     store.apply(Mutation::Put {
         table,
@@ -69,7 +72,8 @@ async fn a_stored_revocation_arrives_even_if_its_writer_is_killed() {
 #[tokio::test(start_paused = true)]
 async fn sign_outs_are_followed_without_paxos() {
     let cluster = Cluster::start(NEWEST).await;
-    let (store, writer) = (&cluster.store, &cluster.nodes[0].router);
+    let store = &cluster.store;
+    let writer = &cluster.nodes[0].router;
     let (committed, _) = (store.committed_reads(), store.take_reads());
     writer.revoke(revocation("desk")).await.unwrap();
     assert_revoked_within_a_second(&cluster, "desk").await;
@@ -109,7 +113,9 @@ async fn a_mixed_cluster_needs_no_announcements() {
 #[tokio::test(start_paused = true)]
 async fn versions_passwords_and_responses_arrive_within_a_second() {
     let cluster = Cluster::start(NEWEST).await;
-    let (writer, reader, ann) = (&cluster.nodes[0].router, &cluster.nodes[1].router, AgentId("ann".into()));
+    let writer = &cluster.nodes[0].router;
+    let reader = &cluster.nodes[1].router;
+    let ann = AgentId("ann".into());
     writer.apply_center(1, center() + "# changed\n").await.unwrap();
     cluster.pass(1_000).await;
     assert_eq!(reader.center().version, 2);

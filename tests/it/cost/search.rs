@@ -39,7 +39,8 @@ async fn six_nodes_read_as_much_as_three_and_replace_an_index_without_reading_a_
     assert!((VOTERS..of_three + 3).contains(&of_six), "{of_six} with six nodes, {of_three} with three");
     assert!(cluster.nodes[VOTERS..].iter().all(|node| !node.directory.path().join("search").exists()));
 
-    let (node, directory) = (&cluster.nodes[0], cluster.nodes[0].directory.path());
+    let node = &cluster.nodes[0];
+    let directory = cluster.nodes[0].directory.path();
     std::fs::rename(directory.join("search"), directory.join("deleted")).expect("an index");
     let replacing = async {
         cluster.clock.until("the loss", async || node.indexer.status() != Status::Complete).await;

@@ -21,7 +21,8 @@ async fn an_agent_without_a_stream_stays_signed_in_while_making_requests() {
 #[tokio::test(start_paused = true)]
 async fn a_backup_delays_an_erasure_only_in_its_first_five_minutes() {
     let cluster = Cluster::start(NEWEST).await;
-    let (node, now) = (&cluster.nodes[0], cluster.clock.now());
+    let node = &cluster.nodes[0];
+    let now = cluster.clock.now();
     let chat = call(&node.public, "/v1/sessions", "", json!({"service": "support"})).await;
     let source = node.router.journals();
     let pause = |status: &mut StoreStatus| status.pause_for(now.moved(-270_000), 3_600_000);

@@ -13,7 +13,8 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
     let mut dice = Dice::new();
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let (mut kills, mut requests) = (0, 0);
+    let mut kills = 0;
+    let mut requests = 0;
     for round in 0..rounds {
         let mut desk = ann.ready().await;
         let customer = Customer::create(&node, "support").await;

@@ -56,7 +56,8 @@ async fn twenty_kills_under_load_lose_nothing() {
 /// Repeatedly kills and restarts the node, each time at a random moment after sends have resumed. Returns the
 /// times of the kills in Unix milliseconds.
 async fn kills(node: &mut Node, dice: &mut Dice, most: usize) -> Vec<u64> {
-    let (mut killed, began) = (Vec::new(), began_millis());
+    let mut killed = Vec::new();
+    let began = began_millis();
     while killed.len() < most
         && Duration::from_millis(began_millis().saturating_sub(began)) < RUN_TIME - SPARED
     {

@@ -34,7 +34,8 @@ fn center_with_short_timers() -> String {
 #[tokio::test]
 async fn timers_fire_on_time_after_a_kill_without_traffic() {
     let mut node = Plan::new().center(&center_with_short_timers()).start().await;
-    let (kim, lee) = (Agent::sign_in(&node, "kim").await, Agent::sign_in(&node, "lee").await);
+    let kim = Agent::sign_in(&node, "kim").await;
+    let lee = Agent::sign_in(&node, "lee").await;
     let mut quiet_desk = lee.ready().await;
     let quiet = Customer::create(&node, "quiet").await;
     lee.accept(&mut quiet_desk, &quiet.session).await;

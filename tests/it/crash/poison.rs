@@ -98,7 +98,8 @@ async fn check_isolation(poison: Poison, unsure: usize) {
 async fn put(node: &Node, session: &str, poison: Poison, last: u64) {
     let id = JournalId::Session(SessionId::parse(session).expect("an id"));
     // A node's first start is generation 1, and its workers have the first epoch of that generation.
-    let (epoch, next) = (Epoch::new(1, 1), Seq(last + 1));
+    let epoch = Epoch::new(1, 1);
+    let next = Seq(last + 1);
     let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store opens");
     let unreadable = Stored::new(Seq(last), 0, b"\x01 no event of any release");
     let mut mutation = claim::put_event(&id, epoch, next, &unreadable);

@@ -14,7 +14,8 @@ async fn a_conversation_continues_after_an_older_backup_is_restored() {
     let customer = Customer::create(&node, "support").await;
     customer.send("m1", "before the backup").await.good();
     assert!(node.stop().await.success());
-    let (data, backup) = (node.data(), node.scratch().join("backup"));
+    let data = node.data();
+    let backup = node.scratch().join("backup");
     copy(&data, &backup);
     node.start_again().await;
     let lost = customer.send("m2", "after the backup").await.good()["seq"].as_u64().expect("a seq");

@@ -95,7 +95,8 @@ async fn a_keep_alive_connection_gets_its_response_with_connection_close() {
 /// The test's runtime has one thread, so the socket's task cannot start between the response and the shutdown.
 #[tokio::test]
 async fn a_shutdown_waits_for_a_socket_whose_task_has_not_started() {
-    let (inner, session) = (InProcess::start().await, SessionId([5; 16]));
+    let inner = InProcess::start().await;
+    let session = SessionId([5; 16]);
     let api = inner.api();
     let (token, _) = api.customer_token(session, PartyId(1), false);
     let handshake = Request::get(format!("/v1/sessions/{session}/ws"))

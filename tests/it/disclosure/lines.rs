@@ -104,7 +104,8 @@ fn every_route_act_and_outbound_request_is_tested_or_exempt() {
             assert!(listed.insert(name.to_owned()), "{name} is already listed; remove it from exempt.txt");
         }
     }
-    let (missing, unknown) = (&all - &listed, &listed - &all);
+    let missing = &all - &listed;
+    let unknown = &listed - &all;
     assert!(
         missing.is_empty(),
         "add to operations.txt, outputs.txt or exempt.txt in tests/it/disclosure: {missing:#?}"

@@ -37,7 +37,8 @@ pub async fn start() -> Mocks {
     let mut mocks = Mocks { state: Arc::default(), urls: BTreeMap::new() };
     for scheme in ["http", "imap", "smtp"] {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
-        let (address, state) = (listener.local_addr().expect("an address"), mocks.state.clone());
+        let address = listener.local_addr().expect("an address");
+        let state = mocks.state.clone();
         if scheme == "http" {
             let handler = move |uri: Uri, body: String| std::future::ready(http(uri.path(), body, &state));
             tokio::spawn(axum::serve(listener, axum::Router::new().fallback(handler)).into_future());
@@ -73,8 +74,9 @@ async fn serve_mail(scheme: &str, stream: TcpStream, state: Arc<Mutex<State>>) -
 }
 
 async fn smtp(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
-    let (mut lines, mut recipients, mut reply) =
-        (BufReader::new(stream).lines(), Vec::new(), "220 ready\r\n");
+    let mut lines = BufReader::new(stream).lines();
+    let mut recipients = Vec::new();
+    let mut reply = "220 ready\r\n";
     loop {
         lines.get_mut().write_all(reply.as_bytes()).await.ok()?;
         reply = "250 ok\r\n";
@@ -102,8 +104,9 @@ fn decode(source: &str) -> String {
 }
 
 async fn imap(stream: TcpStream, state: &Mutex<State>) -> Option<()> {
-    let (mut lines, mut folder, mut reply) =
-        (BufReader::new(stream).lines(), String::new(), "* OK ready\r\n".to_owned());
+    let mut lines = BufReader::new(stream).lines();
+    let mut folder = String::new();
+    let mut reply = "* OK ready\r\n".to_owned();
     loop {
         lines.get_mut().write_all(reply.as_bytes()).await.ok()?;
         let line = lines.next_line().await.ok()??.replace('"', "");
@@ -137,7 +140,8 @@ fn imap_data(command: &[&str], folder: &mut String, state: &mut State) -> String
                 range.map_or((0, 0), |(a, b)| (a.parse().expect("a start"), b.parse().expect("a length")));
             let date = jiff::Timestamp::now().strftime("%d-%b-%Y %H:%M:%S +0000").to_string();
             let fetched = |(uid, (_, text)): (u32, &mut (String, String))| {
-                let (size, part) = (text.len(), &text[start..text.len().min(start + length)]);
+                let size = text.len();
+                let part = &text[start..text.len().min(start + length)];
                 format!(
                     "* {uid} FETCH (UID {uid} INTERNALDATE \"{date}\" RFC822.SIZE {size} BODY[]<{start}> {{{}}}\r\n{part})\r\n",
                     part.len()

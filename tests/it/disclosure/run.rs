@@ -73,8 +73,8 @@ impl Drop for Run {
 
 impl Run {
     pub async fn start(seed: u64) -> Self {
-        let (mocks, mut center) =
-            (mocks::start().await, lines::read("center.toml").replace("{secret}", SECRET));
+        let mocks = mocks::start().await;
+        let mut center = lines::read("center.toml").replace("{secret}", SECRET);
         for (name, url) in &mocks.urls {
             center = center.replace(&format!("{{{name}}}"), url);
         }
@@ -317,7 +317,8 @@ impl Run {
         let source = if is_forward { draft.conversation } else { same_thread.and_then(|it| it.source) };
         let address =
             draft.address.clone().or(earlier.map(|it| it.addresses[0].clone())).expect("an address");
-        let (index, words) = (self.model.conversations.len(), self.model.words_in(&address));
+        let index = self.model.conversations.len();
+        let words = self.model.words_in(&address);
         let creator = Some(name).filter(|name| *name != "customer" && (is_forward || earlier.is_none()));
         let addresses = vec![address];
         self.model.conversations.push(Conversation {

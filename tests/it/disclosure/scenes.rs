@@ -49,7 +49,8 @@ fn is_in_scene(line: &Line) -> bool {
 impl Run {
     /// Plays this seed's share of the scenes, and of the lines that are in none.
     pub async fn play_share(&mut self) {
-        let (first, interval) = (self.seed as usize, SEEDS as usize);
+        let first = self.seed as usize;
+        let interval = SEEDS as usize;
         self.is_scripted = true;
         for scene in scenes().skip(first).step_by(interval).collect::<Vec<_>>() {
             self.play(scene).await;

@@ -39,7 +39,8 @@ impl Run {
             LazyLock::new(|| Regex::new(r"\{([a-z_.]+)\}").expect("a pattern"));
         // The options after `covers` name routes, whose braces are not variables.
         let text = line.text.split(" | covers").next().unwrap_or_default();
-        let (mut draft, mut end) = (Draft { conversation, ..Draft::default() }, 0);
+        let mut draft = Draft { conversation, ..Draft::default() };
+        let mut end = 0;
         for found in VARIABLE.find_iter(text) {
             let value = self.value(found.as_str().trim_matches(['{', '}']), &mut draft).await?;
             draft.text.extend([&text[end..found.start()], &value]);

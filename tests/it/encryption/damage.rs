@@ -70,7 +70,8 @@ async fn a_damaged_row_is_reported_and_affects_only_its_conversation() {
 #[tokio::test]
 async fn the_download_of_a_damaged_file_fails() {
     let node = encrypted(Plan::new()).start().await;
-    let (customer, content) = (Customer::create(&node, "support").await, "0123456789".repeat(20_000));
+    let customer = Customer::create(&node, "support").await;
+    let content = "0123456789".repeat(20_000);
     let sent = customer.ask("POST", "/files?name=a.txt").text(content.clone()).send().await.good();
     let link = customer.ask("GET", &format!("/files/{}", sent["seq"])).send().await.good();
     let download = || ask("GET", &format!("{}{}", node.public(), text(&link["url"])));

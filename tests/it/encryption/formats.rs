@@ -51,8 +51,9 @@ async fn takeovers_make_the_same_calls_with_encryption() {
 #[tokio::test]
 async fn an_altered_moved_emptied_or_plain_value_is_an_error() {
     let store = Arc::new(Memory::default());
-    let (ground, at, value) =
-        (ground(store.clone()), (Bytes::from("ab"), Bytes::from("c")), Bytes::from("value"));
+    let ground = ground(store.clone());
+    let at = (Bytes::from("ab"), Bytes::from("c"));
+    let value = Bytes::from("value");
     ground.write(vec![put(Table::Config, &at.0, &at.1, &value)]).await;
     let stored = store.table(Table::Config)[&at].1.clone();
     let other = |number, table, partition: &str, clustering: &str| {
@@ -78,7 +79,8 @@ async fn an_altered_moved_emptied_or_plain_value_is_an_error() {
 
 #[tokio::test]
 async fn the_larger_sms_cursor_wins_at_equal_timestamps() {
-    let (ground, partition) = (ground(Arc::new(Memory::default())), Bytes::from("sms\0cursor"));
+    let ground = ground(Arc::new(Memory::default()));
+    let partition = Bytes::from("sms\0cursor");
     ground
         .write((0..=255).map(|hour| put_at(Table::SmsParts, &partition, SMS_CURSOR, (&[hour], 1))).collect())
         .await;

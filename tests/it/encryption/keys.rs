@@ -25,7 +25,8 @@ fn name(number: u8) -> String {
 
 /// Applies mutations, and returns the cluster row and the key row. A start writes one of them first.
 async fn first_rows(node: &Node, mutations: Vec<Mutation>) -> Vec<Row> {
-    let (store, mut rows) = (embedded::open(Options::new(node.data())).expect("the store"), Vec::new());
+    let store = embedded::open(Options::new(node.data())).expect("the store");
+    let mut rows = Vec::new();
     store.write(Batch { mutations }).await.expect("written");
     for partition in ["cluster", "encryption"] {
         rows.extend(store.read(whole(Table::Cluster, &Bytes::from(partition))).await.expect("read").rows);
@@ -34,8 +35,9 @@ async fn first_rows(node: &Node, mutations: Vec<Mutation>) -> Vec<Row> {
     rows
 }
 
-async fn fails_to_start(node: &mut Node, settings: &str, (code, expected): (i32, &str)) {
-    let (before, logged) = (first_rows(node, Vec::new()).await, node.log().len());
+async fn fails_to_start(node: &mut Node, settings: &str, code: i32, expected: &str) {
+    let before = first_rows(node, Vec::new()).await;
+    let logged = node.log().len();
     configure(node.scratch(), settings);
     node.spawn();
     assert_eq!(node.ended().await.code(), Some(code), "{settings}");
@@ -57,7 +59,7 @@ async fn an_encrypted_store_does_not_open_without_its_key() {
         ("encryption.key_file = 'absent.key'", "absent.key cannot be read"),
         ("encryption.key_file = '2.key'", name(1).as_str()),
     ] {
-        fails_to_start(&mut node, settings, (2, expected)).await;
+        fails_to_start(&mut node, settings, 2, expected).await;
     }
     assert!(!node.log().contains("hunter22"));
     command(&node, "store restore --without-log", 2, &name(1)).await;
@@ -67,7 +69,7 @@ async fn an_encrypted_store_does_not_open_without_its_key() {
         vec![Mutation::DeletePartition { table: Table::Cluster, partition: "encryption".into() }],
     )
     .await;
-    fails_to_start(&mut node, "encryption.key_file = '1.key'", (1, "its key row is missing")).await;
+    fails_to_start(&mut node, "encryption.key_file = '1.key'", 1, "its key row is missing").await;
 }
 
 #[tokio::test]
@@ -78,7 +80,7 @@ async fn a_plain_store_rejects_a_key_and_ignores_a_stray_key_row() {
     node.stop().await;
     assert_eq!(first_rows(&node, Vec::new()).await.len(), 1);
     first_rows(&node, vec![put(Table::Cluster, &Bytes::from("encryption"), b"", b"stray")]).await;
-    fails_to_start(&mut node, "encryption.key_file = '1.key'", (2, "holdfast records export")).await;
+    fails_to_start(&mut node, "encryption.key_file = '1.key'", 2, "holdfast records export").await;
     configure(node.scratch(), "");
     // An installation may already have a variable of its own with such a name.
     let mut serve = holdfast();
@@ -168,7 +170,7 @@ async fn keys_are_rotated_and_audited() {
     command(&node, &remove, 0, "Keep the removed key").await;
     command(&node, &remove, 2, "no such key").await;
     command(&node, "store encryption list --data data", 0, &format!("{} (used", name(2))).await;
-    fails_to_start(&mut node, "encryption.key_file = '1.key'", (2, &name(3))).await;
+    fails_to_start(&mut node, "encryption.key_file = '1.key'", 2, &name(3)).await;
 
     configure(node.scratch(), "encryption.key_file = '3.key'");
     node.start_again().await;

@@ -39,7 +39,8 @@ async fn s3(State(bucket): State<Arc<Mutex<Bucket>>>, method: Method, uri: Uri, 
 }
 
 async fn node_with_bucket() -> (Node, Arc<Mutex<Bucket>>) {
-    let (bucket, listener) = (Arc::default(), TcpListener::bind("127.0.0.1:0").await.expect("a port"));
+    let bucket = Arc::default();
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let endpoint = format!("http://{}", listener.local_addr().expect("an address"));
     let server = axum::Router::new().fallback(s3).with_state(Arc::clone(&bucket));
     #[expect(clippy::disallowed_methods, reason = "the test's own server")]

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use super::super::support::Node;
 use super::super::support::node::{Plan, center};
 use super::requests::upload;
-use super::{Chat, check, node, post, said};
+use super::{Chat, check, node, post, texts_of};
 
 fn code(response: &Value) -> u64 {
     check(response);
@@ -34,7 +34,8 @@ fields = [{ name = "name", label = "Name", required = true }, { name = "email", 
 "#;
     let node = Plan::new().center(&(center() + more)).set("HOLDFAST_CREATE__PER_NODE", "2").start().await;
     let (chat, _) = Chat::begin(&node).await;
-    let (ada, address) = (("nickname", "Ada"), ("emailAddress", "ada@example.com"));
+    let ada = ("nickname", "Ada");
+    let address = ("emailAddress", "ada@example.com");
     for (service, fields, expected) in [
         ("form", [("lastName", "Lee"), address], 102),
         ("form", [("firstName", "Ada"), address], 103),
@@ -61,7 +62,7 @@ async fn a_hundred_requests_with_a_wrong_key_do_not_affect_the_chat() {
         let wrong = Chat { key: format!("{number:016x}"), ..chat.clone() };
         assert_eq!(code(&wrong.raw("disconnect", &[]).await.good()), 404);
     }
-    assert_eq!(said(&chat.does("send", &[("message", "Still here")]).await), ["Still here"]);
+    assert_eq!(texts_of(&chat.does("send", &[("message", "Still here")]).await), ["Still here"]);
 }
 
 async fn beside(old: &TcpListener) -> Node {
@@ -82,7 +83,7 @@ async fn a_slow_broken_or_unavailable_upstream_ends_no_chat() {
     let refresh = || theirs.raw("refresh", &[("transcriptPosition", "7")]);
     let slow = async {
         let (held, _) = old.accept().await.expect("a request");
-        assert_eq!(said(&ours.does("send", &[("message", "Meanwhile")]).await), ["Meanwhile"]);
+        assert_eq!(texts_of(&ours.does("send", &[("message", "Meanwhile")]).await), ["Meanwhile"]);
         held.into_std().and_then(|mut held| held.write_all(b"nonsense\r\n\r\n")).expect("written");
     };
     let (nonsense, ()) = tokio::join!(refresh(), slow);

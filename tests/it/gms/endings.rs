@@ -4,7 +4,7 @@ use rustix::process::Signal;
 use serde_json::{Value, json};
 
 use super::comet::Client;
-use super::{Chat, Plan, center, post, said};
+use super::{Chat, Plan, center, post, texts_of};
 use crate::support::http::ask;
 use crate::support::node::KEY;
 use crate::support::wait::{PATIENCE, until};
@@ -36,7 +36,10 @@ async fn start() -> Node {
 fn chat_of(node: &Node, begun: &Value) -> Chat {
     let base = format!("{}/genesys/2/chat/night", node.public());
     let text = |name: &str| begun[name].as_str().expect(name).to_owned();
-    let (id, user, key, alias) = (text("chatId"), text("userId"), text("secureKey"), text("alias"));
+    let id = text("chatId");
+    let user = text("userId");
+    let key = text("secureKey");
+    let alias = text("alias");
     Chat { base, id, user, key, alias, next: 1 }
 }
 
@@ -81,7 +84,7 @@ async fn serve(node: &Node, session: &str) {
 async fn assert_ended_without_survey(node: &Node, chat: &mut Chat) {
     let last = chat.does("refresh", &[]).await;
     assert_eq!(last["chatEnded"], true);
-    assert_eq!(said(&last).last(), Some(&REPLY), "{last}");
+    assert_eq!(texts_of(&last).last(), Some(&REPLY), "{last}");
     assert_eq!(read_as_staff(node, &chat.id).await.get("asks"), None);
 }
 

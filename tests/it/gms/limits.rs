@@ -46,7 +46,8 @@ async fn only_an_upload_may_be_large() {
         assert!(answer["errors"][0]["advice"].to_string().contains("256 KiB"), "{answer}");
     }
     let url = format!("{}/genesys/2/chat-ntf", node.public());
-    let (large, file) = (field("subject", &"4 ".repeat(500_000)), format!("{FILE}text\r\n"));
+    let large = field("subject", &"4 ".repeat(500_000));
+    let file = format!("{FILE}text\r\n");
     for body in
         [format!("{large}{file}{END}"), format!("{file}{large}{END}"), field("a", "1").repeat(501) + END]
     {
@@ -80,9 +81,10 @@ async fn uploads_work_with_the_key_before_or_after_the_file() {
     let more = "\n[gms]\n[service.support.files]\nlargest = \"20MiB\"\n";
     let node = Plan::new().center(&(center() + more)).start().await;
     let (chat, _) = Chat::begin(&node).await;
-    let (key, operation) = (field("secureKey", &chat.key), field("operation", "fileUpload"));
-    let (by_path, by_key) =
-        (format!("{}/{}/file", chat.base, chat.id), format!("{}/genesys/2/chat-ntf", node.public()));
+    let key = field("secureKey", &chat.key);
+    let operation = field("operation", "fileUpload");
+    let by_path = format!("{}/{}/file", chat.base, chat.id);
+    let by_key = format!("{}/genesys/2/chat-ntf", node.public());
     let long = field("userData[file-description]", &"x".repeat(30_000));
     for (url, before, bytes, after) in [
         (&by_path, key.clone(), 17_000_000, String::new()),
@@ -107,7 +109,8 @@ async fn an_upload_without_capacity_gets_a_retryable_error() {
     let node = node().await;
     let (chat, _) = Chat::begin(&node).await;
     let url = format!("{}/{}/file", chat.base, chat.id);
-    let (start, mut held) = (FILE.to_owned() + &"x".repeat(9_000_000), Vec::new());
+    let start = FILE.to_owned() + &"x".repeat(9_000_000);
+    let mut held = Vec::new();
     for _ in 0..9 {
         let mut request = Partial::start("POST", &url, &[MULTIPART], 16_000_000).await;
         request.send(start.as_bytes()).await;
@@ -125,7 +128,8 @@ async fn stalled_bodies_block_nobody_and_time_out() {
     const TIMEOUT: Duration = Duration::from_secs(30);
     let node = node().await;
     let (chat, _) = Chat::begin(&node).await;
-    let (url, key) = (format!("{}/{}/file", chat.base, chat.id), field("secureKey", &chat.key));
+    let url = format!("{}/{}/file", chat.base, chat.id);
+    let key = field("secureKey", &chat.key);
     let mut uploads = Vec::new();
     for before in ["", &key].repeat(10) {
         let mut request = Partial::start("POST", &url, &[MULTIPART], 1_000_000).await;

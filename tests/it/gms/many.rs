@@ -112,11 +112,14 @@ async fn pollers_get_every_message_once_through_kills() {
     let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it/crash/corpus.jsonl");
     let corpus = corpus::read(&sample, usize::MAX).expect("the sample");
     let mut node = node().await;
-    let (left, mut talks) = (Arc::new(AtomicUsize::new(count)), JoinSet::new());
+    let left = Arc::new(AtomicUsize::new(count));
+    let mut talks = JoinSet::new();
     for talk in corpus.iter().cycle().take(count) {
         let (chat, _) = Chat::begin(&node).await;
         let widget = Widget { chat, seen: BTreeMap::new(), pace };
-        let (staff, talk, left) = (node.staff(), talk.clone(), Arc::clone(&left));
+        let staff = node.staff();
+        let talk = talk.clone();
+        let left = Arc::clone(&left);
         talks.spawn(async move {
             converse(widget, staff, talk).await;
             left.fetch_sub(1, Ordering::Relaxed);

@@ -118,7 +118,10 @@ impl Chat {
         );
         let text = |name: &str| response[name].as_str().unwrap_or_default().to_owned();
         let next = response["nextPosition"].as_u64().unwrap_or_default();
-        let (id, user, key, alias) = (text("chatId"), text("userId"), text("secureKey"), text("alias"));
+        let id = text("chatId");
+        let user = text("userId");
+        let key = text("secureKey");
+        let alias = text("alias");
         (Self { base, id, user, key, alias, next }, response)
     }
 
@@ -136,8 +139,8 @@ impl Chat {
     }
 
     /// Polls until a response has an event of this type.
-    async fn hears(&mut self, kind: &str) -> Value {
-        let heard = async {
+    async fn await_event(&mut self, kind: &str) -> Value {
+        let arrival = async {
             loop {
                 let response = self.does("refresh", &[]).await;
                 if types(&response).contains(&kind) {
@@ -145,7 +148,7 @@ impl Chat {
                 }
             }
         };
-        tokio::time::timeout(PATIENCE, heard).await.expect(kind)
+        tokio::time::timeout(PATIENCE, arrival).await.expect(kind)
     }
 
     /// Sends an operation without a transcript position, and returns the unchecked response.
@@ -169,7 +172,7 @@ fn types(response: &Value) -> Vec<&str> {
 }
 
 /// The texts of a response's messages.
-fn said(response: &Value) -> Vec<&str> {
+fn texts_of(response: &Value) -> Vec<&str> {
     let messages = response["messages"].as_array().into_iter().flatten();
     messages
         .filter(|message| message["type"] == "Message")

@@ -20,10 +20,14 @@ async fn parking_shows_as_the_agent_leaving_and_only_a_message_wakes_the_chat() 
     let base = format!("{}/genesys/2/chat/support", node.public());
     let begun = post(&base, &[("nickname", "Ada"), ("userData[GCTI_Chat_AsyncMode]", "true")]).await.good();
     let text = |name: &str| begun[name].as_str().expect(name).to_owned();
-    let (id, user, key, alias) = (text("chatId"), text("userId"), text("secureKey"), text("alias"));
+    let id = text("chatId");
+    let user = text("userId");
+    let key = text("secureKey");
+    let alias = text("alias");
     let mut chat = Chat { base, id, user, key, alias, next: 1 };
     let ann = Agent::sign_in(&node, "ann").await;
-    let (mut desk, path) = (ann.ready().await, format!("/v1/sessions/{}", chat.id));
+    let mut desk = ann.ready().await;
+    let path = format!("/v1/sessions/{}", chat.id);
     let park = async || ann.ask("POST", &format!("{path}/park")).json(&json!({})).send().await.good();
     let head = async || ann.ask("GET", &path).send().await.good()["head"].clone();
 
@@ -39,7 +43,7 @@ async fn parking_shows_as_the_agent_leaving_and_only_a_message_wakes_the_chat() 
 
     chat.does("send", &[("message", "Any news?")]).await;
     ann.accept(&mut desk, &chat.id).await;
-    chat.hears("ParticipantJoined").await;
+    chat.await_event("ParticipantJoined").await;
     park().await;
     chat.raw("disconnect", &[]).await.good();
     let ended = head().await;

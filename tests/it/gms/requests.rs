@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::super::support::http::{Answer, ask};
 use super::super::support::node::KEY;
-use super::{Chat, check, node, post, said, types};
+use super::{Chat, check, node, post, texts_of, types};
 
 #[tokio::test]
 async fn every_operation_has_a_valid_response_and_matches_the_native_api() {
@@ -18,7 +18,7 @@ async fn every_operation_has_a_valid_response_and_matches_the_native_api() {
 
     let sent =
         chat.does("send", &[("message", "Where is it? ü"), ("messageType", "text"), ("chatId", "x")]).await;
-    assert_eq!(said(&sent), ["Where is it? ü"]);
+    assert_eq!(texts_of(&sent), ["Where is it? ü"]);
     assert_eq!(types(&chat.does("refresh", &[("message", "and")]).await), [""; 0]);
     chat.does("startTyping", &[("message", "and an")]).await;
     chat.does("stopTyping", &[("message", "")]).await;
@@ -54,7 +54,7 @@ async fn every_operation_has_a_valid_response_and_matches_the_native_api() {
         .filter(|event| event["type"] == "message")
         .filter_map(|event| event["text"].as_str())
         .collect();
-    assert_eq!(said(&all), texts, "both APIs must show the same messages");
+    assert_eq!(texts_of(&all), texts, "both APIs must show the same messages");
     let data = native.iter().filter(|event| event["type"] == "data").map(|event| &event["set"]);
     assert_eq!(data.collect::<Vec<_>>(), [&json!({"customer.Tier": "silver"})]);
     assert!(
@@ -80,7 +80,7 @@ async fn files(chat: &mut Chat, public: &str) {
     let sent = upload(&url, &chat.key, "hello").await.good();
     check(&sent);
     let id = sent["userData"]["file-id"].as_str().expect("an id").to_owned();
-    let shown = chat.hears("FileUploaded").await;
+    let shown = chat.await_event("FileUploaded").await;
     let data = json!({"file-id": id, "file-name": "note.txt", "file-size": "5"});
     assert_eq!(shown["messages"][0]["userData"], data, "{shown}");
     assert_eq!(chat.raw(&format!("file/{id}/download"), &[]).await.text, "hello");
@@ -94,7 +94,7 @@ async fn files(chat: &mut Chat, public: &str) {
         program.text
     );
     check(&chat.raw(&format!("file/{id}/delete"), &[]).await.good());
-    assert_eq!(chat.hears("FileDeleted").await["messages"][1]["userData"]["file-id"], *id);
+    assert_eq!(chat.await_event("FileDeleted").await["messages"][1]["userData"]["file-id"], *id);
 }
 
 /// After leaving, the customer can still read but cannot send.
@@ -203,7 +203,7 @@ async fn attributes_are_returned_masked_and_a_quick_reply_answers_its_question()
     let content = json!({"type": "quick_replies", "items": [{"id": "y", "title": "Yes"}]});
     let question = ask("POST", &format!("{}/v1/sessions/{}/messages", node.staff(), chat.id)).bearer(KEY);
     let asked = question.json(&json!({"text": "Sure?", "content": content})).send().await.good();
-    let index = chat.hears("Message").await["messages"][0]["index"].to_string();
+    let index = chat.await_event("Message").await["messages"][0]["index"].to_string();
     let related = json!({"general-properties": {"related-event-id": index}});
     let sent = chat.does("send", &[("message", "Yes"), ("eventAttributes", &related.to_string())]).await;
     assert_eq!(sent["messages"][0]["eventAttributes"], related);

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::super::support::{Agent, Node};
-use super::{Chat, check, node, said, types};
+use super::{Chat, check, node, texts_of, types};
 
 #[tokio::test]
 async fn messages_and_typing_reach_the_client_through_a_kill() {
@@ -12,21 +12,24 @@ async fn messages_and_typing_reach_the_client_through_a_kill() {
     let mut desk = ann.ready().await;
     let (mut chat, _) = Chat::begin(&node).await;
     ann.accept(&mut desk, &chat.id).await;
-    let joined = chat.hears("ParticipantJoined").await;
+    let joined = chat.await_event("ParticipantJoined").await;
     let last = joined["messages"].as_array().and_then(|all| all.last()).expect("one");
     assert_eq!(last["from"]["type"], "Agent", "{joined}");
 
     let typing = json!({"op": "typing", "session": chat.id, "on": true});
     assert!(desk.send(&typing).await);
-    assert_eq!(chat.hears("TypingStarted").await["messages"][0]["from"]["type"], "Agent");
+    assert_eq!(chat.await_event("TypingStarted").await["messages"][0]["from"]["type"], "Agent");
     assert!(types(&chat.does("refresh", &[]).await).is_empty(), "it is shown once");
     ann.say(&mut desk, &chat.id, ("a1", "Let me look.")).await;
     let response = chat.does("refresh", &[]).await;
-    assert_eq!((types(&response), said(&response)), (vec!["Message", "TypingStopped"], vec!["Let me look."]));
+    assert_eq!(
+        (types(&response), texts_of(&response)),
+        (vec!["Message", "TypingStopped"], vec!["Let me look."])
+    );
 
     choices(&ann, &mut chat).await;
     let before = chat.clone();
-    assert_eq!(said(&chat.does("send", &[("message", "Thank you")]).await), ["Thank you"]);
+    assert_eq!(texts_of(&chat.does("send", &[("message", "Thank you")]).await), ["Thank you"]);
     node.kill();
     node.start_again().await;
     check_retries(&node, &mut chat, before).await;
@@ -53,14 +56,17 @@ async fn choices(ann: &Agent, chat: &mut Chat) {
 /// GMS clients send no message ids. The same text with the same transcript position is a duplicate, even
 /// after a restart.
 async fn check_retries(node: &Node, chat: &mut Chat, mut before: Chat) {
-    assert_eq!(said(&before.clone().does("send", &[("message", "Thank you")]).await), ["Thank you"]);
-    assert_eq!(said(&before.does("send", &[("message", "Thank you!")]).await), ["Thank you", "Thank you!"]);
+    assert_eq!(texts_of(&before.clone().does("send", &[("message", "Thank you")]).await), ["Thank you"]);
+    assert_eq!(
+        texts_of(&before.does("send", &[("message", "Thank you!")]).await),
+        ["Thank you", "Thank you!"]
+    );
     for _ in 0..2 {
         check(&chat.raw("send", &[("message", "yes")]).await.good());
     }
     let all = chat.raw("refresh", &[("transcriptPosition", "1")]).await.good();
-    let talk: Vec<&str> = said(&all).into_iter().filter(|text| !text.starts_with("Welcome")).collect();
+    let talk: Vec<&str> = texts_of(&all).into_iter().filter(|text| !text.starts_with("Welcome")).collect();
     assert_eq!(talk, ["Let me look.", "Today?", "Thank you", "Thank you!", "yes", "yes"]);
     let native = super::super::support::customer::texts(&chat.native(node).events().await);
-    assert_eq!(said(&all), native);
+    assert_eq!(texts_of(&all), native);
 }

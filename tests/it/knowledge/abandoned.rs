@@ -37,7 +37,7 @@ async fn at_night_an_unconfirmed_question_is_queued_with_the_switch_and_in_a_flo
                 waiting.text.contains(&customer.session).then_some(())
             })
             .await;
-            hears(&customer, "We will reply as soon as we open again").await;
+            await_text(&customer, "We will reply as soon as we open again").await;
         }
         let sue = Agent::sign_in(&node, "sue").await;
         until("the results of the open conversations", || async {

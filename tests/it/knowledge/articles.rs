@@ -12,7 +12,8 @@ async fn ids(node: &Node) -> Value {
 
 #[tokio::test]
 async fn a_bad_import_names_its_cause_and_deletes_nothing() {
-    let (node, large) = (start("").await, "word ".repeat(14_000));
+    let node = start("").await;
+    let large = "word ".repeat(14_000);
     let good = ("good.md", "# Good\nText");
     for (given, cause) in [
         (vec![], "no articles were found"),
@@ -33,8 +34,8 @@ async fn a_bad_import_names_its_cause_and_deletes_nothing() {
 #[tokio::test]
 async fn the_command_imports_a_folder_once_and_a_version_can_be_restored() {
     let node = start("").await;
-    let (folder, before) =
-        (node.scratch().join("help"), node.command_line(&["knowledge", "export"]).await.stdout);
+    let folder = node.scratch().join("help");
+    let before = node.command_line(&["knowledge", "export"]).await.stdout;
     std::fs::create_dir_all(folder.join("orders")).unwrap();
     std::fs::write(folder.join("orders/Track it.html"), "<main><h1>Tracking</h1><p>Use the link.</main>")
         .unwrap();
@@ -125,7 +126,8 @@ async fn an_import_keeps_restrictions_example_questions_and_other_units() {
 
 #[tokio::test]
 async fn the_commands_of_the_guide_work() {
-    let (node, guide) = (start("").await, include_str!("../../../docs/guides/knowledge.md"));
+    let node = start("").await;
+    let guide = include_str!("../../../docs/guides/knowledge.md");
     let desk = Desk::new().set("HOLDFAST_OPS_URL", &node.ops()).set("HOLDFAST_KEY", KEY);
     let questions = guide.split("```").find_map(|block| block.strip_prefix("csv\n")).unwrap();
     std::fs::write(desk.folder().join("questions.csv"), questions).unwrap();

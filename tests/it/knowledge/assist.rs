@@ -16,7 +16,7 @@ async fn the_model_gets_only_masked_public_text_and_nothing_is_stored() {
     let tables = format!("{}context_chars = 600\n[mask.iban]\nlive = 'staff'", model("chat", &mock.url));
     let node = start(&format!("assist_model = 'chat'\n{tables}")).await;
     let customer = chat(&node, "A human please: SECRET@example.com DE89 3704 0044 0532 0130 00").await;
-    hears(&customer, "No agent is signed in").await;
+    await_text(&customer, "No agent is signed in").await;
     post(&node, &customer, "notes", json!({"text": "SECRET note"})).await.good();
     post(&node, &customer, "messages", json!({"text": "SECRET whisper", "audience": "staff"})).await.good();
     customer.send("m", QUESTION).await.good();
@@ -56,8 +56,10 @@ async fn the_model_gets_only_masked_public_text_and_nothing_is_stored() {
 async fn messages_transfers_and_wrap_up_finish_while_the_model_hangs() {
     let (hung, url) = hung_server().await;
     let node = start(&format!("assist_model = 'chat'\n{}answer_within = '5m'", model("chat", &url))).await;
-    let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
-    let (mut first, customer) = (ann.ready().await, chat(&node, "A human please").await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let ben = Agent::sign_in(&node, "ben").await;
+    let mut first = ann.ready().await;
+    let customer = chat(&node, "A human please").await;
     ann.accept(&mut first, &customer.session).await;
     let path = |resource: &str| format!("/v1/sessions/{}/{resource}", customer.session);
     let work = async {

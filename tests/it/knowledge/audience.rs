@@ -9,7 +9,8 @@ use crate::support::Agent;
 async fn a_bot_account_gets_only_public_articles() {
     let node = start(&(account("robot", "bot", "demo") + "queues = ['support']")).await;
     let robot = Agent::sign_in(&node, "robot").await;
-    let (mut socket, customer) = (robot.ready().await, chat(&node, "A human please").await);
+    let mut socket = robot.ready().await;
+    let customer = chat(&node, "A human please").await;
     robot.accept(&mut socket, &customer.session).await;
     let request = robot.ask("POST", &format!("/v1/sessions/{}/assist/articles", customer.session));
     let found = request.json(&json!({"query": QUESTION})).send().await;

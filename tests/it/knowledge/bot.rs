@@ -17,11 +17,11 @@ const QUEUED: &str = "No agent is signed in";
 async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_person() {
     let node = start("greeting = 'Welcome to the shop'").await;
     let customer = chat(&node, "Hello").await;
-    hears(&customer, "Welcome to the shop").await;
-    hears(&customer, "What is your question?").await;
+    await_text(&customer, "Welcome to the shop").await;
+    await_text(&customer, "What is your question?").await;
     for (text, expected) in [(QUESTION, OFFER), ("1", RETURNS), ("yes, thanks", "Goodbye")] {
         customer.send(&format!("m{}", text.len()), text).await.good();
-        hears(&customer, expected).await;
+        await_text(&customer, expected).await;
     }
     let seen = until("the close", || async {
         Some(everything_seen(&customer).await).filter(|it| it.contains("\"closed\""))
@@ -41,39 +41,39 @@ async fn without_a_model_it_offers_public_articles_and_every_path_can_reach_a_pe
         ("zebra", "more detail", "Talk to a person"),
     ] {
         let customer = chat(&node, first).await;
-        hears(&customer, reply).await;
+        await_text(&customer, reply).await;
         customer.send("m", second).await.good();
-        hears(&customer, QUEUED).await;
+        await_text(&customer, QUEUED).await;
     }
 
     let customer = chat(&node, QUESTION).await;
-    for (heard, text) in [(OFFER, "1"), ("Did this answer", "😡")] {
-        hears(&customer, heard).await;
+    for (prompt, text) in [(OFFER, "1"), ("Did this answer", "😡")] {
+        await_text(&customer, prompt).await;
         customer.send(&format!("m{}", text.len()), text).await.good();
     }
-    hears(&customer, "more detail").await;
+    await_text(&customer, "more detail").await;
 
     let customer = chat(&node, QUESTION).await;
-    hears(&customer, OFFER).await;
+    await_text(&customer, OFFER).await;
     put(&node, "returns", json!({"title": "Returns", "text": RETURNS, "internal": true})).await;
     customer.send("m", "1").await.good();
-    hears(&customer, "more detail").await;
+    await_text(&customer, "more detail").await;
 }
 
 #[tokio::test]
 async fn it_understands_sentences_and_offers_the_nearest_titles_and_a_person_when_unsure() {
     let mock = Mock::start(|_| completion("You have 30 days [1].")).await;
     let node = start("").await;
-    hears(&chat(&node, "I would like to return a jacket, order number AB-48213").await, OFFER).await;
-    hears(&chat(&node, "How tall will a giraffe be in a few days?").await, "more detail").await;
+    await_text(&chat(&node, "I would like to return a jacket, order number AB-48213").await, OFFER).await;
+    await_text(&chat(&node, "How tall will a giraffe be in a few days?").await, "more detail").await;
 
     reconfigure(&node, &format!("answer_model = 'chat'\n{}", model("chat", &mock.url))).await;
     let vague = "My aunt bought green hiking boots in Vienna, but the left heel hurts. Maybe a return?";
     for (choice, expected) in [("1", RETURNS), ("2", QUEUED), ("None of these", QUEUED)] {
         let customer = chat(&node, vague).await;
-        hears(&customer, "may help:\n1. Returns\n2. Talk to a person").await;
+        await_text(&customer, "may help:\n1. Returns\n2. Talk to a person").await;
         customer.send("m", choice).await.good();
-        hears(&customer, expected).await;
+        await_text(&customer, expected).await;
     }
     assert!(mock.requests("/").is_empty());
 }
@@ -87,16 +87,16 @@ async fn in_a_flow_it_answers_the_opening_question_and_understands_typed_replies
     .await;
     for (last, expected) in [("Yes, it did", "Goodbye"), ("what", "more detail")] {
         let customer = chat(&node, QUESTION).await;
-        for (heard, text) in [("Your email?", "cleo@example.com"), (OFFER, "yes"), ("Did this answer", last)]
+        for (prompt, text) in [("Your email?", "cleo@example.com"), (OFFER, "yes"), ("Did this answer", last)]
         {
-            hears(&customer, heard).await;
+            await_text(&customer, prompt).await;
             customer.send(&format!("m{}", text.len()), text).await.good();
         }
-        hears(&customer, expected).await;
+        await_text(&customer, expected).await;
     }
     import(&node, &files(&[("internal/a.md", "Text")], true)).await.good();
     reconfigure(&node, "").await;
-    hears(&chat(&node, QUESTION).await, QUEUED).await;
+    await_text(&chat(&node, QUESTION).await, QUEUED).await;
 }
 
 #[tokio::test]
@@ -104,8 +104,9 @@ async fn it_speaks_the_customers_language_yields_to_staff_and_respects_opening_h
     let node = start("").await;
     let body = json!({"service": "help", "nick": "Uta", "data": {"customer.language": "de-AT"}});
     let customer = Customer::create_with(&node, &body).await;
-    hears(&customer, "Wie lautet Ihre Frage?").await;
-    let (sue, path) = (Agent::sign_in(&node, "sue").await, format!("/v1/sessions/{}/join", customer.session));
+    await_text(&customer, "Wie lautet Ihre Frage?").await;
+    let sue = Agent::sign_in(&node, "sue").await;
+    let path = format!("/v1/sessions/{}/join", customer.session);
     sue.ask("POST", &path).json(&json!({"as": "supervisor", "audience": "all"})).send().await.good();
     until("the bot to leave", || async {
         everything_seen(&customer).await.contains("\"left\"").then_some(())
@@ -114,9 +115,9 @@ async fn it_speaks_the_customers_language_yields_to_staff_and_respects_opening_h
 
     reconfigure(&node, "hours = 'never'\nleave_message = true\n[hours.never]\nzone = 'UTC'\nopen = []").await;
     let customer = chat(&node, QUESTION).await;
-    hears(&customer, OFFER).await;
+    await_text(&customer, OFFER).await;
     customer.send("m", "2").await.good();
-    hears(&customer, "We will reply as soon as we open again").await;
+    await_text(&customer, "We will reply as soon as we open again").await;
 }
 
 #[tokio::test]
@@ -146,13 +147,13 @@ async fn nothing_invented_reaches_the_customer_and_nothing_private_reaches_the_m
         model("chat", &mock.url)
     ))
     .await;
-    hears(&chat(&node, "zebra").await, "more detail").await;
+    await_text(&chat(&node, "zebra").await, "more detail").await;
     assert!(mock.requests("/").is_empty());
     for (case, _, expected) in replies {
         let customer = Customer::create(&node, "help").await;
         post(&node, &customer, "notes", json!({"text": "SECRET note"})).await.good();
         customer.send("m", &format!("{QUESTION} SECRET@example.com 4111 1111 1111 1111 {case}")).await.good();
-        hears(&customer, expected).await;
+        await_text(&customer, expected).await;
         assert!(!everything_seen(&customer).await.contains("INVENTED"), "{case}");
     }
     assert!(mock.requests("/v1/chat/completions").len() >= replies.len());
@@ -180,26 +181,27 @@ async fn a_hung_model_falls_back_in_time_and_a_killed_node_answers_once() {
     for _ in 0..2 {
         node.kill();
         node.start_again().await;
-        hears(&customer, "Did this answer").await;
+        await_text(&customer, "Did this answer").await;
     }
     customer.send("m", "no").await.good();
-    hears(&customer, QUEUED).await;
+    await_text(&customer, QUEUED).await;
     assert_eq!(everything_seen(&customer).await.matches("Within 30 days").count(), 1);
 
     reconfigure(&node, &tables(&url, "4s")).await;
-    hears(&chat(&node, QUESTION).await, OFFER).await;
+    await_text(&chat(&node, QUESTION).await, OFFER).await;
 }
 
 #[tokio::test]
 async fn the_report_lists_unanswered_questions_until_they_are_redacted_or_erased() {
     let (_hung, url) = hung_server().await;
     let node = start(&format!("assist_model = 'chat'\n{}", model("chat", &url))).await;
-    let (redacted, erased) = (chat(&node, "zebra").await, chat(&node, "giraffe").await);
+    let redacted = chat(&node, "zebra").await;
+    let erased = chat(&node, "giraffe").await;
     let rejected = chat(&node, QUESTION).await;
-    hears(&rejected, OFFER).await;
+    await_text(&rejected, OFFER).await;
     rejected.send("m", "2").await.good();
     for (customer, last) in [(&redacted, "more detail"), (&erased, "more detail"), (&rejected, QUEUED)] {
-        hears(customer, last).await;
+        await_text(customer, last).await;
         customer.ask("POST", "/close").json(&json!({})).send().await.good();
     }
     let path = format!("/v1/knowledge/unanswered?{}", around_now());

@@ -33,7 +33,7 @@ async fn vectors_find_synonyms_survive_a_restart_and_are_optional() {
     let before = mock.requests("/").len();
     node.start_again().await;
     reaches(&node, "hybrid").await;
-    hears(&chat(&node, "postage").await, "1. Shipping").await;
+    await_text(&chat(&node, "postage").await, "1. Shipping").await;
     put(&node, "a", json!({"title": "Short", "text": "Now it fits."})).await;
     reaches(&node, "hybrid").await;
     let inputs: Value = mock.requests("/")[before..].iter().map(|it| it.json()["input"].clone()).collect();
@@ -41,7 +41,7 @@ async fn vectors_find_synonyms_survive_a_restart_and_are_optional() {
 
     let (_hung, url) = hung_server().await;
     reconfigure(&node, &tables(&url)).await;
-    hears(&chat(&node, QUESTION).await, "1. Returns").await;
+    await_text(&chat(&node, QUESTION).await, "1. Returns").await;
     reaches(&node, "failing").await;
     let metrics = node.admin("GET", "/metrics").send().await.text;
     assert!(metrics.contains("holdfast_article_searches_total{method=\"fallback\"} 1"));
@@ -62,7 +62,8 @@ async fn changed_request_fields_recompute_the_vectors() {
 
 #[tokio::test]
 async fn the_evaluation_enforces_its_minimum_and_never_measures_a_fallback() {
-    let (mock, node) = (Mock::start(embed).await, start("").await);
+    let mock = Mock::start(embed).await;
+    let node = start("").await;
     let file = node.scratch().join("questions.csv");
     let command =
         ["knowledge", "eval", file.to_str().unwrap(), "--min-top3", "90", "--json", "--unit", "demo"];

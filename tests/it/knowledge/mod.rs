@@ -86,7 +86,7 @@ async fn post(node: &Node, customer: &Customer, resource: &str, body: Value) -> 
 }
 
 /// Waits for a message with this text in it, and returns its event.
-async fn hears(customer: &Customer, part: &str) -> Value {
+async fn await_text(customer: &Customer, part: &str) -> Value {
     until(part, || async {
         let has_it = |event: &Value| event["text"].as_str().is_some_and(|text| text.contains(part));
         customer.events().await.into_iter().rfind(has_it)

@@ -99,7 +99,8 @@ async fn the_size_limit_and_the_scanner_of_the_service_apply() {
 async fn downloads_reach_only_the_configured_hosts() {
     let allowed = Mock::start(|_, _| PNG.into_response()).await;
     let foreign = Mock::start(|_, _| PNG.into_response()).await;
-    let (allowed_url, foreign_url) = (allowed.url.clone(), foreign.url.clone());
+    let allowed_url = allowed.url.clone();
+    let foreign_url = foreign.url.clone();
     let direct = foreign_url.clone();
     let api = media_api(
         move |own, id| if id == "direct" { direct.clone() } else { format!("{own}/files/{id}") },
@@ -124,7 +125,8 @@ async fn downloads_reach_only_the_configured_hosts() {
     assert_eq!(authorized(&api, "/files/endless"), [true; 4]);
     assert_eq!(authorized(&allowed, "/"), [false]);
     assert!(foreign.requests().is_empty());
-    let (log, events) = (harness.node.log(), json!(harness.events(&session).await).to_string());
+    let log = harness.node.log();
+    let events = json!(harness.events(&session).await).to_string();
     assert!(log.contains("media_hosts") && !log.contains(foreign.host()) && !events.contains(foreign.host()));
 }
 

@@ -115,7 +115,8 @@ async fn a_choice_is_answered_with_a_button_or_its_number() {
 async fn forged_and_oversized_webhooks_are_rejected_and_unknown_kinds_are_stored() {
     let harness = Harness::start(&Kind::ALL).await;
     on_every_channel(&harness, async |harness, phone| {
-        let (kind, simulator) = (phone.kind(), &harness.simulator);
+        let kind = phone.kind();
+        let simulator = &harness.simulator;
         // It has no webhooks.
         if kind == Kind::Smpp {
             let url = format!("{}/channels/smpp", harness.node.public());

@@ -20,7 +20,8 @@ async fn a_failed_message_is_listed_until_staff_of_its_conversation_resend_it() 
     let phone = harness.phone(Kind::WhatsApp, 1);
     phone.text("Hello").await;
     let session = harness.session(&phone).await;
-    let (ann, ben) = (harness.agent(&session).await, Agent::sign_in(&harness.node, "ben").await);
+    let ann = harness.agent(&session).await;
+    let ben = Agent::sign_in(&harness.node, "ben").await;
     let sent = harness.reply(&session, "First").await;
     harness.received(&phone, |message| message.text == "First").await;
 
@@ -118,7 +119,8 @@ async fn an_agent_cancels_a_waiting_message() {
     let (phone, session) = conversation(&harness, Kind::Telegram).await;
     let ann = harness.agent(&session).await;
     harness.simulator.inject_randomly(Kind::Telegram, Fault::Throttle, 1.0);
-    let (stuck, canceled) = (harness.reply(&session, "Stuck").await, harness.reply(&session, "Wrong").await);
+    let stuck = harness.reply(&session, "Stuck").await;
+    let canceled = harness.reply(&session, "Wrong").await;
     harness.event(&session, |event| event["of"] == stuck && event["outcome"] == "retrying").await;
     let path = format!("/v1/sessions/{session}/messages/{canceled}/retract");
     ann.ask("POST", &path).json(&json!({})).send().await.good();

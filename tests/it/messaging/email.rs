@@ -44,7 +44,9 @@ fn apply(session: &mut Session, audience: Audience, what: EventKind) {
 
 /// A conversation whose messages 4 and 3 wait, after the send delay.
 fn sending() -> Session {
-    let (party, id, all) = (PartyId(1), TargetId(1), Audience::All);
+    let party = PartyId(1);
+    let id = TargetId(1);
+    let all = Audience::All;
     let customer = Party {
         id: party,
         role: Role::Customer,
@@ -91,14 +93,16 @@ fn canceling_one_message_leaves_the_outcome_of_its_email_unknown() {
 
 #[test]
 fn a_checkpoint_keeps_every_field_of_the_email_state() {
-    let (session, mut row) = (sending(), Vec::new());
+    let session = sending();
+    let mut row = Vec::new();
     encode_session(&session, &mut row);
     assert!(decode_session(&golden("checkpoint")).is_ok_and(|stored| stored == session), "{row:02x?}");
 }
 
 /// The line that the value would have, unless its golden line decodes to it.
 fn mismatch<T: Row<Store> + PartialEq>(name: &str, value: &T) -> Option<String> {
-    let (line, mut row) = (golden(name), Vec::new());
+    let line = golden(name);
+    let mut row = Vec::new();
     Writer::<Store>::row(1, &mut row, |row| row.flatten(value));
     let stored = Fields::<Store>::read(1, &line).and_then(|row| row.flatten::<T>());
     (stored.ok().as_ref() != Some(value)).then(|| format!("{name} {row:02x?}"))
@@ -106,7 +110,8 @@ fn mismatch<T: Row<Store> + PartialEq>(name: &str, value: &T) -> Option<String> 
 
 #[test]
 fn the_stored_fields_of_threads_stay_readable() {
-    let (topic, forwarded_from) = (Some("topic".to_owned()), Some(SessionId([2; 16])));
+    let topic = Some("topic".to_owned());
+    let forwarded_from = Some(SessionId([2; 16]));
     let copy = SessionId([3; 16]).to_string();
     let origin = ChannelOrigin { topic: topic.clone(), forwarded_from, ..ChannelOrigin::default() };
     let meta = MessageMeta { cc: Some("max@example.com".into()), ..MessageMeta::default() };
@@ -122,14 +127,16 @@ fn the_stored_fields_of_threads_stay_readable() {
         channel: Some(Box::new(origin)),
         has_excerpt: false,
     };
-    let (mut session, audience) = (sending(), Audience::All);
+    let mut session = sending();
+    let audience = Audience::All;
     apply(&mut session, audience, EventKind::Created(birth));
     apply(
         &mut session,
         audience,
         EventKind::Data { set: map(&[(email::FORWARDED_TO, copy.as_str())]), removed: Vec::new() },
     );
-    let (by, what) = (Actor::Staff(AgentId("ann".into())), message("Hello", meta.clone()));
+    let by = Actor::Staff(AgentId("ann".into()));
+    let what = message("Hello", meta.clone());
     session.apply(&Event { seq: Seq(11), at: Time(1_000), by, audience, id: None, masked: 0, what });
     let mut row = Vec::new();
     encode_session(&session, &mut row);

@@ -69,7 +69,8 @@ async fn a_web_customer_gets_the_one_reply_by_email_and_in_the_widget_after_a_cr
     let session = customer.session.as_str();
     node.kill();
     node.start_again().await;
-    let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let ben = Agent::sign_in(&node, "ben").await;
     let page = listed(&ann, &[session]).await;
     assert_eq!(
         (&page["entries"][0]["nick"], &page["entries"][0]["reason"]),
@@ -106,7 +107,8 @@ async fn a_web_customer_gets_the_one_reply_by_email_and_in_the_widget_after_a_cr
 #[tokio::test]
 async fn a_held_reply_keeps_its_name_in_the_inbox_after_a_restart_and_without_the_customer() {
     let mut node = Node::start().await;
-    let (customer, sue) = (abandoned(&node, json!({})).await, Agent::sign_in(&node, "sue").await);
+    let customer = abandoned(&node, json!({})).await;
+    let sue = Agent::sign_in(&node, "sue").await;
     listed(&sue, &[&customer.session]).await;
     let replied = reply(&sue, &customer.session, "key", json!({"text": "Today"})).await.good();
     let next = replied["session"].as_str().unwrap();
@@ -132,7 +134,8 @@ async fn an_answered_web_chat_is_reopened_by_email_and_in_the_widget() {
     let text = format!("{}{mail}[messaging]\npublic_url = 'https://chat.example.com'\n", center());
     let node = Plan::new().center(&text).start().await;
     let body = json!({"service": "support", "nick": "Cleo", "contact": {"email": "cleo@example.com"}});
-    let (mut customer, sue) = (Customer::create_with(&node, &body).await, Agent::sign_in(&node, "sue").await);
+    let mut customer = Customer::create_with(&node, &body).await;
+    let sue = Agent::sign_in(&node, "sue").await;
     let record = format!("/v1/records/{}", customer.session);
     let reopen = async |text: &str| {
         let request = sue.ask("POST", &format!("{record}/reopen")).header("Idempotency-Key", text);
@@ -162,7 +165,8 @@ async fn an_answered_web_chat_is_reopened_by_email_and_in_the_widget() {
 #[tokio::test]
 async fn the_board_the_metric_and_the_report_count_until_a_dismissal_a_block_or_an_erasure() {
     let node = Node::start().await;
-    let (sue, mut sessions) = (Agent::sign_in(&node, "sue").await, Vec::new());
+    let sue = Agent::sign_in(&node, "sue").await;
+    let mut sessions = Vec::new();
     for contact in [json!({}), json!({"email": "spam@example.com"}), json!({})] {
         sessions.push(abandoned(&node, contact).await.session);
         listed(&sue, &sessions.iter().map(String::as_str).collect::<Vec<_>>()).await;
@@ -201,7 +205,8 @@ async fn a_reply_on_a_channel_obeys_its_window_and_opt_outs() {
         .channel_keys(Kind::WhatsApp, template)
         .start()
         .await;
-    let (late, stopped) = (harness.phone(Kind::WhatsApp, 1), harness.phone(Kind::Twilio, 2));
+    let late = harness.phone(Kind::WhatsApp, 1);
+    let stopped = harness.phone(Kind::Twilio, 2);
     late.backdated(Duration::from_secs(25 * 3_600)).text("Any news?").await;
     let session = dropped(&harness, &late, 0).await;
     stopped.text("Hello").await;
@@ -225,7 +230,8 @@ async fn a_reply_on_a_channel_obeys_its_window_and_opt_outs() {
 #[tokio::test]
 async fn an_agents_reply_later_in_the_thread_resolves_its_earlier_conversations() {
     let harness = Harness::start(&[Kind::Telegram]).await;
-    let (phone, mut sessions) = (harness.phone(Kind::Telegram, 1), Vec::new());
+    let phone = harness.phone(Kind::Telegram, 1);
+    let mut sessions = Vec::new();
     for (earlier, text) in ["Hello", "Anybody there?"].into_iter().enumerate() {
         phone.text(text).await;
         sessions.push(dropped(&harness, &phone, earlier).await);
@@ -282,10 +288,8 @@ async fn an_answer_in_a_new_chat_resolves_only_what_the_same_verified_customer_a
     const SECRET: &str = "a-signing-key-of-at-least-32-characters";
     let portal = format!("[service.portal]\nunit = 'demo'\nqueue = 'support'\nidentity_key = '{SECRET}'\n");
     let node = Plan::new().center(&(center() + &portal)).start().await;
-    let (key, claims) = (
-        jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes()),
-        json!({"sub": "cleo", "exp": 9_999_999_999_u64}),
-    );
+    let key = jsonwebtoken::EncodingKey::from_secret(SECRET.as_bytes());
+    let claims = json!({"sub": "cleo", "exp": 9_999_999_999_u64});
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).unwrap();
     let contact = json!({"email": "cleo@example.com"});
     let signed =
@@ -296,10 +300,12 @@ async fn an_answer_in_a_new_chat_resolves_only_what_the_same_verified_customer_a
         wait_for(&node, &customer.session, "identified", 1).await;
         customer
     };
-    let (ann, verified) = (Agent::sign_in(&node, "ann").await, identified(&signed).await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let verified = identified(&signed).await;
     verified.ask("POST", "/leave").json(&json!({})).send().await.good();
     let unverified = abandoned(&node, contact).await;
-    let (mut desk, mut last) = (ann.ready().await, String::new());
+    let mut desk = ann.ready().await;
+    let mut last = String::new();
     for body in [&typed, &signed] {
         listed(&ann, &[&verified.session, &unverified.session]).await;
         last = identified(body).await.session;
@@ -331,10 +337,12 @@ async fn a_follow_up_is_answered_after_its_service_is_removed_or_moved() {
     let service = |name: &str, unit: &str, queue: &str| {
         format!("[service.{name}]\nunit = '{unit}'\nqueue = '{queue}'\n")
     };
-    let (base, names) = (center() + OTHER_UNIT, ["removed", "moved"]);
+    let base = center() + OTHER_UNIT;
+    let names = ["removed", "moved"];
     let services = names.map(|name| service(name, "demo", "support")).concat();
     let mut node = Plan::new().center(&format!("{base}{services}")).start().await;
-    let (ann, mut customers) = (Agent::sign_in(&node, "ann").await, Vec::new());
+    let ann = Agent::sign_in(&node, "ann").await;
+    let mut customers = Vec::new();
     for name in names {
         let customer = Customer::create_with(&node, &json!({"service": name, "text": "Where is it?"})).await;
         customer.ask("POST", "/leave").json(&json!({})).send().await.good();
@@ -361,7 +369,8 @@ async fn a_follow_up_is_answered_on_a_channel_that_moved_to_another_unit() {
     let harness = Harness::builder(&[Kind::Telegram]).tables(OTHER_UNIT).start().await;
     let phone = harness.phone(Kind::Telegram, 1);
     phone.text("Where is it?").await;
-    let (session, ann) = (dropped(&harness, &phone, 0).await, Agent::sign_in(&harness.node, "ann").await);
+    let session = dropped(&harness, &phone, 0).await;
+    let ann = Agent::sign_in(&harness.node, "ann").await;
     listed(&ann, &[&session]).await;
     let text = std::fs::read_to_string(harness.node.scratch().join("center.toml")).unwrap();
     let moved = text.replace("\"demo\"\nqueue = \"support\"\nasync", "'other'\nqueue = 'other'\nasync");

@@ -52,7 +52,8 @@ impl Mock {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let url = format!("http://{}", listener.local_addr().expect("an address"));
         let received = Arc::new(Mutex::new(Vec::new()));
-        let (log, own) = (received.clone(), url.clone());
+        let log = received.clone();
+        let own = url.clone();
         let handler = move |uri: Uri, headers: HeaderMap, body: Bytes| {
             let request = Received { path: uri.path().to_owned(), headers, body };
             log.lock().push(request.clone());
@@ -149,7 +150,8 @@ async fn failure_counters_are_exported_before_the_first_message() {
 #[tokio::test]
 async fn bad_requests_are_rejected_and_store_nothing() {
     let harness = Harness::start(&[Kind::WhatsApp]).await;
-    let (phone, public) = (harness.phone(Kind::WhatsApp, 1), harness.node.public());
+    let phone = harness.phone(Kind::WhatsApp, 1);
+    let public = harness.node.public();
     assert_eq!(harness.simulator.post(&phone.webhook(Action::text("in-forged")).forged()).await, Some(403));
     let url = format!("{public}/channels/whatsapp");
     for (request, expected) in [
@@ -179,7 +181,8 @@ async fn a_batch_is_assigned_by_account_and_keeps_each_customers_order() {
     let channels = [("one", APP_SECRET), ("two", APP_SECRET), ("foreign", "another-app-secret")];
     let tables = channels.map(|(name, secret)| whatsapp_toml(name, secret, &api)).join("\n");
     let harness = Harness::builder(&[]).tables(&tables).start().await;
-    let (ana, ben) = ("12025550101", "12025550102");
+    let ana = "12025550101";
+    let ben = "12025550102";
     let body = batch(&[
         ("one", vec![text(ana, "in-a1"), text(ben, "in-b1"), text(ana, "in-a2"), text(ana, "in-a3")]),
         ("two", vec![text(ana, "in-c1")]),
@@ -273,7 +276,8 @@ async fn a_large_apple_reply_is_fetched_before_the_response() {
     let reference = json!({"url": "u", "owner": "o", "signature-base64": "c2ln", "title": "in-title"});
     let body = json!({"id": "m1", "type": "interactive", "sourceId": "urn:mbid:1", "destinationId": "biz",
         "interactiveDataRef": reference});
-    let (url, token) = (format!("{}/channels/apple/message", harness.node.public()), token.expect("a token"));
+    let url = format!("{}/channels/apple/message", harness.node.public());
+    let token = token.expect("a token");
     for (status, fetches) in [(503, 1), (200, 2)] {
         assert_eq!(ask("POST", &url).bearer(&token).json(&body).send().await.status, status);
         assert_eq!(api.requests().iter().filter(|it| it.path.ends_with("preDownload")).count(), fetches);
@@ -298,7 +302,8 @@ async fn an_agents_typing_reaches_the_phone() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_edge_passes_webhooks_to_a_node() {
-    let (inner, api) = (InProcess::start().await, accepting_api().await);
+    let inner = InProcess::start().await;
+    let api = accepting_api().await;
     let router = inner.shards.router.clone();
     let tables = format!(
         "[service.{SERVICE}]\nunit = \"demo\"\nqueue = \"support\"\nasync = true\n[messaging]\npublic_url = \"{}\"",
@@ -306,11 +311,13 @@ async fn an_edge_passes_webhooks_to_a_node() {
     );
     let text_of_center = [center(), tables, whatsapp_toml("wa", APP_SECRET, &api)].join("\n");
     router.apply_center(0, text_of_center).await.expect("applied");
-    let (node, edge) = (inner.api(), inner.api());
+    let node = inner.api();
+    let edge = inner.api();
     edge::channels::start(&node, router.clone(), inner.rows.clone());
     let tunnel = Arc::new(Mutex::new(None));
     edge.file_relay.get_or_init(|| Box::new(Tunnel(tunnel.clone())));
-    let (public, body) = (edge::public(edge), batch(&[("wa", vec![text("12025550101", "in-1")])]));
+    let public = edge::public(edge);
+    let body = batch(&[("wa", vec![text("12025550101", "in-1")])]);
     let status = async |signed: &str| {
         let request =
             Request::post("/channels/wa").header("x-hub-signature-256", signature(signed.as_bytes()));

@@ -185,7 +185,8 @@ async fn a_blocked_senders_messages_are_acknowledged_and_dropped() {
 async fn a_transcript_shows_edited_text_and_omits_unsent_text() {
     let harness = Harness::start(&[Kind::WhatsApp]).await;
     let phone = harness.phone(Kind::WhatsApp, 1);
-    let (typo, regret) = (phone.text("Ordr 7").await, phone.text("Regrettable").await);
+    let typo = phone.text("Ordr 7").await;
+    let regret = phone.text("Regrettable").await;
     phone.send(Action::Edit { message: typo, text: "Order 7".into() }).await;
     phone.send(Action::Edit { message: regret.clone(), text: "Regrettable still".into() }).await;
     phone.send(Action::Delete { message: regret }).await;

@@ -94,7 +94,8 @@ impl Receiver {
     }
 
     pub(super) fn web_table(&self, key: &rcgen::KeyPair) -> String {
-        let (key, host) = (key.serialize_pem(), &self.host);
+        let key = key.serialize_pem();
+        let host = &self.host;
         format!("[push.web]\nkey = {key:?}\nsubject = \"mailto:ops@example.com\"\nhosts = [\"{host}\"]\n")
     }
 
@@ -153,7 +154,8 @@ async fn each_app_gets_one_notification_for_all_unread_messages() {
     let node = start(&receiver.app_tables()).await;
     let body = json!({ "service": "app", "data": { "customer.language": "de" } });
     let customer = Customer::create_with(&node, &body).await;
-    let (session, apple) = (&customer.session, "ab".repeat(32));
+    let session = &customer.session;
+    let apple = "ab".repeat(32);
     let mut socket = customer.socket(0).await.expect("a socket");
     for (kind, token) in [("fcm", "android-token"), ("apns", apple.as_str()), ("custom", "own-token")] {
         assert_eq!(register(&customer, kind, &json!({ "kind": kind, "token": token })).await.status, 204);
@@ -194,7 +196,8 @@ async fn each_app_gets_one_notification_for_all_unread_messages() {
 
 #[tokio::test]
 async fn web_push_survives_a_restart_and_only_a_410_removes_a_browser() {
-    let (receiver, key) = (Receiver::start().await, ec_key());
+    let receiver = Receiver::start().await;
+    let key = ec_key();
     let mut node = start(&receiver.web_table(&key)).await;
     let service = ask("GET", &format!("{}/v1/services/app", node.public())).send().await.good();
     let public_key = URL_SAFE_NO_PAD.encode(key.public_key_raw());
@@ -228,10 +231,12 @@ async fn web_push_survives_a_restart_and_only_a_410_removes_a_browser() {
 
 #[tokio::test]
 async fn only_the_customer_registers_and_only_on_allowed_hosts() {
-    let (receiver, other) = (Receiver::start().await, Receiver::start().await);
+    let receiver = Receiver::start().await;
+    let other = Receiver::start().await;
     let key = ec_key();
     let node = start(&receiver.web_table(&key)).await;
-    let (customer, stranger) = (Customer::create(&node, "app").await, Customer::create(&node, "app").await);
+    let customer = Customer::create(&node, "app").await;
+    let stranger = Customer::create(&node, "app").await;
     let valid = receiver.subscription("/a");
     for (device, body, expected) in [
         ("d", other.subscription("/a"), (422, "endpoint")),

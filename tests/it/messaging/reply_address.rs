@@ -227,8 +227,8 @@ async fn editing_or_choosing_the_contact_corrects_a_typo_but_not_a_second_addres
         post(&sue, &other, "identify", json!({"contact_id": written["contact_id"]})).await;
         assert_eq!(corrected(&node, &other).await.as_deref(), expected);
     }
-    let (mistyped, right) =
-        (leave_message(&node, "bbo@example.com").await, leave_message(&node, "bob@example.com").await);
+    let mistyped = leave_message(&node, "bbo@example.com").await;
+    let right = leave_message(&node, "bob@example.com").await;
     let events = wait_for(&node, &mistyped.session, "identified", 1).await;
     let typed = events.iter().find_map(|event| event["contact_id"].as_str());
     post(&sue, &right, "identify", json!({"contact_id": typed})).await;

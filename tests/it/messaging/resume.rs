@@ -76,7 +76,8 @@ async fn close(node: &Node, session: &str) {
 #[tokio::test]
 async fn the_link_in_an_email_opens_only_its_conversation() {
     let (node, smtp, customer, email) = emailed().await;
-    let (session, token) = (&customer.session, email.token("resume"));
+    let session = &customer.session;
+    let token = email.token("resume");
     assert_eq!([email.header("To"), email.header("Subject")], ["cleo@example.com", "Neue Nachricht"]);
     assert!(email.header("Message-ID").starts_with(&format!("<{session}.")));
     assert!(email.body.contains("First answer") && !email.body.contains("Internal"), "{}", email.body);

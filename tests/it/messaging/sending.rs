@@ -46,8 +46,8 @@ async fn outside_the_window_only_a_template_reaches_the_phone() {
     let phone = harness.phone(Kind::WhatsApp, 1);
     phone.backdated(Duration::from_secs(25 * 3_600)).text("Any news?").await;
     let session = harness.session(&phone).await;
-    let (path, messages) =
-        (format!("/v1/sessions/{session}/channel"), format!("/v1/sessions/{session}/messages"));
+    let path = format!("/v1/sessions/{session}/channel");
+    let messages = format!("/v1/sessions/{session}/messages");
     let channel = harness.staff("GET", &path).send().await.good();
     assert_eq!((&channel["kind"], &channel["window"]["open"]), (&json!("whatsapp"), &json!(false)));
     assert_eq!((&channel["paid"], &channel["capabilities"]["quotes"]), (&json!(true), &json!(true)));
@@ -114,7 +114,8 @@ async fn an_api_key_starts_one_conversation_per_number_however_it_is_typed() {
 #[tokio::test]
 async fn an_agent_starts_conversations_within_their_capacity() {
     let harness = harness().await;
-    let (phone, other) = (harness.phone(Kind::WhatsApp, 1), harness.phone(Kind::Twilio, 2));
+    let phone = harness.phone(Kind::WhatsApp, 1);
+    let other = harness.phone(Kind::Twilio, 2);
     let number = format!("+{}", phone.address());
     let sue = Agent::sign_in(&harness.node, "sue").await;
     let start = |body| post(sue.ask("POST", "/v1/sessions"), body);

@@ -21,8 +21,8 @@ async fn try_channel(harness: &Harness, kind: Kind, options: &[&str]) -> (String
     command.args(["channel", "try", kind.name(), "--wait", "20"]).args(options);
     command.env("HOLDFAST_OPS_URL", harness.node.ops()).env("HOLDFAST_KEY", KEY);
     let mut child = command.stdout(Stdio::piped()).kill_on_drop(true).spawn().expect("the binary runs");
-    let (mut lines, mut output) =
-        (BufReader::new(child.stdout.take().expect("a pipe")).lines(), String::new());
+    let mut lines = BufReader::new(child.stdout.take().expect("a pipe")).lines();
+    let mut output = String::new();
     while let Some(line) = lines.next_line().await.expect("text") {
         if let Some((_, phrase)) = line.split_once("seconds: ") {
             harness.phone(kind, 2).text("A real customer").await;

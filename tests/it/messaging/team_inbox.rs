@@ -33,7 +33,8 @@ impl Team {
     async fn start(keys: &str, tables: &str) -> Self {
         let builder = Harness::builder(&[Kind::WhatsApp]).service_keys(&format!("inbox = true\n{keys}"));
         let harness = builder.tables(tables).start().await;
-        let (ann, ben) = (harness.ready_agent("ann").await, Agent::sign_in(&harness.node, "ben").await);
+        let ann = harness.ready_agent("ann").await;
+        let ben = Agent::sign_in(&harness.node, "ben").await;
         let phone = harness.phone(Kind::WhatsApp, 1);
         phone.text("Where is my parcel?").await;
         let session = harness.session(&phone).await;
@@ -143,7 +144,8 @@ async fn conflicting_and_invalid_acts_get_their_errors() {
 #[tokio::test]
 async fn the_new_fields_need_level_5() {
     let node = Plan::new().at_level_3().start().await;
-    let (customer, sue) = (Customer::create(&node, "support").await, Agent::sign_in(&node, "sue").await);
+    let customer = Customer::create(&node, "support").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     for (act, body) in [
         ("messages", json!({"text": "x", "after": 1, "unless_answered": true})),
         ("notes", json!({"text": "x", "mentions": ["ann"]})),

@@ -69,8 +69,8 @@ async fn a_reply_that_only_a_background_connection_receives_is_notified() {
 async fn a_background_connection_keeps_a_customer_present_while_they_miss_no_notification() {
     let receiver = Receiver::start().await;
     let node = start(&format!("{BRIEF}{}", receiver.web_table(&ec_key()))).await;
-    let (notified, plain) =
-        (with_device(&node, &receiver, "/").await, Customer::create(&node, "brief").await);
+    let notified = with_device(&node, &receiver, "/").await;
+    let plain = Customer::create(&node, "brief").await;
     let _sockets = [background_socket(&node, &notified).await, background_socket(&node, &plain).await];
     reply(&node, &plain.session, json!({"text": "Unseen"})).await;
     // This customer's timers started later.

@@ -23,7 +23,8 @@ async fn waits(harness: &Harness, session: &str) -> [Value; 2] {
 #[tokio::test]
 async fn a_canceled_reply_and_a_promise_keep_the_customers_wait_through_the_thread() {
     let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").start().await;
-    let (ann, phone) = (harness.ready_agent("ann").await, harness.phone(Kind::WhatsApp, 1));
+    let ann = harness.ready_agent("ann").await;
+    let phone = harness.phone(Kind::WhatsApp, 1);
     phone.text("Where is my parcel?").await;
     let first = harness.session(&phone).await;
     let asked = harness.event(&first, |event| event["text"] == "Where is my parcel?").await["at"].clone();
@@ -67,7 +68,8 @@ async fn replace_in_center(harness: &Harness, old: &str, new: &str) -> Answer {
 async fn a_conversation_with_the_bot_is_listed_and_a_reply_takes_it_over() {
     let builder = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true\nanswer_bot = true");
     let harness = builder.start().await;
-    let (ann, phone) = (harness.ready_agent("ann").await, harness.phone(Kind::WhatsApp, 1));
+    let ann = harness.ready_agent("ann").await;
+    let phone = harness.phone(Kind::WhatsApp, 1);
     phone.text("Hello").await;
     let session = harness.session(&phone).await;
     harness.received(&phone, |_| true).await;
@@ -86,7 +88,8 @@ async fn a_conversation_with_the_bot_is_listed_and_a_reply_takes_it_over() {
 #[tokio::test]
 async fn the_wait_of_an_answer_that_fails_late_goes_to_the_open_conversation() {
     let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").start().await;
-    let (ann, phone) = (harness.ready_agent("ann").await, harness.phone(Kind::WhatsApp, 1));
+    let ann = harness.ready_agent("ann").await;
+    let phone = harness.phone(Kind::WhatsApp, 1);
     phone.text("Where is my parcel?").await;
     let first = harness.session(&phone).await;
     let asked = harness.event(&first, |event| event["text"] == "Where is my parcel?").await["at"].clone();
@@ -115,7 +118,8 @@ async fn what_waits_for_an_away_disabled_or_removed_assignee_goes_to_the_team_at
     let names = ["away", "disabled", "removed"];
     let builder = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true");
     let harness = builder.tables(&names.map(account).concat()).start().await;
-    let (ann, mut sessions) = (harness.ready_agent("ann").await, Vec::new());
+    let ann = harness.ready_agent("ann").await;
+    let mut sessions = Vec::new();
     for (number, name) in (1..).zip(names) {
         let phone = harness.phone(Kind::WhatsApp, number);
         phone.text("Where is my parcel?").await;

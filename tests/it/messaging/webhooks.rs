@@ -33,12 +33,12 @@ struct Consumer {
 impl Consumer {
     async fn start() -> (Arc<Self>, String) {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
-        let (consumer, url) =
-            (Arc::new(Self::default()), format!("http://{}", listener.local_addr().expect("an address")));
+        let consumer = Arc::new(Self::default());
+        let url = format!("http://{}", listener.local_addr().expect("an address"));
         let shared = consumer.clone();
         let handler = move |uri: Uri, headers: HeaderMap, body: String| {
-            let (id, status) =
-                (headers["webhook-id"].to_str().expect("an id").to_owned(), *shared.status.lock());
+            let id = headers["webhook-id"].to_str().expect("an id").to_owned();
+            let status = *shared.status.lock();
             // As a web application firewall does.
             if !headers.contains_key("user-agent") {
                 return ready(StatusCode::FORBIDDEN);
@@ -105,8 +105,8 @@ async fn each_audience_gets_the_events_of_the_api_in_order() {
     ask("POST", &format!("{session}/messages")).bearer(KEY).json(&aside).send().await.good();
     close(&customer).await;
 
-    let (for_staff, for_public) =
-        (consumer.received("/staff", 4).await, consumer.received("/public", 2).await);
+    let for_staff = consumer.received("/staff", 4).await;
+    let for_public = consumer.received("/public", 2).await;
     let transcript = ask("GET", &format!("{session}/transcript")).bearer(KEY).send().await.good();
     let views = [
         (for_staff, transcript["events"].as_array().unwrap().clone(), &["created", "message", "stopped"][..]),
@@ -138,8 +138,8 @@ async fn a_failed_conversation_is_listed_and_only_an_admin_of_its_unit_replays_i
         let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
         (token, format!("[key.{name}]\nkey_sha256 = \"{hash}\"\nroles = [{role}]\nunits = [\"{unit}\"]\n"))
     };
-    let (supervisor, stranger) =
-        (key("a", "'supervisor'", "demo"), key("b", "'supervisor', 'admin'", "north"));
+    let supervisor = key("a", "'supervisor'", "demo");
+    let stranger = key("b", "'supervisor', 'admin'", "north");
     let crm = webhook(&url, "crm", "events = ['message', 'closed']\nretry_for = '1s'");
     let tables =
         [center(), SERVICE.into(), "[unit.north]\ntitle = 'North'\n".into(), supervisor.1, stranger.1, crm];
@@ -152,7 +152,8 @@ async fn a_failed_conversation_is_listed_and_only_an_admin_of_its_unit_replays_i
     .await;
     assert_eq!(undelivered(&node, &stranger.0).await.len(), 0);
 
-    let (body, agent) = (json!({"session": customer.session}), Agent::sign_in(&node, "ann").await);
+    let body = json!({"session": customer.session});
+    let agent = Agent::sign_in(&node, "ann").await;
     for (token, name, body, code) in [
         (agent.token.as_str(), "crm", &body, "not_allowed"),
         (&supervisor.0, "crm", &body, "not_allowed"),

@@ -34,13 +34,15 @@ fn readable_files(directory: &Path) -> Vec<String> {
 async fn old_and_new_files_with_customer_data_are_private() {
     let folder = releases().pop().expect("a release");
     let plan = plan(&folder);
-    let (data, export) = (plan.data(), plan.data().with_file_name("export"));
+    let data = plan.data();
+    let export = plan.data().with_file_name("export");
     unpack(&folder, &data);
     std::fs::write(data.join("search/unrelated.txt"), "").unwrap();
     assert!(Command::new("chmod").args(["-R", "go+rX"]).arg(&data).status().unwrap().success());
     let node = plan.set("HOLDFAST_EXPORT__URL", export.to_str().unwrap()).start().await;
 
-    let (customer, staff) = (Customer::create(&node, "support").await, Agent::with_token(&node, KEY));
+    let customer = Customer::create(&node, "support").await;
+    let staff = Agent::with_token(&node, KEY);
     customer.ask("POST", "/files?name=passport.txt").text("A passport").send().await.good();
     customer.send("m1", "marzipan").await.good();
     // An open conversation is indexed again only after a delay.

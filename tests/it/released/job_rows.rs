@@ -99,7 +99,8 @@ async fn a_stored_sso_subject_finds_its_account() {
     rows.close();
     drop(rows);
     let node = plan.start().await;
-    let (verifier, nonce) = ("verifier-of-the-page", "nonce-of-the-page");
+    let verifier = "verifier-of-the-page";
+    let nonce = "nonce-of-the-page";
     let code = provider.signs_in("c1", (verifier, nonce), &json!({"sub": "u-2", "email": "new@example.com"}));
     let body =
         json!({"code": code, "verifier": verifier, "nonce": nonce, "redirect": REDIRECT, "device": "test"});

@@ -32,7 +32,10 @@ pub fn start(names: &mut Names) {
     let mail = Arc::new(Mutex::new(Mail::default()));
     names.insert("imap".into(), format!("imap://{}?tls=none", listen(mail.clone(), imap)).into());
     names.insert("smtp".into(), format!("smtp://{}?tls=none", listen(mail.clone(), smtp)).into());
-    let (outbox, texts, faulty, hooked) = (mail.clone(), mail.clone(), mail.clone(), mail.clone());
+    let outbox = mail.clone();
+    let texts = mail.clone();
+    let faulty = mail.clone();
+    let hooked = mail.clone();
     let text = move || ready(texts.lock().text.clone());
     let fault = move |body: String| {
         faulty.lock().fault = serde_json::from_str(&body).expect("a JSON string");
@@ -126,7 +129,8 @@ fn fetched(uid: u32, email: &str, range: Option<(usize, usize)>) -> String {
 /// Rejects the recipient `unknown`.
 fn smtp(mut stream: &TcpStream, mail: &Mutex<Mail>) -> io::Result<()> {
     stream.write_all(b"220 ready\r\n")?;
-    let (mut lines, mut recipient) = (BufReader::new(stream).lines().map_while(Result::ok), String::new());
+    let mut lines = BufReader::new(stream).lines().map_while(Result::ok);
+    let mut recipient = String::new();
     while let Some(line) = lines.next() {
         if let Some(address) = line.strip_prefix("RCPT TO:<") {
             recipient = address.chars().take_while(|c| *c != '@').collect();

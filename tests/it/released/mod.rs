@@ -43,7 +43,7 @@ async fn requests_of_released_clients_get_unchanged_responses() {
     for folder in releases() {
         let node = plan(&folder).start().await;
         let answers = Story::read(&folder, "requests.jsonl").play(node.addresses(), &mut names()).await;
-        answers.expect_as_told();
+        answers.assert_as_recorded();
         lists::expect_all(&read(&folder, "metrics.txt"), &lists::metrics(&node).await);
         lists::expect_all(&read(&folder, "log-fields.txt"), &lists::log_fields(&node.log()));
     }
@@ -56,14 +56,15 @@ async fn stores_of_earlier_releases_open_and_keep_working() {
         unpack(&folder, &plan.data());
         let node: Node = clock::rewind(plan).start().await;
         let mut names = kept(&folder);
-        Story::read(&folder, "opened.jsonl").play(node.addresses(), &mut names).await.expect_as_told();
+        Story::read(&folder, "opened.jsonl").play(node.addresses(), &mut names).await.assert_as_recorded();
     }
 }
 
 #[test]
 fn released_command_lines_settings_and_chart_values_are_accepted() {
     let program = Path::new(env!("CARGO_BIN_EXE_holdfast"));
-    let (flags, settings) = (lists::flags(program), lists::settings(program));
+    let flags = lists::flags(program);
+    let settings = lists::settings(program);
     let values = lists::chart_values();
     for folder in releases() {
         lists::expect_all(&read(&folder, "flags.txt"), &flags);

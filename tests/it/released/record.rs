@@ -48,7 +48,8 @@ async fn record() {
     }
     super::unfinished::record(&folder).await;
     let requests = Story::read(&folder, "requests.jsonl");
-    let (mut node, other) = (plan(&folder).start().await, plan(&folder).start().await);
+    let mut node = plan(&folder).start().await;
+    let other = plan(&folder).start().await;
     let mut known = names();
     let first = requests.play(node.addresses(), &mut known).await;
     let second = requests.play(other.addresses(), &mut names()).await;

@@ -29,7 +29,8 @@ async fn upgrade_and_report(folder: &Path) {
     let day = |record: Option<&Value>| {
         record.and_then(|record| record["started"].as_str()).expect("a time")[..10].to_owned()
     };
-    let (first, last) = (day(records.last()), day(records.first()));
+    let first = day(records.last());
+    let last = day(records.first());
     let report = format!("/v1/statistics?from={first}&to={last}&metrics=started,handled,signed_in_time");
     let days = format!("--from {first} --to {last}");
 
@@ -64,7 +65,8 @@ async fn a_rebuild_at_level_6_adds_received_and_resolved_to_the_days_of_release_
     let plan = plan(&folder);
     unpack(&folder, &plan.data());
     let node = plan.start().await;
-    let (key, days) = (Agent::with_token(&node, KEY), "--from 2026-12-25 --to 2027-01-31");
+    let key = Agent::with_token(&node, KEY);
+    let days = "--from 2026-12-25 --to 2027-01-31";
     let totals = async || {
         let path = "/v1/statistics?from=2026-12-25&to=2027-01-31";
         key.ask("GET", path).send().await.good()["total"]["metrics"].take()

@@ -2,7 +2,9 @@
 
 use std::path::Path;
 
-use super::story::{DECIDED, Names, Played, Story, extract, kept, log_beside, pack, plan, releases, restore};
+use super::story::{
+    DECIDED, Names, Responses, Story, extract, kept, log_beside, pack, plan, releases, restore,
+};
 use super::{DATA, clock};
 use crate::support::Node;
 
@@ -12,7 +14,7 @@ pub const RESTORED: &str = "restored.jsonl";
 /// Seconds from the backup to the restore. All decisions are recorded within them.
 const BACKUP_AGE: i64 = 120;
 
-async fn restore_and_play(folder: &Path, story: &Story) -> Played {
+async fn restore_and_play(folder: &Path, story: &Story) -> Responses {
     let plan = plan(folder);
     extract(&folder.join(DATA), &plan.data());
     extract(&folder.join(LATER_LOG), &log_beside(&plan.data()));
@@ -29,7 +31,8 @@ pub async fn record(folder: &Path, mut node: Node, names: &mut Names) {
     assert!(node.stop().await.success());
     pack(&folder.join(LATER_LOG), &log_beside(&node.data()));
     let story = Story::read(folder, RESTORED).without_answers();
-    let (first, second) = (restore_and_play(folder, &story).await, restore_and_play(folder, &story).await);
+    let first = restore_and_play(folder, &story).await;
+    let second = restore_and_play(folder, &story).await;
     super::record::story(folder, RESTORED, &first.both(&second, false));
 }
 
@@ -38,6 +41,6 @@ async fn the_decision_log_of_a_release_is_replayed_into_its_backup() {
     let folders: Vec<_> = releases().into_iter().filter(|folder| folder.join(LATER_LOG).exists()).collect();
     assert!(!folders.is_empty());
     for folder in folders {
-        restore_and_play(&folder, &Story::read(&folder, RESTORED)).await.expect_as_told();
+        restore_and_play(&folder, &Story::read(&folder, RESTORED)).await.assert_as_recorded();
     }
 }

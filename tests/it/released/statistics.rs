@@ -10,7 +10,8 @@ use crate::support::node::KEY;
 #[tokio::test]
 async fn conversations_of_earlier_releases_have_statistics_after_the_raise() {
     for folder in below_level_3() {
-        let (plan, names) = (plan(&folder), kept(&folder));
+        let plan = plan(&folder);
+        let names = kept(&folder);
         unpack(&folder, &plan.data());
         let node = plan.start().await;
         let staff = Agent::with_token(&node, KEY);

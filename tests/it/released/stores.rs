@@ -73,7 +73,8 @@ async fn record_smtp_outage(folder: &Path, name: &str, plan: Plan) -> Node {
 }
 
 async fn record_sample(folder: &Path) -> Node {
-    let (provider, mut names) = (Provider::start().await, names());
+    let provider = Provider::start().await;
+    let mut names = names();
     let claims = json!({"sub": "u-1", "email": "pia@example.com", "given_name": "Pia", "groups": ["staff"]});
     provider.signs_in("c1", ("verifier-of-the-page", "nonce-of-the-page"), &claims);
     names.insert("issuer".into(), provider.url.into());
@@ -144,7 +145,7 @@ fn unpacked(name: &str, age: i64) -> Vec<(PathBuf, Plan)> {
 async fn check(folder: &Path, name: &str, node: &Node, mut names: Names) {
     names.extend(kept(&node.data()));
     let story = Story::read(folder, &format!("{name}-opened.jsonl"));
-    story.play(node.addresses(), &mut names).await.expect_as_told();
+    story.play(node.addresses(), &mut names).await.assert_as_recorded();
 }
 
 #[tokio::test]

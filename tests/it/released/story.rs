@@ -105,7 +105,8 @@ pub fn plan_with_receiver(folder: &Path, routes: axum::Router) -> Plan {
         return plan;
     }
     let secrets: BTreeMap<String, String> = serde_json::from_str(&read(folder, SECRETS)).expect("secrets");
-    let (directory, receiver) = (plan.data().with_file_name("secrets"), start_receiver(routes));
+    let directory = plan.data().with_file_name("secrets");
+    let receiver = start_receiver(routes);
     std::fs::create_dir(&directory).expect("a directory");
     for (name, value) in secrets {
         std::fs::write(directory.join(name), value.replace("{receiver}", &receiver)).expect("written");
@@ -205,7 +206,7 @@ pub struct Story {
 }
 
 /// Each request that was not skipped, with the status and body of its response.
-pub struct Played(Vec<(Line, u16, Value)>);
+pub struct Responses(Vec<(Line, u16, Value)>);
 
 impl Story {
     /// Reads a story from a release's directory.
@@ -224,12 +225,12 @@ impl Story {
     }
 
     /// Sends the requests in order.
-    pub async fn play(&self, node: &Addresses, names: &mut Names) -> Played {
+    pub async fn play(&self, node: &Addresses, names: &mut Names) -> Responses {
         let today = time_of(node).await.to_string();
         if !names.contains_key("mail") && self.lines.iter().any(|line| line.to == "mail") {
             mail::start(names);
         }
-        let mut played: Vec<(Line, u16, Value)> = Vec::new();
+        let mut responses: Vec<(Line, u16, Value)> = Vec::new();
         for line in &self.lines {
             if !line.before.is_empty() && today >= line.before {
                 eprintln!("\n!!! LEFT OUT: {} could be asked until {}\n", line.ask, line.before);
@@ -238,16 +239,16 @@ impl Story {
             if let Some(read) = line.precondition() {
                 self.one(&read, node, names).await;
             }
-            if let Some((previous, 200, signed_in)) = played.last()
+            if let Some((previous, 200, signed_in)) = responses.last()
                 && (previous.ask.as_str(), line.ask.as_str()) == ("POST /v1/sign-in", "POST /v1/sessions")
                 && let Some(session) = names.get("s").and_then(Value::as_str)
             {
                 wait_until_staffed(node, signed_in["token"].as_str().expect("a token"), session).await;
             }
             let (status, answer) = self.one(line, node, names).await;
-            played.push((line.clone(), status, answer));
+            responses.push((line.clone(), status, answer));
         }
-        Played(played)
+        Responses(responses)
     }
 
     async fn one(&self, line: &Line, node: &Addresses, names: &mut Names) -> (u16, Value) {
@@ -298,7 +299,7 @@ impl Story {
     }
 }
 
-impl Played {
+impl Responses {
     /// Fails if a request got an error status that its line does not name.
     pub fn expect_accepted(&self) {
         for (line, status, answer) in &self.0 {
@@ -307,7 +308,7 @@ impl Played {
     }
 
     /// Asserts that every response matches the recorded one, and lists those that do not.
-    pub fn expect_as_told(&self) {
+    pub fn assert_as_recorded(&self) {
         let mut wrong = Vec::new();
         for (line, status, answer) in &self.0 {
             if *status != line.status {
@@ -473,7 +474,8 @@ fn a_response_may_add_but_not_remove_or_change() {
 #[test]
 fn only_an_open_conversation_may_have_later_activity() {
     let head = |state, time| serde_json::json!({"state": state, "last_activity": time});
-    let (early, late) = ("2026-12-26T18:13:14.450Z", "2026-12-26T18:13:34.450Z");
+    let early = "2026-12-26T18:13:14.450Z";
+    let late = "2026-12-26T18:13:34.450Z";
     assert!(holds(&head("new", early), &head("new", late)).is_ok());
     assert!(holds(&head("new", late), &head("new", early)).is_err());
     assert!(holds(&head("closed", early), &head("closed", late)).is_err());

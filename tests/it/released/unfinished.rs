@@ -55,7 +55,9 @@ async fn apply(node: &Node, center: String) {
 
 /// Follows the cursors of a record list.
 async fn list(node: &Node, filter: &str) -> Vec<String> {
-    let (staff, mut sessions, mut cursor) = (Agent::with_token(node, KEY), Vec::new(), String::new());
+    let staff = Agent::with_token(node, KEY);
+    let mut sessions = Vec::new();
+    let mut cursor = String::new();
     loop {
         let page = staff.ask("GET", &format!("/v1/records?{filter}&limit=2{cursor}")).send().await.good();
         let records = page["records"].as_array().expect("records");
@@ -94,7 +96,8 @@ async fn deliver_sms_part(node: &Node, folder: &Path, part: usize) {
 /// in an archived record rewrites its list entries, so the lists become busy while the store stays small.
 async fn fill_buckets(node: &Node) {
     Customer::create(node, "support").await;
-    let (staff, busy) = (Agent::with_token(node, KEY), Customer::create(node, "support").await);
+    let staff = Agent::with_token(node, KEY);
+    let busy = Customer::create(node, "support").await;
     let sent = busy.send("m1", "A secret").await.good();
     busy.ask("POST", "/close").json(&json!({})).send().await.good();
     until("the record", || async { list(node, "service=support&state=closed").await.pop() }).await;
@@ -118,7 +121,8 @@ async fn leave_deliveries_pending(node: &Node, folder: &Path, received: &Receive
     let signature = hex(&hmac_sha256(secret.as_bytes(), body.to_string().as_bytes()));
     let webhook = ask("POST", &format!("{}/channels/partner", node.public()));
     webhook.header("x-hub-signature-256", &signature).json(&body).send().await.good();
-    let (staff, session) = (Agent::with_token(node, KEY), session_on(node, "partner").await);
+    let staff = Agent::with_token(node, KEY);
+    let session = session_on(node, "partner").await;
     let post = async |session: &str, act: &str, body: Value| {
         staff.ask("POST", &format!("/v1/sessions/{session}/{act}")).json(&body).send().await.good();
     };

@@ -81,7 +81,8 @@ async fn sample_data_is_exported_to_those_who_may_see_it() {
 }
 
 async fn datasets_add_up_to_the_report(sue: &Agent, total: &Value) {
-    let (intervals, conversations) = (download(sue, "intervals").await, download(sue, "conversations").await);
+    let intervals = download(sue, "intervals").await;
+    let conversations = download(sue, "conversations").await;
     for name in ["started", "offered", "answered", "handled", "survey_answers", "customer_messages"] {
         assert_eq!(
             [sum(&intervals, name), sum(&conversations, name)].map(Some),

@@ -52,7 +52,8 @@ impl Day {
         let mail = format!("{MAIL}service = '{SERVICE}'\nimap = {}\nsmtp = {}\n", urls["imap"], urls["smtp"]);
         let builder = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true\nask_rating = false");
         let harness = builder.tables(&mail).start().await;
-        let (ann, ben) = (harness.ready_agent("ann").await, Agent::sign_in(&harness.node, "ben").await);
+        let ann = harness.ready_agent("ann").await;
+        let ben = Agent::sign_in(&harness.node, "ben").await;
         Self { harness, mailbox: format!("{}/inbox", urls["mail"].as_str().expect("a URL")), ann, ben }
     }
 

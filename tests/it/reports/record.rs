@@ -20,7 +20,8 @@ async fn start() -> Node {
 #[tokio::test]
 async fn staff_get_the_figures_of_the_parties_that_they_may_see() {
     let node = start().await;
-    let (ann, sue) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "sue").await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     let customer = Customer::create_with(&node, &json!({"service": "support", "text": "Hello"})).await;
     let session = format!("/v1/sessions/{}", customer.session);
     let path = format!("/v1/records/{}/statistics", customer.session);
@@ -38,7 +39,8 @@ async fn staff_get_the_figures_of_the_parties_that_they_may_see() {
     let record = format!("/v1/records/{}", customer.session);
     until("the record", || async { (get(&sue, &record).await["state"] == "closed").then_some(()) }).await;
 
-    let (own, all) = (get(&ann, &path).await, get(&sue, &format!("{path}?time=business")).await);
+    let own = get(&ann, &path).await;
+    let all = get(&sue, &format!("{path}?time=business")).await;
     assert_eq!(column(&own["parties"], "/role"), json!(["customer", "flow", "agent"]));
     assert_eq!(column(&own["parties"], "/messages"), json!([2, 1, 1]));
     assert_eq!(column(&own["parties"], "/masked_values"), json!([1, 0, 0]));

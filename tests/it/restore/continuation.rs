@@ -130,7 +130,8 @@ async fn invite(node: &Node, session: &str) -> String {
 #[tokio::test]
 async fn removed_blocked_and_lost_parties_cannot_write() {
     let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
-    let (host, removed) = (chat(&node, "support", "ada").await.0, chat(&node, "support", "bob").await.0);
+    let host = chat(&node, "support", "ada").await.0;
+    let removed = chat(&node, "support", "bob").await.0;
     let blocked = chat(&node, "support", "cyd").await.0;
     contact_of(&node, &blocked.session).await;
     let kept = invite(&node, &host.session).await;
@@ -146,8 +147,8 @@ async fn removed_blocked_and_lost_parties_cannot_write() {
         assert!((400..500).contains(&customer.send("m2", "I am back").await.status));
     }
     let turn = format!("turns/{}.2.5", host.session);
-    let (plain, restored) =
-        (post(&node, &turn, json!({})).await, post(&node, &format!("{turn}.17"), json!({})).await);
+    let plain = post(&node, &turn, json!({})).await;
+    let restored = post(&node, &format!("{turn}.17"), json!({})).await;
     assert_eq!((restored.status, &restored.json()["detail"]), (plain.status, &plain.json()["detail"]));
     let url = format!("{}/v1/sessions/{}/messages", node.public(), host.session);
     let new = invite(&node, &host.session).await;
@@ -164,8 +165,9 @@ async fn holds_on_lost_conversations_and_contacts_still_cover_the_restored_ones(
     first.send("m1", "Evidence").await.good();
     first.ask("POST", "/close").json(&json!({})).send().await.good();
     await_event(&node, &first.session, "\"type\":\"stopped\"").await;
-    let (merged, moved, free) =
-        (visitor(&node, "ada").await, visitor(&node, "bob").await, visitor(&node, "cyd").await);
+    let merged = visitor(&node, "ada").await;
+    let moved = visitor(&node, "bob").await;
+    let free = visitor(&node, "cyd").await;
     back_up(&mut node, "backup").await;
     hold(&node, &text(&first.ask("POST", "/reopen").json(&json!({})).send().await.good()["session"])).await;
     let contact = visitor(&node, "dee").await.1;

@@ -20,7 +20,8 @@ fn golden(name: &str) -> Vec<u8> {
 
 #[test]
 fn the_status_row_and_decisions_keep_their_format() {
-    let (backed_up_at, repaired_at) = (Some(Time(8)), Some(Time(9)));
+    let backed_up_at = Some(Time(8));
+    let repaired_at = Some(Time(9));
     let mut status = StoreStatus { changed_at: Time(1), backed_up_at, repaired_at, ..StoreStatus::default() };
     status.begin_restore([1; 32], LostPeriod { from: Time(2), to: Time(3) }, false);
     status.customer_keys.rotate([2; 32], Time(4), 2);
@@ -42,8 +43,11 @@ fn the_status_row_and_decisions_keep_their_format() {
 
 #[test]
 fn removals_and_contact_changes_keep_their_format() {
-    let (session, member, word) = (SessionId([3; 16]), ContactId([3; 16]), || "a".to_owned());
-    let (key, words) = (u128::from_be_bytes([3; 16]), || vec![word()]);
+    let session = SessionId([3; 16]);
+    let member = ContactId([3; 16]);
+    let word = || "a".to_owned();
+    let key = u128::from_be_bytes([3; 16]);
+    let words = || vec![word()];
     let of_contact = |change| Decision::ContactChanged { contact: member, author: word(), change };
     for (name, decision) in [
         (

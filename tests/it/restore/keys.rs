@@ -35,7 +35,8 @@ async fn tokens_are_valid_during_the_overlap_of_a_rotation_and_not_afterward() {
 
 #[test]
 fn a_new_key_is_accepted_before_it_signs_and_the_old_one_after() {
-    let (mut ring, new) = (KeyRing::default(), Some([1; 32]));
+    let mut ring = KeyRing::default();
+    let new = Some([1; 32]);
     ring.rotate([1; 32], Time(0), 60_000);
     let at =
         |ms| (ring.signing(Time(ms)), [None, new].map(|key| ring.accepts(Time(ms), |known| known == key)));
@@ -48,9 +49,12 @@ fn a_new_key_is_accepted_before_it_signs_and_the_old_one_after() {
 async fn only_unsubscribe_links_outlive_their_key() {
     let directory = tempfile::tempdir().unwrap();
     let rows = embedded::open(Options::new(directory.path())).unwrap();
-    let (status, runtime) = (StatusCell::default(), Real::start());
-    let (now, signer) = (runtime.now(), Signer::new(&[7; 32]).rotating(status.clone(), runtime));
-    let (session, party) = (SessionId([1; 16]), PartyId(1));
+    let status = StatusCell::default();
+    let runtime = Real::start();
+    let now = runtime.now();
+    let signer = Signer::new(&[7; 32]).rotating(status.clone(), runtime);
+    let session = SessionId([1; 16]);
+    let party = PartyId(1);
     let emailed = |purpose| Claim::Emailed { session, party, address: 2, purpose };
     let claims = [
         Claim::Resume { session, party },
@@ -70,8 +74,10 @@ async fn only_unsubscribe_links_outlive_their_key() {
 async fn the_keys_of_invitation_links_survive_an_overlap_but_not_a_restore() {
     let directory = tempfile::tempdir().unwrap();
     let rows = embedded::open(Options::new(directory.path())).unwrap();
-    let (status, runtime) = (StatusCell::default(), Real::start());
-    let (now, signer) = (runtime.now(), Signer::new(&[7; 32]).rotating(status.clone(), runtime));
+    let status = StatusCell::default();
+    let runtime = Real::start();
+    let now = runtime.now();
+    let signer = Signer::new(&[7; 32]).rotating(status.clone(), runtime);
     let key = signer.derive("link", &["ann"]);
     let rotate = |status: &mut StoreStatus| status.staff_keys.rotate([8; 32], now.moved(-60_000), 3_600_000);
     status.update(&*rows, now, rotate).await.unwrap();

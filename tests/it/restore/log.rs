@@ -52,7 +52,8 @@ async fn an_article_that_the_log_lacks_is_dropped_and_a_deleted_one_stays_delete
     let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
     put_article(&node, "deleted", false).await;
     back_up(&mut node, "backup").await;
-    let (log, key) = (node.scratch().join(LOG), Agent::with_token(&node, KEY));
+    let log = node.scratch().join(LOG);
+    let key = Agent::with_token(&node, KEY);
     key.ask("DELETE", "/v1/knowledge/articles/deleted").header("if-match", "*").send().await.good();
     let long = json!({"title": "Lost", "text": "Long text. ".repeat(300), "units": ["demo"]});
     key.ask("PUT", "/v1/knowledge/articles/lost").header("if-match", "*").json(&long).send().await.good();
@@ -73,7 +74,8 @@ async fn an_article_that_the_log_lacks_is_dropped_and_a_deleted_one_stays_delete
 async fn a_log_without_the_configuration_fails_the_restore_and_a_lost_log_stops_the_start() {
     let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
     back_up(&mut node, "backup").await;
-    let (log, config) = (node.scratch().join(LOG), node.admin("GET", "/v1/config").send().await);
+    let log = node.scratch().join(LOG);
+    let config = node.admin("GET", "/v1/config").send().await;
     let longer = format!("{}\n{}", config.text, "# A comment.\n".repeat(100));
     node.admin("PUT", "/v1/config").header("if-match", &config.tag).text(longer).send().await.good();
     all_logged(&node).await;

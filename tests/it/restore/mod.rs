@@ -178,7 +178,8 @@ async fn decisions_are_accepted_while_the_log_is_unavailable_and_logged_afterwar
 async fn level_3_gets_no_new_rows_and_its_holds_survive_the_raise() {
     let node = Plan::new().at_level_3().set(LOG_VARIABLE, LOG).start().await;
     let (customer, _) = chat(&node, "support", "quokka").await;
-    let (kept, released) = (hold(&node, &customer.session).await, hold(&node, &customer.session).await);
+    let kept = hold(&node, &customer.session).await;
+    let released = hold(&node, &customer.session).await;
     command(&node, "store rotate-keys", 1, "requires storage level 4").await;
     assert_eq!(fs::read_dir(node.scratch().join(LOG)).unwrap().count(), 0);
 

@@ -33,10 +33,13 @@ pub async fn visitor(node: &Node, name: &str) -> (String, String) {
 #[tokio::test]
 async fn contacts_keep_their_removals_blocks_and_corrections() {
     let mut node = Plan::new().set(LOG_VARIABLE, LOG).start().await;
-    let (ada, bob, cyd) =
-        (visitor(&node, "ada").await, visitor(&node, "bob").await, visitor(&node, "cyd").await);
-    let (moved, stranger) = (visitor(&node, "dee").await, visitor(&node, "eve").await);
-    let (path, phone) = (format!("contacts/{}", ada.1), json!([{"kind": "phone", "value": "+4930901820"}]));
+    let ada = visitor(&node, "ada").await;
+    let bob = visitor(&node, "bob").await;
+    let cyd = visitor(&node, "cyd").await;
+    let moved = visitor(&node, "dee").await;
+    let stranger = visitor(&node, "eve").await;
+    let path = format!("contacts/{}", ada.1);
+    let phone = json!([{"kind": "phone", "value": "+4930901820"}]);
     edit(&node, &path, json!({"set": {"illness": "asthma", "plan": "gold"}, "add_identifiers": phone})).await;
     let note = post(&node, &format!("{path}/notes"), json!({"text": "gossip"})).await.good();
     post(&node, &format!("{path}/merge"), json!({"from": bob.1})).await.good();
@@ -89,7 +92,8 @@ async fn unsent_messages_deleted_files_and_erased_people_stay_away_despite_a_lat
     ];
     let mut node = Plan::new().center(&tables.join("\n")).set(LOG_VARIABLE, LOG).start().await;
     simulator.connect(&[node.public()]).unwrap();
-    let (phone, newcomer) = (simulator.phone(Kind::WhatsApp, 1), simulator.phone(Kind::WhatsApp, 2));
+    let phone = simulator.phone(Kind::WhatsApp, 1);
+    let newcomer = simulator.phone(Kind::WhatsApp, 2);
     phone.text("Harmless").await;
     let message = phone.text("Regrettable").await;
     let session = conversation_with(&node, "Regrettable").await;

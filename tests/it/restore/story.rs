@@ -124,7 +124,8 @@ async fn remove_device(node: &Node, customer: &Customer) -> bool {
 
 /// A phone and its conversation.
 async fn sms(node: &Node, simulator: &Simulator, number: u32) -> (Phone, String) {
-    let (phone, greeting) = (simulator.phone(Kind::Twilio, number), format!("this is phone {number}"));
+    let phone = simulator.phone(Kind::Twilio, number);
+    let greeting = format!("this is phone {number}");
     phone.text(&greeting).await;
     let session = until("the phone's conversation", || async {
         let newest = get(node, "records?service=inbox&limit=1").await.good();

@@ -42,7 +42,8 @@ struct Site {
 impl Site {
     async fn start(clock: &Arc<Clock>, rows: Arc<dyn Rows>) -> Self {
         let node = InProcess::start_on(clock.clone(), rows).await;
-        let (api, router) = (node.api(), node.shards.router.clone());
+        let api = node.api();
+        let router = node.shards.router.clone();
         if router.center().version == 0 {
             router.apply_center(0, center() + TABLES).await.expect("a configuration");
         }
@@ -101,8 +102,8 @@ impl Site {
     /// The chat has its first message, is in the workbin if it is parked, and can be continued and archived.
     async fn check(&self, chat: &Value) {
         let listed = call(&self.staff, "/v1/workbins/returns", KEY, Value::Null).await.to_string();
-        let (session, events) =
-            (text(&chat["session"]), self.act(chat, "/events", Value::Null).await.to_string());
+        let session = text(&chat["session"]);
+        let events = self.act(chat, "/events", Value::Null).await.to_string();
         let count = |kind: &str| events.matches(&format!(r#""type":"{kind}""#)).count();
         assert_eq!(listed.contains(&session), count("parked") > count("unparked"), "{events} {listed}");
         let is_open = count("closed") == 0;
@@ -137,7 +138,8 @@ fn table_of(mutation: &Mutation) -> Table {
 
 /// What `holdfast store restore` does on Cassandra. Returns the number of inconsistent journals.
 async fn reconcile(store: &Memory, began: Time, now: Time) -> usize {
-    let (reconciler, mut torn) = (Reconciler { rows: store, shards: 4, began, now }, 0);
+    let reconciler = Reconciler { rows: store, shards: 4, began, now };
+    let mut torn = 0;
     for id in journals(store) {
         torn += usize::from(reconciler.reconcile(&id).await.expect("a store"));
     }
@@ -168,13 +170,16 @@ fn backups(writes: &[Mutation]) -> Vec<Vec<bool>> {
 
 #[tokio::test(start_paused = true)]
 async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
-    let (clock, store) = (Clock::starting(START), Arc::new(Faulty::new(Arc::new(Memory::default()))));
+    let clock = Clock::starting(START);
+    let store = Arc::new(Faulty::new(Arc::new(Memory::default())));
     let site = Site::start(&clock, store.clone()).await;
     let chats = [site.open().await, site.open().await, site.open().await];
     let [archived, parked, moved] = &chats;
     site.park(parked).await;
     site.pause().await;
-    let (began, base, known) = (clock.now(), store.inner.copy(), store.written().len());
+    let began = clock.now();
+    let base = store.inner.copy();
+    let known = store.written().len();
     for (chat, word) in [(archived, "a"), (archived, "b"), (parked, "c"), (moved, "d"), (moved, "e")] {
         site.say(chat, word).await;
     }
@@ -191,7 +196,8 @@ async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
         base.damage(Table::Cluster, &key, Some(value));
     }
 
-    let (writes, mut torn) = (store.written().split_off(known), 0);
+    let writes = store.written().split_off(known);
+    let mut torn = 0;
     assert!(writes.iter().any(|write| table_of(write) == Table::Records));
     for (number, kept) in backups(&writes).into_iter().enumerate() {
         println!("backup {number}");
@@ -216,7 +222,8 @@ async fn a_backup_with_any_subset_of_the_writes_of_its_pause_is_restored() {
 
 #[tokio::test(start_paused = true)]
 async fn damage_from_before_the_backup_is_not_cut_away() {
-    let (clock, store) = (Clock::starting(START), Arc::new(Memory::default()));
+    let clock = Clock::starting(START);
+    let store = Arc::new(Memory::default());
     let site = Site::start(&clock, store.clone()).await;
     site.open().await;
     site.stop().await;
@@ -226,7 +233,8 @@ async fn damage_from_before_the_backup_is_not_cut_away() {
 
 #[tokio::test(start_paused = true)]
 async fn journals_are_deleted_after_a_forgotten_pause_even_by_another_owner() {
-    let (clock, store) = (Clock::starting(START), Arc::new(Memory::default()));
+    let clock = Clock::starting(START);
+    let store = Arc::new(Memory::default());
     let site = Site::start(&clock, store.clone()).await;
     site.pause().await;
     site.act(&site.open().await, "/close", json!({})).await;

@@ -36,7 +36,8 @@ impl InProcess {
     /// With another clock and store.
     pub async fn start_on(runtime: Arc<dyn Runtime>, rows: Arc<dyn Rows>) -> Self {
         let options = Options { shards: 4, fence_checks: CheckPace::default() };
-        let (outbound, local) = (Arc::new(NoOutbound), LocalSettings::default());
+        let outbound = Arc::new(NoOutbound);
+        let local = LocalSettings::default();
         let shards = shard::start_reaching(runtime.clone(), rows.clone(), options, outbound, local).await;
         Self { shards: shards.expect("shards"), rows, runtime, _directory: None }
     }

@@ -39,7 +39,8 @@ async fn next_of(socket: &mut Socket, party: &Value) -> String {
 /// the other's. Returns the expected transcript.
 async fn talk(customer: &Customer, page: &mut Socket, ann: &Agent, desk: &mut Socket) -> NamedTexts {
     let agent = page.joined("agent").await["party"]["party"].clone();
-    let (party, path) = (json!(customer.party), format!("/v1/sessions/{}/messages", customer.session));
+    let party = json!(customer.party);
+    let path = format!("/v1/sessions/{}/messages", customer.session);
     for (number, (name, text)) in all().iter().enumerate() {
         let id = format!("c{number}");
         if number % 2 == 0 {

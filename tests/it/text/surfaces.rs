@@ -28,7 +28,8 @@ pub fn of_page(page: &Value) -> Vec<String> {
 
 /// The texts from long polls, in pages of seven events.
 pub async fn of_poll(ask: &impl Fn(String) -> Ask) -> Vec<String> {
-    let (mut from, mut texts) = (json!(0), Vec::new());
+    let mut from = json!(0);
+    let mut texts = Vec::new();
     loop {
         let page = ask(format!("/events?from={from}&limit=7&wait=1")).send().await.good();
         texts.extend(of_page(&page));

@@ -70,7 +70,8 @@ async fn other_text_is_rejected_and_a_retry_succeeds_after_the_masks_change() {
 #[tokio::test]
 async fn a_repeated_conclusion_reports_what_was_masked_in_its_note() {
     let node = Node::start().await;
-    let (customer, sue) = (Customer::create(&node, "support").await, Agent::sign_in(&node, "sue").await);
+    let customer = Customer::create(&node, "support").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     let act = |name: &str| sue.ask("POST", &format!("/v1/sessions/{}/{name}", customer.session));
     act("pull").json(&json!({})).send().await.good();
     let body = json!({"id": "end", "disposition": "solved", "note": CARD});

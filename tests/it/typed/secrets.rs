@@ -94,8 +94,8 @@ async fn check_and_apply_reject_a_file_that_cannot_be_used() {
         let mut with_directory = check();
         with_directory.env(DIRECTORY, &directory);
         for output in [run(with_directory).await, node.command_line(&["apply", "new.toml"]).await] {
-            let (text, expected) =
-                (printed(&output), format!("service.vip.identity_key: the secret file `{name}` {why}"));
+            let text = printed(&output);
+            let expected = format!("service.vip.identity_key: the secret file `{name}` {why}");
             assert!(
                 !output.status.success() && text.contains(&expected) && !text.contains("hunter"),
                 "{text}"

@@ -29,7 +29,8 @@ This page is generated from `crates/config/src/center/sections` by `HOLDFAST_BLE
 const DEFAULT_CHARS: usize = 120;
 
 fn page() -> String {
-    let (root, mut page) = (center::keys(), String::from(INTRODUCTION));
+    let root = center::keys();
+    let mut page = String::from(INTRODUCTION);
     let links = root.keys.iter().map(|key| format!("[`{}`](#{})", key.name, anchor(&header("", key).1)));
     page += &paragraph(&format!("Sections: {}.", links.collect::<Vec<_>>().join(", ")));
     root.keys.iter().for_each(|key| write_section(&mut page, "", key));

@@ -68,7 +68,8 @@ fn parse(text: &str) -> Option<Value> {
 
 #[test]
 fn the_schema_accepts_every_example_and_its_export() {
-    let (schema, tree) = (center_schema(), Tree::repository());
+    let schema = center_schema();
+    let tree = Tree::repository();
     let is_center =
         |value: &Value| value.as_object().unwrap().keys().any(|key| schema["properties"].get(key).is_some());
     // The access test's tables of query parameters and permissions share some names with sections.

@@ -61,7 +61,9 @@ fn is_nullable(schema: &Value) -> bool {
 }
 
 fn check_responses(document: &Value) -> Vec<String> {
-    let (mut findings, mut sent, mut received) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+    let mut findings = Vec::new();
+    let mut sent = BTreeMap::new();
+    let mut received = BTreeMap::new();
     for (route, operation) in operations(document) {
         for (media_type, content) in entries(&operation["requestBody"]["content"]) {
             collect(document, format!("{route} {media_type}"), &content["schema"], &mut received);
@@ -156,7 +158,8 @@ fn a_duplicate_or_renamed_operation_id_is_found() {
         let get = |id: &str, tag: &str| json!({"get": {"operationId": id, "tags": [tag]}});
         check_names("api", &json!({"paths": {"/a": get("show", "a"), "/b": get(id, tag)}}), released).len()
     };
-    let (first, both) = ("api get /a show", "api get /a show\napi get /b show");
+    let first = "api get /a show";
+    let both = "api get /a show\napi get /b show";
     assert_eq!(count(first, "show_b", "a"), 0);
     assert_eq!(count(first, "show", "b"), 1);
     assert_eq!(count(both, "show", "b"), 0);

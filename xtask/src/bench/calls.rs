@@ -8,7 +8,8 @@ const THREADS: usize = 32;
 
 /// Posts a body, or gets the path without one.
 pub fn call(to: &Client, path: &str, token: Option<&str>, body: Option<Value>) -> anyhow::Result<Value> {
-    let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(|body| body.to_string()));
+    let method = if body.is_some() { "POST" } else { "GET" };
+    let body = body.map(|body| body.to_string());
     let response = to.send(method, path, (token, body.as_deref()))?;
     ensure!(response.status < 300, "{method} {path}: {} {}", response.status, response.body);
     Ok(serde_json::from_str(&response.body).unwrap_or_default())

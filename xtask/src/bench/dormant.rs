@@ -61,12 +61,13 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     report.figure("dormant sessions", args.count as f64, "");
     report.figure("sessions verified through the API", known.len() as f64, "");
     report.figure("start after SIGKILL, empty store", without.start, "s");
-    report.bounded("start after SIGKILL, with dormant sessions", with.start, ("s", Bound::Most(1.0)));
+    report.bounded("start after SIGKILL, with dormant sessions", with.start, "s", Bound::Most(1.0));
     report.figure("memory, empty store", without.memory / 1e6, "MB");
     report.bounded(
         "memory added by dormant sessions",
         (with.memory - without.memory) / 1e6,
-        ("MB", Bound::Most(50.0)),
+        "MB",
+        Bound::Most(50.0),
     );
     report.figure("of that, without mapped files", (with.anonymous - without.anonymous) / 1e6, "MB");
     report.figure("store on disk", size(&data)? / 1e6, "MB");
@@ -103,7 +104,8 @@ fn verify_session(server: &Server, center: &Center, id: &str) -> anyhow::Result<
         serde_json::from_str(&http::get(server.staff, &format!("/v1/sessions/{id}"), key)?.body)?;
     let page = http::get(server.staff, &format!("/v1/sessions/{id}/events?from=0"), key)?;
     let page: Value = serde_json::from_str(&page.body)?;
-    let (seq, events) = (shown["seq"].as_u64().unwrap_or(0), page["events"].as_array().map_or(0, Vec::len));
+    let seq = shown["seq"].as_u64().unwrap_or(0);
+    let events = page["events"].as_array().map_or(0, Vec::len);
     ensure!(seq > 5 && events > 5, "session {id} has seq {seq} and {events} events");
     Ok(())
 }

@@ -92,7 +92,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 }
 
 fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyhow::Result<()> {
-    let (mut ours, mut floors, mut bare) = (Vec::new(), Vec::new(), Vec::new());
+    let mut ours = Vec::new();
+    let mut floors = Vec::new();
+    let mut bare = Vec::new();
     for number in 1..=args.rounds {
         let what = (sessions, args.seconds, args.size);
         // Cassandra speeds up as its JIT compiles, so neither side always runs second.
@@ -103,8 +105,9 @@ fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyh
             floors.push(setup.floor_round(what)?);
             ours.push(setup.node_round(what)?);
         }
-        bare.push(setup.bare((sessions, args.seconds.min(4), args.size))?);
-        let (one, other) = (&ours[number - 1], &floors[number - 1]);
+        bare.push(setup.bare(sessions, args.seconds.min(4), args.size)?);
+        let one = &ours[number - 1];
+        let other = &floors[number - 1];
         report.note(format!(
             "{sessions} sessions, round {number}: node {:.0}/s p50 {:.2} p99 {:.2} ms {:.0} us CPU \
              (Cassandra {:.0}, all {:.0}), {:.0} fence checks/s; baseline {:.0}/s p50 {:.2} p99 {:.2} ms \
@@ -136,7 +139,7 @@ fn add_figures(report: &mut Report, sessions: u64, ours: &[Round], floors: &[Rou
     report.headline(named("acknowledged sends"), median_of(ours, |round| round.rate), "1/s");
     report.figure(named("baseline sends"), median_of(floors, |round| round.rate), "1/s");
     let bound = if sessions >= SHARE.1 { Bound::Least(SHARE.0) } else { Bound::None };
-    report.bounded(named("throughput relative to the baseline"), share, ("ratio", bound));
+    report.bounded(named("throughput relative to the baseline"), share, "ratio", bound);
     let p50 = median_of(ours, |round| round.p50);
     let [write, fence_check, direct] =
         [0, 1, 2].map(|at| median(&bare.iter().map(|figures: &[f64; 3]| figures[at]).collect::<Vec<_>>()));
@@ -144,7 +147,7 @@ fn add_figures(report: &mut Report, sessions: u64, ours: &[Round], floors: &[Rou
     report.headline(named("throughput relative to inserts without a server"), share, "ratio");
     let most = 1.3 * (write + fence_check) + 0.5;
     let bound = if sessions < SHARE.1 { Bound::Most(most) } else { Bound::None };
-    report.bounded(named("acknowledgement, p50"), p50, ("ms", bound));
+    report.bounded(named("acknowledgement, p50"), p50, "ms", bound);
     report.figure(named("acknowledgement, p99"), median_of(ours, |round| round.p99), "ms");
     report.figure(named("baseline acknowledgement, p50"), median_of(floors, |round| round.p50), "ms");
     report.figure(named("bare write, p50"), write, "ms");
@@ -189,7 +192,7 @@ impl Setup {
     }
 
     /// With the driver alone: median milliseconds of a write and of a fence check, and writes per second.
-    fn bare(&self, (at_once, seconds, size): (u64, u64, u64)) -> anyhow::Result<[f64; 3]> {
+    fn bare(&self, at_once: u64, seconds: u64, size: u64) -> anyhow::Result<[f64; 3]> {
         let numbers = [at_once, seconds, size].map(|number| number.to_string());
         let found = self.program(&["bare", &self.points, &numbers[0], &numbers[1], &numbers[2]])?;
         Ok([
@@ -207,7 +210,8 @@ impl Setup {
         let (fence_checks, bytes) = counters()?;
         let mut round = self.round(&self.node.url(), self.node.pid(), what)?;
         let after = counters()?;
-        let (seconds, sends) = (round.fence_checks, round.bytes);
+        let seconds = round.fence_checks;
+        let sends = round.bytes;
         round.fence_checks = (after.0 - fence_checks) / seconds;
         round.bytes = (after.1 - bytes) / (sends * what.2 as f64);
         Ok(round)
@@ -222,10 +226,13 @@ impl Setup {
     /// Runs one round. On return, `fence_checks` holds its duration in seconds and `bytes` its number of
     /// sends, both including the warm-up. The caller uses them to turn its own counters into rates.
     fn round(&self, url: &str, pid: u32, what: (u64, u64, u64)) -> anyhow::Result<Round> {
-        let (before, began) = (self.used(pid)?, now());
+        let before = self.used(pid)?;
+        let began = now();
         let found = self.sends(url, what)?;
-        let (after, seconds) = (self.used(pid)?, began.elapsed().as_secs_f64());
-        let (rate, sends) = (number(&found, "rate")?, number(&found, "sends")?);
+        let after = self.used(pid)?;
+        let seconds = began.elapsed().as_secs_f64();
+        let rate = number(&found, "rate")?;
+        let sends = number(&found, "sends")?;
         let [p50, p99] = [number(&found, "p50")?, number(&found, "p99")?];
         let of = |at: usize| (after[at] - before[at]) * 1e6 / sends.max(1.0);
         let [micros, stores, whole] = [of(0), of(1), of(2)];
@@ -262,7 +269,8 @@ struct Floor {
 
 impl Floor {
     fn start(program: &Path, points: &str) -> anyhow::Result<Self> {
-        let (public, ops) = (ports::free(), ports::free());
+        let public = ports::free();
+        let ops = ports::free();
         let data = folder().join("floor-data");
         let mut command = Command::new(program);
         command.arg("serve").arg(data).args([points, &public.to_string(), &ops.to_string()]);

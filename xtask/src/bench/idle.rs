@@ -72,7 +72,8 @@ impl Idle {
 
 /// The opcode, payload start and payload end of the first server frame, if it is complete.
 fn frame(bytes: &[u8]) -> Option<(u8, usize, usize)> {
-    let (first, second) = (*bytes.first()?, *bytes.get(1)?);
+    let first = *bytes.first()?;
+    let second = *bytes.get(1)?;
     let (from, length) = match second & 0x7f {
         126 => (4, usize::from(*bytes.get(2)?) << 8 | usize::from(*bytes.get(3)?)),
         127 => (10, bytes.get(2..10)?.iter().fold(0, |sum, byte| sum << 8 | usize::from(*byte))),

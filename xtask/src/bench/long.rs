@@ -28,7 +28,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("long");
     let center = Center::write("long", 1, 10)?;
     let data = folder().join("long");
-    let (count, events) = (args.count.to_string(), args.events.to_string());
+    let count = args.count.to_string();
+    let events = args.events.to_string();
     let known = fill(&["long", &count, &events], &data, &center.file)?;
     machine::note_load(&mut report)?;
     // The memory that the backfill leaves would hide that of the sessions.
@@ -61,16 +62,18 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         let times = known.iter().map(|id| Ok(ask(format!("/v1/sessions/{id}/events?from={from}"))?.0));
         Ok(median(&times.collect::<anyhow::Result<Vec<_>>>()?))
     };
-    let (latest, old) = (page(args.events - 50)?, page(args.events / 2)?);
+    let latest = page(args.events - 50)?;
+    let old = page(args.events / 2)?;
     report.figure("events per session", args.events as f64, "");
     report.figure("sessions opened", known.len() as f64, "");
     report.figure("open and summarize, median", median(&opened), "ms");
     report.bounded(
         "open and summarize, max",
         opened.iter().copied().fold(0.0, f64::max),
-        ("ms", Bound::Most(20.0)),
+        "ms",
+        Bound::Most(20.0),
     );
-    report.bounded("memory per open session, including store pages", held, ("KiB", Bound::Most(256.0)));
+    report.bounded("memory per open session, including store pages", held, "KiB", Bound::Most(256.0));
     report.figure("page of the latest events", latest, "ms");
     report.figure("page from the middle", old, "ms");
     Ok(report)

@@ -25,10 +25,11 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use anyhow::Context as _;
+use holdfast_testkit::step;
 
 use crate::binaries::Profile;
 use crate::report::Report;
-use crate::{machine, providers, step};
+use crate::{machine, providers};
 
 /// The value of `--binary`.
 static BINARY: OnceLock<PathBuf> = OnceLock::new();

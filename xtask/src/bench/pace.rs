@@ -35,7 +35,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let corpus = corpus::ensure(&super::holdfast())?;
     let center = Center::write("pace", AGENTS, args.sessions.div_ceil(AGENTS) + 10)?;
     let server = Server::start(&folder().join("pace"), &center, true)?;
-    let (empty, seconds) = (memory(server.pid())?, args.minutes * 60.0);
+    let empty = memory(server.pid())?;
+    let seconds = args.minutes * 60.0;
     let mut load = server.load(AGENTS);
     load.arg("--corpus").arg(corpus).args(["--pace", "recorded", "--speed", &args.speed.to_string()]);
     load.args(["--sessions", &args.sessions.to_string(), "--duration", &seconds.to_string()]);
@@ -43,14 +44,17 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut client = load.stdout(Stdio::piped()).spawn().context("holdfast load cannot be run")?;
     // Skip the ramp-up, which takes the first tenth of the run, and the sign-ins.
     pause(Duration::from_secs_f64(seconds * 0.15));
-    let (began, used, in_client) = (now(), cpu(server.pid())?, cpu(client.id())?);
+    let began = now();
+    let used = cpu(server.pid())?;
+    let in_client = cpu(client.id())?;
     let mut peak = 0.0_f64;
     while began.elapsed().as_secs_f64() < seconds * 0.8 && client.try_wait()?.is_none() {
         peak = peak.max(memory(server.pid())?);
         pause(Duration::from_secs(1));
     }
     let time = began.elapsed().as_secs_f64();
-    let (used, in_client) = ((cpu(server.pid())? - used) / time, (cpu(client.id())? - in_client) / time);
+    let used = (cpu(server.pid())? - used) / time;
+    let in_client = (cpu(client.id())? - in_client) / time;
     let output = outcome(client)?;
     let latencies =
         output.lines().find(|line| line.starts_with("send to delivery")).context("no latencies")?;

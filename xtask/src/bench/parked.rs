@@ -44,7 +44,8 @@ pub struct Parked {
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("parked");
     machine::note_load(&mut report)?;
-    let (center, data) = (center("parked")?, folder().join("parked"));
+    let center = center("parked")?;
+    let data = folder().join("parked");
     Server::start_with(&data, &center, (true, &SETTINGS))?.kill()?;
     let server = start(&data, &center)?;
     let empty = settled_memory(server.pid())?;
@@ -59,14 +60,14 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     report.figure("memory, empty store", empty / 1e6, "MB");
     // This includes the store's cache, and what the allocator keeps from the burst.
     report.headline("memory added, in the process that parked them", (after_filling - empty) / 1e6, "MB");
-    report.bounded("memory added, after a restart", (restarted - empty) / 1e6, ("MB", Bound::Most(50.0)));
+    report.bounded("memory added, after a restart", (restarted - empty) / 1e6, "MB", Bound::Most(50.0));
 
     let sample = parked.iter().step_by((parked.len() / args.wakes.max(1)).max(1)).take(args.wakes);
     let mut times = wake_all(&server, &center, sample)?;
     times.sort_unstable_by(f64::total_cmp);
     let p99 = *times.get(times.len() * 99 / 100).context("no conversation was woken")?;
     report.headline("message to offer, median", median(&times), "ms");
-    report.bounded("message to offer, p99", p99, ("ms", Bound::Most(100.0)));
+    report.bounded("message to offer, p99", p99, "ms", Bound::Most(100.0));
     report.figure("message to offer, maximum", times[times.len() - 1], "ms");
     Ok(report)
 }
@@ -127,7 +128,8 @@ fn wake_all<'a>(
     center: &Center,
     sample: impl Iterator<Item = &'a Parked>,
 ) -> anyhow::Result<Vec<f64>> {
-    let (public, staff) = (Client::new(server.public), Client::new(server.staff));
+    let public = Client::new(server.public);
+    let staff = Client::new(server.staff);
     let body = json!({"agent": format!("{PREFIX}1"), "password": PASSWORD});
     let token = text(&call(&staff, "/v1/sign-in", None, Some(body))?["token"])?;
     call(&staff, "/v1/agents/me/state", Some(&token), Some(json!({"state": "ready"})))?;

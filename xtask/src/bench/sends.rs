@@ -62,7 +62,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     if !with_postgres {
         report.note("skipping PostgreSQL (apt package postgresql)");
     }
-    let (mut rounds, mut disk, mut inserts) = (Vec::new(), Vec::new(), Vec::new());
+    let mut rounds = Vec::new();
+    let mut disk = Vec::new();
+    let mut inserts = Vec::new();
     for number in 1..=args.rounds {
         let server = Server::start(&folder().join("sends"), &center, true)?;
         let node = measure(&server, workload, args.outstanding)?;
@@ -84,9 +86,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     }
     let middle = |of: fn(&Measured) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
     let rate = middle(|node| node.round.rate);
-    report.bounded("acknowledged sends", rate, ("1/s", Bound::Least(10_000.0)));
+    report.bounded("acknowledged sends", rate, "1/s", Bound::Least(10_000.0));
     report.headline("send to acknowledgement, p50", middle(|node| node.round.p50), "ms");
-    report.bounded("send to acknowledgement, p99", middle(|node| node.round.p99), ("ms", Bound::Most(20.0)));
+    report.bounded("send to acknowledgement, p99", middle(|node| node.round.p99), "ms", Bound::Most(20.0));
     report.figure("send to acknowledgement, p99.9", middle(|node| node.p999), "ms");
     report.figure("send to acknowledgement, max", middle(|node| node.max), "ms");
     report.figure("server CPU per send", middle(|node| node.round.cost.server), "us");
@@ -126,8 +128,10 @@ pub fn measure(server: &Server, workload: Workload, outstanding: u32) -> anyhow:
     if watched.is_err() {
         client.kill()?;
     }
-    let (printed, see_log) = (outcome(client), || format!("see {}", log.display()));
-    let ((cost, memory), printed) = (watched.with_context(see_log)?, printed.with_context(see_log)?);
+    let printed = outcome(client);
+    let see_log = || format!("see {}", log.display());
+    let (cost, memory) = watched.with_context(see_log)?;
+    let printed = printed.with_context(see_log)?;
     let rate = after(&printed, "acknowledged sends per second ")?;
     let line =
         printed.lines().find(|line| line.starts_with("send to acknowledgement")).context("no latencies")?;

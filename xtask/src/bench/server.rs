@@ -107,7 +107,7 @@ impl Server {
             std::fs::remove_dir_all(data).with_context(|| format!("cannot remove {}", data.display()))?;
         }
         let arguments = ["--center".as_ref(), center.file.as_os_str()];
-        Self::launch_binary((binary, data), &arguments, settings, TIMEOUT, || {})
+        Self::launch_binary(binary, data, &arguments, settings, TIMEOUT, || {})
     }
 
     /// Starts a node with further arguments, and calls `waiting` repeatedly until it is ready.
@@ -118,12 +118,13 @@ impl Server {
         timeout: Duration,
         waiting: impl FnMut(),
     ) -> anyhow::Result<Self> {
-        Self::launch_binary((&holdfast(), data), arguments, settings, timeout, waiting)
+        Self::launch_binary(&holdfast(), data, arguments, settings, timeout, waiting)
     }
 
     /// Like [`Self::launch`], with a given binary instead of the release build.
     pub fn launch_binary(
-        (binary, data): (&Path, &Path),
+        binary: &Path,
+        data: &Path,
         arguments: &[&OsStr],
         settings: &[(&str, &str)],
         timeout: Duration,
@@ -170,7 +171,8 @@ impl Server {
 
     /// Whether the node uses less than a tenth of a core while `observe` runs.
     pub fn is_idle_during(&self, observe: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<bool> {
-        let (began, before) = (now(), machine::cpu(self.pid)?);
+        let began = now();
+        let before = machine::cpu(self.pid)?;
         observe()?;
         Ok(machine::cpu(self.pid)? - before < began.elapsed().as_secs_f64() / 10.0)
     }

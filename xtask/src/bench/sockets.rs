@@ -55,7 +55,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     report.bounded(
         "memory per idle WebSocket",
         (with_sockets - with_sessions) / count / 1024.0,
-        ("KiB", Bound::Most(12.0)),
+        "KiB",
+        Bound::Most(12.0),
     );
     report.figure("memory per session with its socket", (with_sockets - empty) / count / 1024.0, "KiB");
     report.figure("CPU while idle", server_share(&server)? * 100.0, "%");
@@ -71,7 +72,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         "KiB",
     );
     report.figure("send latency with idle sockets, p99", alone, "ms");
-    report.bounded("send latency with idle and silent connections, p99", among, ("ms", Bound::Most(100.0)));
+    report.bounded("send latency with idle and silent connections, p99", among, "ms", Bound::Most(100.0));
     Ok(report)
 }
 
@@ -97,7 +98,8 @@ fn watch(sockets: &mut [Idle], seconds: u64) -> anyhow::Result<()> {
 
 /// The number of cores that the idle node uses, averaged over two seconds.
 fn server_share(server: &Server) -> anyhow::Result<f64> {
-    let (began, used) = (now(), machine::cpu(server.pid())?);
+    let began = now();
+    let used = machine::cpu(server.pid())?;
     pause(Duration::from_secs(2));
     Ok((machine::cpu(server.pid())? - used) / began.elapsed().as_secs_f64())
 }

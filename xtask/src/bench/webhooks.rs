@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::cluster::snapshot::Snapshot;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
@@ -48,7 +48,7 @@ pub struct DeadArgs {
 }
 
 fn simulator() -> anyhow::Result<Simulator> {
-    Simulator::start(&crate::step::target().join("release").join(BINARY), 0, 1)
+    Simulator::start(&holdfast_testkit::step::target().join("release").join(BINARY), 0, 1)
 }
 
 fn extend(center: &Center, tables: &str) -> anyhow::Result<()> {
@@ -58,7 +58,8 @@ fn extend(center: &Center, tables: &str) -> anyhow::Result<()> {
 pub fn inbound(args: &InboundArgs) -> anyhow::Result<Report> {
     let mut report = Report::new("inbound");
     machine::note_load(&mut report)?;
-    let (simulator, center) = (simulator()?, Center::write("inbound", 1, 10)?);
+    let simulator = simulator()?;
+    let center = Center::write("inbound", 1, 10)?;
     extend(&center, "[service.inbox]\nunit = \"load\"\nqueue = \"load\"\nasync = true\n")?;
     extend(&center, &simulator.text("config?service=inbox", None)?)?;
     let server = Server::start_with(&folder().join("inbound"), &center, (true, &parked::SETTINGS))?;
@@ -74,11 +75,12 @@ pub fn inbound(args: &InboundArgs) -> anyhow::Result<Report> {
     eprintln!("--- opening {} conversations", args.customers);
     let first = load(OPENING_RATE.min(args.rate), args.customers)?;
     eprintln!("--- posting {} WhatsApp webhooks a second for {} s", args.rate, args.seconds);
-    let (count, cpu) = (args.rate.saturating_mul(args.seconds), machine::cpu(server.pid())?);
+    let count = args.rate.saturating_mul(args.seconds);
+    let cpu = machine::cpu(server.pid())?;
     let steady = load(args.rate, count)?;
     let cpu = machine::cpu(server.pid())? - cpu;
 
-    let stored = Look::at(server.ops)?.sum("holdfast_channel_inbound_events_total", "outcome=\"stored\"");
+    let stored = Snapshot::at(server.ops)?.sum("holdfast_channel_inbound_events_total", "outcome=\"stored\"");
     let failed = figure(&first, "failed")? + figure(&steady, "failed")?;
     report.headline(
         "acknowledged webhooks",
@@ -86,16 +88,12 @@ pub fn inbound(args: &InboundArgs) -> anyhow::Result<Report> {
         "1/s",
     );
     report.headline("latency, median", figure(&steady, "median_ms")?, "ms");
-    report.bounded("latency, p99", figure(&steady, "p99_ms")?, ("ms", Bound::Most(100.0)));
+    report.bounded("latency, p99", figure(&steady, "p99_ms")?, "ms", Bound::Most(100.0));
     report.figure("latency, maximum", figure(&steady, "max_ms")?, "ms");
     report.headline("latency of a conversation's first message, p99", figure(&first, "p99_ms")?, "ms");
     report.headline("CPU time of the node per webhook", cpu * 1e6 / f64::from(count), "µs");
-    report.bounded("webhooks that were not acknowledged", failed, ("", Bound::Most(0.0)));
-    report.bounded(
-        "stored messages",
-        stored,
-        ("", Bound::Least(f64::from(args.customers) + f64::from(count))),
-    );
+    report.bounded("webhooks that were not acknowledged", failed, "", Bound::Most(0.0));
+    report.bounded("stored messages", stored, "", Bound::Least(f64::from(args.customers) + f64::from(count)));
     Ok(report)
 }
 
@@ -110,7 +108,7 @@ pub fn dead(args: &DeadArgs) -> anyhow::Result<Report> {
     let with = measure(args, &(simulator.text("config/consumer", None)? + "events = [\"message\"]\n"))?;
     let attempts = simulator.json("faults", None)?["faults"][0]["occurred"].as_f64().unwrap_or_default();
     report.figure("dormant conversations", args.count as f64, "");
-    report.bounded("requests that the webhook failed", attempts, ("", Bound::Least(1.0)));
+    report.bounded("requests that the webhook failed", attempts, "", Bound::Least(1.0));
     report.figure("memory without a webhook, after a restart", without.restarted / 1e6, "MB");
     // This includes what the allocator keeps from the burst.
     report.headline(
@@ -119,7 +117,7 @@ pub fn dead(args: &DeadArgs) -> anyhow::Result<Report> {
         "MB",
     );
     let added = (with.restarted - without.restarted) / 1e6;
-    report.bounded("memory added, peak after a restart", added, ("MB", Bound::Most(50.0)));
+    report.bounded("memory added, peak after a restart", added, "MB", Bound::Most(50.0));
     report.headline("CPU added by retries, after a restart", (with.cpu - without.cpu) * 100.0, "%");
     Ok(report)
 }
@@ -133,7 +131,8 @@ struct Usage {
 }
 
 fn measure(args: &DeadArgs, webhook: &str) -> anyhow::Result<Usage> {
-    let (center, data) = (parked::center("dead-webhook")?, folder().join("dead-webhook"));
+    let center = parked::center("dead-webhook")?;
+    let data = folder().join("dead-webhook");
     extend(&center, webhook)?;
     let server = Server::start_with(&data, &center, (true, &parked::SETTINGS))?;
     parked::fill(&server, &center, args.count)?;
@@ -147,7 +146,8 @@ fn measure(args: &DeadArgs, webhook: &str) -> anyhow::Result<Usage> {
     }
     let server = Server::start_with(&data, &center, (false, &parked::SETTINGS))?;
     eprintln!("--- restarted; sampling memory for {} s", args.seconds);
-    let (mut restarted, cpu) = (memory(server.pid())?, machine::cpu(server.pid())?);
+    let mut restarted = memory(server.pid())?;
+    let cpu = machine::cpu(server.pid())?;
     for _ in 0..args.seconds {
         pause(Duration::from_secs(1));
         restarted = restarted.max(memory(server.pid())?);

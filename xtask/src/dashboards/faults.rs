@@ -9,17 +9,17 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use holdfast_testkit::cassandra::{Cluster as Servers, ClusterLayout, Settings, Version};
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::ready;
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::step;
 use holdfast_testkit::wait::{Wait, now, pause};
 
 use super::live::prometheus::Prometheus;
 use crate::cluster::Program;
 use crate::drill::play::{People, Play};
-use crate::drill::stage;
+use crate::drill::testbed;
 use crate::load::center;
-use crate::step;
 
 /// The last number of its Cassandra server's address.
 const FIRST: u8 = 186;
@@ -56,11 +56,13 @@ pub struct Args {
 
 /// Starts four nodes, two edges, Cassandra and Prometheus, and injects each fault under a light load.
 pub fn run(args: &Args) -> Result<()> {
-    let (binary, folder) = (args.program.get()?, std::path::absolute(step::target().join("alerts"))?);
+    let binary = args.program.get()?;
+    let folder = std::path::absolute(step::target().join("alerts"))?;
     if folder.exists() {
         fs::remove_dir_all(&folder)?;
     }
-    let (log, file) = (folder.join("decisions"), folder.join("center.toml"));
+    let log = folder.join("decisions");
+    let file = folder.join("center.toml");
     fs::create_dir_all(&log)?;
     let (_mount, disk) = small_disk(&folder.join("disk"))?;
     let servers = Servers::ours(ClusterLayout { first: FIRST }, Settings::of(1, Version::V5_0))?;
@@ -68,14 +70,15 @@ pub fn run(args: &Args) -> Result<()> {
     store.prepare(&binary, true)?;
     let people = People { sessions: 4, rate: 1.0, agents: 1, ..super::live::people() };
     center::write(&binary, &file, (people.sessions, people.agents))?;
-    let mut plan = stage::draw(folder.join("cluster"), (binary, store), 3)?;
+    let mut plan = testbed::draw(folder.join("cluster"), (binary, store), 3)?;
     plan.put_in_front(2);
     plan.variables.push(("HOLDFAST_DECISION_LOG__URL", log.display().to_string()));
-    let (mut guard, key) = stage::settle(plan, &file)?;
+    let (mut guard, key) = testbed::settle(plan, &file)?;
     // With the key, the load would poll every node for its shards.
     guard.0.plan.key = None;
     let number = guard.0.plan.add()?.number;
-    let (cluster, learner) = (&guard.0, guard.0.node(number)?);
+    let cluster = &guard.0;
+    let learner = guard.0.node(number)?;
     fs::create_dir_all(learner.data())?;
     std::os::unix::fs::symlink(&disk, learner.raft())?;
     cluster.up()?;
@@ -145,11 +148,13 @@ impl Scene<'_> {
     fn check(&self, fault: Fault) -> Result<bool> {
         eprintln!("--- fault: {fault:?}");
         let firing = || self.alerts("ALERTS{alertstate=\"firing\"}");
-        let (before, began) = (firing()?, now());
+        let before = firing()?;
+        let began = now();
         let (alert, detail) = self.inject(fault)?;
         let first =
             WAIT.until("an alert", || Ok(Some(&firing()? - &before).filter(|new| !new.is_empty())))?;
-        let (seconds, (is_served, status)) = (began.elapsed().as_secs(), self.status()?);
+        let seconds = began.elapsed().as_secs();
+        let (is_served, status) = self.status()?;
         let is_reported = if fault == Fault::Outage {
             !is_served && seconds <= OUTAGE_SECONDS
         } else {
@@ -170,8 +175,9 @@ impl Scene<'_> {
             Fault::Voter | Fault::Learner => {
                 let votes = usize::from(fault == Fault::Voter);
                 let mut nodes = self.cluster.nodes().skip(1);
-                let node = nodes
-                    .find(|node| node.look().is_ok_and(|look| look.count("holdfast_raft_votes") == votes));
+                let node = nodes.find(|node| {
+                    node.snapshot().is_ok_and(|snapshot| snapshot.count("holdfast_raft_votes") == votes)
+                });
                 let node = node.context("no node has this role")?;
                 node.kill()?;
                 ("HoldfastTargetDown", format!("cannot scrape {}", node.slot.name()))
@@ -207,7 +213,7 @@ impl Scene<'_> {
     fn repair(&self, fault: Fault) -> Result<()> {
         match fault {
             Fault::Voter | Fault::Learner | Fault::Edges | Fault::Outage => self.cluster.up().map(drop),
-            Fault::Cassandra => self.servers.mend(),
+            Fault::Cassandra => self.servers.clear_faults(),
             Fault::DecisionLog => {
                 fs::remove_file(&self.log)?;
                 Ok(fs::rename(self.log.with_extension("moved"), &self.log)?)

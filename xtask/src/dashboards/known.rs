@@ -4,10 +4,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
 use super::boards;
 use super::query::{Selector, selectors};
-use crate::step;
 
 /// Labels that the scrape adds.
 const SCRAPED: [&str; 3] = ["namespace", "job", "instance"];
@@ -55,7 +55,8 @@ fn series(line: &str) -> Vec<(String, BTreeSet<String>)> {
     let cells: Vec<&str> = line.split(" | ").collect();
     let [name, kind, labels, ..] = cells[..] else { return Vec::new() };
     let quoted = |cell: &str| words(cell.split('`').skip(1).step_by(2));
-    let (name, labels) = (name.trim_matches(['|', ' ', '`']), quoted(labels));
+    let name = name.trim_matches(['|', ' ', '`']);
+    let labels = quoted(labels);
     if kind != "histogram" {
         return vec![(name.to_owned(), labels)];
     }

@@ -15,8 +15,8 @@ mod tests;
 use std::path::PathBuf;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
-use crate::step;
 pub use promtool::{PROMTOOL, rules as test_rules};
 
 /// Write the dashboards of Grafana and the objectives of Prometheus, and try them on a real cluster.

@@ -5,10 +5,10 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 use serde_json::json;
 
 use super::{boards, query};
-use crate::step;
 
 pub const PROMTOOL: &str = "promtool";
 

@@ -33,7 +33,8 @@ pub fn selectors(query: &str) -> Vec<Selector<'_>> {
     let mut at = 0;
     while let Some(begin) = query[at..].find(part).map(|begin| at + begin) {
         let end = query[begin..].find(|c| !part(c)).map_or(query.len(), |length| begin + length);
-        let (name, rest) = (&query[begin..end], &query[end..]);
+        let name = &query[begin..end];
+        let rest = &query[end..];
         at = end;
         if is_metric(name) {
             let matchers = rest.strip_prefix('{').and_then(|rest| rest.split('}').next()).unwrap_or_default();

@@ -122,7 +122,8 @@ impl Slo {
     /// Records the error ratio over a window. For an alert's long window, it also records the error count,
     /// and the share of the window that has data.
     fn record(&self, out: &mut String, window: &str) {
-        let (all, good) = (self.all, self.good);
+        let all = self.all;
+        let good = self.good;
         let ratio = format!("1 - {BY} (rate({good}[{window}]))\n            / {BY} (rate({all}[{window}]))");
         self.rule(out, &format!("holdfast:slo_errors:ratio_rate{window}"), &ratio);
         if BURNS.iter().any(|(_, long, ..)| *long == window) {
@@ -142,7 +143,8 @@ impl Slo {
 
     /// Records the burn rate and the remaining budget, for the dashboards.
     fn budget(&self, out: &mut String) {
-        let (name, error_budget) = (self.name, short(self.error_budget()));
+        let name = self.name;
+        let error_budget = short(self.error_budget());
         let of = |window: &str| {
             format!("holdfast:slo_errors:ratio_rate{window}{{slo=\"{name}\"}} / {error_budget}")
         };
@@ -183,7 +185,8 @@ impl Slo {
     /// The alert condition: both windows exceed the burn rate, and the error count exceeds
     /// `tolerated_errors`.
     fn burns(&self, quick: &str, long: &str, factor: f64) -> String {
-        let (name, bound) = (self.name, short(factor * self.error_budget()));
+        let name = self.name;
+        let bound = short(factor * self.error_budget());
         let of = |record: &str| format!("holdfast:{record}{{slo=\"{name}\"}}");
         let known =
             if self.pages { format!(" * {}", of(&format!("slo_known:ratio{long}"))) } else { String::new() };

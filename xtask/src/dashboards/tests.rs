@@ -72,7 +72,8 @@ fn every_panel_has_a_description_and_a_unique_title() {
     for board in boards::ALL {
         let mut titles = BTreeSet::new();
         for panel in board.panels() {
-            let (about, title) = (panel.about, panel.title);
+            let about = panel.about;
+            let title = panel.title;
             assert!(about.ends_with('.') && !panel.queries.is_empty(), "{}: {title}", board.name);
             assert!(titles.insert(title), "{}: two panels are called {title}", board.name);
         }
@@ -90,7 +91,8 @@ fn no_number_is_green_in_a_total_outage() {
     let mut checks = Vec::new();
     for board in boards::ALL.iter().map(super::panel::Board::json) {
         for panel in board["panels"].as_array().unwrap().iter().filter(|panel| panel["type"] == "stat") {
-            let (title, target) = (panel["title"].as_str().unwrap(), &panel["targets"][0]);
+            let title = panel["title"].as_str().unwrap();
+            let target = &panel["targets"][0];
             // The values while the only node runs, and after it has stopped.
             let (before, after) = match title {
                 "Nodes up" => (Some(1.0), Some(0.0)),

@@ -10,17 +10,17 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use holdfast_testkit::cassandra::{Cluster as Servers, ClusterLayout, Guard, Settings, Version};
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::node::Node;
 use holdfast_testkit::cluster::plan::NodeSlot;
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::http;
 use holdfast_testkit::process::State;
+use holdfast_testkit::step;
 use serde_json::{Value, json};
 
 use super::balancer::{self, Backend};
-use crate::drill::stage;
-use crate::step;
+use crate::drill::testbed;
 
 /// The last number of its Cassandra server's address.
 const FIRST: u8 = 191;
@@ -47,14 +47,15 @@ pub fn run(binary: PathBuf, folder: &Path, port: u16) -> Result<()> {
         listener
             .with_context(|| format!("cannot listen on port {}; move the demo with --port", port + offset))
     };
-    let (listeners, page) = ([bind(0)?, bind(1)?, bind(2)?], bind(PAGE_OFFSET)?);
+    let listeners = [bind(0)?, bind(1)?, bind(2)?];
+    let page = bind(PAGE_OFFSET)?;
     let (store, _server) = store()?;
     store.prepare(&binary, true)?;
     let read = |file: &str| std::fs::read_to_string(step::root().join(file));
     let center = folder.join("demo-cluster.toml");
     std::fs::create_dir_all(folder)?;
     std::fs::write(&center, [read("config/demo.toml")?, read("xtask/src/demo/page/center.toml")?].concat())?;
-    let (guard, key) = stage::settle(stage::draw(folder.to_owned(), (binary, store), 3)?, &center)?;
+    let (guard, key) = testbed::settle(testbed::draw(folder.to_owned(), (binary, store), 3)?, &center)?;
     let cluster = &guard.0;
     let backends: Vec<Backend> = cluster.plan.nodes.iter().copied().map(Backend::new).collect();
     let (starts, requested) = sync_channel(0);
@@ -121,7 +122,8 @@ impl Controls<'_> {
     fn respond(&self, head: &str) -> Result<(&'static str, String)> {
         ensure!(is_local(head), "only the demo's page on 127.0.0.1 or localhost may use these controls");
         let mut words = head.split([' ', '?']);
-        let (method, path) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
+        let method = words.next().unwrap_or_default();
+        let path = words.next().unwrap_or_default();
         if let Some((_, kind, file)) = FILES.iter().find(|file| file.0 == path) {
             return Ok((*kind, std::fs::read_to_string(step::root().join(file))?));
         }
@@ -136,9 +138,11 @@ impl Controls<'_> {
 
     /// The processes, and the cluster as one ready node sees it.
     fn state(&self) -> Value {
-        let (mut processes, mut report) = (Vec::new(), None::<Value>);
+        let mut processes = Vec::new();
+        let mut report = None::<Value>;
         for backend in &self.backends {
-            let (plan, slot) = (&self.cluster.plan, backend.slot);
+            let plan = &self.cluster.plan;
+            let slot = backend.slot;
             let state = Node { plan, slot }.state();
             if report.is_none() && state == State::Running && backend.is_ready() {
                 let response = http::probe(slot.ops(), "/cluster.json", plan.key.as_deref()).ok();

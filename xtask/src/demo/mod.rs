@@ -10,10 +10,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
 use crate::binaries::{self, Profile};
 use crate::providers::{self, Simulator};
-use crate::step;
 
 /// Instructions for trying the example flows.
 const FLOWS: &str = "

@@ -118,7 +118,8 @@ fn replace_table(table: &str, chain: &str) -> String {
 /// Starts the process that removes both tables when its standard input closes, which happens at the latest
 /// when this process exits. It runs in a new session, so that Ctrl-C does not reach it.
 fn cleanup(table: &str) -> anyhow::Result<Child> {
-    let (one, two) = (replace_table(table, ""), replace_table(&format!("{table}_cut"), ""));
+    let one = replace_table(table, "");
+    let two = replace_table(&format!("{table}_cut"), "");
     let gone = format!("{one}delete table inet {table}\n{two}delete table inet {table}_cut\n");
     ensure!(is_root(), "cutting links needs root");
     let script = format!("cat > /dev/null; printf '%s' \"$RULES\" | {} -f -", nft::program()?);

@@ -16,7 +16,7 @@ pub mod scene;
 mod silent;
 mod site;
 pub mod soak;
-pub mod stage;
+pub mod testbed;
 mod upgrade;
 
 pub use channels::staff::Staff;
@@ -25,15 +25,15 @@ use std::path::PathBuf;
 
 use anyhow::Context as _;
 use clap::ValueEnum as _;
+use holdfast_testkit::step;
 
 use crate::cluster::Program;
 use crate::machine;
 use crate::report::{Bound, Report};
-use crate::step;
 use play::People;
 use report::{chart, figures, table};
 use scenario::Scenario;
-use stage::{Played, Stage};
+use testbed::{Results, Testbed};
 
 /// Inject faults into a cluster under load, and measure the effect on clients.
 #[derive(Debug, clap::Args)]
@@ -170,43 +170,43 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
     let mut report = Report::new("takeover");
     machine::note_load(&mut report)?;
     let mut all = Vec::new();
-    for stage in Stage::all(&args.scenarios()) {
-        let scenarios: Vec<String> = stage.scenarios.iter().map(|scenario| scenario.name()).collect();
-        eprintln!("=== cluster setup \"{}\", for {}", stage.ground.name(), scenarios.join(", "));
-        let played = stage.play(args, (&binary, next.as_deref()));
-        let played = played.with_context(|| format!("in cluster setup {}", stage.ground.name()))?;
-        add_stage(&mut report, &stage, &played)?;
-        chart::write(&stage.folder().join("takeover.svg"), &played)?;
-        all.push(played);
+    for testbed in Testbed::all(&args.scenarios()) {
+        let scenarios: Vec<String> = testbed.scenarios.iter().map(|scenario| scenario.name()).collect();
+        eprintln!("=== cluster setup \"{}\", for {}", testbed.setup.name(), scenarios.join(", "));
+        let results = testbed.play(args, &binary, next.as_deref());
+        let results = results.with_context(|| format!("in cluster setup {}", testbed.setup.name()))?;
+        add_testbed(&mut report, &testbed, &results)?;
+        chart::write(&testbed.folder().join("takeover.svg"), &results)?;
+        all.push(results);
     }
     if args.verbose {
-        print!("{}", table::text(all.iter().flat_map(|played| &played.analyses)));
+        print!("{}", table::text(all.iter().flat_map(|results| &results.analyses)));
     }
     report.finish(&folder(), args.verbose)?;
-    let rounds = table::json(all.iter().flat_map(|played| &played.analyses));
+    let rounds = table::json(all.iter().flat_map(|results| &results.analyses));
     std::fs::write(folder().join("rounds.json"), format!("{rounds:#}\n"))?;
     Ok(report)
 }
 
 /// Adds the results of one stage to the report.
-fn add_stage(report: &mut Report, stage: &Stage, played: &Played) -> anyhow::Result<()> {
-    let ground = stage.ground.name();
-    if let Some(error) = &played.broken {
-        report.note(format!("ABORTED: {ground}: {error:#}"));
+fn add_testbed(report: &mut Report, testbed: &Testbed, results: &Results) -> anyhow::Result<()> {
+    let setup = testbed.setup.name();
+    if let Some(error) = &results.broken {
+        report.note(format!("ABORTED: {setup}: {error:#}"));
     }
-    played.slow_rounds.iter().for_each(|timeline| report.note(timeline));
-    played.skipped.iter().for_each(|skipped| report.note(format!("{ground}: {skipped}")));
-    if let Some((is_ok, words)) = &played.verdict {
-        report.note(format!("{ground}: {words}"));
+    results.slow_rounds.iter().for_each(|timeline| report.note(timeline));
+    results.skipped.iter().for_each(|skipped| report.note(format!("{setup}: {skipped}")));
+    if let Some((is_ok, words)) = &results.verdict {
+        report.note(format!("{setup}: {words}"));
         let is_ok = f64::from(u8::from(*is_ok));
-        report.bounded(format!("{ground}: load verdict is ok"), is_ok, ("", Bound::Least(1.0)));
+        report.bounded(format!("{setup}: load verdict is ok"), is_ok, "", Bound::Least(1.0));
     }
-    for scenario in &stage.scenarios {
-        let of = played.analyses.iter().filter(|analysis| analysis.round.scenario == *scenario);
+    for scenario in &testbed.scenarios {
+        let of = results.analyses.iter().filter(|analysis| analysis.round.scenario == *scenario);
         let of: Vec<_> = of.cloned().collect();
-        figures::add_scenario(report, *scenario, (&of, played.servers))?;
+        figures::add_scenario(report, *scenario, &of, results.servers)?;
     }
-    let whole = f64::from(u8::from(played.broken.is_none()));
-    report.bounded(format!("{ground}: all rounds completed"), whole, ("", Bound::Least(1.0)));
+    let whole = f64::from(u8::from(results.broken.is_none()));
+    report.bounded(format!("{setup}: all rounds completed"), whole, "", Bound::Least(1.0));
     Ok(())
 }

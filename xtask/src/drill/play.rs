@@ -7,7 +7,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
-use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::wait::{now, pause};
 
 use super::address::Address;
@@ -116,7 +116,8 @@ impl Play {
 
     /// Starts a command from [`load`], to which the caller has added the conversation options.
     pub fn of(mut load: Command, homes: Vec<u8>, history: &Path) -> anyhow::Result<Self> {
-        let (output_file, progress) = (history.with_file_name("load.out"), history.with_file_name(PROGRESS));
+        let output_file = history.with_file_name("load.out");
+        let progress = history.with_file_name(PROGRESS);
         eprintln!("    progress: {}", progress.display());
         load.arg("--history").arg(history);
         load.stdin(Stdio::null()).stdout(File::create(&output_file)?).stderr(File::create(&progress)?);
@@ -126,9 +127,10 @@ impl Play {
 
     /// Waits until at least `least` messages have been acknowledged.
     pub fn acknowledges(&mut self, cluster: &Cluster, least: f64) -> anyhow::Result<()> {
-        let (began, name) = (now(), "holdfast_sends_acknowledged_total");
-        let scrapes = || cluster.nodes().filter_map(|node| node.look().ok());
-        while scrapes().map(|look| look.sum(name, "")).sum::<f64>() < least {
+        let began = now();
+        let name = "holdfast_sends_acknowledged_total";
+        let scrapes = || cluster.nodes().filter_map(|node| node.snapshot().ok());
+        while scrapes().map(|snapshot| snapshot.sum(name, "")).sum::<f64>() < least {
             self.alive()?;
             ensure!(began.elapsed() < TIMEOUT, "nothing was acknowledged within {TIMEOUT:?}");
             pause(Duration::from_millis(200));
@@ -138,9 +140,10 @@ impl Play {
 
     /// Waits until the public listeners have at least `sessions` connections.
     pub fn gathers(&mut self, cluster: &Cluster, sessions: f64) -> anyhow::Result<()> {
-        let (began, name) = (now(), "holdfast_connections");
-        let scrapes = || cluster.nodes().filter_map(|node| node.look().ok());
-        while scrapes().map(|look| look.sum(name, "\"public\"")).sum::<f64>() < sessions {
+        let began = now();
+        let name = "holdfast_connections";
+        let scrapes = || cluster.nodes().filter_map(|node| node.snapshot().ok());
+        while scrapes().map(|snapshot| snapshot.sum(name, "\"public\"")).sum::<f64>() < sessions {
             self.alive()?;
             ensure!(began.elapsed() < TIMEOUT, "{sessions} customers did not connect within {TIMEOUT:?}");
             pause(Duration::from_millis(500));
@@ -152,7 +155,8 @@ impl Play {
     /// The second connections that clients have opened so far, from the next progress line. `None` if this
     /// release does not report them.
     pub fn second_connections(&mut self) -> anyhow::Result<Option<usize>> {
-        let (began, path) = (now(), self.history.with_file_name(PROGRESS));
+        let began = now();
+        let path = self.history.with_file_name(PROGRESS);
         let known = std::fs::read_to_string(&path)?.rfind('\n').map_or(0, |end| end + 1);
         loop {
             self.wait(Duration::from_millis(200))?;
@@ -168,8 +172,8 @@ impl Play {
     /// Fails if the process has exited.
     pub fn alive(&mut self) -> anyhow::Result<()> {
         let Some(status) = self.process.try_wait()? else { return Ok(()) };
-        let (error, last_output) =
-            (last_line(&self.history.with_file_name(PROGRESS)), last_line(&self.output_file));
+        let error = last_line(&self.history.with_file_name(PROGRESS));
+        let last_output = last_line(&self.output_file);
         bail!("the load run ended before the drill ({status}): {error}; its output ends with: {last_output}")
     }
 
@@ -197,7 +201,8 @@ impl Play {
         self.alive()?;
         let asked = Command::new("kill").args(["-INT", &self.process.id().to_string()]).status()?;
         ensure!(asked.success(), "cannot signal the load run to stop");
-        let (mut last_progress, mut length) = (now(), 0);
+        let mut last_progress = now();
+        let mut length = 0;
         loop {
             if let Some(status) = self.process.try_wait()? {
                 self.ended = true;

@@ -57,7 +57,7 @@ pub enum Scenario {
 
 /// The setup that a scenario needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Ground {
+pub enum Setup {
     /// Clients that know the addresses of all nodes.
     People,
     /// Like `People`, with nodes that can be partitioned.
@@ -78,7 +78,7 @@ pub enum Ground {
     Five,
 }
 
-impl Ground {
+impl Setup {
     /// The name of its directory.
     pub fn name(self) -> &'static str {
         match self {
@@ -101,19 +101,19 @@ impl Scenario {
         self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
     }
 
-    pub fn ground(self) -> Ground {
+    pub fn setup(self) -> Setup {
         match self {
-            Self::CutPeers | Self::CutStore => Ground::Cuts,
-            Self::Silent => Ground::Silence,
+            Self::CutPeers | Self::CutStore => Setup::Cuts,
+            Self::Silent => Setup::Silence,
             Self::AddressOwner | Self::AddressEdge | Self::AddressEdgeStop | Self::AddressEdgeCut => {
-                Ground::Address
+                Setup::Address
             }
-            Self::Crowd => Ground::Crowd,
-            Self::ZoneKill | Self::ZoneStop => Ground::Zone,
-            Self::Wiped => Ground::Wiped,
-            Self::TwoInARow => Ground::Five,
-            Self::FullLoad => Ground::Load,
-            _ => Ground::People,
+            Self::Crowd => Setup::Crowd,
+            Self::ZoneKill | Self::ZoneStop => Setup::Zone,
+            Self::Wiped => Setup::Wiped,
+            Self::TwoInARow => Setup::Five,
+            Self::FullLoad => Setup::Load,
+            _ => Setup::People,
         }
     }
 

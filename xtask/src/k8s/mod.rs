@@ -106,7 +106,7 @@ struct Which {
 }
 
 /// Whether a cluster exists.
-pub fn is_there() -> bool {
+pub fn is_running() -> bool {
     !Node::all().is_empty()
 }
 

@@ -136,7 +136,7 @@ impl Injector<'_> {
         }
         self.wait(self.hold, play)?;
         self.log("repair the fault");
-        cluster.mend()?;
+        cluster.clear_faults()?;
         self.log("all servers reach each other again");
         Ok(())
     }

@@ -12,9 +12,10 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail};
 use holdfast_testkit::node::Node;
+use holdfast_testkit::step;
 
 use crate::cluster::Program;
-use crate::{corpus, step};
+use crate::corpus;
 
 /// The longest wait for the node to be ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);

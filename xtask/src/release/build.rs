@@ -4,12 +4,12 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
 use super::{Output, VERSION, demo, optimize, stem, write};
 use crate::k8s::image::archive::{self, Entry};
 use crate::k8s::image::elf::{Architecture, Elf};
 use crate::k8s::image::program;
-use crate::step;
 
 /// The options of `release build`.
 #[derive(Debug, clap::Args)]
@@ -45,7 +45,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     } else {
         eprintln!("\n!!! SKIPPED: the demo: this machine cannot run an {} binary\n", architecture.name());
     }
-    let (archive, sbom) = (args.output.archive(architecture), args.output.sbom(architecture));
+    let archive = args.output.archive(architecture);
+    let sbom = args.output.sbom(architecture);
     write_archive(&binary, &stem(architecture), &archive)?;
     let name = format!("localhost/holdfast:{VERSION}");
     let image = program::make(&program::Args::of_binary(&binary, name, &args.output.image(architecture)))?;

@@ -45,7 +45,8 @@ impl Page<'_> {
 /// Puts each paragraph and list item on one line.
 fn unwrap_lines(text: &str) -> String {
     let mut result = String::new();
-    let (mut in_code, mut in_paragraph) = (false, false);
+    let mut in_code = false;
+    let mut in_paragraph = false;
     for line in text.lines() {
         let content = line.trim_start();
         in_code ^= content.starts_with("```");

@@ -95,8 +95,8 @@ fn chat(public: SocketAddr, staff: SocketAddr) -> anyhow::Result<()> {
     agent.post("/v1/agents/me/state", &json!({"state": "ready"}))?;
     let request = json!({"service": "support", "nick": "Customer", "text": QUESTION});
     let created = post(public, "/v1/sessions", None, &request)?;
-    let (session, customer) =
-        (text(&created, "session")?, Party { listener: public, token: text(&created, "token")? });
+    let session = text(&created, "session")?;
+    let customer = Party { listener: public, token: text(&created, "token")? };
     let offer = Wait::within(TIMEOUT).until("an offer", || {
         let state: Value = serde_json::from_str(&agent.get("/v1/agents/me/events?from=0")?)?;
         Ok(state["offers"]

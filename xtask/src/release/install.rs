@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
 use super::{Scratch, VERSION, demo, read, remove, write};
-use crate::step;
 
 /// The largest package that crates.io accepts.
 const PACKAGE_BYTES_MAX: u64 = 10_000_000;
@@ -48,7 +48,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
             .arg(&target);
         install
     };
-    let (from_git, from_packages) = (scratch.0.join("from-git"), scratch.0.join("from-packages"));
+    let from_git = scratch.0.join("from-git");
+    let from_packages = scratch.0.join("from-packages");
     let url = format!("file://{}", clone.display());
     let installed = step::run("cargo install --git", install(&from_git).args(["--git", &url, "holdfast"]));
     remove_cargo_copies(&name)?;

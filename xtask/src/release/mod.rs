@@ -12,10 +12,10 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 use serde_json::Value;
 
 use crate::k8s::image::elf::Architecture;
-use crate::step;
 
 /// The version of every crate of the workspace.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -173,7 +173,7 @@ mod tests {
 
     #[test]
     fn every_action_is_pinned_to_a_commit() {
-        for entry in std::fs::read_dir(crate::step::root().join(".github/workflows")).unwrap() {
+        for entry in std::fs::read_dir(holdfast_testkit::step::root().join(".github/workflows")).unwrap() {
             let text = std::fs::read_to_string(entry.unwrap().path()).unwrap();
             for action in text.lines().filter_map(|line| line.split_once("uses: ")?.1.split(' ').next()) {
                 let commit = action.rsplit('@').next().unwrap();

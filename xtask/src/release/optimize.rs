@@ -5,10 +5,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
 use super::remove;
+use crate::bench;
 use crate::k8s::image::program::{self, stdout_of};
-use crate::{bench, step};
 
 /// Both builds use this Cargo profile, because it is part of the function names that the counters refer to.
 const CARGO_PROFILE: &str = "published";
@@ -18,7 +19,8 @@ const PROFDATA: &str = "llvm-profdata";
 pub fn binary() -> anyhow::Result<PathBuf> {
     let profdata = find_profdata()?;
     let directory = std::path::absolute(step::target().join("pgo"))?;
-    let (raw, merged) = (directory.join("raw"), directory.join("holdfast.profdata"));
+    let raw = directory.join("raw");
+    let merged = directory.join("holdfast.profdata");
     if directory.exists() {
         remove(&directory)?;
     }

@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 use serde_json::json;
 
 use super::registry::Layout;
 use super::{CHART, Output, Scratch, VERSION, changelog, read, write};
 use crate::k8s::image::archive::hash;
 use crate::k8s::image::elf::Architecture;
-use crate::step;
 
 /// The default image in the checkout's `values.yaml`.
 const LOCAL_IMAGE: &str = "\nimage:\n  repository: holdfast\n";
@@ -64,7 +64,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     for program in ["skopeo", "helm"] {
         ensure!(step::installed(program), "{program} must be installed");
     }
-    let (repository, charts) = (format!("{registry}/holdfast"), format!("oci://{registry}/charts"));
+    let repository = format!("{registry}/holdfast");
+    let charts = format!("oci://{registry}/charts");
     let image = format!("{repository}:{VERSION}");
     let scratch = Scratch::new("publish")?;
     let chart = package_chart(&repository, &scratch.0, &output.assets())?;

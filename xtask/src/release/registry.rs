@@ -4,12 +4,12 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Context as _;
+use holdfast_testkit::step;
 use serde_json::{Value, json};
 
 use super::{Output, read, write};
 use crate::k8s::image::archive::hash;
 use crate::k8s::image::elf::Architecture;
-use crate::step;
 
 const INDEX_TYPE: &str = "application/vnd.oci.image.index.v1+json";
 /// The annotation that names an image within an OCI layout.

@@ -6,8 +6,7 @@ use std::path::PathBuf;
 use std::process::{Child, Command};
 
 use anyhow::{Context as _, ensure};
-
-use crate::step;
+use holdfast_testkit::step;
 
 /// A running command. Dropping it kills the process.
 pub struct Background {

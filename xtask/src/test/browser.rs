@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::step;
+use holdfast_testkit::step;
 
 /// Why the browser tests cannot run on this machine.
 pub fn missing() -> Option<String> {

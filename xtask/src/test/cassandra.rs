@@ -7,10 +7,10 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, missing, named};
+use holdfast_testkit::step;
 
 use super::browser;
 use super::summary::Summary;
-use crate::step;
 
 /// The time limit of the long-running tests.
 const LONG: Duration = Duration::from_secs(3600);

@@ -9,14 +9,14 @@ use std::thread::JoinHandle;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::process::State;
+use holdfast_testkit::step;
 use holdfast_testkit::wait::{Wait, pause};
 
 use crate::cluster::Program;
-use crate::drill::stage;
+use crate::drill::testbed;
 use crate::load::center::PASSWORD;
-use crate::step;
 
 /// The default scenarios: all that a cluster of three nodes can survive.
 const ALL: &str =
@@ -51,12 +51,12 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let binary = args.program.get()?;
     let home = step::target().join("drill/shipped");
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
-    let (store, _servers) = stage::store(1, Duration::ZERO)?;
+    let (store, _servers) = testbed::store(1, Duration::ZERO)?;
     store.prepare(&binary, true)?;
-    let plan = stage::draw(home.join("cluster"), (binary.clone(), store), args.nodes)?;
+    let plan = testbed::draw(home.join("cluster"), (binary.clone(), store), args.nodes)?;
     let center = home.join("center.toml");
     std::fs::write(&center, canaries(&binary)?)?;
-    let (guard, key) = stage::settle(plan, &center)?;
+    let (guard, key) = testbed::settle(plan, &center)?;
     let _supervisor = Supervisor::start(guard.0.clone());
     let slot = guard.0.plan.nodes.first().context("a cluster has a node")?;
     let mut drill = Command::new(&binary);
@@ -96,8 +96,8 @@ fn fails_to_start(drill: &mut Command, report: &Path) -> anyhow::Result<()> {
 /// Waits for a series that keeps a drill out of the error budget.
 fn is_counted(cluster: &Cluster, name: &str, label: &str) -> anyhow::Result<()> {
     Wait::within(Duration::from_secs(90)).until(name, || {
-        let mut looks = cluster.nodes().filter_map(|node| node.look().ok());
-        Ok(looks.any(|look| look.sum(name, label) > 0.0).then_some(()))
+        let mut snapshots = cluster.nodes().filter_map(|node| node.snapshot().ok());
+        Ok(snapshots.any(|snapshot| snapshot.sum(name, label) > 0.0).then_some(()))
     })
 }
 

@@ -1,8 +1,10 @@
 //! Runs a short test of the chart on a real Kubernetes cluster; `cargo xtask k8s test` is the full one. It is
 //! skipped with a notice on a machine that cannot start a cluster.
 
+use holdfast_testkit::step;
+
 use super::summary::Summary;
-use crate::{k8s, step};
+use crate::k8s;
 
 /// The test's command. It uses a debug build, so pauses are not checked and the message rate is halved: the
 /// full rate would saturate two cores, and starting any process would then make requests time out.
@@ -13,7 +15,7 @@ const TEST: &str = "xtask k8s test --debug --rate 25 --step upgrade,rollback,sca
 pub fn test(summary: &mut Summary) -> anyhow::Result<()> {
     let run =
         |name, arguments: &str| step::run(name, &mut step::cargo(&arguments.split(' ').collect::<Vec<_>>()));
-    let was_running = k8s::is_there();
+    let was_running = k8s::is_running();
     let started = run("start Kubernetes", "xtask k8s up");
     let tested = started.is_ok().then(|| run("on Kubernetes", TEST));
     if !was_running {

@@ -19,11 +19,12 @@ pub mod web;
 use std::process::Command;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
 use self::background::Background;
 use self::part::{Group, Part};
 use self::summary::Summary;
-use crate::{dashboards, step};
+use crate::dashboards;
 
 /// Run the tests that CI runs: unit, property, repository checks, end-to-end, browser and Cassandra.
 #[derive(Debug, clap::Args)]

@@ -2,9 +2,11 @@
 
 use std::path::Path;
 
+use holdfast_testkit::step;
+
 use super::{Args, browser, cassandra, chart, rust, tools, web};
 use crate::dashboards::PROMTOOL;
-use crate::{k8s, step};
+use crate::k8s;
 
 /// Tests that share a runner and a set-up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,8 +4,7 @@
 use std::time::Duration;
 
 use anyhow::ensure;
-
-use crate::step;
+use holdfast_testkit::step;
 
 /// Test every guarantee with all available tools, for hours.
 #[derive(Debug, clap::Args)]

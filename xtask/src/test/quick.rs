@@ -3,10 +3,10 @@
 use std::process::Command;
 
 use anyhow::ensure;
+use holdfast_testkit::step;
 
 use super::rust;
 use super::summary::Summary;
-use crate::step;
 
 /// The layers behind the guarantee. Together they give every dependency the features of the demo's build, so
 /// no library is compiled again; `holdfast-core` is needed only for that.

@@ -3,10 +3,10 @@
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 use serde_json::Value;
 
 use super::background::Background;
-use crate::step;
 
 /// The preferred test runner.
 pub const NEXTEST: &str = "cargo-nextest";

@@ -1,6 +1,6 @@
 //! `cargo xtask sim`: runs the deterministic cluster simulation, with one run of random faults per seed.
 
-use crate::step;
+use holdfast_testkit::step;
 
 /// Simulate clusters with node failures and lost writes, one per seed, and check every guarantee.
 #[derive(Debug, clap::Args)]

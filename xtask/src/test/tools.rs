@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Context as _;
+use holdfast_testkit::step;
 
 use super::rust::NEXTEST;
 use crate::k8s::conda;
-use crate::step;
 
 /// Each program, and the packages that provide it.
 const PACKAGES: [(&str, &[&str]); 8] = [
@@ -44,7 +44,7 @@ pub fn install(programs: &[&str]) -> anyhow::Result<()> {
         if !programs.contains(&program) || step::installed(program) {
             continue;
         }
-        if !conda::is_there() {
+        if !conda::is_installed() {
             eprintln!("--- {program} is missing; with micromamba on the PATH, this command installs it");
             continue;
         }

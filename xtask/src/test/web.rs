@@ -4,8 +4,7 @@
 use std::process::Command;
 
 use anyhow::{Context as _, bail};
-
-use crate::step;
+use holdfast_testkit::step;
 
 /// Type-check, lint, test and build the web pages. Writes web/dist, which is committed.
 #[derive(Debug, clap::Args)]

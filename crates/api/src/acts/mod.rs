@@ -132,7 +132,8 @@ impl ActRoute {
     }
 
     fn route(&self, surface: Surface) -> UtoipaMethodRouter<Arc<ApiState>> {
-        let (mut schemas, mut paths) = (Schemas::new(), Paths::new());
+        let mut schemas = Schemas::new();
+        let mut paths = Paths::new();
         let content = Content::new(Some(Ref::from_schema_name((self.register)(&mut schemas))));
         let body =
             RequestBodyBuilder::new().content("application/json", content).required(Some(Required::True));

@@ -54,7 +54,7 @@ async fn current(
         let request = request.body(axum::body::Body::from(json)).map_err(|_| Code::Internal)?;
         return relay::forward(&shared, request).await.map_err(|_| Code::Unknown.into());
     }
-    let Some((session, seq)) = shared.current_session((name.as_str(), service), &subject).await? else {
+    let Some((session, seq)) = shared.current_session(name.as_str(), service, &subject).await? else {
         return Ok(StatusCode::NO_CONTENT.into_response());
     };
     let receipt = Receipt { seq, at: shared.runtime.now(), repeated: true, party: None, masked: 0 };

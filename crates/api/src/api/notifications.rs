@@ -60,7 +60,8 @@ pub(crate) fn push_target(
     registration: PushRegistration,
 ) -> Result<DeliveryTarget, Problem> {
     let center = shared.center();
-    let (push, name) = (center.public_push(|_| None), registration.kind.name());
+    let push = center.public_push(|_| None);
+    let name = registration.kind.name();
     // An edge does not know the level, and has 0.
     if (1..3).contains(&center.level) {
         return Err(Code::LevelTooLow.into());

@@ -124,9 +124,11 @@ async fn show(
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
-    let (center, now) = (shared.center(), shared.runtime.now());
+    let center = shared.center();
+    let now = shared.runtime.now();
     let (name, service) = center.services.get_key_value(&name).ok_or_else(no_service)?;
-    let (hours, leave_message) = (center.hours_of(service), center.features(service).leave_message);
+    let hours = center.hours_of(service);
+    let leave_message = center.features(service).leave_message;
     let open = hours.is_none_or(|hours| hours.is_open(now));
     let accepted = headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
     let languages: Vec<&str> = params.text("language").into_iter().chain(languages(accepted)).collect();

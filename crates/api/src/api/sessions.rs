@@ -56,7 +56,8 @@ async fn create(
         shared.creations.count(address)?;
     }
     let customer = body.nick.unwrap_or_else(|| "Customer".to_owned());
-    let (contact, mut data) = (body.contact.unwrap_or_default(), body.data.unwrap_or_default());
+    let contact = body.contact.unwrap_or_default();
+    let mut data = body.data.unwrap_or_default();
     let mut legacy_id = key.create(&(&customer, &contact, &data, &body.text));
     let text = body.text.as_deref().map(lines);
     let mut id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));

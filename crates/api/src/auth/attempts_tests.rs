@@ -19,7 +19,8 @@ fn guess(attempts: &Attempts, who: Who<'_>, count: usize, now: u64) -> usize {
 
 #[test]
 fn only_ten_of_a_thousand_guesses_are_admitted_and_other_users_are_not_blocked() {
-    let (attempts, now) = (Attempts::default(), 5 * SECOND);
+    let attempts = Attempts::default();
+    let now = 5 * SECOND;
     let desk = who("ann", "192.0.2.1", Some("desk"));
     attempts.begin(desk, now).unwrap().good(desk, now);
     assert_eq!(guess(&attempts, who("ann", "192.0.2.1", None), 1_000, now), 10);

@@ -174,7 +174,8 @@ impl Origin {
     /// An action of this request, for the audit log.
     #[must_use]
     pub fn event(&self, actor: impl Into<String>, action: &'static str) -> holdfast_audit::Event {
-        let (address, request_id) = (self.address, self.request_id.clone());
+        let address = self.address;
+        let request_id = self.request_id.clone();
         holdfast_audit::Event { address, request_id, ..holdfast_audit::Event::new(actor, action) }
     }
 

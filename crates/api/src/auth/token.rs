@@ -346,12 +346,14 @@ fn write_grant(out: &mut Vec<u8>, grant: &Grant) {
 }
 
 fn read_grant(rest: &mut &[u8]) -> Option<Grant> {
-    let (rights, mark) = (u64::from_be_bytes(take(rest)?), u64::from_be_bytes(take(rest)?));
+    let rights = u64::from_be_bytes(take(rest)?);
+    let mark = u64::from_be_bytes(take(rest)?);
     let name = take_text(rest)?;
     if rest.is_empty() {
         return Some(Grant { holder: Holder::Key { name, mark }, rights, expires: None });
     }
-    let (device, until) = (take_text(rest)?, Time(u64::from_be_bytes(take(rest)?)));
+    let device = take_text(rest)?;
+    let until = Time(u64::from_be_bytes(take(rest)?));
     let renewal = Renewal { mark, until, is_short: take::<1>(rest)? == [1] };
     Some(Grant {
         holder: Holder::Agent { agent: AgentId(name), device, renewal },
@@ -370,8 +372,8 @@ fn read(kind: Credential, mut rest: &[u8]) -> Option<(Claim, Time)> {
     let expires = Time(u64::from_be_bytes(take(&mut rest)?));
     let claim = match kind {
         Credential::Customer | Credential::Resume | Credential::Resumed | Credential::Unsubscribe => {
-            let (session, party) =
-                (SessionId(take(&mut rest)?), PartyId(u32::from_be_bytes(take(&mut rest)?)));
+            let session = SessionId(take(&mut rest)?);
+            let party = PartyId(u32::from_be_bytes(take(&mut rest)?));
             match kind {
                 Credential::Resume => Claim::Resume { session, party },
                 Credential::Resumed => Claim::Resumed { session, party },

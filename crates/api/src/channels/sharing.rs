@@ -20,7 +20,8 @@ impl Post<'_> {
     ) -> Result<Option<Response>, Problem> {
         let decisions: Vec<_> = threads.into_iter().map(|thread| self.decide(thread)).collect();
         let decided: Vec<_> = stream::iter(decisions).buffer_unordered(CONCURRENCY).try_collect().await?;
-        let (mut here, mut forwarded) = (Vec::new(), unassigned);
+        let mut here = Vec::new();
+        let mut forwarded = unassigned;
         for (thread, is_here) in decided {
             if is_here {
                 here.push(thread);

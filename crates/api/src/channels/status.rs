@@ -105,8 +105,10 @@ struct ChannelError {
 /// Staff see the channels of their units, and admins see all.
 #[utoipa::path(get, path = "/v1/channels", tag = "channels", responses((status = 200, body = ChannelList)))]
 async fn list_channels(shared: SharedState, caller: Caller) -> Result<Json<ChannelList>, Problem> {
-    let (channels, center) = (shared.channels.get().ok_or(Code::NotFound)?, shared.center());
-    let (rights, now) = (caller.rights(), shared.runtime.now());
+    let channels = shared.channels.get().ok_or(Code::NotFound)?;
+    let center = shared.center();
+    let rights = caller.rights();
+    let now = shared.runtime.now();
     let is_visible = |channel: &Channel| {
         let service = center.services.get(&channel.service);
         service.is_some_and(|service| rights.covers(Permission::SeeChannels, &service.unit, false))
@@ -178,7 +180,8 @@ async fn list_review_emails(
 
 fn with_bind(status: ChannelStatus, channels: &Channels, now: Time) -> ChannelStatus {
     let Some(reason) = channels.bind_failure(&status.name) else { return status };
-    let (class, detail) = (reason.class.name().to_owned(), reason.to_string());
+    let class = reason.class.name().to_owned();
+    let detail = reason.to_string();
     let error = ChannelError { at: Moment(now), class, detail, fix: reason.fix };
     ChannelStatus { status: ChannelHealth::Disconnected, last_error: Some(error), ..status }
 }

@@ -29,7 +29,8 @@ pub(super) async fn check(
     if received.bytes > EMAIL_BYTES as u64 {
         return Ok(rules.admit_type(UNKNOWN)?);
     }
-    let (files, name) = (super::store(shared)?, name.to_owned());
+    let files = super::store(shared)?;
+    let name = name.to_owned();
     let permit = UNPACKING.acquire().await.map_err(|_| Code::Internal)?;
     let pieces: Vec<_> = files.read(copy, (0, received.bytes)).try_collect().await?;
     let (contents, _permit) =

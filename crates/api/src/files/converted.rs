@@ -10,7 +10,7 @@ use holdfast_outbound::json::errors::Problem;
 use holdfast_shard_api::api::Principal;
 
 use super::upload::{self, NewFile};
-use super::{Ground, store};
+use super::{Admission, store};
 use crate::ApiState;
 
 /// Returns the SHA-256 of the bytes. After an error, the caller discards the copy.
@@ -24,14 +24,14 @@ pub(crate) async fn receive(
     let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
     let session = copy.copy.session;
     let summary = shared.sessions().summary(who.clone(), session).await?;
-    let ground = Ground { is_from_channel: true, ..Ground::new(shared, &summary) };
+    let admission = Admission { is_from_channel: true, ..Admission::new(shared, &summary) };
     let id = MessageId(String::new());
     let file = NewFile { who, session, id, after: None, name, audience: Audience::All, length: Some(bytes) };
     let mut body = body.into_data_stream();
-    let received = upload::receive(shared, (store(shared)?, copy), (&file, &ground), &mut body).await;
+    let received = upload::receive(shared, (store(shared)?, copy), (&file, &admission), &mut body).await;
     if received.is_err() {
         // A client that is still sending would see a broken connection instead of the reason.
-        shared.runtime.spawn(Box::pin(upload::listen_on(shared.clone(), body)));
+        shared.runtime.spawn(Box::pin(upload::drain_body(shared.clone(), body)));
     }
     Ok(received?.sha256)
 }

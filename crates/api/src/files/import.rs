@@ -19,8 +19,8 @@ use holdfast_shard_api::api::{Principal, RequestError, Wait};
 use holdfast_store::metrics;
 
 use super::serve::short;
-use super::upload::{NewFile, Received, count, receive, say, uploaded};
-use super::{Ground, store};
+use super::upload::{NewFile, Received, count, receive, submit_notice, uploaded};
+use super::{Admission, store};
 use crate::ApiState;
 use crate::auth::token::{Claim, SharedFile};
 
@@ -30,13 +30,15 @@ pub struct ChannelFiles(pub Weak<ApiState>);
 impl FileHost for ChannelFiles {
     fn link(&self, copy: FileCopy, (name, mime, bytes): (&str, &str, u64), expires: Time) -> Option<String> {
         let FileCopy { session, key } = copy;
-        let (name, mime) = (short(name), mime.to_owned());
+        let name = short(name);
+        let mime = mime.to_owned();
         let claim = Claim::File(SharedFile { session, key, bytes, mime, name, grant: None, through: None });
         Some(format!("/v1/files/{}", self.0.upgrade()?.signer.seal(&claim, expires)))
     }
 
     fn import(&self, download: &Download, file: IncomingFile) -> Wait<Result<(), ImportError>> {
-        let (shared, download) = (self.0.upgrade(), download.clone());
+        let shared = self.0.upgrade();
+        let download = download.clone();
         Box::pin(async move {
             let shared = shared.ok_or_else(|| ImportError::Temporary("the node is stopping".to_owned()))?;
             import(&shared, &download, file).await.map_err(classify)
@@ -47,10 +49,10 @@ impl FileHost for ChannelFiles {
 async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingFile) -> Result<(), Problem> {
     let files = store(shared)?;
     let summary = shared.sessions().summary(principal(Actor::System), download.session).await?;
-    let (mut ground, center) =
-        (Ground { is_from_channel: true, ..Ground::new(shared, &summary) }, shared.center());
+    let mut admission = Admission { is_from_channel: true, ..Admission::new(shared, &summary) };
+    let center = shared.center();
     if center.services.get(&summary.head.service).is_some_and(|service| center.features(service).inbox) {
-        ground.rules = email::file_rules(ground.rules, &download.media);
+        admission.rules = email::file_rules(admission.rules, &download.media);
     }
     let given_name = incoming.name.as_deref().and_then(plain_name);
     let file = NewFile {
@@ -62,11 +64,11 @@ async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingF
         audience: Audience::All,
         length: None,
     };
-    ground.admit(&file, incoming.size.unwrap_or(0))?;
+    admission.admit(&file, incoming.size.unwrap_or(0))?;
     let mut upload = files.begin(download.session).await?;
     let mut body = Body::from_stream(incoming.chunks).into_data_stream();
     let Received { bytes, mime, sha256, scanned, .. } =
-        match receive(shared, (files, &mut upload), (&file, &ground), &mut body).await {
+        match receive(shared, (files, &mut upload), (&file, &admission), &mut body).await {
             Ok(received) => received,
             Err(problem) => {
                 upload.discard().await;
@@ -81,7 +83,7 @@ async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingF
         mime: mime.to_owned(),
     };
     let file = NewFile { who: principal(Actor::System), ..file };
-    complete(shared, &file, stored, (upload, ground.rules.keep)).await
+    complete(shared, &file, stored, upload, admission.rules.keep).await
 }
 
 /// Reports the stored file to the conversation. If the response does not show whether the copy is used, the
@@ -90,11 +92,12 @@ async fn complete(
     shared: &Arc<ApiState>,
     file: &NewFile,
     stored: AttachmentStored,
-    (upload, keep): (Upload, Option<u64>),
+    upload: Upload,
+    keep: Option<u64>,
 ) -> Result<(), Problem> {
     let act = Act::AttachmentStored(Box::new(stored));
     let request = ActRequest { by: Actor::System, id: file.id.clone(), after: None, act };
-    let seq = match say(shared, file, request).await {
+    let seq = match submit_notice(shared, file, request).await {
         Ok(receipt) => receipt.seq,
         Err(RequestError::Refused(Refusal::Stopped)) => return Ok(()),
         Err(RequestError::Refused(Refusal::Erased)) => {

@@ -52,7 +52,7 @@ pub struct FileLimits {
 }
 
 /// The rules and conversation state against which an upload is checked.
-struct Ground {
+struct Admission {
     rules: FileRules,
     sent: FilesSent,
     /// Whether an agent who is visible to the customer is present.
@@ -65,7 +65,7 @@ struct Ground {
     is_from_channel: bool,
 }
 
-impl Ground {
+impl Admission {
     fn new(shared: &ApiState, summary: &Summary) -> Self {
         let center = shared.center();
         let service = center.services.get(&summary.head.service);
@@ -98,7 +98,7 @@ pub async fn limits(
         return Ok(limits);
     }
     let summary = shared.sessions().summary(who, session).await?;
-    let Ground { rules, sent, .. } = Ground::new(shared, &summary);
+    let Admission { rules, sent, .. } = Admission::new(shared, &summary);
     let is_open = matches!(summary.head.state, RecordState::New | RecordState::Open);
     Ok(FileLimits {
         allowed: is_open && shared.files.is_some() && rules.count > 0,

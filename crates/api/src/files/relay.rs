@@ -17,7 +17,7 @@ use holdfast_shard_api::api::{Principal, Wait};
 use holdfast_store::runtime::mpsc;
 
 use super::FileLimits;
-use super::upload::listen_on;
+use super::upload::drain_body;
 use crate::ApiState;
 use crate::auth::token::Claim;
 use crate::http::forward::without_own;
@@ -81,7 +81,8 @@ fn for_next_hop(headers: &mut HeaderMap) {
 /// error instead of a reset connection.
 fn drained_on_abort(shared: &Arc<ApiState>, body: Body) -> Body {
     let (parts, mut next) = mpsc::channel(1);
-    let (own, mut body) = (shared.clone(), body.into_data_stream());
+    let own = shared.clone();
+    let mut body = body.into_data_stream();
     shared.runtime.spawn(Box::pin(async move {
         let pass_on = async {
             while let Some(part) = body.next().await {
@@ -94,7 +95,7 @@ fn drained_on_abort(shared: &Arc<ApiState>, body: Body) -> Body {
             () = parts.closed() => false,
         };
         if !is_whole {
-            listen_on(own, body).await;
+            drain_body(own, body).await;
         }
     }));
     Body::from_stream(stream::poll_fn(move |context| next.poll_recv(context)))

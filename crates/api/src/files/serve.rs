@@ -207,7 +207,8 @@ pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64
     const BLOCK_BYTES: usize = 1 << 20;
     const MARGIN_BYTES: u64 = 4096;
     Body::from_stream(stream::iter((from..to).step_by(BLOCK_BYTES)).then(move |start| {
-        let (first, end) = (start.saturating_sub(MARGIN_BYTES), to.min(start + BLOCK_BYTES as u64));
+        let first = start.saturating_sub(MARGIN_BYTES);
+        let end = to.min(start + BLOCK_BYTES as u64);
         let pieces = files.read(copy, (first, size.min(end + MARGIN_BYTES)));
         let files = files.clone();
         async move {

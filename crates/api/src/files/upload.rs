@@ -26,7 +26,7 @@ use holdfast_shard_api::api::{Principal, Receipt, RequestError};
 use holdfast_store::metrics;
 use holdfast_store::runtime::oneshot;
 
-use super::{Ground, contents, store};
+use super::{Admission, contents, store};
 use crate::ApiState;
 use crate::http::Params;
 
@@ -107,19 +107,19 @@ async fn run(
     body: Body,
 ) -> Result<Receipt, Problem> {
     let mut body = body.into_data_stream();
-    let (ground, room) = match admit(shared, &mut file, at_least).await {
-        Ok((ground, room)) => (Ground { is_guarded, ..ground }, room),
+    let (admission, room) = match admit(shared, &mut file, at_least).await {
+        Ok((admission, room)) => (Admission { is_guarded, ..admission }, room),
         Err(problem) => {
             count(&problem);
             // A client that is still sending receives the response only if the server keeps reading.
-            shared.runtime.spawn(Box::pin(listen_on(shared.clone(), body)));
+            shared.runtime.spawn(Box::pin(drain_body(shared.clone(), body)));
             return Err(problem);
         }
     };
     let (done, result) = oneshot::channel();
     let own = shared.clone();
     shared.runtime.spawn(Box::pin(async move {
-        let taken = take(&own, &file, &ground, &mut body).await;
+        let taken = take(&own, &file, &admission, &mut body).await;
         match &taken {
             Ok(_) => metrics::files().taken.inc(),
             Err(problem) => count(problem),
@@ -128,7 +128,7 @@ async fn run(
         let _ = done.send(taken);
         drop(room);
         if refused {
-            listen_on(own, body).await;
+            drain_body(own, body).await;
         }
     }));
     result.await.unwrap_or_else(|_| Err(Code::Unknown.into()))
@@ -139,7 +139,7 @@ pub(super) fn count(problem: &Problem) {
 }
 
 /// Reads and discards the rest of a rejected body, for a limited time.
-pub(super) async fn listen_on(shared: Arc<ApiState>, mut body: BodyDataStream) {
+pub(super) async fn drain_body(shared: Arc<ApiState>, mut body: BodyDataStream) {
     tokio::select! {
         () = async { while let Some(Ok(_)) = body.next().await {} } => {}
         () = shared.runtime.sleep(Duration::from_millis(limits::REFUSED_LISTENS)) => {}
@@ -147,7 +147,11 @@ pub(super) async fn listen_on(shared: Arc<ApiState>, mut body: BodyDataStream) {
 }
 
 /// Runs the checks that need no content, and reserves an upload slot.
-async fn admit(shared: &Arc<ApiState>, file: &mut NewFile, at_least: u64) -> Result<(Ground, Slot), Problem> {
+async fn admit(
+    shared: &Arc<ApiState>,
+    file: &mut NewFile,
+    at_least: u64,
+) -> Result<(Admission, Slot), Problem> {
     let files = store(shared)?;
     file.name = plain_name(&file.name)?;
     if file.name.trim().is_empty() || file.name.chars().count() > limits::NAME_CHARS {
@@ -162,10 +166,10 @@ async fn admit(shared: &Arc<ApiState>, file: &mut NewFile, at_least: u64) -> Res
         RecordState::Offline => return Err(Code::SessionClosed.into()),
         RecordState::Closed => return Err(Code::SessionStopped.into()),
     }
-    let ground = Ground { repeats, ..Ground::new(shared, &summary) };
-    ground.admit(file, file.length.unwrap_or(at_least))?;
+    let admission = Admission { repeats, ..Admission::new(shared, &summary) };
+    admission.admit(file, file.length.unwrap_or(at_least))?;
     let slot = files.slots.acquire(file.session, !matches!(file.who.by, Actor::Party(_)));
-    Ok((ground, slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?))
+    Ok((admission, slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?))
 }
 
 /// Rejects `..` and reduces an absolute path, which apps send for photos, to its last part. The server never
@@ -189,7 +193,7 @@ async fn is_repeat(shared: &ApiState, file: &NewFile, last: Seq) -> Result<bool,
     Ok(files.any(|event| event.id.as_ref() == Some(&file.id) && event.by == file.who.by))
 }
 
-impl Ground {
+impl Admission {
     pub(super) fn admit(&self, file: &NewFile, bytes: u64) -> Result<(), FileRefusal> {
         self.rules.admit_size(bytes)?;
         if matches!(file.who.by, Actor::Party(_)) && !self.repeats {
@@ -203,26 +207,28 @@ impl Ground {
 async fn take(
     shared: &Arc<ApiState>,
     file: &NewFile,
-    ground: &Ground,
+    admission: &Admission,
     body: &mut BodyDataStream,
 ) -> Result<Receipt, Problem> {
     let files = store(shared)?;
     let mut upload = files.begin(file.session).await?;
-    let received = match receive(shared, (files, &mut upload), (file, ground), body).await {
+    let received = match receive(shared, (files, &mut upload), (file, admission), body).await {
         Ok(received) => received,
         Err(problem) => {
             upload.discard().await;
             return Err(problem);
         }
     };
-    tell(shared, (file, ground), (upload, received)).await
+    share_upload(shared, file, admission, upload, received).await
 }
 
 /// Submits the file notice, then keeps or discards the copy according to the result.
-async fn tell(
+async fn share_upload(
     shared: &Arc<ApiState>,
-    (file, ground): (&NewFile, &Ground),
-    (upload, received): (Upload, Received),
+    file: &NewFile,
+    admission: &Admission,
+    upload: Upload,
+    received: Received,
 ) -> Result<Receipt, Problem> {
     let id = FileId { key: upload.copy.key, sha256: received.sha256, scanned: received.scanned };
     let notice = Notice::File {
@@ -232,20 +238,21 @@ async fn tell(
         mime: received.mime.to_owned(),
         meta: None,
     };
-    let (by, after) = (file.who.by.clone(), file.after.map(Seq));
-    let act = if ground.is_guarded {
+    let by = file.who.by.clone();
+    let after = file.after.map(Seq);
+    let act = if admission.is_guarded {
         Act::GuardedNotice { notice }
     } else {
         Act::Notice { notice, audience: file.audience }
     };
     let ask = ActRequest { by, id: file.id.clone(), after, act };
-    let said = say(shared, file, ask).await;
-    match &said {
+    let submitted = submit_notice(shared, file, ask).await;
+    match &submitted {
         // The response does not wait for the ledger update.
-        Ok(receipt) if !receipt.repeated => shared.runtime.spawn(Box::pin(upload.keep(ground.rules.keep))),
+        Ok(receipt) if !receipt.repeated => shared.runtime.spawn(Box::pin(upload.keep(admission.rules.keep))),
         // The first attempt may have been this upload, submitted to an owner that has since failed.
         Ok(receipt) => match is_named(shared, file, receipt.seq, id).await {
-            Some(true) => upload.keep(ground.rules.keep).await,
+            Some(true) => upload.keep(admission.rules.keep).await,
             Some(false) => upload.discard().await,
             None => {}
         },
@@ -255,22 +262,24 @@ async fn tell(
         // The next owner may still adopt the notice, so a sweep decides about the copy.
         Err(_) => {}
     }
-    Ok(said?)
+    Ok(submitted?)
 }
 
 /// Streams the body to the file store while checking its size, type and content.
 pub(super) async fn receive(
     shared: &Arc<ApiState>,
     (files, upload): (&Files, &mut Upload),
-    (file, ground): (&NewFile, &Ground),
+    (file, admission): (&NewFile, &Admission),
     body: &mut BodyDataStream,
 ) -> Result<Received, Problem> {
-    let mut scan = Scanned::begin(files, ground.rules.scan).await?;
-    let (mut hash, mut bytes, mut head) = (Context::new(&SHA256), 0, Head::default());
+    let mut scan = Scanned::begin(files, admission.rules.scan).await?;
+    let mut hash = Context::new(&SHA256);
+    let mut bytes = 0;
+    let mut head = Head::default();
     while let Some(part) = next(shared, body).await? {
         bytes += part.len() as u64;
-        ground.admit(file, bytes)?;
-        head.see(&part, (file, ground))?;
+        admission.admit(file, bytes)?;
+        head.see(&part, (file, admission))?;
         hash.update(&part);
         scan.show(&part).await?;
         upload.write(part).await?;
@@ -281,15 +290,15 @@ pub(super) async fn receive(
     if file.length.is_some_and(|length| length != bytes) {
         return Err(Code::UploadIncomplete.into());
     }
-    let mime = head.mime((file, ground))?;
+    let mime = head.mime((file, admission))?;
     let scanned = scan.passed(shared).await?;
     upload.finish().await?;
     let mut sha256 = [0; 32];
     sha256.copy_from_slice(hash.finish().as_ref());
     let received = Received { bytes, mime, sha256, scanned, start: head.start };
     // Staff are exempt, so that they can forward files that they received elsewhere.
-    if ground.is_from_channel || matches!(file.who.by, Actor::Party(_)) {
-        contents::check(shared, upload.copy, &file.name, &received, &ground.rules).await?;
+    if admission.is_from_channel || matches!(file.who.by, Actor::Party(_)) {
+        contents::check(shared, upload.copy, &file.name, &received, &admission.rules).await?;
     }
     Ok(received)
 }
@@ -304,7 +313,7 @@ struct Head {
 
 impl Head {
     /// Rejects a type that is not allowed as soon as it is known.
-    fn see(&mut self, part: &[u8], of: (&NewFile, &Ground)) -> Result<(), Problem> {
+    fn see(&mut self, part: &[u8], of: (&NewFile, &Admission)) -> Result<(), Problem> {
         self.detector.push(part);
         self.start.extend(part.iter().take(Contents::START_BYTES - self.start.len()));
         if self.detector.has_enough() {
@@ -313,10 +322,10 @@ impl Head {
         Ok(())
     }
 
-    fn mime(&mut self, (file, ground): (&NewFile, &Ground)) -> Result<&'static str, Problem> {
+    fn mime(&mut self, (file, admission): (&NewFile, &Admission)) -> Result<&'static str, Problem> {
         if self.mime.is_none() {
             let mut types = self.detector.media_types(&file.name).into_iter();
-            self.mime = types.find(|mime| ground.rules.admit_type(mime).is_ok());
+            self.mime = types.find(|mime| admission.rules.admit_type(mime).is_ok());
         }
         self.mime.ok_or_else(|| FileRefusal::Type.into())
     }
@@ -398,24 +407,24 @@ impl Scanned {
 
 /// Submits the notice to the conversation. The server retries temporary errors a few times, because a retry
 /// by the client would repeat the whole upload.
-pub(super) async fn say(
+pub(super) async fn submit_notice(
     shared: &Arc<ApiState>,
     file: &NewFile,
     ask: ActRequest,
 ) -> Result<Receipt, RequestError> {
     let mut tries = 0;
     loop {
-        let said = shared.sessions().ask(file.who.clone(), file.session, ask.clone()).await;
-        let pause = match &said {
+        let submitted = shared.sessions().ask(file.who.clone(), file.session, ask.clone()).await;
+        let pause = match &submitted {
             Err(RequestError::Refused(Refusal::TooFast { retry_ms }) | RequestError::Busy { retry_ms }) => {
                 *retry_ms
             }
             Err(RequestError::Unknown | RequestError::Closing) => limits::REPEAT_AFTER,
-            _ => return said,
+            _ => return submitted,
         };
         tries += 1;
         if tries >= limits::NOTICE_TRIES {
-            return said;
+            return submitted;
         }
         shared.runtime.sleep(Duration::from_millis(pause)).await;
     }

@@ -51,7 +51,8 @@ pub async fn receive(
     let Some(boundary) = multipart::boundary(headers).filter(|_| route.accepts_upload()) else {
         return parse(headers, buffer::read(body, WIRE_BYTES).await?).await;
     };
-    let (mut reader, mut leading) = (Reader::new(body), None);
+    let mut reader = Reader::new(body);
+    let mut leading = None;
     for size in [buffer::UNMETERED_BYTES, WIRE_BYTES] {
         if reader.fill(size, &buffer::REQUESTS).await? {
             return parse(headers, reader.into_bytes()).await;

@@ -184,7 +184,7 @@ fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
 /// ones by their key.
 fn belongs_upstream(shared: &ApiState, old: &Upstream, route: &Route, form: &Form) -> bool {
     if matches!(route, Route::Create(_)) {
-        return upstream::begins_there(shared, old);
+        return upstream::starts_upstream(shared, old);
     }
     upstream::owns_key(shared, form.get("secureKey").unwrap_or_default())
 }

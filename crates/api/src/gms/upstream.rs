@@ -36,7 +36,7 @@ pub fn of<'a>(center: &'a Center, service: Option<&str>) -> Option<&'a Upstream>
 }
 
 /// Decides at random, by `share`, whether a new conversation starts upstream.
-pub fn begins_there(shared: &ApiState, old: &Upstream) -> bool {
+pub fn starts_upstream(shared: &ApiState, old: &Upstream) -> bool {
     shared.runtime.random() % 100 >= u128::from(old.share)
 }
 
@@ -49,7 +49,8 @@ pub fn owns_key(shared: &ApiState, key: &str) -> bool {
 pub async fn forward(old: &Upstream, rest: &str, parts: &Parts, body: Bytes) -> Result<Response, Problem> {
     let query = parts.uri.query().map(|query| format!("?{query}")).unwrap_or_default();
     let parse = |url: String| reqwest::Url::parse(&url).map_err(|_| Code::NotFound);
-    let (base, url) = (parse(format!("{}/", old.url))?, parse(format!("{}/{rest}{query}", old.url))?);
+    let base = parse(format!("{}/", old.url))?;
+    let url = parse(format!("{}/{rest}{query}", old.url))?;
     // Rejects paths whose dot segments would leave the base URL.
     if !url.as_str().starts_with(base.as_str()) {
         return Err(Code::NotFound.into());
@@ -95,7 +96,8 @@ async fn send(request: reqwest::RequestBuilder) -> Result<Response, Problem> {
         let problem = failed(&describe(error));
         if is_unreachable { problem } else { Problem { detail: problem.detail, ..Code::Internal.into() } }
     })?;
-    let (status, headers) = (answer.status(), without_own(answer.headers()));
+    let status = answer.status();
+    let headers = without_own(answer.headers());
     let mut response = Body::new(reqwest::Body::from(answer)).into_response();
     *response.status_mut() = status;
     *response.headers_mut() = headers;

@@ -111,7 +111,8 @@ impl Reader {
 impl Buffer {
     /// Grows with the bytes that arrive: a declared length alone reserves nothing.
     fn append(&mut self, chunk: &[u8], most: usize, budget: &'static Semaphore) -> Result<(), Problem> {
-        let (needed, capacity) = (self.data.len() + chunk.len(), self.data.capacity());
+        let needed = self.data.len() + chunk.len();
+        let capacity = self.data.capacity();
         if needed > capacity {
             let grown = needed.max(most.min(2 * capacity));
             let charge = grown.saturating_sub(capacity.max(UNMETERED_BYTES));

@@ -21,7 +21,9 @@ impl JsonLimits {
         if text.len() / 2 <= self.containers.min(self.values) {
             return Ok(());
         }
-        let (mut containers, mut commas, mut in_string) = (0, 0, false);
+        let mut containers = 0;
+        let mut commas = 0;
+        let mut in_string = false;
         let mut bytes = text.iter();
         while let Some(byte) = bytes.next() {
             match (in_string, *byte) {

@@ -127,7 +127,8 @@ mod tests {
     #[tokio::test]
     async fn requests_over_the_limit_wait_for_a_turn_and_a_full_queue_is_rejected() {
         static LIMITER: Limiter = Limiter::new("tests", 1, READ_WAIT);
-        let (limiter, runtime) = (&LIMITER, Real::start());
+        let limiter = &LIMITER;
+        let runtime = Real::start();
         let running = limiter.admit(&*runtime).await.unwrap();
         let mut waiting: Vec<_> = (0..WAITING_MAX).map(|_| Box::pin(limiter.admit(&*runtime))).collect();
         assert!(waiting.iter_mut().all(|request| request.now_or_never().is_none()));

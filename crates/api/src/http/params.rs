@@ -111,7 +111,8 @@ impl Params {
             if let Some(name) = resolve(known, &name) {
                 self.add(name, Given { typed: typed.into_owned(), form: form.into_owned() });
             } else if let Some(meant) = near_miss(known, &name).filter(|_| !typed.is_empty()) {
-                let (name, all) = (shown(&name), known.join(", "));
+                let name = shown(&name);
+                let all = known.join(", ");
                 let detail = format!("unknown parameter `{name}`; did you mean `{meant}`? Expected: {all}");
                 return Err(reject(&name, detail));
             } else {

@@ -98,10 +98,8 @@ fn common_time_formats_are_accepted() {
         assert_eq!(read(&format!("from={text}")).unwrap().time("from").unwrap(), Some(noon), "{text}");
     }
     let day = read("from=2027-02-05&to=2027-02-05").unwrap();
-    let (from, to) = (
-        day.time("from").unwrap().unwrap(),
-        day.time_in("to", &jiff::tz::TimeZone::UTC, true).unwrap().unwrap(),
-    );
+    let from = day.time("from").unwrap().unwrap();
+    let to = day.time_in("to", &jiff::tz::TimeZone::UTC, true).unwrap().unwrap();
     assert_eq!((to.since(from), noon.since(from)), (86_400_000, 43_200_000), "a date covers the whole day");
 }
 

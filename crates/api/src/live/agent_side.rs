@@ -79,7 +79,8 @@ impl AgentSide {
     /// Applies the summary, and then the events that arrived while it was pending.
     pub fn arrived(&mut self, summary: AgentSummary) -> Vec<Follows> {
         let mut follows = vec![Follows::State];
-        let (shown, stopped) = (std::mem::take(&mut self.shown), std::mem::take(&mut self.stopped));
+        let shown = std::mem::take(&mut self.shown);
+        let stopped = std::mem::take(&mut self.stopped);
         for (reservation, held) in &shown {
             if held.stage == Stage::Offered && !summary.held.contains_key(reservation) {
                 follows.push(Follows::OfferEnded(*reservation, OfferOutcome::Withdrawn));
@@ -127,7 +128,8 @@ impl AgentSide {
         if self.alerts.len() > ALERTS_MAX {
             self.alerts.pop_first();
         }
-        let (session, workbin) = (session.to_string(), format!("agent:{}", self.agent.0));
+        let session = session.to_string();
+        let workbin = format!("agent:{}", self.agent.0);
         Some(WorkbinAlertJson {
             session,
             workbin,
@@ -234,7 +236,8 @@ pub fn state(view: &AgentSummary) -> AgentState {
         (false, true) => Availability::Ready,
         (false, false) => Availability::NotReady,
     };
-    let (reason, busy) = (view.reason.clone(), view.held.len());
+    let reason = view.reason.clone();
+    let busy = view.held.len();
     let work = (view.work.iter())
         .map(|(work, details)| ExternalWorkJson {
             work: work.clone(),

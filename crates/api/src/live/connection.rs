@@ -221,7 +221,8 @@ impl Connection {
     }
 
     async fn run(&mut self, socket: &mut WebSocket, inbox: &mut Inbox) -> End {
-        let (runtime, shared) = (Arc::clone(&self.shared.runtime), Arc::clone(&self.shared));
+        let runtime = Arc::clone(&self.shared.runtime);
+        let shared = Arc::clone(&self.shared);
         let leaving = std::pin::pin!(shared.streams.sockets.draining());
         let stopping = std::pin::pin!(shared.streams.ended());
         let mut last_frame_at = runtime.monotonic();
@@ -229,7 +230,8 @@ impl Connection {
             RareTurns { leaving, stopping, timer: runtime.sleep(self.pause()), lapsed: self.lapsed() };
         let seldom = Seldom::default();
         loop {
-            let (reading, was) = (self.reads(), self.leaving);
+            let reading = self.reads();
+            let was = self.leaving;
             let turn = tokio::select! {
                 Some(delivery) = inbox.recv() => Turn::Delivery(delivery),
                 Some(done) = self.jobs.next(), if !self.jobs.is_empty() => Turn::Done(Box::new(done)),

@@ -40,7 +40,8 @@ impl Connection {
             }
             Delivery::Original { session, original } => {
                 if self.watches.holds(session) {
-                    let (seq, until) = (original.seq.0, Moment(original.until));
+                    let seq = original.seq.0;
+                    let until = Moment(original.until);
                     let original = OriginalText { seq, until, text: &original.text };
                     self.out
                         .push_staff(&StaffServerFrame::Original { original, session: session.to_string() });
@@ -140,7 +141,9 @@ impl Connection {
     /// Reattaches a watch. An inactive session is deferred if many others are resuming.
     pub(super) fn resume(&mut self, session: SessionId) {
         let Some(watch) = self.watches.get(session) else { return };
-        let (last, tries, moved) = (watch.last, watch.tries, watch.moved);
+        let last = watch.last;
+        let tries = watch.tries;
+        let moved = watch.moved;
         match self.shared.resubscribe_delay(moved) {
             Duration::ZERO => self.attach(session, last, tries),
             wait => {
@@ -155,7 +158,8 @@ impl Connection {
         if self.watches.ends_delay(session)
             && let Some(watch) = self.watches.get(session)
         {
-            let (last, tries) = (watch.last, watch.tries);
+            let last = watch.last;
+            let tries = watch.tries;
             self.attach(session, last, tries);
         }
     }
@@ -235,7 +239,8 @@ impl Connection {
         };
         watch.last = watch.last.max(page.next);
         watch.tries = 0;
-        let (last, ending) = (watch.last, watch.ending);
+        let last = watch.last;
+        let ending = watch.ending;
         if page.more {
             jobs::page(&self.jobs, &self.shared, self.peer.who.clone(), session, last);
         } else if ending {
@@ -251,7 +256,8 @@ impl Connection {
             return Ok(());
         };
         watch.tries += 1;
-        let (last, tries) = (watch.last, watch.tries);
+        let last = watch.last;
+        let tries = watch.tries;
         if tries > MAX_ATTACH_FAILURES {
             return Err(End::Resume);
         }

@@ -196,7 +196,7 @@ impl Connection {
         };
         self.mark(agent, session, Joined::Asked);
         let id = self.shared.draw_id();
-        self.submit_as(session, (&id, None), act, Some(agent.clone()));
+        self.submit_as(session, &id, None, act, Some(agent.clone()));
     }
 
     /// Handles the owner's response to a silent join.
@@ -242,7 +242,8 @@ impl Connection {
     /// Leaves a silently joined conversation without waiting for the result. If the request fails, the absent
     /// party times out.
     pub(super) fn leave_for(&self, session: SessionId) {
-        let (shared, who) = (Arc::clone(&self.shared), self.peer.who.clone());
+        let shared = Arc::clone(&self.shared);
+        let who = self.peer.who.clone();
         let act = Act::Leave { then: AfterLeave::Keep };
         let ask = ActRequest { by: who.by.clone(), id: shared.draw_id(), after: None, act };
         let left = shared.sessions().ask(who, session, ask);

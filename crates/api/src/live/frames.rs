@@ -188,14 +188,15 @@ impl Connection {
     }
 
     fn submit(&mut self, session: SessionId, id: &MessageId, after: Option<Seq>, act: Act) {
-        self.submit_as(session, (id, after), act, None);
+        self.submit_as(session, id, after, act, None);
     }
 
     /// Submits an act. `follows` names the followed agent if the server acts on behalf of a follower.
     pub(super) fn submit_as(
         &mut self,
         session: SessionId,
-        (id, after): (&MessageId, Option<Seq>),
+        id: &MessageId,
+        after: Option<Seq>,
         act: Act,
         follows: Option<AgentId>,
     ) {

@@ -87,7 +87,8 @@ pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: Sessio
     let shared = Arc::clone(shared);
     jobs.push(Box::pin(async move {
         let state = Arc::clone(&shared);
-        let (account, (sender, fetched)) = (Account::current(), oneshot::channel());
+        let account = Account::current();
+        let (sender, fetched) = oneshot::channel();
         // Jobs are not polled while a write blocks, so another task charges the page when it arrives.
         shared.runtime.spawn(Box::pin(async move {
             let page = client_page(&state, who, session, from, PAGE_EVENTS).await.map(paging::fit);
@@ -195,7 +196,8 @@ pub(super) fn board_after(
 
 /// Fetches a followed agent's state; with `again`, after the polling interval.
 pub fn followed(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, whom: (u64, AgentId), again: bool) {
-    let (router, pause) = (Arc::clone(&at.router), again.then(|| shared.runtime.sleep(FOLLOW_EVERY)));
+    let router = Arc::clone(&at.router);
+    let pause = again.then(|| shared.runtime.sleep(FOLLOW_EVERY));
     jobs.push(Box::pin(async move {
         if let Some(pause) = pause {
             pause.await;
@@ -214,8 +216,10 @@ pub fn ask_agent(jobs: &Jobs, at: &AtWork, id: MessageId, act: AgentAct) {
 /// Attaches to the agent's own journal. A device that was signed out for absence is signed in again, because
 /// its token is still valid.
 pub fn attach_agent(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, mailbox: Mailbox) {
-    let (shared, router) = (Arc::clone(shared), Arc::clone(&at.router));
-    let (agent, device) = (at.side.agent.clone(), at.side.device.clone());
+    let shared = Arc::clone(shared);
+    let router = Arc::clone(&at.router);
+    let agent = at.side.agent.clone();
+    let device = at.side.device.clone();
     jobs.push(Box::pin(
         async move { Done::Agent(present((&shared, &router), agent, device, mailbox).await) },
     ));

@@ -57,7 +57,8 @@ mod tests {
 
     #[test]
     fn a_future_is_polled_only_after_a_wake_up_or_a_result() {
-        let (seldom, (sender, mut receiver)) = (Seldom::default(), mpsc::channel(2));
+        let seldom = Seldom::default();
+        let (sender, mut receiver) = mpsc::channel(2);
         let mut polls = 0;
         let mut poll = || {
             seldom.poll(&Context::from_waker(Waker::noop()), |cx| {

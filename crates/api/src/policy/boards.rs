@@ -77,13 +77,15 @@ impl Boards {
     }
 
     pub(super) fn snapshot(&self, router: &dyn StaffRouter, seen: &Seen) -> Arc<Snapshot> {
-        let (center, mut latest) = (router.center(), self.latest.lock());
+        let center = router.center();
+        let mut latest = self.latest.lock();
         let index = match latest.as_ref().filter(|it| Arc::ptr_eq(&it.seen.overview, &seen.overview)) {
             Some(it) if it.seen.at == seen.at && Arc::ptr_eq(&it.center, &center) => return Arc::clone(it),
             Some(it) => Arc::clone(&it.index),
             None => Arc::new(Index::new(&seen.overview)),
         };
-        let (seen, queues) = (seen.clone(), router.queues());
+        let seen = seen.clone();
+        let queues = router.queues();
         Arc::clone(latest.insert(Arc::new(Snapshot {
             seen,
             center,

@@ -66,7 +66,8 @@ impl ContactLog<'_> {
             Change::DeleteNote { note, .. } => ContactChange::NoteDeleted { note: *note },
             Change::Block { conversation, until } => {
                 let is_verified = reader.link(conversation.session).await?.is_some_and(|link| link.verified);
-                let (unit, visitor) = (conversation.unit.clone(), self.visitor(conversation, is_verified));
+                let unit = conversation.unit.clone();
+                let visitor = self.visitor(conversation, is_verified);
                 ContactChange::Blocked { unit, visitor, until: *until }
             }
             Change::Edit { .. }
@@ -118,7 +119,8 @@ impl ContactLog<'_> {
                         .into_iter()
                         .any(|scope| identifiers.contains(&self.hash(held, scope)))
                 });
-                let (remove, remove_tags) = (attributes.clone(), tags.clone());
+                let remove = attributes.clone();
+                let remove_tags = tags.clone();
                 let edit = Edit { remove, remove_identifiers, remove_tags, ..Edit::default() };
                 if !removes(&edit) {
                     return Ok(());

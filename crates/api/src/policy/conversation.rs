@@ -197,7 +197,8 @@ impl Caller {
     /// Checks that the caller may invite a customer into a conversation, which then opens to that customer.
     pub async fn admit_invitation(&self, session: SessionId) -> Result<(), Problem> {
         let result = async {
-            let (rights, who) = (self.rights(), self.acting(Permission::Invite)?);
+            let rights = self.rights();
+            let who = self.acting(Permission::Invite)?;
             let Summary { head, parties, .. } = self.router.summary(who, session).await?;
             // An agent may read a conversation after leaving it, but must not add a customer to it.
             let is_present = rights
@@ -267,7 +268,8 @@ impl Conversation {
 
     /// Its contact, if the caller may read that too.
     pub async fn contact(&self) -> Result<Option<Contact>, Problem> {
-        let (caller, head) = (&self.caller, &self.summary.head);
+        let caller = &self.caller;
+        let head = &self.summary.head;
         let rights = caller.rights();
         let is_held = rights.reach(Permission::UseContact) == Reach::Held
             && still_holds(&caller.shared, &self.who, head.id).await?;
@@ -303,7 +305,8 @@ impl Conversation {
 
     /// Where a query matches the text that the caller may read.
     pub async fn matches(&self, text: &TextQuery) -> Result<Option<Excerpts>, Problem> {
-        let (router, session) = (&*self.caller.router, self.summary.head.id);
+        let router = &*self.caller.router;
+        let session = self.summary.head.id;
         let query = text.for_conversation(&router.contacts(), session).await?;
         excerpts(router, &self.who, session, &query).await
     }
@@ -340,7 +343,8 @@ impl Redactable {
             Err(SourceError::Unreadable(_)) => return Err(Code::Quarantined.into()),
             Err(SourceError::Unavailable(error)) => return Err(unavailable(error)),
         };
-        let (by, thread) = (Actor::Integration("restore".into()), head.thread.unwrap_or(session));
+        let by = Actor::Integration("restore".into());
+        let thread = head.thread.unwrap_or(session);
         let who = Principal { by, roles: vec![StaffRole::Supervisor], units: vec![head.unit] };
         Ok(Some(Self { router: Arc::clone(router), who, session, thread }))
     }
@@ -353,7 +357,10 @@ impl Redactable {
     /// The earlier and the later conversations of its thread, oldest first. Their owners check the caller's
     /// units, but what a later one inherited is redacted even if the service has moved to another unit.
     pub async fn thread_around(&self) -> Result<(Vec<Self>, Vec<Self>), Problem> {
-        let (mut earlier, mut later, mut is_later, mut cursor) = (Vec::new(), Vec::new(), false, None);
+        let mut earlier = Vec::new();
+        let mut later = Vec::new();
+        let mut is_later = false;
+        let mut cursor = None;
         for _ in 0..THREAD_PAGES_MAX {
             let page = self.router.thread(self.thread, Paging { limit: RECORDS_PAGE, cursor }).await?;
             for (session, head) in page.heads {

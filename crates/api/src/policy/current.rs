@@ -29,7 +29,8 @@ impl ApiState {
     /// and its last event. A contact link is not enough, because staff can merge contacts.
     pub(crate) async fn current_session(
         &self,
-        (name, service): (&str, &Service),
+        name: &str,
+        service: &Service,
         subject: &str,
     ) -> Result<Option<(SessionId, Seq)>, Problem> {
         let reader = self.channels.get().ok_or(Code::Unknown)?.router().contacts();
@@ -48,7 +49,8 @@ impl ApiState {
         candidates.retain(|(head, _)| {
             head.service == name && head.identity.as_deref() == Some(subject) && head.channel.is_none()
         });
-        let (newest, now) = (candidates.iter().map(|(head, _)| head.started).max(), self.runtime.now());
+        let newest = candidates.iter().map(|(head, _)| head.started).max();
+        let now = self.runtime.now();
         candidates.retain(|(head, _)| {
             head.ended.is_none_or(|ended| Some(head.started) == newest && now.since(ended) < UNREAD_KEPT)
         });
@@ -80,7 +82,8 @@ impl ApiState {
 
 /// Whether staff or a timer closed the chat after a message that its customer has neither read nor answered.
 fn ends_unread(events: &[Arc<Event>]) -> bool {
-    let (mut is_unread, mut is_closed) = (false, false);
+    let mut is_unread = false;
+    let mut is_closed = false;
     for event in events {
         let is_own = event.by == Actor::Party(CREATOR);
         match event.what {

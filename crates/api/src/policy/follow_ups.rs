@@ -88,7 +88,8 @@ impl Caller {
     pub async fn follow_ups(&self, paging: Paging) -> Result<(RecordPage, u32), Problem> {
         self.require_follow_ups()?;
         self.audit_list("follow-ups");
-        let (router, units) = (&self.router, &self.who.units);
+        let router = &self.router;
+        let units = &self.who.units;
         Ok(tokio::try_join!(router.follow_ups(units.clone(), paging), router.follow_up_count(units.clone()))?)
     }
 
@@ -155,7 +156,8 @@ impl ListedConversation<'_> {
 
     /// Takes it off the list without a reply.
     pub async fn dismiss(&self) -> Result<(), Problem> {
-        let (caller, session) = (self.caller, self.summary.head.id);
+        let caller = self.caller;
+        let session = self.summary.head.id;
         let work = async { Ok(caller.resolve(session, None).await?) };
         caller.shared.audit_change(caller.event("follow_up_dismiss").object(session), work).await
     }
@@ -201,7 +203,8 @@ impl ListedConversation<'_> {
         let head = &self.summary.head;
         let Some(entry) = head.follow_up.as_deref().filter(|entry| !entry.is_open) else { return Ok(None) };
         let scan = self.caller.router.journals().scan(head.id).await.map_err(|_| Code::Unknown)?;
-        let (scan, mut is_dismissed) = (scan.ok_or(Code::SessionErased)?, false);
+        let scan = scan.ok_or(Code::SessionErased)?;
+        let mut is_dismissed = false;
         let visits = scan.for_each(|event| {
             if let EventKind::FollowUpResolved(resolved) = &event.what {
                 is_dismissed = resolved.replied_in.is_none();
@@ -222,7 +225,8 @@ impl ListedConversation<'_> {
         let router = &self.caller.router;
         let (head, _) = router.contacts().stored_head_and_link(session).await.map_err(unavailable)?;
         let Some(head) = head else { return Ok(router.successor(session).ok_or(Code::ReopenExpired)?) };
-        let (rows, hasher) = (router.journals().rows(), Hasher::new(&router.secret()));
+        let rows = router.journals().rows();
+        let hasher = Hasher::new(&router.secret());
         thread_following(&*rows, &hasher, &head).await.map_err(unavailable)
     }
 

@@ -79,8 +79,8 @@ impl Caller {
     /// Only a conversation's owner knows who may change it. It checks an empty change like any other, and
     /// stores nothing.
     async fn require_right_to_change(&self, session: SessionId) -> Result<(), Problem> {
-        let (who, act) =
-            (self.acting(Permission::Write)?, Act::Data { set: BTreeMap::new(), remove: Vec::new() });
+        let who = self.acting(Permission::Write)?;
+        let act = Act::Data { set: BTreeMap::new(), remove: Vec::new() };
         let request = ActRequest { by: who.by.clone(), id: self.shared.draw_id(), after: None, act };
         self.router.ask(who, session, request).await?;
         Ok(())
@@ -95,7 +95,9 @@ impl Forwarded {
 
     /// The events as the customer sees them now, with the names of their authors.
     async fn select(&self, who: Principal, seqs: &[u64]) -> Result<Vec<(String, Event)>, Problem> {
-        let (mut amendments, mut nicks, mut from) = (Amendments::default(), BTreeMap::new(), Some(Seq(0)));
+        let mut amendments = Amendments::default();
+        let mut nicks = BTreeMap::new();
+        let mut from = Some(Seq(0));
         let mut selected: Vec<Arc<Event>> = Vec::new();
         while let Some(start) = from {
             let page = self.caller.router.page(who.clone(), self.source, start, PAGE_EVENTS).await?;
@@ -141,7 +143,8 @@ impl Forwarded {
     /// Stores the link that erasure follows. It must precede the copy.
     pub async fn link(&self, copy: SessionId) -> Result<(), Problem> {
         let set = BTreeMap::from([(email::FORWARDED_TO.to_owned(), copy.to_string())]);
-        let (id, act) = (MessageId(format!("forward {copy}")), Act::Data { set, remove: Vec::new() });
+        let id = MessageId(format!("forward {copy}"));
+        let act = Act::Data { set, remove: Vec::new() };
         let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
         self.caller
             .router

@@ -92,8 +92,8 @@ impl Caller {
         let mut page = match view {
             InboxView::Mine => self.work_of(agent.or_else(|| rights.account().cloned()), paging).await,
             InboxView::Waiting => self.waiting(queue, paging).await,
-            InboxView::Unattended => self.team_list(UnitList::Unattended, (agent, queue), paging).await,
-            InboxView::Open => self.team_list(UnitList::Open, (agent, queue), paging).await,
+            InboxView::Unattended => self.team_list(UnitList::Unattended, agent, queue, paging).await,
+            InboxView::Open => self.team_list(UnitList::Open, agent, queue, paging).await,
             InboxView::Parked => self.parked(agent, paging).await,
             InboxView::FollowUp => {
                 self.require_follow_ups()?;
@@ -122,7 +122,8 @@ impl Caller {
     async fn team_list(
         &self,
         list: UnitList,
-        (agent, queue): (Option<AgentId>, Option<String>),
+        agent: Option<AgentId>,
+        queue: Option<String>,
         paging: Paging,
     ) -> Result<InboxRows, Problem> {
         self.rights().require(Permission::ListInbox)?;
@@ -159,7 +160,8 @@ impl Caller {
             self.router.workbins(Vec::new(), units, paging)
         };
         let (heads, page) = tokio::join!(self.heads(held), parked);
-        let (mut heads, page) = (heads?, page?);
+        let mut heads = heads?;
+        let page = page?;
         heads.retain(|(id, _)| page.heads.iter().all(|(parked, _)| parked != id));
         heads.sort_by_key(|(_, head)| head.started);
         heads.extend(page.heads);
@@ -168,7 +170,8 @@ impl Caller {
 
     /// An agent sees the queues from which they may pull.
     async fn waiting(&self, queue: Option<String>, paging: Paging) -> Result<InboxRows, Problem> {
-        let (center, rights) = (self.shared.center(), self.rights());
+        let center = self.shared.center();
+        let rights = self.rights();
         let units = self.who.units.clone();
         let mut filter = SessionFilter { limit: paging.limit + 1, units, ..SessionFilter::default() };
         (filter.after_time, filter.after_session) =
@@ -204,7 +207,9 @@ impl Caller {
     }
 
     async fn parked(&self, agent: Option<AgentId>, paging: Paging) -> Result<InboxRows, Problem> {
-        let (center, rights, units) = (self.shared.center(), self.rights(), self.who.units.clone());
+        let center = self.shared.center();
+        let rights = self.rights();
+        let units = self.who.units.clone();
         let reader = rights.limited_to(Permission::OpenWorkbins)?.cloned();
         // A few workbins are cheaper to merge than the unit's list is to filter.
         let has_many = reader.is_none()

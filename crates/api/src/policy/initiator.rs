@@ -32,7 +32,9 @@ pub enum Initiator {
 impl Initiator {
     /// Follows reopenings and follow-up replies back to the customer's message or the start of the thread.
     pub async fn of(shared: &ApiState, session: SessionId) -> Result<Self, Problem> {
-        let (center, mut current, mut has_customer_returned) = (shared.center(), session, false);
+        let center = shared.center();
+        let mut current = session;
+        let mut has_customer_returned = false;
         for _ in 0..CONVERSATIONS_MAX {
             let first =
                 read(shared, current, Seq(0), 1).await?.and_then(|page| page.events.into_iter().next());
@@ -133,7 +135,8 @@ fn earlier(birth: &SessionInit) -> Option<SessionId> {
 }
 
 async fn has_customer_written(shared: &ApiState, session: SessionId) -> Result<bool, Problem> {
-    let (mut customer, mut from) = (None, Seq(0));
+    let mut customer = None;
+    let mut from = Seq(0);
     while let Some(page) = read(shared, session, from, PAGE_EVENTS).await? {
         for event in &page.events {
             if let EventKind::Joined(party) = &event.what

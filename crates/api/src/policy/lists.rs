@@ -29,17 +29,19 @@ impl Caller {
 
     /// The part of the live board that the caller may see.
     pub async fn board(&self) -> Response {
-        let (shared, router) = (&self.shared, &*self.router);
+        let shared = &self.shared;
+        let router = &*self.router;
         let (seen, today, ()) = tokio::join!(
             recent_overview(shared, router),
             today::recent(shared, router, &self.who),
             self.refresh_counts(),
         );
         self.audit_list("board");
-        let (center, follow_ups) = (router.center(), latest_follow_up_count(router, &self.who));
+        let center = router.center();
+        let follow_ups = latest_follow_up_count(router, &self.who);
         let unattended = Unattended::latest(router, &self.who).and_then(|it| it.count(&center, &self.who));
-        let (view, snapshot) =
-            (View { center: &center, who: &self.who, parts: None }, shared.boards.snapshot(router, &seen));
+        let view = View { center: &center, who: &self.who, parts: None };
+        let snapshot = shared.boards.snapshot(router, &seen);
         let board = view.board(&seen, &snapshot.index, &router.queues(), today.as_deref());
         Json(Board { follow_ups, unattended, ..board }).into_response()
     }
@@ -55,7 +57,8 @@ impl Caller {
                 renewal: self.renewal,
             })
         };
-        let (who, agent) = (self.acting(Permission::Connect)?, self.agent().ok().map(at_work));
+        let who = self.acting(Permission::Connect)?;
+        let agent = self.agent().ok().map(at_work);
         let grant = Some(Box::new(self.grant.clone().without_expiry()));
         Ok(Peer { who, only: None, agent, grant, recipient: None, expires: self.expires })
     }
@@ -109,7 +112,8 @@ impl Caller {
 impl Conversation {
     /// A page of its thread.
     pub async fn thread(&self, paging: Paging) -> Result<RecordPage, Problem> {
-        let (head, rights) = (&self.summary.head, self.caller.rights());
+        let head = &self.summary.head;
+        let rights = self.caller.rights();
         let mut page = self.caller.router.thread(head.thread.unwrap_or(head.id), paging).await?;
         // A service may have moved to another unit between two conversations.
         page.heads.retain(|(_, head)| rights.covers(Permission::OpenWorkbins, &head.unit, true));

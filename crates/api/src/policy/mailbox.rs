@@ -16,7 +16,8 @@ impl Caller {
         name: &str,
         before: Option<u32>,
     ) -> Result<(Vec<Unread>, Option<u32>), Problem> {
-        let (channels, center) = (self.shared.channels.get().ok_or(Code::NotFound)?, self.shared.center());
+        let channels = self.shared.channels.get().ok_or(Code::NotFound)?;
+        let center = self.shared.center();
         let channel = center.channels.get(name).ok_or(Code::NoChannel)?;
         let service = center.services.get(&channel.service).ok_or(Code::NoChannel)?;
         let [is_visible, shows_headers] = [Permission::SeeChannels, Permission::ListRecords]

@@ -35,7 +35,8 @@ struct Scan {
 /// The orphaned workbins of all units.
 pub(super) async fn find(shared: &ApiState, router: &dyn StaffRouter) -> Result<Arc<Orphans>, RequestError> {
     let mut last = shared.orphans.0.lock().await;
-    let (center, now) = (shared.center(), shared.runtime.monotonic());
+    let center = shared.center();
+    let now = shared.runtime.monotonic();
     let is_fresh = |scan: &&Scan| scan.version == center.version && now.saturating_sub(scan.at) < SCAN_EVERY;
     if let Some(scan) = last.as_ref().filter(is_fresh) {
         return Ok(scan.orphans.clone());

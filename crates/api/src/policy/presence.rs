@@ -35,7 +35,9 @@ pub(super) fn note(caller: &Caller, request: &Parts) {
         || (request.method != Method::GET
             && ["/v1/offers/", "/v1/sessions/"].iter().any(|prefix| path.starts_with(prefix)));
     let Some(Ok((agent, device))) = is_work.then(|| caller.agent()) else { return };
-    let (agent, device, shared) = (agent.clone(), device.to_owned(), &caller.shared);
+    let agent = agent.clone();
+    let device = device.to_owned();
+    let shared = &caller.shared;
     if !shared.heartbeats.is_first(shared.runtime.now().0 / PERIOD, (agent.clone(), device.clone())) {
         return;
     }

@@ -79,7 +79,8 @@ impl Caller {
     }
 
     async fn scope(&self, params: &Params, filters: &RecordQuery) -> Result<Records, Problem> {
-        let (rights, caller) = (self.rights(), self.clone());
+        let rights = self.rights();
+        let caller = self.clone();
         let related = access_through(&self.shared, &*self.router, self, through_session(params)?).await?;
         let contact = listed_contact(&*self.router, params, related.as_ref()).await?;
         let agent = rights.limited_to(Permission::ListRecords)?.cloned();
@@ -139,7 +140,8 @@ impl Records {
 
     /// Lets the filters on identifiers also match the conversations of the contacts that the caller may find.
     pub async fn add_linked(&self, filters: &mut RecordQuery, params: &Params) -> Result<(), Problem> {
-        let (reader, center) = (self.router().contacts(), self.router().center());
+        let reader = self.router().contacts();
+        let center = self.router().center();
         if center.level < LEVEL || !self.caller.rights().may(Permission::FindContacts) {
             return Ok(());
         }
@@ -194,7 +196,8 @@ impl Records {
 
     /// Limits a request to the index to this scope.
     pub async fn search(&self, mut request: Request) -> Result<ScopedSearch, Problem> {
-        let (kind, units) = (Kind::Conversation, self.who.units.clone());
+        let kind = Kind::Conversation;
+        let units = self.who.units.clone();
         if let Some(id) = self.contact {
             request.ids = Some(match find_contact(self.router(), id).await? {
                 Some(contact) => contact_entries(self.router(), &contact, &units, kind).await?,

@@ -68,7 +68,8 @@ struct Concerned {
 
 /// The address after an edit, if that changes it; empty if none is left.
 fn edited_address(current: &str, contact: &Contact, edit: &Edit, concerned: Concerned) -> Option<String> {
-    let (added, removed) = (emails(&edit.add_identifiers), emails(&edit.remove_identifiers));
+    let added = emails(&edit.add_identifiers);
+    let removed = emails(&edit.remove_identifiers);
     let mut held = held_emails(contact, current);
     held.retain(|address| !removed.contains(address));
     held.extend_from_slice(&added);
@@ -172,7 +173,8 @@ impl Caller {
         }
         let query =
             HistoryQuery { units: self.who.units.clone(), limit: limits::RECENT, cursor: None, items: false };
-        let (mut found, mut people) = (Vec::new(), BTreeSet::new());
+        let mut found = Vec::new();
+        let mut people = BTreeSet::new();
         for entry in reader.history(contact, &query).await.map_err(unavailable)?.entries {
             let HistoryEntry::Conversation { head, verified } = entry else { continue };
             let name = reader.link(head.id).await.map_err(unavailable)?.and_then(|link| link.supplied?.name);
@@ -191,7 +193,8 @@ impl Caller {
     async fn redirect(&self, id: &MessageId, summary: &Summary, address: String) -> Result<(), Problem> {
         let Ok(who) = self.acting(Permission::Write) else { return Ok(()) };
         let system = || Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-        let (own, paging) = (&summary.head, Paging { limit: RECORDS_PAGE, cursor: None });
+        let own = &summary.head;
+        let paging = Paging { limit: RECORDS_PAGE, cursor: None };
         let mut others = self.router.thread(own.thread.unwrap_or(own.id), paging).await?.heads;
         others.retain(|(session, _)| *session != own.id);
         for (session, _) in others.split_off(others.len().saturating_sub(limits::RECENT)) {
@@ -212,7 +215,8 @@ impl Caller {
         address: String,
     ) -> Result<(), Problem> {
         let hash = self.shared.signer.derive("reply address", &[id.0.as_str()]);
-        let (id, session) = (MessageId(format!("address-{hash:032x}")), summary.head.id);
+        let id = MessageId(format!("address-{hash:032x}"));
+        let session = summary.head.id;
         if summary.head.state != RecordState::Closed {
             let mut set =
                 BTreeMap::from([(WRONG_ADDRESS.to_owned(), typed_address(summary).unwrap_or_default())]);

@@ -69,14 +69,16 @@ pub(super) async fn access_through(
     let Some(session) = through else { return Ok(None) };
     let held = held_summary(shared, caller, session).await;
     shared.audit_access(&caller.event("history_read").object(session), held.is_ok());
-    let (head, center) = (held?.head, shared.center());
+    let head = held?.head;
+    let center = shared.center();
     let attribute = identifying_attribute(&center, &head);
     let contact = if center.level >= LEVEL { Some(contact_id_of(router, session).await?) } else { None };
     if attribute.is_none() && contact.is_none() {
         let detail = "That conversation has no `customer`, `email` or `phone` attribute to search by.";
         return Err(Problem::field(Code::MalformedQuery, "through", detail));
     }
-    let (thread, units) = (head.thread.unwrap_or(session), caller.who.units.clone());
+    let thread = head.thread.unwrap_or(session);
+    let units = caller.who.units.clone();
     Ok(Some(RelatedAccess {
         session,
         thread,
@@ -159,7 +161,8 @@ pub(super) async fn related_summary(
         return Ok(Some(listed));
     }
     // A supervisor also reads the linked conversations of units that `reads` lists.
-    let (who, own) = (history_reader(&shared.center(), caller), &caller.who.units);
+    let who = history_reader(&shared.center(), caller);
+    let own = &caller.who.units;
     let rights = Rights::new(&shared.center(), &caller.who);
     if !rights.unit_wide(Permission::ReadHistory) || who.units.iter().all(|unit| own.contains(unit)) {
         return Ok(None);

@@ -55,7 +55,9 @@ pub fn find(responses: &Responses, units: &[String], query: &str, (known, most):
         .filter_map(|(name, response)| Some((query.rank(name, response, known)?, name, response)))
         .collect();
     matches.sort_by_key(|(rank, name, _)| (*rank, *name));
-    let (mut listing, mut budget, mut bytes) = (Listing::default(), Budget::default(), 0);
+    let mut listing = Listing::default();
+    let mut budget = Budget::default();
+    let mut bytes = 0;
     for (_, name, response) in matches.into_iter().take(most) {
         let template = response.text.text(languages(known));
         let text = known.render(template, &mut budget).unwrap_or_else(|error| {
@@ -86,8 +88,8 @@ impl Query {
     /// How well a response matches; smaller is better.
     fn rank(&self, name: &str, response: &Response, known: &Known) -> Option<usize> {
         let shortcut = response.shortcut.as_deref().unwrap_or_default();
-        let (category, text) =
-            (response.category.as_deref().unwrap_or_default(), response.text.text(languages(known)));
+        let category = response.category.as_deref().unwrap_or_default();
+        let text = response.text.text(languages(known));
         let by_key = |text: &str, fits: fn(&str, &str) -> bool| {
             !self.key.is_empty() && fits(&search_key(text), &self.key)
         };

@@ -92,7 +92,9 @@ fn read_with(
     mut find: impl FnMut(&str, Option<LibraryId>) -> Result<LibraryId, String>,
 ) -> Result<(Responses, String), Vec<String>> {
     let file = parse(name, text)?;
-    let (mut responses, mut findings, mut found) = (Responses::new(), Vec::new(), toml::Table::new());
+    let mut responses = Responses::new();
+    let mut findings = Vec::new();
+    let mut found = toml::Table::new();
     let mut attach = |path: &str| {
         let stored = file.files.as_ref().and_then(|files| LibraryId::parse(files.get_ref().get(path)?));
         let id = find(path, stored).map_err(|why| format!("the file `{path}` {why}"))?;
@@ -101,7 +103,8 @@ fn read_with(
     };
     let mut budget = Budget::default();
     for (key, entry) in file.response {
-        let (start, entry) = (entry.span().start, entry.into_inner());
+        let start = entry.span().start;
+        let entry = entry.into_inner();
         let attached = entry.file.as_deref().map(&mut attach).transpose();
         let checked = attached.and_then(|file| response(entry, file)).and_then(|response| match old {
             Some(old) => check_templates(&response, old.get(&key), &mut budget).map(|()| response),

@@ -33,13 +33,14 @@ pub fn with_hidden(text: &str, base: &str, responses: &Responses, units: &[Strin
     if hidden.peek().is_none() {
         return Some(text.to_owned());
     }
-    let (mut document, base): (DocumentMut, DocumentMut) = (text.parse().ok()?, base.parse().ok()?);
+    let mut document: DocumentMut = text.parse().ok()?;
+    let base: DocumentMut = base.parse().ok()?;
     let mut parent = Table::new();
     parent.set_implicit(true);
     document.entry("response").or_insert(Item::Table(parent));
     for (name, _) in hidden {
-        let (all, entry) =
-            (document.get_mut("response")?.as_table_like_mut()?, base.get("response")?.get(name)?);
+        let all = document.get_mut("response")?.as_table_like_mut()?;
+        let entry = base.get("response")?.get(name)?;
         if all.contains_key(name) {
             continue;
         }

@@ -58,13 +58,16 @@ impl Scene {
 /// # Errors
 /// A line is invalid. The error has its number and the expected form.
 pub fn read(text: &str) -> Result<Vec<Scene>, String> {
-    let (mut scenes, mut comments): (Vec<Scene>, Vec<String>) = (Vec::new(), Vec::new());
+    let mut scenes: Vec<Scene> = Vec::new();
+    let mut comments: Vec<String> = Vec::new();
     for (index, line) in text.lines().enumerate() {
-        let (number, plain) = (index + 1, line.trim());
+        let number = index + 1;
+        let plain = line.trim();
         if plain.starts_with('#') {
             comments.push(plain.to_owned());
         } else if let Some(title) = after_keyword(plain, "scene") {
-            let (title, comments) = (title.trim().to_owned(), std::mem::take(&mut comments));
+            let title = title.trim().to_owned();
+            let comments = std::mem::take(&mut comments);
             scenes.push(Scene { title, comments, number, ..Scene::default() });
         } else if !plain.is_empty() {
             let scene =
@@ -88,7 +91,8 @@ fn after_keyword<'a>(line: &'a str, keyword: &str) -> Option<&'a str> {
 
 /// Parses `key=value` pairs. A value with spaces must be in double quotes.
 pub fn pairs(text: &str) -> Result<Vec<(String, String)>, String> {
-    let (mut pairs, mut rest) = (Vec::new(), text.trim());
+    let mut pairs = Vec::new();
+    let mut rest = text.trim();
     while !rest.is_empty() {
         let (key, value) = rest.split_once('=').ok_or("expected key=value, such as service=support")?;
         if key.trim().contains(char::is_whitespace) {

@@ -244,7 +244,8 @@ impl<'a> View<'a> {
 
     /// The queues that an agent serves; for other callers, all queues of their units.
     fn queues(&self, index: &Index, queues: &BTreeMap<String, QueueStatus>) -> Vec<QueueRow<'a>> {
-        let (all, configured) = (&*index.overview, &self.center.queues);
+        let all = &*index.overview;
+        let configured = &self.center.queues;
         let visible: BTreeSet<&'a String> = match self.account().filter(|_| !self.supervises()) {
             Some((_, agent)) => agent.queues.iter().filter(|name| configured.contains_key(*name)).collect(),
             None => configured

@@ -210,7 +210,8 @@ async fn show_inbox_entry(
 }
 
 fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {
-    let (head, live) = (&row.head, row.live.as_ref());
+    let head = &row.head;
+    let live = row.live.as_ref();
     if let Some(inbox) = head.inbox.as_deref() {
         let due = head.parking.as_ref().map_or(head.started, |parking| parking.due);
         let (status, at) = inbox.open.map_or((InboxStatus::Parked, due), |it| (InboxStatus::Open, it.at));
@@ -237,10 +238,14 @@ fn status(row: &InboxRow) -> (InboxStatus, Time, Option<&AgentId>) {
 }
 
 fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
-    let (head, live, (status, at, agent)) = (&row.head, row.live.as_ref(), status(row));
+    let head = &row.head;
+    let live = row.live.as_ref();
+    let (status, at, agent) = status(row);
     let parking = head.parking.as_deref().filter(|_| status == InboxStatus::Parked);
-    let (inbox, excerpt) = (head.inbox.as_deref(), head.excerpt.as_deref());
-    let (wait, preview) = (inbox.and_then(|it| it.wait), excerpt.and_then(|it| it.preview.as_ref()));
+    let inbox = head.inbox.as_deref();
+    let excerpt = head.excerpt.as_deref();
+    let wait = inbox.and_then(|it| it.wait);
+    let preview = excerpt.and_then(|it| it.preview.as_ref());
     let unread = inbox.map_or(parking.is_some_and(|it| it.unread), |it| it.unread.is_some());
     InboxEntry {
         session: head.id.to_string(),

@@ -64,7 +64,7 @@ async fn replay_webhook(
 ) -> Result<Json<WebhookReplayed>, Problem> {
     let invalid = || Problem::malformed("session", "`session` must be a session ID.");
     let session = SessionId::parse(&body.session).ok_or_else(invalid)?;
-    let replayed = replay(&shared.center(), &caller, name, (session, Seq(body.from.unwrap_or(1)))).await;
+    let replayed = replay(&shared.center(), &caller, name, session, Seq(body.from.unwrap_or(1))).await;
     shared.audit_access(&caller.event("webhook_replay").object(session), replayed.is_ok());
     let Replayed { sent, next, error } = replayed?;
     let (reason, code) = error.map_or((None, None), |error| (Some(error.reason.into()), error.code));
@@ -75,7 +75,8 @@ async fn replay(
     center: &Center,
     caller: &Caller,
     name: String,
-    (session, from): (SessionId, Seq),
+    session: SessionId,
+    from: Seq,
 ) -> Result<Replayed, Problem> {
     caller.rights().require(Permission::ReplayWebhook)?;
     if center.level < MESSAGING_LEVEL {

@@ -90,8 +90,8 @@ async fn list_workbins(
         own: false,
     });
     // Earlier releases accept any query.
-    let (has_all, own) =
-        (params.unwrap_or_default().text("agents") != Some("none"), caller.rights().account());
+    let has_all = params.unwrap_or_default().text("agents") != Some("none");
+    let own = caller.rights().account();
     let personal = center
         .agents
         .iter()

@@ -56,7 +56,8 @@ pub fn format(headers: &HeaderMap, params: &Params) -> Result<Format, Problem> {
 pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Result<Response, Problem> {
     let first = client_page(&shared, reader.who.clone(), reader.session, Seq(0), PAGE_EVENTS).await?;
     let first = paging::fit(first);
-    let (first_charge, edits) = (unread::charge(paging::page_bytes(&first)), unread::charge(0));
+    let first_charge = unread::charge(paging::page_bytes(&first));
+    let edits = unread::charge(0);
     let kind = match format {
         Format::Json => "application/json",
         Format::Xml => "application/xml; charset=utf-8",

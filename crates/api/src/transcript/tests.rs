@@ -23,12 +23,14 @@ const TEXTS: [&str; 6] = [
 ];
 
 fn event(seq: u64, by: u32, what: EventKind) -> Arc<Event> {
-    let (at, by) = (Time(1_795_525_200_000 + seq * 700), Actor::Party(PartyId(by)));
+    let at = Time(1_795_525_200_000 + seq * 700);
+    let by = Actor::Party(PartyId(by));
     Arc::new(Event { seq: Seq(seq), at, by, audience: Audience::All, id: None, masked: 0, what })
 }
 
 fn write(format: Format, staff: bool, events: &[Arc<Event>]) -> String {
-    let (events_now, voices) = (events.to_vec(), Vec::new());
+    let events_now = events.to_vec();
+    let voices = Vec::new();
     let first = EventPage { events: events_now, next: Seq(9), more: false, phase: Phase::Online, voices };
     let mut writer = Writer::new(format, SessionId([1; 16]), staff, &first);
     let mut out = Vec::new();
@@ -42,7 +44,8 @@ fn write(format: Format, staff: bool, events: &[Arc<Event>]) -> String {
 /// The texts of all elements of one name, as a parser that normalizes line ends sees them.
 fn texts(xml: &str, name: &str) -> Vec<String> {
     let mut reader = quick_xml::Reader::from_str(xml);
-    let (mut out, mut inside) = (Vec::new(), None::<String>);
+    let mut out = Vec::new();
+    let mut inside = None::<String>;
     loop {
         match reader.read_event().unwrap() {
             XmlEvent::Start(start) if start.name().as_ref() == name => inside = Some(String::new()),

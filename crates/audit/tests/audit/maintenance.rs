@@ -53,7 +53,8 @@ async fn an_expiry_that_is_interrupted_anywhere_leaves_no_row_after_the_next() {
 
 #[tokio::test(start_paused = true)]
 async fn restored_entries_equal_the_exported_ones_and_a_second_run_adds_nothing() {
-    let (source, target) = (filled().await, Node::start());
+    let source = filled().await;
+    let target = Node::start();
     let exported = source.all().await;
     let read: Vec<_> = exported.iter().map(|entry| Entry::from_bytes(&entry.to_bytes()).unwrap()).collect();
     assert_eq!(contains(&*target.store, &read[0]).await, Ok(false));

@@ -66,8 +66,8 @@ pub struct Node {
 
 impl Node {
     pub fn start() -> Self {
-        let (store, is_enabled) =
-            (Arc::new(Faulty::new(Arc::<Memory>::default())), Arc::new(AtomicBool::new(true)));
+        let store = Arc::new(Faulty::new(Arc::<Memory>::default()));
+        let is_enabled = Arc::new(AtomicBool::new(true));
         let clock = Arc::new(Clock { real: Real::start(), now: AtomicU64::new(MARCH) });
         let flag = is_enabled.clone();
         let log = AuditLog::start(store.clone(), clock.clone(), "n1", move || flag.load(SeqCst));
@@ -89,7 +89,8 @@ impl Node {
 
     /// The stored entries of all pages.
     pub async fn find(&self, filter: &Filter, limit: usize) -> Vec<Entry> {
-        let (mut entries, mut cursor) = (Vec::new(), None);
+        let mut entries = Vec::new();
+        let mut cursor = None;
         loop {
             let page = query(&*self.store, filter, cursor, limit).await.expect("readable");
             assert!(page.entries.len() <= limit);

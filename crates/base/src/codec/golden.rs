@@ -33,9 +33,11 @@ pub fn assert_golden<T: PartialEq + Debug>(
     decode: impl Fn(&[u8]) -> Decoded<T>,
     as_written_today: impl Fn(Vec<u8>) -> Vec<u8>,
 ) {
-    let (mut lines, mut missing) = (golden(file), String::new());
+    let mut lines = golden(file);
+    let mut missing = String::new();
     for (name, value) in samples {
-        let (name, written) = (name.as_ref(), hex(&encode(value)));
+        let name = name.as_ref();
+        let written = hex(&encode(value));
         let Some(line) = lines.remove(name) else {
             missing += &format!("{name} {written}\n");
             continue;

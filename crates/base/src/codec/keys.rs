@@ -17,7 +17,8 @@ impl Keys {
     /// `count` consecutive keys.
     #[must_use]
     pub const fn range(first: u64, count: u64) -> Self {
-        let (mut bits, mut key) = ([0; 2], first);
+        let mut bits = [0; 2];
+        let mut key = first;
         while key < first + count {
             bits[key as usize / 128] |= 1 << (key % 128);
             key += 1;

@@ -54,7 +54,8 @@ fn escape(text: &[u8], at: usize) -> Option<(usize, char)> {
 
 /// One percent-encoded UTF-8 character.
 fn percent(text: &[u8]) -> Option<(usize, char)> {
-    let (mut bytes, mut at) = ([0; 4], 0);
+    let mut bytes = [0; 4];
+    let mut at = 0;
     for length in 1..=bytes.len() {
         let (width, byte) = percent_byte(&text[at..])?;
         (bytes[length - 1], at) = (byte, at + width);

@@ -29,8 +29,10 @@ pub(super) fn tokens(text: &str) -> Option<Vec<Token>> {
         return None;
     }
     let bytes = text.as_bytes();
-    let (mut tokens, mut at) = (Vec::<Token>::new(), 0);
-    let (mut after_value, mut depth) = (false, 0_usize);
+    let mut tokens = Vec::<Token>::new();
+    let mut at = 0;
+    let mut after_value = false;
+    let mut depth = 0_usize;
     while let Some(byte) = bytes.get(at) {
         let start = at;
         at += 1;
@@ -137,9 +139,13 @@ impl Masks {
     /// Masks each token. A masked number becomes a string.
     pub(super) fn hide_json<'a>(&self, text: &'a str, tokens: &[Token], depth: usize) -> Masked<'a> {
         let spanning = self.spanning_hits(text);
-        let (mut shown, mut live, mut hits) = (String::new(), String::new(), Vec::new());
-        let (mut copied, mut has_live) = (0, false);
-        let (mut keys, mut key) = (Keys::default(), Cow::Borrowed(""));
+        let mut shown = String::new();
+        let mut live = String::new();
+        let mut hits = Vec::new();
+        let mut copied = 0;
+        let mut has_live = false;
+        let mut keys = Keys::default();
+        let mut key = Cow::Borrowed("");
         for token in tokens {
             let value = token.decode(text);
             let content = token.content(text);

@@ -37,7 +37,8 @@ impl Label {
             (text.len().saturating_sub(WINDOW_BYTES)..text.len()).find(|at| text.is_char_boundary(*at));
         let window = text[start.unwrap_or(text.len())..].to_lowercase();
         let words = window.rsplit(|c: char| c.is_ascii() && !c.is_ascii_alphabetic());
-        let (mut is_adjacent, mut is_near) = (true, true);
+        let mut is_adjacent = true;
+        let mut is_near = true;
         for word in words.filter(|word| !word.is_empty()).take(WINDOW_WORDS) {
             if is_listed(CARD, word) {
                 return Self::Card;

@@ -172,7 +172,8 @@ pub(super) fn consists_of<'a>(
     let names = names.into_iter().map(|name| (search_key(name), false));
     let names: Vec<_> = names.filter(|(name, _)| !name.is_empty()).collect();
     let key = search_key(text);
-    let (mut rest, mut has_courtesy) = (key.as_str(), false);
+    let mut rest = key.as_str();
+    let mut has_courtesy = false;
     while !rest.is_empty() {
         let found =
             phrases.candidates(rest.bytes().next()).chain(&names).find_map(|(phrase, is_courtesy)| {

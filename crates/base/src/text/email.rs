@@ -32,7 +32,8 @@ pub fn find_address(text: &str) -> Option<String> {
     let parts: Vec<&str> = text.split('@').collect();
     let mut found: Option<String> = None;
     for pair in parts.windows(2) {
-        let (local, domain) = (local_part(pair[0]), domain_part(pair[1]));
+        let local = local_part(pair[0]);
+        let domain = domain_part(pair[1]);
         if local.trim_start_matches('+').is_empty() {
             // A handle such as `@cora`, or "at" in a sentence.
             continue;

@@ -45,7 +45,8 @@ const NEGATIVE_WORDS: &str =
 
 /// Which bytes are ASCII, but no letter or digit.
 static IS_SEPARATOR: [bool; 256] = {
-    let (mut table, mut byte) = ([false; 256], 0_u8);
+    let mut table = [false; 256];
+    let mut byte = 0_u8;
     while byte.is_ascii() {
         table[byte as usize] = !byte.is_ascii_alphanumeric();
         byte += 1;
@@ -57,7 +58,8 @@ static IS_SEPARATOR: [bool; 256] = {
 #[must_use]
 pub fn search_key(text: &str) -> String {
     // This runs for every message, so only the words that need the Unicode tables use them.
-    let (mut key, mut rest) = (String::with_capacity(text.len()), text);
+    let mut key = String::with_capacity(text.len());
+    let mut rest = text;
     while !rest.is_empty() {
         let end = rest.bytes().position(|byte| IS_SEPARATOR[usize::from(byte)]).unwrap_or(rest.len());
         let part = &rest[..end];
@@ -88,7 +90,8 @@ pub fn contains_phrase(text: &str, phrase: &str) -> bool {
     };
     let is_affix = |all: &str, part: Option<&str>| all.split(',').any(|affix| Some(affix) == part);
     text.match_indices(&wanted).any(|(at, _)| {
-        let (before, after) = (&text[..at], &text[at + wanted.len()..]);
+        let before = &text[..at];
+        let after = &text[at + wanted.len()..];
         // An affix has a few letters, so the search for it need not cross a long word.
         let start = before.char_indices().rev().nth(5).map_or(0, |(start, _)| start);
         let end = after.char_indices().nth(5).map_or(after.len(), |(end, _)| end);
@@ -122,7 +125,8 @@ pub fn match_choice(answer: &str, choices: &[&str]) -> Match {
     let mut found: Vec<usize> = (0..choices.len()).filter(|at| fold(choices[*at]) == literal).collect();
     if found.is_empty() {
         let answer = without_emoticon(answer);
-        let (answer, keys) = (Key::of(answer), choices.iter().map(|choice| Key::of(choice)).collect());
+        let answer = Key::of(answer);
+        let keys = choices.iter().map(|choice| Key::of(choice)).collect();
         found = closest(&answer, keys);
     }
     match found.as_slice() {
@@ -208,7 +212,8 @@ struct Key {
 
 impl Key {
     fn of(text: &str) -> Self {
-        let (mut key, mut gap) = (Self::default(), String::new());
+        let mut key = Self::default();
+        let mut gap = String::new();
         for c in NFKD.normalize(text).chars().flat_map(char::to_lowercase) {
             match class(c) {
                 Class::Ignored => {}

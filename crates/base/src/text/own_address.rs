@@ -105,7 +105,8 @@ impl<'a> Mention<'a> {
         let sides = [self.before, self.after];
         let before = format!(" {} ", search_key(self.before));
         let last = |cues: &[String]| cues.iter().filter_map(|cue| before.rfind(cue.as_str())).max();
-        let (mistake, replacement) = (last(&MISTAKE_KEYS), last(&REPLACEMENT_KEYS));
+        let mistake = last(&MISTAKE_KEYS);
+        let replacement = last(&REPLACEMENT_KEYS);
         let is_rejected = sides.iter().any(|side| contains_any(side, &REJECTION_KEYS));
         sides.iter().all(|side| consists_of(&CORRECTING, side, []))
             && !contains_any(self.after, &MISTAKE_KEYS)
@@ -133,7 +134,8 @@ impl Correction {
             text.split_whitespace().map(|word| if is_saved(word) { SAVED } else { word }).collect();
         let rest = words.join(" ");
         let has = |cues: &[String]| contains_any(&rest, cues);
-        let (names_saved, names_other) = (words.contains(&SAVED), rest.contains(['@', '＠']));
+        let names_saved = words.contains(&SAVED);
+        let names_other = rest.contains(['@', '＠']);
         let is_doubted = has(&DOUBT_KEYS)
             || has(&REJECTION_KEYS)
             || (names_saved || names_other) && has(&MISTAKE_KEYS)
@@ -153,6 +155,7 @@ fn is_neutral(text: &str) -> bool {
 }
 
 fn is_similar(one: &str, other: &str) -> bool {
-    let (one, other) = (one.to_lowercase(), other.to_lowercase());
+    let one = one.to_lowercase();
+    let other = other.to_lowercase();
     one.split('@').next() == other.split('@').next() || is_typo_of(&one, &other)
 }

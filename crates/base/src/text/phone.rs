@@ -86,7 +86,8 @@ fn read_once(typed: &str, region: Option<&str>) -> Option<(String, Option<Guess>
     let as_typed = complete(&typed, region);
     let other = region.and_then(|_| with_plus(&typed)).filter(|other| Some(other) != as_typed.as_ref());
     let Some(other) = other else { return as_typed.map(|number| (number, None)) };
-    let (digits, is_other_in_use) = (&other[1..], is_in_use(&other));
+    let digits = &other[1..];
+    let is_other_in_use = is_in_use(&other);
     let Some(national) = as_typed else {
         let is_meant = is_other_in_use && digits.len() >= INTERNATIONAL_DIGITS;
         return is_meant.then_some((other, Some(Guess::International)));

@@ -19,7 +19,8 @@ pub fn strip(text: &str) -> &str {
         Some((first, rest)) if is_salutation(first.trim()) => rest.trim_start(),
         Some(_) | None => text.trim(),
     };
-    let (mut rest, mut below) = (text, "");
+    let mut rest = text;
+    let mut below = "";
     for _ in 0..SIGN_OFF_LINES {
         let (above, line) = rest.rsplit_once('\n').unwrap_or(("", rest));
         // A name follows a sign-off, whereas a number or an address may be the answer.

@@ -82,7 +82,8 @@ pub fn of(text: &str) -> u128 {
     if text.len() > TEXT_BYTES_MAX {
         return UNKNOWN;
     }
-    let (mut stems, mut endings) = (0, 0);
+    let mut stems = 0;
+    let mut endings = 0;
     for word in words(&key(text)) {
         if has_digit(word) {
             endings |= bits(word.chars().rev().take(NUMBER_CHARS));

@@ -28,7 +28,9 @@ impl FileId {
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let mut parts = text.strip_prefix(PREFIX)?.split('-');
-        let (key, hash, scanned) = (parts.next()?, parts.next()?, parts.next()?);
+        let key = parts.next()?;
+        let hash = parts.next()?;
+        let scanned = parts.next()?;
         let is_hex = |text: &str, len| {
             text.len() == len && text.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'))
         };

@@ -187,7 +187,8 @@ fn choice_reply(data: &Value) -> InboundMessage {
 }
 
 fn form_reply(data: &Value) -> InboundMessage {
-    let (mut lines, mut values) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut values = Vec::new();
     for page in data["dynamic"]["selections"].list() {
         let entries = page["items"]
             .list()

@@ -69,7 +69,8 @@ fn forward(app_secrets: &[Secret], forward: &Forward, prune: impl Fn(&mut Value)
     };
     let mut body = json::parse(&forward.request.body);
     retain(&mut body, "entry", prune);
-    let (key, body) = (secret.expose().as_bytes(), body.to_string());
+    let key = secret.expose().as_bytes();
+    let body = body.to_string();
     request
         .headers
         .retain(|(name, _)| ![SIGNATURE, LEGACY_SIGNATURE, "content-type"].contains(&name.as_str()));

@@ -146,7 +146,8 @@ impl Download {
     /// A plain download that keeps what the webhook said about the file.
     #[must_use]
     pub fn new(request: Request, media: &MediaRef) -> Self {
-        let (name, mime) = (media.name.clone(), media.mime.clone());
+        let name = media.name.clone();
+        let mime = media.mime.clone();
         Self { request, cipher: None, error_types: &[], name, mime, size: media.size, is_unlisted: false }
     }
 }

@@ -253,7 +253,8 @@ impl Request {
         for (name, value) in fields {
             prefix += &format!("{}\r\n\r\n{value}\r\n", start(name));
         }
-        let (file_name, mime) = (quotable(&file.name), quotable(&file.mime));
+        let file_name = quotable(&file.name);
+        let mime = quotable(&file.mime);
         prefix += &format!("{}; filename=\"{file_name}\"\r\nContent-Type: {mime}\r\n\r\n", start(name));
         let suffix = format!("\r\n--{boundary}--\r\n");
         let body =

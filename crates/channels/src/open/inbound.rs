@@ -56,7 +56,8 @@ pub(super) fn customer(object: &Value) -> Parsed<Address> {
     if !object.is_object() {
         return Err(InvalidBody::Syntax);
     }
-    let (to, from) = (&object["channel"]["to"]["id"], &object["channel"]["from"]["id"]);
+    let to = &object["channel"]["to"]["id"];
+    let from = &object["channel"]["from"]["id"];
     let is_recipient = if object["type"] == "Receipt" { !to.is_null() } else { is_outbound(object) };
     if is_recipient { id(to, "channel.to.id") } else { id(from, "channel.from.id") }.map(Address::user)
 }

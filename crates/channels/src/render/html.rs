@@ -9,7 +9,9 @@ use crate::Markup;
 /// A message with its formatting, links and lists.
 #[must_use]
 pub fn from_markdown(text: &str) -> String {
-    let (mut html, mut copied, mut is_in_link) = (String::new(), 0, false);
+    let mut html = String::new();
+    let mut copied = 0;
+    let mut is_in_link = false;
     for (range, replacement) in edits(text, Markup::Plain, true) {
         let Some(between) = text.get(copied..range.start) else { continue };
         html += &if is_in_link { escape(between) } else { with_links(between) };
@@ -49,7 +51,10 @@ fn with_links(text: &str) -> String {
 
 /// Keeps line breaks and indentation, and turns runs of list items into lists.
 fn with_lines(text: &str) -> String {
-    let (mut html, mut list, mut is_code, mut separator) = (String::new(), None, false, "");
+    let mut html = String::new();
+    let mut list = None;
+    let mut is_code = false;
+    let mut separator = "";
     for line in text.lines() {
         let item = list_item(line).filter(|_| !is_code);
         let element = item.as_ref().map(|(element, _)| *element);

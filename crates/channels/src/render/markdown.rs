@@ -22,7 +22,8 @@ type Edit = (Range<usize>, String);
 /// The text as the provider must receive it.
 #[must_use]
 pub fn convert(text: &str, markup: Markup) -> String {
-    let (mut converted, mut copied) = (String::new(), 0);
+    let mut converted = String::new();
+    let mut copied = 0;
     for (range, replacement) in edits(text, markup, false) {
         if let Some(between) = text.get(copied..range.start) {
             converted.extend([between, &replacement]);
@@ -123,7 +124,8 @@ impl<'a> Converter<'a> {
             Tag::Emphasis => marker("_", "em"),
             // One word after the fence names a language. More than that is content.
             Tag::CodeBlock(CodeBlockKind::Fenced(info)) if !info.contains(' ') => {
-                let ((before, after), end) = (marker("```", "pre"), content.start + label.trim_end().len());
+                let (before, after) = marker("```", "pre");
+                let end = content.start + label.trim_end().len();
                 return self.edits.extend([(whole.start..content.start, before), (end..whole.end, after)]);
             }
             Tag::Link { link_type: LinkType::Inline, .. }
@@ -213,10 +215,12 @@ fn literal_stars(text: &str) -> Vec<Range<usize>> {
         let between = &text[left.end..right.start];
         between.len() <= 2 && between.chars().all(|c| " -./_+@,()".contains(c))
     };
-    let (mut literal, mut is_open) = (Vec::new(), false);
+    let mut literal = Vec::new();
+    let mut is_open = false;
     for chain in runs.chunk_by(are_joined) {
         for (index, run) in chain.iter().enumerate() {
-            let (before, after) = (text[..run.start].chars().next_back(), text[run.end..].chars().next());
+            let before = text[..run.start].chars().next_back();
+            let after = text[run.end..].chars().next();
             let may_close = index == 0 && before.is_some_and(|c| !c.is_whitespace() && !"(+\"".contains(c));
             let may_open = index + 1 == chain.len()
                 && after.is_some_and(|c| !c.is_whitespace() && !".,;:!?)\"".contains(c));

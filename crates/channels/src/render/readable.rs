@@ -12,7 +12,8 @@ pub fn lines<T: AsRef<str>>(lines: impl IntoIterator<Item = T>) -> String {
 pub fn location(latitude: f64, longitude: f64, details: &[&str]) -> String {
     // Five decimals are about a meter. Longer runs of digits could be masked as card or phone numbers.
     let round = |degrees: f64| (degrees * 1e5).round() / 1e5;
-    let (latitude, longitude) = (round(latitude), round(longitude));
+    let latitude = round(latitude);
+    let longitude = round(longitude);
     let link = format!("https://www.openstreetmap.org/?mlat={latitude}&mlon={longitude}");
     match lines(details) {
         details if details.is_empty() => format!("Location: {link}"),

@@ -32,7 +32,9 @@ pub fn segments_in(text: &str, encoding: Encoding) -> Vec<&str> {
         grapheme.split_inclusive(move |_: char| is_oversized)
     });
     let mut segments = Vec::new();
-    let (mut start, mut end, mut used) = (0, 0, 0);
+    let mut start = 0;
+    let mut end = 0;
+    let mut used = 0;
     for piece in pieces {
         let units = encoding.units(piece);
         if used + units > concatenated {

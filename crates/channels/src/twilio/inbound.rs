@@ -51,7 +51,8 @@ pub(super) fn events(request: &RawRequest) -> Vec<InboundEvent> {
 fn event(customer: &str, provider_id: String, kind: InboundKind) -> InboundEvent {
     let is_number = customer.trim_start_matches('+').bytes().all(|byte| byte.is_ascii_digit());
     let address = if is_number { Address::phone(customer) } else { Address::user(customer) };
-    let (account, profile) = (String::new(), Profile::default());
+    let account = String::new();
+    let profile = Profile::default();
     InboundEvent { account, addresses: vec![address], provider_id, sent_at: None, profile, kind }
 }
 

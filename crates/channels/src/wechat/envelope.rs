@@ -39,7 +39,8 @@ fn verify(
     encrypted: &str,
 ) -> Result<(), InvalidSignature> {
     let parameter = |name: &str| request.parameter(name).ok_or(InvalidSignature);
-    let (timestamp, nonce) = (parameter("timestamp")?, parameter("nonce")?);
+    let timestamp = parameter("timestamp")?;
+    let nonce = parameter("nonce")?;
     let mut parts = [account.token.expose(), &timestamp, &nonce, encrypted];
     parts.sort_unstable();
     let expected = hex(digest::digest(&digest::SHA1_FOR_LEGACY_USE_ONLY, parts.concat().as_bytes()).as_ref());

@@ -13,7 +13,8 @@ pub(super) fn event(document: &[u8]) -> InboundEvent {
     let (Some(customer), Some(name)) = (fields.get("FromUserName"), fields.get("MsgType")) else {
         return InboundEvent::ignored(account, Ignored::Malformed);
     };
-    let (name, time) = (name.to_ascii_lowercase(), fields.text("CreateTime"));
+    let name = name.to_ascii_lowercase();
+    let time = fields.text("CreateTime");
     let kind = match name.as_str() {
         "event" => notice(&fields),
         // Connected hardware reports these.

@@ -17,7 +17,9 @@ impl Fields {
     pub(super) fn parse(document: &[u8]) -> Option<Self> {
         let document = String::from_utf8_lossy(document);
         let mut reader = Reader::from_str(&document);
-        let (mut fields, mut depth, mut text) = (BTreeMap::new(), 0, String::new());
+        let mut fields = BTreeMap::new();
+        let mut depth = 0;
+        let mut text = String::new();
         loop {
             match reader.read_event().ok()? {
                 Event::Start(_) if depth == DEPTH_MAX || fields.len() == FIELDS_MAX => return None,

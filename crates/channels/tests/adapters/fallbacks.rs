@@ -50,7 +50,8 @@ fn only_the_first_part_quotes() {
     let quotes = |capabilities| {
         split(&message, capabilities).iter().map(|it| it.reply_to.is_some()).collect::<Vec<_>>()
     };
-    let (whatsapp, sms) = (of(&whatsapp()), SMS);
+    let whatsapp = of(&whatsapp());
+    let sms = SMS;
     assert_eq!(quotes(&whatsapp), [true, false]);
     assert!(!quotes(&sms).contains(&true));
 }

@@ -25,7 +25,8 @@ impl Problem {
 }
 
 pub(super) fn warnings(center: &Center, findings: &Findings) -> Vec<Problem> {
-    let (mut problems, mut has_warned_of_email) = (Vec::new(), false);
+    let mut problems = Vec::new();
+    let mut has_warned_of_email = false;
     for (name, at) in findings.references.tables("service") {
         let Some(service) = center.services.get(name) else { continue };
         let warnings = [

@@ -117,7 +117,8 @@ fn check_webhooks(center: &Center, service: &str) -> Option<String> {
 
 /// A queue without agents passes, since they may be added later.
 fn check_weight(center: &Center, service: &Service) -> Option<String> {
-    let (weight, queue) = (service.weight?, &service.queue);
+    let weight = service.weight?;
+    let queue = &service.queue;
     let agents = center.agents.values().map(|agent| (agent.serves(), agent.capacity));
     let groups = center.sign_in.values().flat_map(|provider| provider.group.values());
     let all = agents.chain(groups.map(|group| (group.queues.as_slice(), group.capacity)));

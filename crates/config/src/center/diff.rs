@@ -64,7 +64,8 @@ impl fmt::Display for Change {
 /// The changes from `old` to `new`, by section and name. Their versions and levels are ignored.
 #[must_use]
 pub fn diff(old: &Center, new: &Center) -> Vec<Change> {
-    let (old, new) = (entries(old), entries(new));
+    let old = entries(old);
+    let new = entries(new);
     let mut changes = Vec::new();
     for id in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
         let path = |section: &str| format!("{section}.{}", id.name).trim_end_matches('.').to_owned();
@@ -83,7 +84,8 @@ pub fn diff(old: &Center, new: &Center) -> Vec<Change> {
 fn changed_keys(path: &str, old: &Values, new: &Values) -> Vec<Change> {
     let added = new.iter().filter(|(key, _)| find(old, key).is_none());
     let changes = old.iter().chain(added).filter_map(|(key, _)| {
-        let (from, to) = (find(old, key), find(new, key));
+        let from = find(old, key);
+        let to = find(new, key);
         (from != to).then(|| Change { path: format!("{path}.{key}"), how: difference(from, to) })
     });
     changes.collect()

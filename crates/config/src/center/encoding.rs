@@ -111,7 +111,9 @@ impl Row<Peer> for FormField {
         let name: String = row.get_or_default(3)?;
         let kind =
             FIELD_KINDS.iter().find(|(known, _)| *known == name).map_or(FieldKind::Text, |(_, kind)| *kind);
-        let (label, required, choices) = (Label(row.get(2)?), row.get(4)?, row.get(5)?);
+        let label = Label(row.get(2)?);
+        let required = row.get(4)?;
+        let choices = row.get(5)?;
         Ok(Self { name: row.get(1)?, label, kind, required, choices })
     }
 }

@@ -86,7 +86,8 @@ pub(super) fn entries(center: &Center) -> BTreeMap<EntryId, Entry> {
 
 /// Splits a table into its values and its named tables, each with its relative path.
 fn flatten(keys: Keys) -> (Values, Vec<(String, Keys)>) {
-    let (mut values, mut tables) = (Values::new(), Vec::new());
+    let mut values = Values::new();
+    let mut tables = Vec::new();
     for (key, written) in keys {
         match written {
             None => {}

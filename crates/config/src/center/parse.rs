@@ -56,7 +56,9 @@ pub fn parse(sources: &[Source<'_>]) -> Result<Center, Vec<Problem>> {
 /// # Errors
 /// As [`parse`].
 pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<Parsed, Vec<Problem>> {
-    let (mut center, mut findings, mut texts) = (Center::default(), Findings::new(origin), Vec::new());
+    let mut center = Center::default();
+    let mut findings = Findings::new(origin);
+    let mut texts = Vec::new();
     for source in sources {
         match parse_toml(source.text) {
             Ok(root) => {

@@ -290,7 +290,9 @@ impl AgentDay {
                 day.reason.clone_from(reason);
             }
             AgentEventKind::Reserved { reservation, session, queue, deadline, terms } => {
-                let (session, queue, deadline) = (*session, queue.clone(), *deadline);
+                let session = *session;
+                let queue = queue.clone();
+                let deadline = *deadline;
                 let held = Held { session, queue, deadline, stage: Stage::Reserved, terms: terms.clone() };
                 day.held.insert(*reservation, Reservation { held, by: event.seq });
             }

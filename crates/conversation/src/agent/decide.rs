@@ -117,7 +117,7 @@ impl AgentDay {
         }
         match input {
             AgentInput::Errand { reservation, errand, missed } => {
-                Ok(self.errand((*reservation, *errand), *missed, center, now))
+                Ok(self.errand(*reservation, *errand, *missed, center, now))
             }
             AgentInput::Invite { session, invitation } => self.invite(*session, invitation, center, now),
             AgentInput::Alert(woken) => Ok((Vec::new(), self.alert(woken.alert))),
@@ -133,12 +133,14 @@ impl AgentDay {
             }
             AgentInput::Request { act, .. } => self.ask(presence, act, center, now),
             AgentInput::Reserve { reservation, session, queue, deadline, terms } => {
-                let (session, queue, deadline) = (*session, queue.clone(), *deadline);
+                let session = *session;
+                let queue = queue.clone();
+                let deadline = *deadline;
                 let held = Held { session, queue, deadline, stage: Stage::Reserved, terms: terms.clone() };
                 self.reserve((*reservation, held), Source::Matchmaker, center, now)
             }
             AgentInput::Told { reservation, answer } => {
-                Ok((self.told(*reservation, *answer), AgentReceipt::Done))
+                Ok((self.on_session_reply(*reservation, *answer), AgentReceipt::Done))
             }
         }
     }
@@ -154,7 +156,8 @@ impl AgentDay {
                     (with.capacity, &with.queues) == (*capacity, queues)
                         && (self.all.capacity, &self.all.queues) == (*capacity, queues)
                 });
-                let (device, queues) = (device.clone(), queues.clone());
+                let device = device.clone();
+                let queues = queues.clone();
                 (!same).then_some(AgentEventKind::SignedIn { device, capacity: *capacity, queues })
             }
             AgentAct::SignOut { device } => {
@@ -208,7 +211,8 @@ impl AgentDay {
     /// Handles a session's command to engage or release. See the lower half of the table in [`crate::agent`].
     fn errand(
         &self,
-        (id, errand): (ReservationId, ReservationCommand),
+        id: ReservationId,
+        errand: ReservationCommand,
         missed: bool,
         center: &Center,
         now: Time,
@@ -248,7 +252,7 @@ impl AgentDay {
 
     /// Handles a session's reply. See the upper half of the table in [`crate::agent`]. `Noted` frees nothing,
     /// because a session that gives up a reservation also sends a release.
-    fn told(&self, id: ReservationId, answer: ReservationReply) -> Vec<AgentEventKind> {
+    fn on_session_reply(&self, id: ReservationId, answer: ReservationReply) -> Vec<AgentEventKind> {
         let Some(known) = self.all.held.get(&id) else { return Vec::new() };
         match (answer, known.held.stage) {
             (ReservationReply::Held, Stage::Reserved) => vec![AgentEventKind::Offered { reservation: id }],

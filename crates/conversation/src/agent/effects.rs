@@ -52,10 +52,10 @@ impl AgentDay {
         }
         let now = now.max(self.last_at());
         let displaced = self.displaced();
-        let tell = |(id, known): (&ReservationId, &Reservation)| {
-            self.tell((*id, known), displaced.contains(id), now)
+        let notification = |(id, known): (&ReservationId, &Reservation)| {
+            self.notification(*id, known, displaced.contains(id), now)
         };
-        let mut effects: Vec<_> = self.held().iter().filter_map(tell).collect();
+        let mut effects: Vec<_> = self.held().iter().filter_map(notification).collect();
         effects.push(PendingAgentEffect { after, want: self.announce(now) });
         effects
     }
@@ -64,7 +64,8 @@ impl AgentDay {
         if self.signed_in().is_empty() {
             return AgentEffect::Gone;
         }
-        let (ready, load) = (self.all.ready, self.load());
+        let ready = self.all.ready;
+        let load = self.load();
         let takes_offers = ready && !self.is_cooling_down(now);
         // An agent with an open offer is ranked last, but loses their place in the order only by accepting
         // it.
@@ -83,15 +84,17 @@ impl AgentDay {
 
     /// One message per reservation. After the deadline it asks whether the reservation is still used. Before,
     /// it reports the reservation, or that the agent can no longer accept it.
-    fn tell(
+    fn notification(
         &self,
-        (reservation, known): (ReservationId, &Reservation),
+        reservation: ReservationId,
+        known: &Reservation,
         is_displaced: bool,
         now: Time,
     ) -> Option<PendingAgentEffect> {
         let held = &known.held;
         let agent = self.all.agent.clone();
-        let (queue, deadline) = (held.queue.clone(), held.deadline);
+        let queue = held.queue.clone();
+        let deadline = held.deadline;
         let overdue = deadline.plus(limits::AGENT_HOLDS_GRACE) <= now;
         let lost_queue = held.terms.purpose == Purpose::Offer && !self.all.queues.contains(&queue);
         let is_dropped = self.signed_in().is_empty() || lost_queue || is_displaced;

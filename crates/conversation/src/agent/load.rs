@@ -62,7 +62,8 @@ impl Load {
     }
 
     pub(super) fn add(&mut self, held: &Held) {
-        let (weight, purpose) = (held.terms.weight, held.terms.purpose);
+        let weight = held.terms.weight;
+        let purpose = held.terms.purpose;
         self.total = self.total_with(held.session, weight, purpose);
         self.weightless += u32::from(weight == 0);
         let known = self.sessions.entry(held.session).or_default();

@@ -106,8 +106,8 @@ impl ChannelAddress {
     /// Whether two email threads have the same address and verification, and strangers do not share it.
     #[must_use]
     pub fn is_same_sender(one: &str, other: &str) -> bool {
-        let ((email, is_verified), (other_email, is_other_verified)) =
-            (Self::split_email(one), Self::split_email(other));
+        let (email, is_verified) = Self::split_email(one);
+        let (other_email, is_other_verified) = Self::split_email(other);
         email.eq_ignore_ascii_case(other_email)
             && is_verified == is_other_verified
             && Self::shared_sender(one).or_else(|| Self::shared_sender(other)).is_none()

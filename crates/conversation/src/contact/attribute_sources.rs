@@ -54,7 +54,8 @@ impl Profile {
         attributes: BTreeMap<String, String>,
     ) {
         for (key, value) in attributes {
-            let (before, set) = (self.clone(), [(key, value)].into());
+            let before = self.clone();
+            let set = [(key, value)].into();
             edit::set_attributes(self, &set);
             self.attribute_to(conversation, &set, &before);
             if check_attributes("set", &self.attributes).is_err() {

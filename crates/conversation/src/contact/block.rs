@@ -70,7 +70,8 @@ impl Contact {
         now: Time,
     ) {
         let identity = signed_identity(conversation).filter(|_| !link.verified).cloned();
-        let (unit, by) = (conversation.unit.clone(), by.to_owned());
+        let unit = conversation.unit.clone();
+        let by = by.to_owned();
         let new = ContactBlock { unit, until, by, verified: link.verified, identity };
         for profile in self.profiles_mut() {
             profile.blocks.retain(|old| old.until > now && !old.is_replaced_by(&new));

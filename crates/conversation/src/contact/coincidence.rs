@@ -99,7 +99,8 @@ pub fn is_stranger(contact: &Contact, candidates: &[&Contact], request: &Supplie
             return false;
         }
         let rivals = || candidates.iter().filter(|other| other.id() != contact.id() && other.holds(number));
-        let (name, conflicts) = (compare_names(contact, request), address == Evidence::Differs);
+        let name = compare_names(contact, request);
+        let conflicts = address == Evidence::Differs;
         if conflicts && rivals().any(|other| compare_addresses(other, number, request) == Evidence::Agrees) {
             return true;
         }

@@ -35,7 +35,8 @@ impl TagSource {
     /// A tag that was set in a conversation.
     #[doc(hidden)]
     pub fn of_visit(tag: &str, visit: &Visit) -> Self {
-        let (conversation, proof) = (Some(visit.session), visit.supplied.proofs().next().cloned());
+        let conversation = Some(visit.session);
+        let proof = visit.supplied.proofs().next().cloned();
         Self { tag: tag.to_owned(), conversation, verified: visit.verified, proof, doubt: None }
     }
 

@@ -48,7 +48,8 @@ pub fn with_new_hints(profiles: &BTreeMap<ContactId, Profile>) -> Vec<Profile> {
     };
     let survivor = |id: ContactId| std::iter::successors(Some(id), parent).take(profiles.len()).last();
     let updated = profiles.values().filter_map(|profile| {
-        let (own, mut merged_with) = (survivor(profile.id), Vec::from_iter(profiles.keys().copied()));
+        let own = survivor(profile.id);
+        let mut merged_with = Vec::from_iter(profiles.keys().copied());
         merged_with.retain(|id| *id != profile.id && survivor(*id) == own);
         // Two profiles already name each other.
         if merged_with.len() == 1 {

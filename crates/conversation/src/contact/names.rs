@@ -26,7 +26,8 @@ pub fn terms(name: &str) -> Vec<String> {
 /// Whether a name has every word of a search term.
 #[must_use]
 pub fn matches(name: &str, search: &str) -> bool {
-    let (held, wanted) = (words(name), words(search));
+    let held = words(name);
+    let wanted = words(search);
     !wanted.is_empty() && wanted.iter().all(|word| held.contains(word))
 }
 

@@ -67,7 +67,8 @@ pub struct SharedNumbers(BTreeMap<u64, Vec<u64>>);
 impl SharedNumbers {
     /// Records a pair of normalized values. Returns `true` once, when the number gets its third address.
     pub fn add(&mut self, customer: &str, email: &str) -> bool {
-        let (customer, email) = (xxh3_64(customer.as_bytes()), xxh3_64(email.as_bytes()));
+        let customer = xxh3_64(customer.as_bytes());
+        let email = xxh3_64(email.as_bytes());
         if self.0.len() >= TRACKED_MAX && !self.0.contains_key(&customer) {
             return false;
         }

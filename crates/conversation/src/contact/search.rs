@@ -116,7 +116,8 @@ impl SearchTerm {
     /// Matches whole words of a name and whole identifiers, or with a final `*` their start.
     #[must_use]
     pub fn new(typed: &str, identifiers: Vec<Identifier>) -> Self {
-        let (text, has_star) = (words(typed).concat(), typed.trim_end().ends_with(['*', '＊']));
+        let text = words(typed).concat();
+        let has_star = typed.trim_end().ends_with(['*', '＊']);
         let mut probes: Vec<_> =
             spellings(typed).map(|text| Probe::new(KeyKind::Name, &text, has_star)).collect();
         let lacks_domain =

@@ -40,7 +40,9 @@ pub(crate) fn media() -> MediaRef {
 }
 
 pub(crate) fn template() -> Option<Box<Rich>> {
-    let (key, name, language) = ("follow-up".into(), "follow_up".into(), "en".into());
+    let key = "follow-up".into();
+    let name = "follow_up".into();
+    let language = "en".into();
     Some(Box::new(Rich::Template(Template { key, values: vec!["Kim".into()], name, language })))
 }
 
@@ -69,7 +71,8 @@ pub(crate) fn redaction() -> MessageRedacted {
 }
 
 fn channel_events() -> Vec<(&'static str, ChannelEventKind)> {
-    let (of, text) = (|| MessageId("c-1".into()), || "in words".to_owned());
+    let of = || MessageId("c-1".into());
+    let text = || "in words".to_owned();
     let message = || ChannelMessage { text: text(), files: vec![media()], reply_to: Some(of()) };
     let correlation = Some(Correlation { seq: SEQ, part: 1 });
     let answer = Answer { to: SEQ, picked: vec!["y".into()], values: Vec::new() };
@@ -114,16 +117,22 @@ fn receive(kind: ChannelEventKind) -> Act {
 
 /// One act of each kind, by the name of its golden line.
 pub fn acts() -> Vec<(&'static str, Act)> {
-    let (id, why) = (Some(TARGET), TargetRemoval::Requested);
+    let id = Some(TARGET);
+    let why = TargetRemoval::Requested;
     let removal = RemoveDeliveryTarget { kind: TargetKind::Push, id, device: Some("phone".into()), why };
-    let (file, name, mime) = ("f1".into(), "a.pdf".into(), "application/pdf".into());
+    let file = "f1".into();
+    let name = "a.pdf".into();
+    let mime = "application/pdf".into();
     let stored = AttachmentStored { attachment: SEQ, file, name, bytes: 9, mime };
     let failed = AttachmentFailed { attachment: SEQ, why: AttachmentFailure::Infected, largest: None };
     let reservation = Some(PullReservation { id: ReservationId(7), deadline: Time(99) });
-    let (birth, nick) = (Box::new(birth()), "Kim".into());
+    let birth = Box::new(birth());
+    let nick = "Kim".into();
     let start =
         StartOnChannel { birth, nick, text: "x".into(), rich: template(), reservation, is_follow_up: false };
-    let (text, audience, reply_to) = (String::new(), Audience::All, Some(SEQ));
+    let text = String::new();
+    let audience = Audience::All;
+    let reply_to = Some(SEQ);
     let acts = [
         ("send-template", Act::Send { text, rich: template(), audience, reply_to }),
         ("add-target", Act::AddDeliveryTarget(Box::new(device()))),

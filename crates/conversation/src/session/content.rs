@@ -213,7 +213,8 @@ impl Rich {
     /// The first problem found.
     pub fn check(&self) -> Result<(), Refusal> {
         let field = if matches!(self, Self::Answer(_)) { "answer" } else { "content" };
-        let (mut bytes, mut hidden) = (0, false);
+        let mut bytes = 0;
+        let mut hidden = false;
         self.clone().texts(|text| {
             bytes += text.len();
             hidden |= text.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t'));

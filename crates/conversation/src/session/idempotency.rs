@@ -398,7 +398,8 @@ mod tests {
     fn only_the_first_holder_can_use_an_invitation() {
         let joined = |holder: Option<&str>| {
             let holder = holder.map(|holder| MessageId(holder.into()));
-            let (role, audience) = (Role::Customer, Audience::All);
+            let role = Role::Customer;
+            let audience = Audience::All;
             event(EventKind::Joined(Party {
                 id: PartyId(1),
                 role,
@@ -409,7 +410,8 @@ mod tests {
             }))
         };
         let join = |holder: &str, nick: &str| {
-            let (role, audience) = (Role::Customer, Audience::All);
+            let role = Role::Customer;
+            let audience = Audience::All;
             let holder = Some(MessageId(holder.into()));
             request(Act::Join { role, nick: nick.into(), agent: None, audience, holder })
         };

@@ -165,7 +165,9 @@ impl Session {
     /// As for [`Self::reader`].
     pub fn reader_in(&self, center: &Center, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
         self.reader(who, supervisor).or_else(|refusal| {
-            let (parties, level, withheld) = (Vec::new(), Level::Staff, Vec::new());
+            let parties = Vec::new();
+            let level = Level::Staff;
+            let withheld = Vec::new();
             let is_admitted = matches!(who, Actor::Staff(agent)
                 if self.is_orphaned(center) || self.is_inbox_member(center, agent)
                     || center.has_team_reading() && center.is_team_member(agent, self.unit()));

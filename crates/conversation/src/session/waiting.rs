@@ -152,7 +152,8 @@ impl Waits {
             let is_agents = matches!(turn.kind, TurnKind::Answer | TurnKind::AccountAnswer);
             is_agents && turn.loss.is_none() && turn.is_answer(trust)
         };
-        let (mut has_bot_answer, mut has_undelivered) = (false, false);
+        let mut has_bot_answer = false;
+        let mut has_undelivered = false;
         let latest = self.turns.iter().enumerate().rev().take_while(move |(_, turn)| !ends_all(turn));
         latest.filter_map(move |(position, turn)| {
             if turn.is_answer(trust) {

@@ -28,7 +28,9 @@ pub fn encode_agent_event(event: &AgentEvent, out: &mut Vec<u8>) {
 /// guessed.
 pub fn decode_agent_event(seq: Seq, bytes: &[u8]) -> Decoded<AgentEvent> {
     let row = parse(bytes)?;
-    let (at, id, kind) = (row.get(2)?, row.get(3)?, row.get(KIND)?);
+    let at = row.get(2)?;
+    let id = row.get(3)?;
+    let kind = row.get(KIND)?;
     let is_known = kind != UNKNOWN && AgentEventKind::has_kind(kind);
     let what = if is_known { row.flatten()? } else { AgentEventKind::Unknown(UnknownEvent(bytes.to_vec())) };
     Ok(AgentEvent { seq, at, id, what })

@@ -57,7 +57,8 @@ where
         }
         found = again;
     }
-    let (size, seconds) = (size(), began.elapsed().as_secs_f64());
+    let size = size();
+    let seconds = began.elapsed().as_secs_f64();
     eprintln!("model {name} ({size} bounds): {} states, depth {depth}, {seconds:.1} s", found.states);
     found
 }
@@ -184,7 +185,8 @@ where
     let began = now();
     let checker = model.clone().checker().finish_when(HasDiscoveries::AnyFailures).target_state_count(steps);
     let checker = checker.spawn_simulation(seed, UniformChooser).join();
-    let (steps, seconds) = (checker.state_count(), began.elapsed().as_secs_f64());
+    let steps = checker.state_count();
+    let seconds = began.elapsed().as_secs_f64();
     eprintln!("model {name}, seed {seed}: {steps} steps at random, {seconds:.1} s");
     (Found { states: steps, traces: traces(name, model, checker.discoveries()) }, steps)
 }

@@ -20,9 +20,9 @@
 
 mod breaks;
 mod cluster;
+mod coverage;
 mod gate;
 mod log;
-mod met;
 mod net;
 mod oracle;
 mod people;

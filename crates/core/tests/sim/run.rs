@@ -12,7 +12,7 @@ use parking_lot::Mutex;
 use crate::breaks::Breaks;
 use crate::cluster::faults::Faults;
 use crate::cluster::{Cluster, SHARDS};
-use crate::met::Coverage;
+use crate::coverage::Coverage;
 use crate::oracle::Oracle;
 use crate::oracle::feed::Consumer;
 use crate::people::customer::Behavior;
@@ -47,7 +47,7 @@ pub struct Outcome {
     pub seed: u64,
     pub hash: (u64, u64),
     pub failures: Vec<String>,
-    pub met: BTreeMap<&'static str, u64>,
+    pub coverage: BTreeMap<&'static str, u64>,
     pub inputs: u64,
     pub changes: u64,
     pub notes: Vec<String>,
@@ -68,58 +68,59 @@ struct Simulation {
 
 /// Runs a seed with random faults.
 pub fn play(seed: u64, breaks: Breaks) -> Outcome {
-    let chance = Rng::new(seed);
-    let world = World::new(&chance);
+    let rng = Rng::new(seed);
+    let world = World::new(&rng);
     let names: Vec<String> = ["a", "b", "c", "d", "e"].map(String::from).into();
-    let names = names[..3 + chance.index(3)].to_vec();
-    let stage = prepare(seed, world, (&chance, breaks), &names);
+    let names = names[..3 + rng.index(3)].to_vec();
+    let stage = prepare(seed, world, &rng, breaks, &names);
     stage.talk(SESSIONS.0 + SESSIONS.1);
-    stage.inject_faults((&chance, breaks), names);
+    stage.inject_faults((&rng, breaks), names);
     stage.finish(seed)
 }
 
 /// Runs a script instead of random faults, with the same checks.
 pub fn scripted(names: &[String], sessions: u64, script: impl FnOnce(&World, &Cluster)) -> Outcome {
     let seed = 1;
-    let chance = Rng::new(seed);
-    let stage = prepare(seed, World::new(&chance), (&chance, Breaks::default()), names);
+    let rng = Rng::new(seed);
+    let stage = prepare(seed, World::new(&rng), &rng, Breaks::default(), names);
     stage.talk(sessions);
     script(&stage.world, &stage.cluster);
     stage.finish(seed)
 }
 
-fn prepare(seed: u64, world: World, (chance, breaks): (&Rng, Breaks), names: &[String]) -> Simulation {
-    let (oracle, met) = (Oracle::new(&world), Coverage::default());
-    let begun = begin(&world, (chance, breaks), (names, &met));
+fn prepare(seed: u64, world: World, rng: &Rng, breaks: Breaks, names: &[String]) -> Simulation {
+    let oracle = Oracle::new(&world);
+    let coverage = Coverage::default();
+    let begun = begin(&world, rng, breaks, names, &coverage);
     let cluster = begun.expect("the cluster should start on a store without faults");
     let ground = ClientEnv {
         world: world.clone(),
-        chance: chance.fork(),
+        rng: rng.fork(),
         nodes: cluster.nodes().clone(),
         log: cluster.log().clone(),
         oracle: oracle.clone(),
-        met,
+        coverage,
         seed,
         shards: SHARDS,
         inputs: Arc::default(),
         over: Arc::default(),
     };
-    let (talking, broken) = (Arc::default(), Arc::default());
+    let talking = Arc::default();
+    let broken = Arc::default();
     let consumer = Consumer::start(&cluster, &oracle);
     Simulation { world, oracle, cluster, ground, consumer, talking, broken }
 }
 
 /// Bootstraps the cluster, starts its nodes and applies the configuration.
-fn begin(
-    world: &World,
-    (chance, breaks): (&Rng, Breaks),
-    (names, met): (&[String], &Coverage),
-) -> Option<Cluster> {
+fn begin(world: &World, rng: &Rng, breaks: Breaks, names: &[String], coverage: &Coverage) -> Option<Cluster> {
     let slot: Arc<Mutex<Option<Cluster>>> = Arc::default();
-    let (done, names, met) = (slot.clone(), names.to_vec(), met.clone());
-    let (its_world, chance) = (world.clone(), chance.clone());
+    let done = slot.clone();
+    let names = names.to_vec();
+    let coverage = coverage.clone();
+    let its_world = world.clone();
+    let rng = rng.clone();
     world.spawn(FOREVER, async move {
-        let cluster = Cluster::found(&its_world, (&chance, breaks), &met).await;
+        let cluster = Cluster::found(&its_world, (&rng, breaks), &coverage).await;
         for name in &names {
             cluster.start(name).await;
         }
@@ -138,7 +139,7 @@ fn begin(
 impl Simulation {
     fn finish(self, seed: u64) -> Outcome {
         self.heal();
-        let outcome = self.outcome(seed, &self.ground.met);
+        let outcome = self.outcome(seed, &self.ground.coverage);
         self.cluster.end();
         outcome
     }
@@ -149,7 +150,8 @@ impl Simulation {
         for number in 0..sessions {
             let slow = number >= SESSIONS.0;
             let manner = Behavior { number, message_count: if slow { MESSAGES.1 } else { MESSAGES.0 }, slow };
-            let (person, talking) = (self.ground.person(), self.talking.clone());
+            let person = self.ground.person();
+            let talking = self.talking.clone();
             self.ground.spawn(async move {
                 customer::live(person, manner).await;
                 talking.fetch_sub(1, Ordering::Relaxed);
@@ -165,14 +167,14 @@ impl Simulation {
     }
 
     /// Injects faults until the customers have finished.
-    fn inject_faults(&self, (chance, breaks): (&Rng, Breaks), names: Vec<String>) {
+    fn inject_faults(&self, (rng, breaks): (&Rng, Breaks), names: Vec<String>) {
         let faults = Faults {
             world: self.world.clone(),
-            chance: chance.fork(),
+            rng: rng.fork(),
             cluster: self.cluster.clone(),
             breaks,
             names,
-            repairs: chance.happens(300),
+            repairs: rng.happens(300),
             over: self.broken.clone(),
         };
         self.cluster.spawn(faults.clone().inject_faults());
@@ -212,7 +214,8 @@ impl Simulation {
     /// Forces takeovers until no archived journal is listed. Several may be needed, because a quorum read can
     /// miss a late row that is on only one replica.
     fn forget(&self) {
-        let (store, log) = (self.cluster.store(), self.cluster.log());
+        let store = self.cluster.store();
+        let log = self.cluster.log();
         if !self.eventually(|| self.oracle.overlooked_rows(store, log).is_empty()) {
             return self.oracle.hangs(self.oracle.overlooked_rows(store, log));
         }
@@ -220,7 +223,7 @@ impl Simulation {
             if self.oracle.stale_rows(store).is_empty() {
                 return;
             }
-            self.ground.met.see("an archived journal was still on the active list");
+            self.ground.coverage.see("an archived journal was still on the active list");
             for node in self.cluster.nodes().living() {
                 self.cluster.depose(&node.name, Reason::Silent);
             }
@@ -248,7 +251,7 @@ impl Simulation {
         so()
     }
 
-    fn outcome(&self, seed: u64, met: &Coverage) -> Outcome {
+    fn outcome(&self, seed: u64, coverage: &Coverage) -> Outcome {
         if self.world.is_spinning() {
             self.oracle.hangs(vec!["P11: livelock: the run exceeded its limit on task polls".into()]);
         }
@@ -256,7 +259,7 @@ impl Simulation {
             seed,
             hash: self.world.hash(),
             failures: self.oracle.failures(),
-            met: met.counts(),
+            coverage: coverage.counts(),
             inputs: self.ground.inputs.load(Ordering::Relaxed),
             changes: self.cluster.log().changes(),
             notes: self.world.notes(),

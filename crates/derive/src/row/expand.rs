@@ -35,8 +35,10 @@ const fn is_hand_written(field: &Field) -> bool {
 
 impl Generator<'_> {
     fn code(&self) -> TokenStream {
-        let (ident, format) = (&self.model.ident, &self.format);
-        let (read, level) = (self.read_variant(&quote!(key)), self.level());
+        let ident = &self.model.ident;
+        let format = &self.format;
+        let read = self.read_variant(&quote!(key));
+        let level = self.level();
         quote! {
             impl crate::codec::Field<#format> for #ident {
                 fn put(&self, row: &mut crate::codec::Writer<'_, #format>, key: u64) {
@@ -51,7 +53,8 @@ impl Generator<'_> {
     }
 
     fn row(&self) -> TokenStream {
-        let (ident, format) = (&self.model.ident, &self.format);
+        let ident = &self.model.ident;
+        let format = &self.format;
         let (write, read) = if let Some(tag) = self.model.options.tag {
             let write = quote! {
                 row.u64(#tag, crate::codec::Kinds::<#format>::kind(self));
@@ -62,7 +65,8 @@ impl Generator<'_> {
             let values = self.model.shapes.iter().map(Self::read);
             (self.write_fields(), quote!(#(#values)*))
         };
-        let (keys, level) = (self.keys(), self.level());
+        let keys = self.keys();
+        let level = self.level();
         quote! {
             impl crate::codec::Row<#format> for #ident {
                 const KEYS: crate::codec::Keys = #keys;
@@ -81,7 +85,9 @@ impl Generator<'_> {
     }
 
     fn kinds(&self) -> TokenStream {
-        let (ident, format, shapes) = (&self.model.ident, &self.format, &self.model.shapes);
+        let ident = &self.model.ident;
+        let format = &self.format;
+        let shapes = &self.model.shapes;
         let numbers: Vec<_> = shapes.iter().map(|shape| shape.options.number).collect();
         let names = shapes.iter().map(|shape| shape.ident.to_string());
         let paths = shapes.iter().map(|shape| &shape.path);
@@ -102,7 +108,8 @@ impl Generator<'_> {
     /// A `match self` with every encoded field bound.
     fn for_each_shape(&self, body: impl Fn(&Shape) -> TokenStream) -> TokenStream {
         let arms = self.model.shapes.iter().map(|shape| {
-            let (path, body) = (&shape.path, body(shape));
+            let path = &shape.path;
+            let body = body(shape);
             let bindings = encoded(shape).map(|Field { member, binding, .. }| quote!(#member: #binding));
             quote!(#path { #(#bindings,)* .. } => { #body })
         });
@@ -131,7 +138,8 @@ impl Generator<'_> {
 
     fn read_variant(&self, tag: &TokenStream) -> TokenStream {
         let arms = self.model.shapes.iter().filter(|shape| shape.options.skip.is_none()).map(|shape| {
-            let (number, value) = (shape.options.number, Self::read(shape));
+            let number = shape.options.number;
+            let value = Self::read(shape);
             quote!(#number => #value,)
         });
         quote! {
@@ -182,7 +190,8 @@ impl Generator<'_> {
             }
         };
         let body = self.for_each_shape(|shape| {
-            let (level, fields) = (shape.options.level.unwrap_or(0), encoded(shape).map(of_field));
+            let level = shape.options.level.unwrap_or(0);
+            let fields = encoded(shape).map(of_field);
             quote!(#level #(.max(#fields))*)
         });
         quote!(fn level(&self) -> u32 { #body })

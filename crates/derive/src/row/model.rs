@@ -183,7 +183,8 @@ impl Model {
             Data::Struct(data) => {
                 let mut fields = model.fields(&data.fields)?;
                 fields.sort_by_key(|field| field.options.number);
-                let (ident, options) = (input.ident.clone(), Options::default());
+                let ident = input.ident.clone();
+                let options = Options::default();
                 model.shapes.push(Shape { ident, path: quote!(Self), fields, options });
             }
             Data::Enum(data) => data.variants.iter().try_for_each(|variant| model.add_variant(variant))?,

@@ -29,7 +29,8 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
 }
 
 fn arm(path: &TokenStream, name: &Ident, fields: &Fields) -> Result<TokenStream> {
-    let (mut bindings, mut calls) = (Vec::new(), Vec::new());
+    let mut bindings = Vec::new();
+    let mut calls = Vec::new();
     for (field, member) in fields.iter().zip(fields.members()) {
         let binding = format_ident!("field_{}", member, span = Span::call_site());
         let mut value = quote!(&crate::codec::Redacting(#binding));

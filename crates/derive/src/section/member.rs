@@ -53,7 +53,8 @@ impl Member {
             "flatten" => return Ok(Some(Self::Flatten)),
             _ => {}
         }
-        let (name, doc) = (key_name(ident).to_token_stream(), summary(ident, attributes)?);
+        let name = key_name(ident).to_token_stream();
+        let doc = summary(ident, attributes)?;
         let mut key = Key { name, doc, format, ..Key::default() };
         arguments.try_for_each(|argument| key.set(&argument))?;
         Ok(Some(Self::Key(Box::new(key))))

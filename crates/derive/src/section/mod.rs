@@ -72,7 +72,8 @@ pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
 }
 
 fn of_struct(data: &DataStruct) -> Result<Code> {
-    let (mut all, mut read_last) = (Code::default(), TokenStream::new());
+    let mut all = Code::default();
+    let mut read_last = TokenStream::new();
     for field in &data.fields {
         let ident = field.ident.as_ref().ok_or_else(|| Error::new_spanned(field, "a key needs a name"))?;
         let member = Member::parse(ident, &field.attrs)?.ok_or_else(|| {
@@ -106,14 +107,17 @@ fn read_tag(tag: &TokenStream, default: Option<&String>, required: bool) -> Toke
 /// The first variant is the default, unless the tag is required.
 fn of_enum(input: &DeriveInput, data: &DataEnum, options: &Options) -> Result<Code> {
     let names: Vec<String> = data.variants.iter().map(|variant| member::key_name(&variant.ident)).collect();
-    let (first, doc) = (names.first(), summary(&input.ident, &input.attrs)?);
+    let first = names.first();
+    let doc = summary(&input.ident, &input.attrs)?;
     let required = options.required.then(|| quote!(.required()));
     let tag = options.tag.as_ref().map(|tag| {
         quote!(reader::Key::<_, &str>::new(#tag, #doc, reader::Choice(&[#((#names, #names)),*]), || #first) #required)
     });
-    let (mut arms, mut defaults) = (Code::default(), Vec::new());
+    let mut arms = Code::default();
+    let mut defaults = Vec::new();
     for (variant, name) in data.variants.iter().zip(&names) {
-        let (ident, doc) = (&variant.ident, summary(&variant.ident, &variant.attrs)?);
+        let ident = &variant.ident;
+        let doc = summary(&variant.ident, &variant.attrs)?;
         let member = Member::parse(ident, &variant.attrs)?.unwrap_or(Member::Flatten);
         let code = variant.fields.iter().next().map(|field| member.code(&field.ty, &quote!((*value))));
         let pattern = if code.is_some() { quote!(Self::#ident(value)) } else { quote!(Self::#ident) };

@@ -59,7 +59,8 @@ fn find_added(
     added: &mut Vec<String>,
 ) {
     for (key, value) in at.1.ordered(table) {
-        let (path, node) = (child_path(at.0, key), at.1.child(key));
+        let path = child_path(at.0, key);
+        let node = at.1.child(key);
         let Err(next) = old.binary_search(&path) else { continue };
         let is_dotted = old.get(next).is_some_and(|old| old.starts_with(&path));
         match value.as_object().filter(|table| is_dotted && !table.is_empty()) {
@@ -81,7 +82,8 @@ type Space<'a> = Option<&'a RawString>;
 impl Layout {
     fn new<'a>(around: impl Iterator<Item = (Space<'a>, Space<'a>)>, trailing: &'a RawString) -> Self {
         let text = |space: Space<'a>| space.and_then(RawString::as_str).unwrap_or_default();
-        let (mut spaces, mut previous) = (Vec::new(), "");
+        let mut spaces = Vec::new();
+        let mut previous = "";
         for (prefix, suffix) in around.chain([(Some(trailing), None)]) {
             spaces.push([previous, text(prefix)].concat());
             previous = text(suffix);

@@ -124,7 +124,8 @@ impl Document {
             return;
         }
         if let Some(&(block, position)) = self.statements.get(path) {
-            let (text, node) = (&mut self.blocks[block].statements[position].value, Node::at(path));
+            let text = &mut self.blocks[block].statements[position].value;
+            let node = Node::at(path);
             *text = text.parse().map_or_else(|_| write(new, node), |old| inline::rewrite(&old, new, node));
             return;
         }

@@ -63,7 +63,8 @@ struct Line {
 fn logical_lines(text: &str) -> Vec<Line> {
     let (mut lines, mut line, mut depth) = (Vec::new(), Line::default(), 0_usize);
     for token in Source::new(text).lex() {
-        let (start, end) = (token.span().start(), token.span().end());
+        let start = token.span().start();
+        let end = token.span().end();
         match token.kind() {
             TokenKind::Newline if depth == 0 => {
                 lines.push(Line {
@@ -91,7 +92,9 @@ fn logical_lines(text: &str) -> Vec<Line> {
 
 /// The blocks of a text that ends with a line feed, and the comments after the last one.
 pub fn split(text: &str) -> (Vec<Block>, String) {
-    let (mut blocks, mut block, mut between) = (Vec::new(), Block::default(), Vec::new());
+    let mut blocks = Vec::new();
+    let mut block = Block::default();
+    let mut between = Vec::new();
     for line in logical_lines(text) {
         let whole = &text[line.start..line.end];
         let Some(content_end) = line.content_end else {

@@ -15,7 +15,8 @@ const PEM_START: &str = "-----BEGIN";
 
 /// The position of every comment in a text, and how it is shown.
 pub fn redact_comments(text: &str, scrubber: &Scrubber) -> Vec<(Range<usize>, String)> {
-    let (mut comments, mut awaited) = (Vec::new(), None);
+    let mut comments = Vec::new();
+    let mut awaited = None;
     for token in Source::new(text).lex() {
         let range = token.span().start()..token.span().end();
         match token.kind() {

@@ -114,7 +114,8 @@ fn elements(value: &Value) -> &[Value] {
 /// Applies replacements that do not overlap.
 pub fn splice(text: &str, mut replacements: Vec<(std::ops::Range<usize>, Cow<'_, str>)>) -> String {
     replacements.sort_by_key(|(range, _)| range.start);
-    let (mut spliced, mut copied) = (String::with_capacity(text.len()), 0);
+    let mut spliced = String::with_capacity(text.len());
+    let mut copied = 0;
     for (range, replacement) in replacements {
         spliced.extend([&text[copied..range.start], &*replacement]);
         copied = range.end;

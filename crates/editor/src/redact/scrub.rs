@@ -49,7 +49,8 @@ impl Scrubber {
             return text.into();
         }
         found.sort_by_key(|range| range.start);
-        let (mut scrubbed, mut copied) = (String::new(), 0);
+        let mut scrubbed = String::new();
+        let mut copied = 0;
         for Range { start, end } in found {
             if start >= copied {
                 scrubbed.extend([&text[copied..start], HIDDEN]);

@@ -76,10 +76,8 @@ queue = "q"
 #[test]
 fn reordered_tables_of_a_list_keep_their_comments() {
     let service = "[service.s]\nunit = \"u\"\nqueue = \"q\"\n";
-    let (email, order) = (
-        "\n# Mail.\n[[service.s.fields]]\nname = \"email\"\n",
-        "\n# Order.\n[[service.s.fields]]\nname = \"order\"\n",
-    );
+    let email = "\n# Mail.\n[[service.s.fields]]\nname = \"email\"\n";
+    let order = "\n# Order.\n[[service.s.fields]]\nname = \"order\"\n";
     let base = center(&format!("{service}{email}{order}"));
     let fields = json!([{ "name": "order", "required": true }, { "name": "city" }, { "name": "email" }]);
     let edited = edit(&base, json!([{ "section": "service", "name": "s", "set": { "fields": fields } }]));
@@ -175,7 +173,8 @@ fn only_new_warnings_are_reported() {
 #[test]
 fn admins_are_warned_when_they_remove_their_own_access() {
     let base = center(&agent("sue", "\"admin\"", HASH));
-    let (sue, key) = (Caller::Agent(holdfast_base::types::AgentId("sue".into())), Caller::Key("ops".into()));
+    let sue = Caller::Agent(holdfast_base::types::AgentId("sue".into()));
+    let key = Caller::Key("ops".into());
     for (edit, expected) in [
         (json!({ "section": "agent", "name": "sue", "set": { "nick": "S" } }), [false, false]),
         (json!({ "section": "agent", "name": "sue", "set": { "roles": ["agent"] } }), [true, false]),
@@ -201,7 +200,8 @@ fn five_thousand_agents_are_paged_searched_and_edited() {
     assert!(outcome.report.diff.truncated);
     let large = accepted(outcome);
     let find = |query: &str| {
-        let (mut names, mut cursor) = (Vec::new(), None);
+        let mut names = Vec::new();
+        let mut cursor = None;
         loop {
             let page = large.search("agent", query, cursor.as_deref(), 100).expect("a section");
             names.extend(page.entries.into_iter().map(|entry| entry.name));

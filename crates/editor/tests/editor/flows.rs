@@ -40,8 +40,8 @@ fn the_text_of_a_flow_goes_out_and_comes_back() {
     let changed = format!("# New.\n\n{}\n# End.", FLOW.replace("Bye", "Goodbye"));
     let outcome = review(&base, &proposal(replace(&changed)));
     assert_eq!(outcome.report.changes.changes[0].text, "Change step bye of flow main");
-    let (edited, stored) =
-        (accepted(outcome), format!("# New.\n#\n{}#\n# End.\n", FLOW.replace("Bye", "Goodbye")));
+    let edited = accepted(outcome);
+    let stored = format!("# New.\n#\n{}#\n# End.\n", FLOW.replace("Bye", "Goodbye"));
     assert_eq!(tail(&edited), format!("{stored}\n[tag.vip]\n"));
     assert_eq!(edited.entry("flow", "main").expect("a flow").toml, stored);
 }

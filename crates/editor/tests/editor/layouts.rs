@@ -66,9 +66,11 @@ fn inline(value: &Value) -> String {
 impl<I: Iterator<Item = u8>> Writer<I> {
     /// The statements of a table, and the tables with headers below it. Paths end with a dot.
     fn table(&mut self, table: &Map<String, Value>, (path, dotted): (&str, &str)) -> (String, String) {
-        let (mut statements, mut tables) = (String::new(), String::new());
+        let mut statements = String::new();
+        let mut tables = String::new();
         for (key, value) in table {
-            let (full, key) = (format!("{path}{}", quoted(key)), format!("{dotted}{}", quoted(key)));
+            let full = format!("{path}{}", quoted(key));
+            let key = format!("{dotted}{}", quoted(key));
             match (value, self.choices.next().unwrap_or_default() % 5) {
                 (Value::Object(below), choice @ 0..=2) => {
                     let (own, nested) = self.table(below, (&format!("{full}."), ""));

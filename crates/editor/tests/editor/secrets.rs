@@ -75,7 +75,8 @@ smtp = <smtps://user:CANARY@mail.example.com>
 
 /// Writes each `<text>` in one of the ways in which TOML writes a string.
 fn stored(canary: &str, styles: &[u8]) -> Snapshot {
-    let (text, mut styles) = (STORED.replace("CANARY", canary), styles.iter().cycle());
+    let text = STORED.replace("CANARY", canary);
+    let mut styles = styles.iter().cycle();
     let parts = text.split(['<', '>']).enumerate().map(|(index, part)| {
         match styles.next().filter(|_| index % 2 == 1) {
             None => part.to_owned(),

@@ -44,7 +44,9 @@ impl IndexPeers for Link {
     }
 
     fn call(&self, _: &str, request: Vec<u8>, _: Duration) -> Wait<Option<Vec<u8>>> {
-        let (peer, fault, gate) = (self.peer.clone(), self.fault, self.gate.clone());
+        let peer = self.peer.clone();
+        let fault = self.fault;
+        let gate = self.gate.clone();
         let number = self.calls.fetch_add(1, SeqCst);
         Box::pin(async move {
             if number > 2 {
@@ -87,7 +89,8 @@ fn term_files(node: &Node) -> Vec<String> {
 #[tokio::test]
 async fn a_copy_reads_no_record_and_purges_earlier_and_later_erasures() {
     for is_erased_at_peer in [true, false] {
-        let (peer, mut node) = (complete_peer().await, new_node().await);
+        let peer = complete_peer().await;
+        let mut node = new_node().await;
         if is_erased_at_peer {
             erase(&peer, 1).await;
             peer.expect("hello", &[2, 3, 4, 5]).await;
@@ -106,8 +109,10 @@ async fn a_copy_reads_no_record_and_purges_earlier_and_later_erasures() {
 
 #[tokio::test]
 async fn a_copy_continues_when_the_peer_purges_its_files() {
-    let (peer, mut node) = (complete_peer().await, new_node().await);
-    let (link, before) = (Link::to(&peer, INTACT), term_files(&peer));
+    let peer = complete_peer().await;
+    let mut node = new_node().await;
+    let link = Link::to(&peer, INTACT);
+    let before = term_files(&peer);
     let gate = link.gate.lock().await;
     node.start_with_peers(link.clone());
     node.until("the first chunk", async || link.calls.load(SeqCst) > 3).await;
@@ -145,7 +150,8 @@ async fn a_node_rebuilds_if_no_peer_sends_a_usable_index() {
 
 #[tokio::test]
 async fn a_rebuild_ends_with_a_copy_when_a_peer_appears() {
-    let (peer, mut node) = (complete_peer().await, new_node().await);
+    let peer = complete_peer().await;
+    let mut node = new_node().await;
     node.source.journals.lock().insert(conversation(5).id, Err(SourceError::Unavailable("no owner".into())));
     node.start_with_peers(Link::to(&peer, |call, response| (call > 0).then_some(response)));
     node.expect("hello", &[1, 2, 3, 4]).await;
@@ -156,7 +162,8 @@ async fn a_rebuild_ends_with_a_copy_when_a_peer_appears() {
 
 #[tokio::test]
 async fn an_index_follows_the_vote_but_the_last_one_stays() {
-    let (peer, mut node) = (complete_peer().await, new_node().await);
+    let peer = complete_peer().await;
+    let mut node = new_node().await;
     let link = Link::to(&peer, INTACT);
     link.votes.store(false, SeqCst);
     node.start_with_peers(link.clone());

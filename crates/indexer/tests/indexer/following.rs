@@ -153,7 +153,8 @@ async fn erased_text_is_purged_on_request_and_when_a_node_returns() {
     };
 
     // The owner's clock is a minute ahead, so the indexer would not read the row yet.
-    let (before, change) = (segments(&node), node.change(&conversations[0], ChangeState::Erased));
+    let before = segments(&node);
+    let change = node.change(&conversations[0], ChangeState::Erased);
     node.source.journals.lock().remove(&conversations[0].id);
     node.write([Change { at: change.at.plus(60_000), ..change }.put()]).await;
     node.indexer().purge().await;

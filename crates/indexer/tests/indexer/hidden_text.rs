@@ -56,9 +56,11 @@ fn step() -> impl Strategy<Value = Step> {
 
 /// The conversation, and the seq of each step.
 fn play(number: usize, steps: &[Step]) -> (Conversation, Vec<u64>) {
-    let (mut conversation, mut seqs) = (Conversation::new(number as u128, Time(0)), Vec::new());
+    let mut conversation = Conversation::new(number as u128, Time(0));
+    let mut seqs = Vec::new();
     for (text, audience, form) in steps.iter().copied() {
-        let (text, seq) = (TEXTS[text].0.to_owned(), conversation.seq().next());
+        let text = TEXTS[text].0.to_owned();
+        let seq = conversation.seq().next();
         let deleted = |retracted| Some(EventKind::MessageDeleted(MessageDeleted { seq, retracted }));
         let (first, second) = match form {
             Form::Message => (EventKind::message(text), None),

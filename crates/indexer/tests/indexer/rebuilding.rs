@@ -58,7 +58,8 @@ async fn only_an_unusable_index_is_rebuilt_at_the_start() {
 
 #[tokio::test]
 async fn a_restart_does_not_repeat_the_recheck() {
-    let (mut node, recent) = (Node::new(), Conversation::new(1, START).saying("hello"));
+    let mut node = Node::new();
+    let recent = Conversation::new(1, START).saying("hello");
     node.store(std::slice::from_ref(&recent)).await;
     node.start_and_complete().await;
     let rebuilt = node.files().1;
@@ -109,7 +110,8 @@ async fn a_rebuild_starts_with_the_newest_follows_the_feed_and_resumes() {
         (1..=520).map(|it| Conversation::new(it, started(it)).saying("hello")).collect();
     node.store(&conversations[..260]).await;
     node.store(&conversations[260..]).await;
-    let (newest, oldest) = (&conversations[0], &conversations[519]);
+    let newest = &conversations[0];
+    let oldest = &conversations[519];
     node.source.journals.lock().insert(oldest.id, Err(SourceError::Unavailable("no owner".into())));
     node.start();
     let total =

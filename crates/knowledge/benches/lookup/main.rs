@@ -51,11 +51,14 @@ fn peak_megabytes() -> Result<u64, Box<dyn Error>> {
 }
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let (mut random, mut is_within_limits) = (Generator(1), true);
+    let mut random = Generator(1);
+    let mut is_within_limits = true;
     for count in [500, 5_000] {
         let articles = (0..count).map(|number| random.article(number)).collect();
-        let (catalog, started) = (Arc::new(Catalog::default().with(articles, |_| false)?), Instant::now());
-        let (index, built) = (Index::build(catalog.clone())?, started.elapsed());
+        let catalog = Arc::new(Catalog::default().with(articles, |_| false)?);
+        let started = Instant::now();
+        let index = Index::build(catalog.clone())?;
+        let built = started.elapsed();
         let inputs = vectors::inputs(&catalog);
         let vectors =
             Vectors::new(&catalog, &inputs, inputs.iter().map(|it| (it.hash, random.vector())).collect());
@@ -63,7 +66,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         for (method, vectors) in [("keywords", None), ("hybrid", Some(&vectors))] {
             let mut millis = Vec::new();
             for _ in 0..LOOKUPS {
-                let (text, vector, started) = (random.text(20), random.vector(), Instant::now());
+                let text = random.text(20);
+                let vector = random.vector();
+                let started = Instant::now();
                 let embedding = Some(&vector).zip(vectors.filter(|vectors| vectors.fit(&vector)));
                 let query =
                     Query { text: &text, scope: &Scope::default(), latest: &catalog, embedding, limit: 3 };
@@ -71,11 +76,13 @@ fn main() -> Result<(), Box<dyn Error>> {
                 millis.push(started.elapsed().as_secs_f64() * 1e3);
             }
             millis.sort_by(f64::total_cmp);
-            let (median, p95) = (millis[LOOKUPS / 2], millis[LOOKUPS * 95 / 100]);
+            let median = millis[LOOKUPS / 2];
+            let p95 = millis[LOOKUPS * 95 / 100];
             println!("  {method}: median {median:.1} ms, p95 {p95:.1} ms");
             is_within_limits &= p95 <= P95_MS_MAX;
         }
-        let (_next, peak) = (Index::build(catalog)?, peak_megabytes()?);
+        let _next = Index::build(catalog)?;
+        let peak = peak_megabytes()?;
         println!("  peak memory of the process, with a second index being built: {peak} MB");
         is_within_limits &= peak <= MEGABYTES_MAX;
     }

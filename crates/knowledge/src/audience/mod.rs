@@ -94,8 +94,8 @@ impl Article {
         if words::is_marked(&self.title) {
             return Err(Concern::Marked(shorten(&self.title)));
         }
-        let (title, text) =
-            (markup::plain(&self.title, Dialect::Text)?, markup::plain(&self.text, Dialect::Text)?);
+        let title = markup::plain(&self.title, Dialect::Text)?;
+        let text = markup::plain(&self.text, Dialect::Text)?;
         // A title is not Markdown.
         let plain_title = if title.removed.is_some() { title.text.replace("**", "") } else { title.text };
         let Some(removed) = text.lost.or(text.removed).or(title.removed) else { return Ok(None) };

@@ -23,7 +23,8 @@ pub(super) const LABEL_BYTES: usize = 60;
 
 /// The words of a text or of a name in camel case, in lower case.
 pub(crate) fn words(text: &str) -> Vec<String> {
-    let (mut spaced, mut last) = (String::new(), ' ');
+    let mut spaced = String::new();
+    let mut last = ' ';
     for c in text.chars() {
         spaced.extend((last.is_lowercase() && c.is_uppercase()).then_some(' ').into_iter().chain([c]));
         last = c;

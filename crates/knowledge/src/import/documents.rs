@@ -139,7 +139,8 @@ fn for_chat(markdown: &str, base: Option<&Url>) -> String {
         }
     }
     edits.sort_by_key(|(range, _)| range.start);
-    let (mut text, mut done) = (String::new(), 0);
+    let mut text = String::new();
+    let mut done = 0;
     for (range, replacement) in edits {
         if let Some(before) = markdown.get(done..range.start) {
             text.extend([before, &replacement]);

@@ -30,7 +30,9 @@ impl FrontMatter {
         };
         let indent = |line: &str| line.len() - line.trim_start().len();
         let top = rest.lines().find(|line| !line.trim().is_empty()).map_or(0, indent);
-        let (mut entries, mut table, mut read) = (Vec::<(&str, &str, Vec<&str>)>::new(), "", 0);
+        let mut entries = Vec::<(&str, &str, Vec<&str>)>::new();
+        let mut table = "";
+        let mut read = 0;
         for line in rest.split_inclusive('\n') {
             read += line.len();
             let is_top =
@@ -81,7 +83,8 @@ fn add_fields(fields: &mut Fields, purpose: Purpose, key: &str, lines: &[&str]) 
     }
     // GitBook sets `visible` for each part of the layout.
     let purpose = if key == "layout" { Purpose::Unrelated } else { purpose };
-    let (mut name, mut nested) = (key, purpose);
+    let mut name = key;
+    let mut nested = purpose;
     let lines = lines.iter().filter_map(|line| line.split(" #").next());
     for mut item in lines.flat_map(|line| line.split(['[', ']', '{', '}', ','])) {
         if let Some(pair) = item.split_once([':', '=']) {
@@ -99,7 +102,8 @@ fn value(lines: &[&str]) -> Value {
         }
         [">" | ">-" | "|" | "|-", rest @ ..] => rest.join("\n").into(),
         _ if joined.starts_with('[') && scalar(&joined, &[]).0.ends_with(']') => {
-            let (mut items, mut rest) = (Vec::new(), joined.as_str());
+            let mut items = Vec::new();
+            let mut rest = joined.as_str();
             while let Some(next) = rest.trim_start().strip_prefix(['[', ',']) {
                 let item;
                 (item, rest) = scalar(next, &[',', ']']);

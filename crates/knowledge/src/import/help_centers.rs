@@ -25,7 +25,8 @@ pub(super) fn articles(entry: &Value, base: Option<&Url>) -> Option<Vec<Result<C
     if entry["type"] != "article" || entry.get("body").is_none() {
         return None;
     }
-    let (id, default) = (format!("intercom{id}"), entry["default_locale"].as_str());
+    let id = format!("intercom{id}");
+    let default = entry["default_locale"].as_str();
     let translations = entry["translated_content"].as_object().into_iter().flatten();
     let others = translations.filter(|(language, it)| it.is_object() && Some(language.as_str()) != default);
     let all =

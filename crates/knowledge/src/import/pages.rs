@@ -38,8 +38,8 @@ impl Page {
         let flag =
             |names| all(names).map(|it| !(it.is_null() || *it == false || *it == "" || *it == 0)).max();
         let has_next = flag(MORE).or(flag("endofstream").map(|is_end| !is_end)).or(flag(NEXT));
-        let (total, count) =
-            (number("count total totalcount"), number("pages pagecount totalpages lastpage"));
+        let total = number("count total totalcount");
+        let count = number("pages pagecount totalpages lastpage");
         let has_previous = flag(PREVIOUS) == Some(true);
         let identity = |it: &Value| {
             crate::Hash::of(&[&it.get("id").unwrap_or(it).to_string(), &it["locale"].to_string()])
@@ -104,8 +104,8 @@ fn gap(list: &[(String, Page)]) -> Option<Cause> {
     let expected = pages().filter_map(|page| page.count.max(page.number)).max().unwrap_or(0);
     let present = if numbers.is_empty() { list.len() } else { numbers.len() };
     // With links in both directions, each list that starts must end, and the reverse.
-    let (starts, ends) =
-        (count(|it| it.has_next && !it.has_previous), count(|it| it.has_previous && !it.has_next));
+    let starts = count(|it| it.has_next && !it.has_previous);
+    let ends = count(|it| it.has_previous && !it.has_next);
     let is_unbalanced = starts > 0 && count(|it| it.has_previous) > 0 && starts != ends;
     let is_partial = count(|it| !it.has_next) == 0 || count(|it| it.may_be_first) == 0 || is_unbalanced;
     (is_partial || present < expected).then(|| {

@@ -114,8 +114,8 @@ fn workbook(bytes: &[u8], columns: &Columns, required: usize) -> Result<File, Ca
     let has_entries =
         |name: &str| sheet(Some(name)).is_ok_and(|it| rows(it.csv).is_ok_and(|it| !it.entries.is_empty()));
     let mut others = best.names.iter().filter(|name| **name != best.name).enumerate();
-    let (has_more, name) =
-        (others.any(|(at, name)| at >= SHEETS_MAX || has_entries(name)), shorten(&best.name));
+    let has_more = others.any(|(at, name)| at >= SHEETS_MAX || has_entries(name));
+    let name = shorten(&best.name);
     let mut file = rows(best.into_complete_csv()?)?;
     file.partial = has_more.then_some("only one of its sheets was read; save each sheet as a separate file");
     file.captions.push(name);

@@ -68,7 +68,8 @@ impl Scanner<'_> {
         let is_end = rest.starts_with("</");
         let start = 1 + usize::from(is_end);
         let name = tags::name(&rest[start..]);
-        let (after, lower) = (&rest[start + name.len()..], name.to_ascii_lowercase());
+        let after = &rest[start + name.len()..];
+        let lower = name.to_ascii_lowercase();
         let is_fragment = self.dialect == Dialect::Mdx && rest[start..].starts_with('>');
         if !is_fragment && !name.starts_with(char::is_alphabetic) {
             return None;
@@ -111,13 +112,13 @@ impl Scanner<'_> {
             Action::Reject
         } else if tag.has_content() && is_listed(UNSHOWN, &tag.lower) {
             self.detect(Dialect::Site);
-            let (length, action) = self.unshown(rest, tag.name, ("<", ">"));
+            let (length, action) = self.unshown(rest, tag.name, "<", ">");
             // A style sheet may hide any other element.
             let may_hide =
                 matches!(tag.lower.as_str(), "style" | "head") && hidden::is_hiding_style(&rest[..length]);
             return (length, if may_hide { Action::Reject } else { action });
         } else if tag.has_content() && is_html && (is_decoration || tag.is_html(REPLACED)) {
-            return self.unshown(rest, tag.name, ("<", ">"));
+            return self.unshown(rest, tag.name, "<", ">");
         } else if is_html {
             self.html(&tag.lower, tag)
         } else if tag.is_self_closing() && !is_layout(tag.name) {

@@ -20,7 +20,8 @@ pattern!(INCLUSION = r"^(-+8<-+|<<< [@.])");
 impl Scanner<'_> {
     /// `rest` starts after a line's indentation.
     pub(super) fn line(&mut self, rest: &str) -> Token {
-        let (line, at) = (rest.lines().next()?.trim_end(), self.source.len() - rest.len());
+        let line = rest.lines().next()?.trim_end();
+        let at = self.source.len() - rest.len();
         let code = self.indented_code.get(self.indented_code.partition_point(|code| code.end <= at));
         let may_be_code = self.dialect < Dialect::Site && self.open_blocks == 0;
         if may_be_code && code.is_some_and(|code| code.contains(&at)) {
@@ -63,7 +64,8 @@ impl Scanner<'_> {
         }
         let mut read = 0;
         let end = rest.split_inclusive('\n').find_map(|line| {
-            let (at, text) = (read, line.trim_start_matches(['>', ' ', '\t']).trim_end());
+            let at = read;
+            let text = line.trim_start_matches(['>', ' ', '\t']).trim_end();
             read += line.len();
             (at > 0 && text.starts_with(fence) && text.chars().all(|c| c == mark))
                 .then(|| at + line.trim_end().len())

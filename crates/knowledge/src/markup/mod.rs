@@ -100,9 +100,11 @@ fn indent(line: &str) -> usize {
 
 impl Scanner<'_> {
     fn run(&mut self) -> Result<Plain, Concern> {
-        let (mut plain, mut rest) = (Plain::default(), self.source);
+        let mut plain = Plain::default();
+        let mut rest = self.source;
         while !rest.is_empty() {
-            let (start, depth) = (plain.text.len(), indent(rest));
+            let start = plain.text.len();
+            let depth = indent(rest);
             let is_blank = rest[depth..].starts_with('\n');
             if !is_blank {
                 let margin = *self.margin.insert(self.margin.map_or(depth, |margin| margin.min(depth)));
@@ -177,9 +179,13 @@ impl Scanner<'_> {
 
     /// The length of program code through the first `end` outside brackets, strings and comments.
     fn code_length(&self, code: &str, end: &str) -> Option<usize> {
-        let (mut depth, mut close, mut at, bytes) = (0_usize, None::<&[u8]>, 0, code.as_bytes());
+        let mut depth = 0_usize;
+        let mut close = None::<&[u8]>;
+        let mut at = 0;
+        let bytes = code.as_bytes();
         while at < bytes.len() {
-            let (rest, last) = (&bytes[at..], bytes[at.saturating_sub(1)]);
+            let rest = &bytes[at..];
+            let last = bytes[at.saturating_sub(1)];
             match (close, rest) {
                 (Some(mark), _) if rest.starts_with(mark) => (close, at) = (None, at + mark.len() - 1),
                 (Some(_), [b'\\', ..]) => at += 1,

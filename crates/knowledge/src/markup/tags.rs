@@ -82,7 +82,7 @@ impl Scanner<'_> {
     }
 
     /// Removes everything through the end tag that matches the tag at the start.
-    pub(super) fn unshown(&self, rest: &str, tag: &str, (open, close): (&str, &str)) -> (usize, Action) {
+    pub(super) fn unshown(&self, rest: &str, tag: &str, open: &str, close: &str) -> (usize, Action) {
         let mut depth = 0;
         let end = rest.match_indices(open).map(|(at, _)| at).find(|at| {
             let (found, is_end, _) = parts(&rest[at + open.len()..]);
@@ -112,7 +112,7 @@ impl Scanner<'_> {
         let action = match name {
             _ if is_restricted => Action::Reject,
             _ if is_unshown && !is_end && !more.trim_end().ends_with('/') => {
-                return Some(self.unshown(rest, name, (open, close)));
+                return Some(self.unshown(rest, name, open, close));
             }
             "" if is_end => Action::Reject,
             "" | "assign" | "set" => Action::Remove,

@@ -68,7 +68,8 @@ fn a_title_is_marked_like_a_file_name() {
             ("a.md", format!("# {title}\nB")),
             ("a.html", format!("<title>{title}</title><h1>A</h1>B")),
         ] {
-            let ((article, warning), expected) = (one(path, &text), marked.contains(&title));
+            let (article, warning) = one(path, &text);
+            let expected = marked.contains(&title);
             assert_eq!((article.internal, !warning.is_empty()), (expected, expected), "{text}");
         }
     }

@@ -88,7 +88,8 @@ pub fn remove(text: &mut String) {
         return;
     }
     for find in [scan::find_plain, scan::find_encoded] {
-        let (mut kept, mut at) = (String::new(), 0);
+        let mut kept = String::new();
+        let mut at = 0;
         while let Some(found) = find(text.as_bytes(), at) {
             kept.extend([&text[at..found.start], REMOVED]);
             at = found.end;

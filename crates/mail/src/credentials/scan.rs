@@ -50,7 +50,8 @@ pub(super) fn find_plain(bytes: &[u8], from: usize) -> Option<Range<usize>> {
 /// The first run of Base64 that encodes a credential, as in a link scanner's URL or the source of an email.
 pub(super) fn find_encoded(bytes: &[u8], from: usize) -> Option<Range<usize>> {
     let is_base64 = |byte| is_token_char(byte) || matches!(byte, b'+' | b'/');
-    let (mut start, mut run) = (from, Vec::new());
+    let mut start = from;
+    let mut run = Vec::new();
     while let Some((first, next)) = decoded(bytes, start) {
         let mut cursor = Cursor { bytes, at: start, until_space: LINE_CHARS_MIN };
         run.clear();
@@ -102,7 +103,9 @@ impl Cursor<'_> {
 
     /// Consumes the next character and any gap before it, if that character is expected.
     fn take(&mut self, is_expected: impl Fn(u8) -> bool) -> Option<u8> {
-        let (mut at, mut has_break, mut is_visible) = (self.at, false, false);
+        let mut at = self.at;
+        let mut has_break = false;
+        let mut is_visible = false;
         let byte = loop {
             let (byte, next) = decoded(self.bytes, at).filter(|_| at - self.at <= GAP_BYTES)?;
             at = next;
@@ -135,7 +138,8 @@ fn encoded_word_joint(bytes: &[u8]) -> Option<usize> {
 
 /// The byte at this offset without percent-encoding, and the next offset.
 fn decoded(bytes: &[u8], at: usize) -> Option<(u8, usize)> {
-    let (mut byte, mut next) = (*bytes.get(at)?, at + 1);
+    let mut byte = *bytes.get(at)?;
+    let mut next = at + 1;
     // Encoded words escape a token's punctuation in the same way.
     if byte == b'=' && matches!(bytes.get(next..next + 2), Some(b"2D" | b"2E" | b"5F")) {
         byte = b'%';

@@ -121,7 +121,8 @@ fn continues_after_ending(quote: &[&str], head: &str) -> Option<bool> {
         return (is_one_thought(quote, last) || is_ending(last, head)).then_some(false);
     }
     if let Some(at) = parts.iter().skip(1).position(|part| part.iter().any(|line| is_sign_off(line))) {
-        let (closing, rest) = (parts[at + 1], &parts[at + 2..]);
+        let closing = parts[at + 1];
+        let rest = &parts[at + 2..];
         let name = usize::from(closing.last().is_some_and(|line| is_sign_off(line)));
         let mut below_name = closing.iter().skip_while(|line| !is_sign_off(line)).skip(2);
         return Some(

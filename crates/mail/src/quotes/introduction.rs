@@ -95,7 +95,8 @@ fn notes_lines(lines: &[&str]) -> Option<usize> {
 }
 
 fn attribution(lines: &[&str]) -> Option<Introduction> {
-    let (first, last) = (lines.first()?.trim(), lines.last()?.trim());
+    let first = lines.first()?.trim();
+    let last = lines.last()?.trim();
     let is_closed = ends_with_colon(last)
         || is_rule(last)
         || last.starts_with("20") && last.contains(" GMT")
@@ -118,7 +119,8 @@ fn attribution(lines: &[&str]) -> Option<Introduction> {
     let rest = WROTE.replace(&text, "");
     let words =
         rest.split([' ', ':']).filter(|word| word.len() > 2 && word.chars().all(char::is_lowercase)).count();
-    let (has_verb, has_address) = (rest.len() < text.len(), ADDRESS.is_match(&text));
+    let has_verb = rest.len() < text.len();
+    let has_address = ADDRESS.is_match(&text);
     let has_date = DATE.is_match(&text) || OPENING.is_match(first) && TIME.is_match(&text);
     match [has_verb, has_address, has_date].into_iter().filter(|it| *it).count() {
         _ if words > 6 => None,

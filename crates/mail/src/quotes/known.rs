@@ -120,7 +120,8 @@ impl<'a> Quote<'a> {
 
     /// The number of leading lines that consist of at least one known text, and of paragraphs to skip.
     fn known_lines(&self, skips: impl Fn(Range<usize>) -> bool) -> usize {
-        let (mut skipped, mut start) = (BTreeMap::new(), 0);
+        let mut skipped = BTreeMap::new();
+        let mut start = 0;
         for paragraph in self.lines.split(|line| is_blank(line)).take(PARAGRAPHS_MAX) {
             let end = start + paragraph.len();
             if self.offsets[start] < self.offsets[end] && skips(start..end) {

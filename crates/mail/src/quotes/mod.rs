@@ -211,7 +211,8 @@ fn quote_end(lines: &[&str], start: usize, is_introduced: bool) -> usize {
             || mark.is_some_and(|mark| line.trim_start().starts_with(mark))
     };
     let is_rest = |at: usize| {
-        let (above, line) = (lines[at - 1].trim_end(), lines[at].trim());
+        let above = lines[at - 1].trim_end();
+        let line = lines[at].trim();
         let width = above.chars().count() + line.split(' ').next().map_or(0, |word| word.chars().count());
         is_quoted(above)
             && lines.get(at + 1).is_some_and(|below| is_quoted(below))
@@ -242,7 +243,8 @@ fn points_below(above: &[&str], is_folded: &[bool], is_bare: bool) -> bool {
 fn has_answer(lines: &[&str], body: usize, is_bare: bool, headers: &Headers) -> bool {
     let limit = lines.len().min(body + SEARCHED_LINES);
     let end = (body..limit).find(|at| introduction::read(&lines[*at..]).is_some()).unwrap_or(limit);
-    let (head, text) = (lines[..body].join(" ").to_lowercase(), &lines[body..end]);
+    let head = lines[..body].join(" ").to_lowercase();
+    let text = &lines[body..end];
     let names = |value: &String| !value.is_empty() && head.contains(&value.to_lowercase());
     let paragraphs =
         text.split(|line| is_blank(line)).filter(|it| it.first().is_some_and(|it| !is_quoted(it)));

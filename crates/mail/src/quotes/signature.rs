@@ -49,7 +49,8 @@ pub(super) fn start(lines: &[&str], headers: &Headers) -> Option<usize> {
     (from..lines.len())
         .filter(|at| !is_blank(lines[*at]))
         .find(|at| {
-            let (line, rest) = (lines[*at].trim(), &lines[*at..]);
+            let line = lines[*at].trim();
+            let rest = &lines[*at..];
             let above = lines[..*at].iter().rfind(|line| !is_blank(line));
             let is_card = FULL_NAME.is_match(line)
                 && !line.ends_with('.')

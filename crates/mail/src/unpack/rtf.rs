@@ -36,7 +36,8 @@ pub(super) fn read(compressed: &[u8], spent: &mut usize) -> Option<String> {
     let rtf = compressed_rtf::decompress_rtf(compressed).ok()?;
     *spent += rtf.len();
     let mut text = Text { units: Vec::new(), bytes: Vec::new(), encoding: WINDOWS_1252, skipped: 0 };
-    let (mut group, mut outer) = (Group { is_hidden: false, substitutes: 1 }, Vec::new());
+    let mut group = Group { is_hidden: false, substitutes: 1 };
+    let mut outer = Vec::new();
     for token in TOKEN.find_iter(&rtf).map(|it| it.as_str()) {
         match (token, token.strip_prefix('\\')) {
             ("{", _) if outer.len() == GROUPS_MAX => return None,

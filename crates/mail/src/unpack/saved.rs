@@ -37,7 +37,8 @@ pub(super) fn unpack(content: &[u8], spent: &mut usize) -> Option<Unpacked<'stat
     let size = if *content.get(30)? == 12 { 4_096 } else { 512 };
     let sector = |id: usize| content.chunks_exact(size).nth(id.checked_add(1)?);
     let count = number(content, 44).filter(|count| *count <= content.len() / size / 64 + 16)?;
-    let (mut index, mut further) = (numbers(content.get(76..512)?), number(content, 68)?);
+    let mut index = numbers(content.get(76..512)?);
+    let mut further = number(content, 68)?;
     while index.len() < count {
         index.extend(numbers(sector(further)?));
         further = index.pop()??;

@@ -121,9 +121,12 @@ impl<'a> Message<'a> {
         let mut is_intact = true;
         // Some servers append a line break.
         while cursor.0.len() > 2 {
-            let (_level, id, _type, length) =
-                (cursor.take(1)?, cursor.number(2)?, cursor.take(2)?, cursor.number(4)?);
-            let (value, _checksum) = (cursor.take(length)?, cursor.take(2)?);
+            let _level = cursor.take(1)?;
+            let id = cursor.number(2)?;
+            let _type = cursor.take(2)?;
+            let length = cursor.number(4)?;
+            let value = cursor.take(length)?;
+            let _checksum = cursor.take(2)?;
             match id {
                 CODE_PAGE => self.encoding = code_page(value),
                 BODY => self.plain = self.string(0, value),
@@ -140,10 +143,12 @@ impl<'a> Message<'a> {
 
     fn properties(&mut self, mut cursor: Cursor<'a>) -> Option<()> {
         for _ in 0..cursor.number(4)? {
-            let (kind, id) = (cursor.number(2)?, cursor.number(2)?);
+            let kind = cursor.number(2)?;
+            let id = cursor.number(2)?;
             if id >= 0x8000 {
-                let (_namespace, has_name, length) =
-                    (cursor.take(16)?, cursor.number(4)? == 1, cursor.number(4)?);
+                let _namespace = cursor.take(16)?;
+                let has_name = cursor.number(4)? == 1;
+                let length = cursor.number(4)?;
                 cursor.padded(if has_name { length } else { 0 })?;
             }
             let width = match kind & !MULTIPLE {

@@ -71,7 +71,8 @@ fn saved(file: &[u8]) -> Vec<u8> {
         ("__substg1.0_37010102", END, END, file),
     ];
     for (id, (name, sibling, child, value)) in entries.into_iter().enumerate() {
-        let (at, start) = (1_536 + 128 * id, if id == 0 { 4 } else { id as u32 });
+        let at = 1_536 + 128 * id;
+        let start = if id == 0 { 4 } else { id as u32 };
         put(at, &name.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
         put(at + 68, &[END, sibling, child].map(u32::to_le_bytes).concat());
         put(at + 116, &[start, value.len() as u32].map(u32::to_le_bytes).concat());

@@ -46,9 +46,11 @@ pub async fn is_store_behind(
     rows: &dyn Rows,
     status: &StoreStatus,
 ) -> Result<bool, LogError> {
-    let (days, restored_at) = (log.days().await?, status.restored_at.unwrap_or_default());
+    let days = log.days().await?;
+    let restored_at = status.restored_at.unwrap_or_default();
     let day_of = |at| Name { at, restored_at, random: 0 }.day();
-    let (first, last) = (day_of(Time(restored_at.0.saturating_sub(CLOCK_SKEW))), day_of(restored_at));
+    let first = day_of(Time(restored_at.0.saturating_sub(CLOCK_SKEW)));
+    let last = day_of(restored_at);
     let since = &days[days.partition_point(|day| *day < first)..];
     if lacks_newest(log, rows, since, |name| name.restored_at == restored_at).await? {
         return Ok(true);
@@ -85,7 +87,8 @@ pub async fn forget_receipts(
     now: Time,
 ) -> Result<(), LogError> {
     let day_of = |at| Name { at, restored_at: at, random: 0 }.day();
-    let (days, times) = (day_of(pause.from)..=day_of(pause.until), pause.from..=pause.until);
+    let days = day_of(pause.from)..=day_of(pause.until);
+    let times = pause.from..=pause.until;
     for day in log.days().await?.into_iter().filter(|day| days.contains(day)) {
         let delete = |name: Name| Mutation::Delete {
             table: Table::Audit,
@@ -104,7 +107,9 @@ pub async fn forget_receipts(
 impl Backlog {
     /// Compares the entries since `from` with the store's receipts. Fails if any that it needs is damaged.
     pub async fn read(log: &StoreLog, rows: &dyn Rows, from: Time) -> Result<Self, LogError> {
-        let (mut names, mut missing, mut unlogged) = (Vec::<Name>::new(), BTreeSet::<Name>::new(), 0);
+        let mut names = Vec::<Name>::new();
+        let mut missing = BTreeSet::<Name>::new();
+        let mut unlogged = 0;
         for day in log.days().await? {
             let mut logged: BTreeSet<Name> = log.names(&day).await?.into_iter().collect();
             let stored = receipts(rows, &day).await?;
@@ -191,7 +196,8 @@ impl Backlog {
 fn last_change<'a>(history: &[(Name, &'a RowChange)]) -> Option<(Name, &'a RowChange)> {
     let newest = *history.last()?;
     let close = &history[history.partition_point(|(name, _)| newest.0.at.since(name.at) > CLOCK_SKEW)..];
-    let (mut balance, mut has_insert) = (BTreeMap::<u64, i64>::new(), false);
+    let mut balance = BTreeMap::<u64, i64>::new();
+    let mut has_insert = false;
     for (_, change) in close {
         match change.replaces {
             Some(replaced) => *balance.entry(replaced).or_default() -= 1,

@@ -53,7 +53,8 @@ impl DecisionLog {
     /// It writes nothing before [`Self::connect`].
     #[must_use]
     pub fn new(location: Location, rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
-        let (pending_bytes, is_slow) = (watch::Sender::new(0), AtomicBool::new(false));
+        let pending_bytes = watch::Sender::new(0);
+        let is_slow = AtomicBool::new(false);
         Self(Arc::new(Shared {
             rows,
             runtime,
@@ -69,7 +70,8 @@ impl DecisionLog {
 
     /// Starts logging, and returns the log of the router's store.
     pub fn connect(&self, router: &Arc<dyn StaffRouter>) -> StoreLog {
-        let (status, log) = (router.journals().status(), self.0.location.of_store(&router.secret()));
+        let status = router.journals().status();
+        let log = self.0.location.of_store(&router.secret());
         self.0.node.get_or_init(|| Node { router: Arc::downgrade(router), status, log }).log.clone()
     }
 
@@ -131,8 +133,11 @@ impl DecisionLog {
         }
         let restored_at = node.status.get().restored_at.unwrap_or_default();
         let name = Name { at, restored_at, random: self.0.runtime.random() };
-        let (shared, log, content) = (self.0.clone(), node.log.clone(), decision.to_bytes());
-        let (weight, (done, written)) = (content.len().max(ENTRY_WEIGHT), oneshot::channel());
+        let shared = self.0.clone();
+        let log = node.log.clone();
+        let content = decision.to_bytes();
+        let weight = content.len().max(ENTRY_WEIGHT);
+        let (done, written) = oneshot::channel();
         shared.pending_bytes.send_modify(|bytes| *bytes += weight);
         metrics::restore().decisions_pending.inc();
         let (turn, turn_ended) = oneshot::channel::<()>();
@@ -155,8 +160,9 @@ impl DecisionLog {
 
 impl Shared {
     async fn write(&self, log: &StoreLog, name: Name, content: &[u8]) {
-        let (mut pause, mut has_receipt) = (RETRY.0, false);
-        while let Err(error) = self.attempt(log, (name, content), &mut has_receipt).await {
+        let mut pause = RETRY.0;
+        let mut has_receipt = false;
+        while let Err(error) = self.attempt(log, name, content, &mut has_receipt).await {
             if pause == RETRY.0 {
                 tracing::warn!(%error, "a decision is not logged yet; retrying");
             }
@@ -170,7 +176,8 @@ impl Shared {
     async fn attempt(
         &self,
         log: &StoreLog,
-        (name, content): (Name, &[u8]),
+        name: Name,
+        content: &[u8],
         has_receipt: &mut bool,
     ) -> Result<(), LogError> {
         if self.is_suspended.load(Relaxed) {

@@ -85,7 +85,8 @@ impl Ledger {
 
     pub(super) async fn is_hidden(&self, copy: FileCopy) -> Result<bool, FilesError> {
         let (partition, from) = hidden_place(copy);
-        let (table, bytes) = (Table::RecordIndex, limits::STORE_PAGE_BYTES);
+        let table = Table::RecordIndex;
+        let bytes = limits::STORE_PAGE_BYTES;
         let slice = Slice { table, partition, from, to: None, limit: 1, bytes, reverse: false };
         Ok(!self.rows.read(slice).await?.rows.is_empty())
     }
@@ -100,7 +101,8 @@ impl Ledger {
     }
 
     async fn put_row(&self, (partition, clustering): (Bytes, Bytes)) -> Result<(), FilesError> {
-        let (value, timestamp) = (Bytes::from_static(&[1]), CONSTANT);
+        let value = Bytes::from_static(&[1]);
+        let timestamp = CONSTANT;
         self.rows
             .write(Mutation::Put { table: Table::RecordIndex, partition, clustering, value, timestamp })
             .await

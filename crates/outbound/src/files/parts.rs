@@ -55,7 +55,8 @@ impl Parts {
         let rows = self.rows.clone();
         stream::iter(part(range.start)..=part(range.end - 1))
             .then(move |part| {
-                let (rows, range) = (rows.clone(), range.clone());
+                let rows = rows.clone();
+                let range = range.clone();
                 async move {
                     let mut bytes = read_part(&rows, copy, part).await?.ok_or(FilesError::Gone)?;
                     let begins = u64::from(part) * limits::FILE_PART as u64;
@@ -105,7 +106,8 @@ impl PartWriter {
 
     async fn row(&self, part: u32, bytes: &[u8]) -> Result<(), FilesError> {
         let value = [&[VERSION], bytes].concat().into();
-        let (partition, clustering) = (partition(self.copy), part_key(part));
+        let partition = partition(self.copy);
+        let clustering = part_key(part);
         let put = Mutation::Put { table: Table::Records, partition, clustering, value, timestamp: CONSTANT };
         self.rows.write(put).await
     }

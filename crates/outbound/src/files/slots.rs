@@ -56,7 +56,8 @@ mod tests {
 
     #[test]
     fn one_session_cannot_take_all_slots_and_customers_cannot_take_those_of_staff() {
-        let (slots, session) = (Slots::default(), |number| SessionId([number; 16]));
+        let slots = Slots::default();
+        let session = |number| SessionId([number; 16]);
         let greedy: Vec<_> = (0..100).filter_map(|_| slots.acquire(session(0), false)).collect();
         let others: Vec<_> = (1..100).filter_map(|number| slots.acquire(session(number), false)).collect();
         let staff: Vec<_> = (0..100).filter_map(|_| slots.acquire(session(0), true)).collect();

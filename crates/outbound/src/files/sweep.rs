@@ -97,7 +97,8 @@ impl Sweeper {
 
     /// Finds the event that shares a file. Only reading all events proves that there is none.
     async fn find_reference(&self, copy: FileCopy) -> Result<Reference, RequestError> {
-        let (mut from, mut found) = (Seq(0), Reference::Nowhere);
+        let mut from = Seq(0);
+        let mut found = Reference::Nowhere;
         loop {
             let page = match self.router.page(system(), copy.session, from, limits::PAGE_EVENTS).await {
                 Err(RequestError::Refused(Refusal::NoSession | Refusal::Erased)) => {

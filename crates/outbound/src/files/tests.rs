@@ -66,7 +66,8 @@ async fn written(files: &Files) -> Upload {
 #[tokio::test]
 async fn only_orphaned_and_expired_files_are_swept() {
     let directory = tempfile::tempdir().expect("a directory");
-    let (runtime, rows) = (Real::start(), open(Options::new(directory.path())).expect("a store"));
+    let runtime = Real::start();
+    let rows = open(Options::new(directory.path())).expect("a store");
     let shards = holdfast_shard::start(runtime.clone(), rows.clone(), limits::SHARDS).await.expect("shards");
     let router = shards.router.clone();
     router.apply_center(0, CENTER.into()).await.expect("applied");
@@ -90,7 +91,8 @@ async fn only_orphaned_and_expired_files_are_swept() {
     let holds = Arc::new(TestHolds(Mutex::new(Ok(false))));
     let files = Files::new(runtime.clone(), (backend, Ledger::new(rows)), None, holds.clone());
     // The process ended before it learned that the first file was shared, and before it shared the second.
-    let (named, forgotten) = (written(&files).await.copy, written(&files).await.copy);
+    let named = written(&files).await.copy;
+    let forgotten = written(&files).await.copy;
     let file = FileId { key: named.key, sha256: [0; 32], scanned: false }.to_string();
     let notice = Notice::File { file, name: "a".into(), bytes: 1, mime: "text/plain".into(), meta: None };
     ask(&*router, "file", Act::Notice { notice, audience: Audience::All }).await;

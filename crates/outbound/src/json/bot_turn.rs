@@ -60,7 +60,8 @@ impl BotTurn {
             let values = set.map(|set| set.into_iter().map(|(key, value)| (key, plain(&value))).collect());
             acts.extend(values.map(input::BotAct::Set));
             if add_tags.is_some() || remove_tags.is_some() {
-                let (add, remove) = (add_tags.unwrap_or_default(), remove_tags.unwrap_or_default());
+                let add = add_tags.unwrap_or_default();
+                let remove = remove_tags.unwrap_or_default();
                 let of = of.map_or(TagScope::Conversation, Into::into);
                 acts.push(input::BotAct::Tags(TagChange { of, add, remove }));
             }

@@ -47,7 +47,8 @@ mod tests {
 
     #[test]
     fn only_consecutive_failures_open_the_circuit_until_the_cooldown_ends() {
-        let (breaker, now) = (CircuitBreaker::default(), Duration::from_secs(1));
+        let breaker = CircuitBreaker::default();
+        let now = Duration::from_secs(1);
         let openings = |failures| (0..failures).filter(|_| breaker.record_failure(now)).count();
         assert_eq!(openings(FAILURE_THRESHOLD - 1), 0);
         breaker.record_success();

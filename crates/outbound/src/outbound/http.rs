@@ -86,7 +86,8 @@ pub(super) async fn send(shared: &Shared, post: Post) -> Result<Response, Failur
     let unavailable = |error| Failure::Unavailable(describe(error));
     let request = client.post(post.url.clone()).headers(post.headers.clone()).body(post.body.clone());
     let mut response = request.send().await.map_err(unavailable)?;
-    let (status, body) = (response.status(), read_body(&mut response).await);
+    let status = response.status();
+    let body = read_body(&mut response).await;
     if status.is_success() {
         return Ok(Response { status: status.as_u16(), body: body.map_err(unavailable)? });
     }

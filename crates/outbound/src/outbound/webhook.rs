@@ -20,7 +20,8 @@ pub(super) async fn call(
     data: &BTreeMap<String, String>,
     keep: &BTreeMap<String, String>,
 ) -> Result<Answer, Failure> {
-    let (name, request) = (&context.destination.name, context.request);
+    let name = &context.destination.name;
+    let request = context.request;
     let body = json!({
         "type": "flow.call", "call": name, "session": request.session.to_string(),
         "service": request.service, "data": data,

@@ -60,8 +60,10 @@ fn passes(evaluator: &Evaluator, scenario: &str, rounds: &[Impact]) -> bool {
 fn every_scenario_has_the_recorded_verdicts() {
     for recorded in include_str!("verdicts.txt").lines().filter(|line| !line.starts_with('#')) {
         let mut words = recorded.split(' ');
-        let (name, scenario) = (words.next().unwrap(), words.next().unwrap());
-        let (evaluator, key) = (evaluator(name), format!("{name} {scenario} "));
+        let name = words.next().unwrap();
+        let scenario = words.next().unwrap();
+        let evaluator = evaluator(name);
+        let key = format!("{name} {scenario} ");
         // A Kubernetes step has only one round.
         let first = usize::from(evaluator.suite == Suite::Kubernetes);
         let found = describe(&|run| passes(&evaluator, scenario, &impacts(run)[first..]));

@@ -92,7 +92,8 @@ fn longest(passes: &dyn Fn(u64) -> bool) -> String {
     if passes(LONGEST_MS) {
         return "any".to_owned();
     }
-    let (mut passing, mut failing) = (0, LONGEST_MS);
+    let mut passing = 0;
+    let mut failing = LONGEST_MS;
     while failing - passing > 1 {
         let middle = passing.midpoint(failing);
         if passes(middle) {

@@ -165,7 +165,8 @@ impl Job {
         {
             self.privacy.keep_links(session).await?;
         }
-        let (source, reader) = (&*self.privacy.source, self.privacy.contacts());
+        let source = &*self.privacy.source;
+        let reader = self.privacy.contacts();
         if let Subject::Conversation { session } = entry.subject
             && entry.cause == Cause::Request
             && source.center().level >= provenance::LEVEL
@@ -199,7 +200,8 @@ impl Job {
     /// An owner retries a rejected write forever, and its caller sees only a timeout. A delete of a row that never
     /// exists reveals whether the store rejects the timestamp of erasures, and with which error.
     async fn cause(&self, error: impl Display) -> String {
-        let (partition, clustering) = (Bytes::from_static(b"erasure probe"), Bytes::new());
+        let partition = Bytes::from_static(b"erasure probe");
+        let clustering = Bytes::new();
         let probe = Mutation::Delete { table: Table::Audit, partition, clustering, timestamp: ERASED };
         match self.privacy.source.rows().write(Batch { mutations: vec![probe] }).await {
             Err(WriteError::Unknown(cause)) => format!("the store does not accept the write: {cause}"),

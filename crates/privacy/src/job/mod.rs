@@ -75,7 +75,9 @@ impl PrivacyJob {
 
 impl MaintenanceJob for PrivacyJob {
     fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
-        let (privacy, eraser, ports) = (self.privacy.clone(), self.eraser.clone(), self.ports.clone());
+        let privacy = self.privacy.clone();
+        let eraser = self.eraser.clone();
+        let ports = self.ports.clone();
         let job = Job { privacy, eraser, ports, lease, next_batch: Mutex::default() };
         Box::pin(async move {
             while job.privacy.source.center().level < LEVEL {

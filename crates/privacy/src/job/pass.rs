@@ -113,8 +113,10 @@ impl<'a> Walk<'a> {
     }
 
     async fn conversations(&mut self, scope: &Scope, service: &str, cutoff: Time) -> Result<()> {
-        let (job, privacy) = (self.job, &self.job.privacy);
-        let (rule, releases) = (privacy.read::<Rule>(scope.key()).await?, privacy.state().await?.releases);
+        let job = self.job;
+        let privacy = &self.job.privacy;
+        let rule = privacy.read::<Rule>(scope.key()).await?;
+        let releases = privacy.state().await?.releases;
         let (Rule { imports, finished, .. }, read_at) = (rule.unwrap_or_default(), privacy.now());
         let is_valid = |month: &FinishedMonth| {
             let is_recent = read_at.0.abs_diff(month.read_at.0) < HELD_MONTH_SKIPPED;
@@ -125,7 +127,8 @@ impl<'a> Walk<'a> {
             if finished.iter().any(|month| month.start == start) {
                 continue;
             }
-            let (before, mut has_rows) = ((self.held, self.kept + self.failed), false);
+            let before = (self.held, self.kept + self.failed);
+            let mut has_rows = false;
             let mut list = MonthList::new(service, start, (None, cutoff), PAGE);
             while let Some(page) = list.next(&*privacy.source.rows()).await? {
                 if page.is_empty() {
@@ -188,7 +191,8 @@ impl<'a> Walk<'a> {
 
     /// Returns whether the rule still deletes.
     async fn contact_page(&mut self, contacts: &[ContactId], cutoff: Time) -> Result<bool> {
-        let (job, holds) = (self.job, self.job.privacy.active_holds().await?);
+        let job = self.job;
+        let holds = self.job.privacy.active_holds().await?;
         let judge = |contact: &ContactId| job.judge_contact(&holds, *contact, cutoff);
         let verdicts = concurrently(contacts.iter().map(judge).collect()).await;
         self.apply(&Scope::Contacts, verdicts).await?;
@@ -196,7 +200,8 @@ impl<'a> Walk<'a> {
     }
 
     async fn agent_days(&mut self, cutoff: Time) -> Result<()> {
-        let (job, mut verdicts) = (self.job, Vec::new());
+        let job = self.job;
+        let mut verdicts = Vec::new();
         for agent in job.privacy.source.agents().await? {
             match job.privacy.expired_days(&agent, cutoff, usize::MAX).await {
                 Ok(days) => verdicts.extend(days.into_iter().map(|day| Ok(Verdict::Expired(day)))),
@@ -253,7 +258,8 @@ impl Job {
 
     /// The directory checks again under its locks that no member has a conversation or a later change.
     async fn judge_contact(&self, holds: &ActiveHolds, id: ContactId, cutoff: Time) -> Result<Verdict> {
-        let (privacy, reader) = (&self.privacy, self.privacy.contacts());
+        let privacy = &self.privacy;
+        let reader = self.privacy.contacts();
         let Some(contact) = reader.stored_contact(id).await?.filter(|contact| contact.id() == id) else {
             return Ok(Verdict::Gone);
         };
@@ -290,7 +296,8 @@ impl Privacy {
         cutoff: Time,
         limit: usize,
     ) -> Result<Vec<(Subject, Time)>> {
-        let (mut run, mut days) = (self.first_unerased_day(agent).await?, Vec::new());
+        let mut run = self.first_unerased_day(agent).await?;
+        let mut days = Vec::new();
         let mut proof = self.day_proof(agent, run).await?;
         while let Some(current) = proof {
             proof = self.day_proof(agent, run + 1).await?;
@@ -313,7 +320,9 @@ impl Privacy {
 
     /// Days are committed oldest first and without gaps, so the markers are searched by doubling and halving.
     async fn first_unerased_day(&self, agent: &AgentId) -> Result<u32> {
-        let (mut first, mut step, mut is_bounded) = (1_u32, 1_u32, false);
+        let mut first = 1_u32;
+        let mut step = 1_u32;
+        let mut is_bounded = false;
         while step > 0 {
             let Some(next) = first.checked_add(step) else { break };
             if matches!(self.day_proof(agent, next - 1).await?, Some(Proof::Erased(_))) {

@@ -85,8 +85,8 @@ impl Queue {
 impl Job {
     /// Runs requests as they arrive.
     pub(super) async fn run_requests(&self) {
-        let (mut queue, mut retry) =
-            (Queue { watch: self.privacy.watch(), ..Queue::default() }, Retry::default());
+        let mut queue = Queue { watch: self.privacy.watch(), ..Queue::default() };
+        let mut retry = Retry::default();
         loop {
             retry = match self.round(&mut queue).await {
                 Ok(ROUND) => continue,
@@ -112,7 +112,8 @@ impl Job {
         if due.is_empty() && !has_leftovers {
             return Ok(0);
         }
-        let (mut turn, mut results) = (self.turn().await, Vec::new());
+        let mut turn = self.turn().await;
+        let mut results = Vec::new();
         if has_leftovers {
             queue.batch_retry = match turn.resume().await {
                 Ok(()) => Retry::default(),

@@ -81,7 +81,8 @@ impl Job {
         request: &mut Request,
         all: &[SessionId],
     ) -> Result<()> {
-        let (mut erased, mut outcome) = (0, Ok(()));
+        let mut erased = 0;
+        let mut outcome = Ok(());
         for sessions in all.chunks(BATCH) {
             let tally = self.inspect(turn, sessions).await?;
             erased += tally.erased;
@@ -202,7 +203,8 @@ impl Job {
         contact: ContactId,
         keep: &[SessionId],
     ) -> Result<Found> {
-        let (state, reader) = (self.privacy.state().await?, self.privacy.contacts());
+        let state = self.privacy.state().await?;
+        let reader = self.privacy.contacts();
         let is_committed =
             |subject: &Subject| matches!(subject, Subject::Contact { contact: id, .. } if *id == contact);
         if state.batch.iter().any(|entry| is_committed(&entry.subject)) {
@@ -239,7 +241,8 @@ impl Job {
         pending: &[String],
         is_recheck: bool,
     ) -> Result<Status> {
-        let (now, needs_certificate) = (self.privacy.now(), checked.needs_certificate());
+        let now = self.privacy.now();
+        let needs_certificate = checked.needs_certificate();
         let Checked { request, tally, is_contact_held } = checked;
         let held = tally.held.len() as u64;
         let status = if held > 0 || is_contact_held { Status::Partial } else { Status::Complete };
@@ -276,7 +279,8 @@ impl Job {
     }
 
     fn statement(&self, request: &Request, tally: &Tally, search_pending: &[String]) -> Statement {
-        let (erasure, center) = (Erasure::from(request), self.privacy.source.center());
+        let erasure = Erasure::from(request);
+        let center = self.privacy.source.center();
         let has_mailbox = center.configured_channels().any(|(_, channel)| channel.mailbox().is_some());
         Statement {
             request: erasure.id,

@@ -24,7 +24,8 @@ struct Polled {
 impl Job {
     /// Runs a pass daily, when a rule takes effect, and when an admin asks for one.
     pub(super) async fn run_retention(&self) {
-        let (mut retry, watch) = (Retry::default(), self.privacy.watch());
+        let mut retry = Retry::default();
+        let watch = self.privacy.watch();
         let mut polled = Polled { watch, state: State::default(), rules: None, idle_version: None };
         loop {
             retry = match self.retention_tick(&mut polled).await {
@@ -86,8 +87,10 @@ impl Job {
     /// Brings the stored rules and the trusted time up to date.
     async fn follow_rules(&self, mut state: State, stored: Rules) -> Result<(State, Rules)> {
         let privacy = &self.privacy;
-        let (center, now) = (privacy.source.center(), privacy.now());
-        let (mut rules, is_paused) = (rules::with_configured(stored, &center), state.is_paused(now));
+        let center = privacy.source.center();
+        let now = privacy.now();
+        let mut rules = rules::with_configured(stored, &center);
+        let is_paused = state.is_paused(now);
         for (scope, rule) in &mut rules {
             let next = rule.following(scope, &center, now, is_paused);
             if next == *rule {
@@ -112,7 +115,8 @@ impl Job {
             self.lease.confirm().await;
             state = privacy.update_state(advance).await?;
         }
-        let (is_paused, gauge) = (state.is_paused(now), &metrics::privacy().retention_paused);
+        let is_paused = state.is_paused(now);
+        let gauge = &metrics::privacy().retention_paused;
         if is_paused && gauge.get() == 0 {
             tracing::warn!("retention is paused because the clock jumped; an admin must confirm the date");
         }
@@ -123,9 +127,11 @@ impl Job {
     /// The time before which the scope's data has expired; `None` if none may be deleted now. A pass asks
     /// before every batch, so a longer period or a pause stops it at once.
     pub(super) async fn current_cutoff(&self, scope: &Scope) -> Result<Option<Time>> {
-        let (state, stored) = (self.privacy.state().await?, self.privacy.rules().await?);
+        let state = self.privacy.state().await?;
+        let stored = self.privacy.rules().await?;
         let (state, rules) = self.follow_rules(state, stored).await?;
-        let (center, now) = (self.privacy.source.center(), self.privacy.now());
+        let center = self.privacy.source.center();
+        let now = self.privacy.now();
         let rule = rules.get(scope).filter(|rule| rule.config <= center.version && !state.is_paused(now));
         let rule = rule.filter(|_| self.backup_age().is_none());
         // The configuration may have changed during the reads. This cannot make the rule stricter.
@@ -135,7 +141,8 @@ impl Job {
 
     /// A pass that was interrupted starts again at the first unfinished month, and keeps its counts.
     async fn pass(&self, request: u64, rules: Rules) -> Result<()> {
-        let (privacy, started) = (&self.privacy, self.privacy.now());
+        let privacy = &self.privacy;
+        let started = self.privacy.now();
         let start = |state: &mut State| {
             let served = state.pass.map_or(0, |pass| pass.request);
             let unfinished = state.pass.filter(|pass| pass.finished.is_none());
@@ -147,14 +154,17 @@ impl Job {
         for (scope, _) in rules.iter().filter(|(_, rule)| rule.keep.is_some()) {
             walk.expire(scope).await;
         }
-        let (state, now) = (privacy.state().await?, privacy.now());
+        let state = privacy.state().await?;
+        let now = privacy.now();
         let Some(pass) = state.pass.filter(|_| !state.is_paused(now) && self.backup_age().is_none()) else {
             return Ok(());
         };
         if pass.conversations > 0 || pass.contacts > 0 {
             self.purge_search().await;
         }
-        let (held, failed, finished) = (walk.held, walk.failed, Some(privacy.now()));
+        let held = walk.held;
+        let failed = walk.failed;
+        let finished = Some(privacy.now());
         let conclude = |pass: Pass| Pass { request, finished, held, failed, ..pass };
         self.lease.confirm().await;
         self.ports

@@ -104,7 +104,8 @@ impl Privacy {
         let confirmed =
             new.confirmed_count.ok_or_else(|| PrivacyError::invalid("confirmed_count", problem))?;
         let excluded = text::sessions("exclude", &new.exclude)?;
-        let (id, content) = (text::derive_id("erasure", requester), content(target, &reference, &excluded));
+        let id = text::derive_id("erasure", requester);
+        let content = content(target, &reference, &excluded);
         let stored = match self.read::<Request>(Request::key(id)).await? {
             Some(stored) => stored,
             None => {

@@ -183,7 +183,8 @@ impl Privacy {
 
     /// Adds the profiles that the conversations had before staff moved them, and that nobody else uses.
     async fn add_abandoned_profiles(&self, selection: &mut Selection) -> Result<()> {
-        let (reader, mut reads) = (&self.contacts(), Vec::new());
+        let reader = &self.contacts();
+        let mut reads = Vec::new();
         for candidate in selection.candidates.values().filter(|it| it.is_verified && !it.is_excluded) {
             reads.push(
                 async move { reader.abandoned_profile(&candidate.head).await.map_err(PrivacyError::from) },
@@ -198,7 +199,8 @@ impl Privacy {
         let mut units: Vec<String> = self.source.center().units.keys().cloned().collect();
         units.extend(contact.profiles().iter().flat_map(|profile| profile.units.clone()));
         let mut query = HistoryQuery { units, limit: limits::HISTORY_PAGE, cursor: None, items: false };
-        let (reader, mut found) = (self.contacts(), Candidates::new());
+        let reader = self.contacts();
+        let mut found = Candidates::new();
         loop {
             let page = reader.history(contact, &query).await?;
             found.extend(page.entries.into_iter().filter_map(|entry| match entry {
@@ -243,7 +245,8 @@ impl Privacy {
         let reads = threads.into_values().map(|head| self.thread_members(head, End::Stored)).collect();
         let mut members: Vec<Member> = try_concurrently(reads).await?.into_iter().flatten().collect();
         members.retain(|member| !found.contains_key(&member.head.id));
-        let (reader, mut others) = (self.contacts(), BTreeSet::new());
+        let reader = self.contacts();
+        let mut others = BTreeSet::new();
         for Member { head, link } in members {
             if head.erased {
                 if self.links_of(&head).await?.contact == Some(ContactId::from(head.id)) {
@@ -265,7 +268,8 @@ impl Privacy {
 
     /// The contacts outside the selection that share an identifier or a thread with it.
     async fn duplicates(&self, selection: &Selection) -> Result<Vec<String>> {
-        let (reader, mut found) = (self.contacts(), selection.in_threads.clone());
+        let reader = self.contacts();
+        let mut found = selection.in_threads.clone();
         if let Some(id) = selection.contacts.first()
             && let Some(contact) = reader.contact(*id).await?
         {

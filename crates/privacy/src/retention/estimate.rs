@@ -26,7 +26,8 @@ type Count = (u64, bool);
 impl Privacy {
     /// For each period that is new or shorter in `new`: how much existing data it would delete.
     pub async fn estimate(&self, old: &Center, new: &Center) -> Result<Vec<RetentionEstimate>> {
-        let (now, mut estimates) = (self.now(), Vec::new());
+        let now = self.now();
+        let mut estimates = Vec::new();
         let scopes: Vec<Scope> = rules::scopes(new).collect();
         for scope in scopes {
             let previous = rules::period(old, &scope);
@@ -37,7 +38,8 @@ impl Privacy {
             if in_effect.is_some_and(|in_effect| in_effect <= keep) {
                 continue;
             }
-            let (from, before) = (in_effect.map(|keep| cutoff(now, keep)), cutoff(now, keep));
+            let from = in_effect.map(|keep| cutoff(now, keep));
+            let before = cutoff(now, keep);
             let (count, capped) = match &scope {
                 Scope::Service(service) => self.count_conversations(service, (from, before)).await?,
                 Scope::Contacts => self.count_contacts(before).await?,
@@ -45,14 +47,17 @@ impl Privacy {
                 Scope::Audit => self.count_audit_entries(before).await?,
             };
             let (kind, service) = kind_and_service(scope);
-            let (keep, effective_at) = (write_duration(keep), text::timestamp(now.plus(rules::delay(new))));
+            let keep = write_duration(keep);
+            let effective_at = text::timestamp(now.plus(rules::delay(new)));
             estimates.push(RetentionEstimate { kind, service, keep, count, capped, effective_at });
         }
         Ok(estimates)
     }
 
     async fn count_conversations(&self, service: &str, range: (Option<Time>, Time)) -> Result<Count> {
-        let (rows, mut count, mut pages) = (self.source.rows(), 0, 0);
+        let rows = self.source.rows();
+        let mut count = 0;
+        let mut pages = 0;
         let list_of = |month| MonthList::new(service, month, range, STORE_PAGE_ROWS);
         let mut lists: Vec<MonthList> = months(range.1).into_iter().rev().map(list_of).collect();
         // Most months are empty, and each would otherwise cost a round trip.
@@ -75,7 +80,9 @@ impl Privacy {
 
     /// Reads one page of each bucket, and also counts contacts that have conversations.
     async fn count_contacts(&self, before: Time) -> Result<Count> {
-        let (reader, mut count, mut capped) = (self.contacts(), 0, false);
+        let reader = self.contacts();
+        let mut count = 0;
+        let mut capped = false;
         let reads: Vec<_> = (0..=u8::MAX).map(|bucket| reader.changed_before(bucket, None, before)).collect();
         for page in concurrently(reads).await {
             let (contacts, next) = page?;
@@ -97,7 +104,8 @@ impl Privacy {
 
     /// Reads one page of the audit log.
     async fn count_audit_entries(&self, before: Time) -> Result<Count> {
-        let (rows, filter) = (self.source.rows(), Filter { to: Some(before), ..Filter::default() });
+        let rows = self.source.rows();
+        let filter = Filter { to: Some(before), ..Filter::default() };
         let page = holdfast_audit::query(&*rows, &filter, None, SCANNED_ROWS).await?;
         Ok((page.entries.len() as u64, page.next.is_some()))
     }

@@ -24,7 +24,8 @@ pub(crate) const fn cutoff(now: Time, keep: u64) -> Time {
 impl From<Pass> for RetentionPass {
     fn from(pass: Pass) -> Self {
         let Pass { request: _, started, finished, conversations, contacts, agent_days, held, failed } = pass;
-        let (started_at, finished_at) = (text::timestamp(started), finished.map(text::timestamp));
+        let started_at = text::timestamp(started);
+        let finished_at = finished.map(text::timestamp);
         Self { started_at, finished_at, conversations, contacts, agent_days, held, failed }
     }
 }
@@ -59,10 +60,13 @@ impl Privacy {
     /// The rules under the active configuration, even if the job has not stored them yet, and their progress.
     pub async fn retention(&self) -> Result<RetentionStatus> {
         // The job requests a pass before it stores a stricter rule, so the rules are read first.
-        let (stored, state) = (self.rules().await?, self.state().await?);
-        let (center, now) = (self.source.center(), self.now());
-        let (paused, mut pass_requested, mut described) =
-            (state.is_paused(now), state.is_pass_requested(), Vec::new());
+        let stored = self.rules().await?;
+        let state = self.state().await?;
+        let center = self.source.center();
+        let now = self.now();
+        let paused = state.is_paused(now);
+        let mut pass_requested = state.is_pass_requested();
+        let mut described = Vec::new();
         for (scope, stored) in rules::with_configured(stored, &center) {
             let rule = stored.following(&scope, &center, now, paused);
             pass_requested |= rule.is_stricter_than(&stored);

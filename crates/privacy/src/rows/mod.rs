@@ -178,7 +178,8 @@ impl Privacy {
     /// A compare-and-set that resolves an unknown outcome by sending the same write again. A read could not
     /// resolve it, because the write may still take effect afterwards.
     async fn swap(&self, key: &Key, expected: Option<Bytes>, value: Bytes) -> Result<Swap> {
-        let (rows, runtime) = (self.source.rows(), self.source.runtime());
+        let rows = self.source.rows();
+        let runtime = self.source.runtime();
         let send = || rows.compare_and_set(Table::Privacy, key.clone(), expected.clone(), value.clone());
         let mut result = send().await;
         for pause in RESEND_PAUSES {

@@ -11,9 +11,11 @@ use super::world::{World, of_session};
 #[tokio::test(start_paused = true)]
 async fn only_an_unaltered_certificate_verifies_and_only_with_its_key() {
     let world = World::new().await;
-    let (id, _job) = (world.request(of_session(world.chat("support", "ada").await)).await, world.start_job());
+    let id = world.request(of_session(world.chat("support", "ada").await)).await;
+    let _job = world.start_job();
     world.reaches(&id, ErasureStatus::Complete).await;
-    let (response, key) = (world.privacy.certificate(&id).await.unwrap(), world.privacy.public_key());
+    let response = world.privacy.certificate(&id).await.unwrap();
+    let key = world.privacy.public_key();
     let jws = &response.certificate;
     let statement = verify(jws, &key.pem).unwrap();
     assert_eq!((&statement.request, &*statement.requested_by), (&id, "agent:sue"));

@@ -18,7 +18,8 @@ async fn held(world: &World, sessions: [SessionId; 4]) -> Vec<bool> {
 #[tokio::test(start_paused = true)]
 async fn a_hold_covers_a_conversation_a_service_or_all_merged_contacts() {
     let world = World::new().await;
-    let (ada, bob) = (world.chat("support", "ada").await, world.chat("support", "bob").await);
+    let ada = world.chat("support", "ada").await;
+    let bob = world.chat("support", "bob").await;
     let cy = world.open_chat("sales", "cy").await;
     let placed = world.hold(contact_hold(world.contact_of(ada).await)).await;
     let all = [ada, bob, cy, world.chat("sales", "ada").await];
@@ -64,9 +65,11 @@ async fn a_retry_places_one_hold_and_a_mistyped_target_none() {
 #[tokio::test(start_paused = true)]
 async fn a_hold_says_when_it_comes_too_late() {
     let world = World::new().await;
-    let (session, other) = (world.chat("support", "ada").await, world.chat("support", "bob").await);
+    let session = world.chat("support", "ada").await;
+    let other = world.chat("support", "bob").await;
     world.ports.stuck.lock().insert(JournalId::Session(session));
-    let (id, _job) = (world.request(of_session(session)).await, world.start_job());
+    let id = world.request(of_session(session)).await;
+    let _job = world.start_job();
     world.clock.until("a failure", async || world.erasure(&id).await.last_error.is_some()).await;
     for hold in
         [session_hold(session), contact_hold(world.contact_of(session).await), service_hold("support")]
@@ -103,7 +106,8 @@ async fn nothing_is_erased_while_the_holds_cannot_be_read() {
 #[tokio::test(start_paused = true)]
 async fn an_unlinked_conversation_is_kept_while_it_may_belong_to_a_held_contact() {
     let world = World::new().await;
-    let (held, unlinked) = (world.chat("sales", "ada").await, world.chat("support", "bob").await);
+    let held = world.chat("sales", "ada").await;
+    let unlinked = world.chat("support", "bob").await;
     let contact = world.contact_of(held).await;
     world.hold(contact_hold(contact)).await;
     let partition = holdfast_store::store::journal::keys::journal(&JournalId::Session(unlinked));

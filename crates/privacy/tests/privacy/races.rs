@@ -179,8 +179,8 @@ async fn race(
     (hold, covered): (NewLegalHold, Vec<SessionId>),
     races: &Mutex<Races>,
 ) -> Vec<SessionId> {
-    let (privacy, mut protected) =
-        (Privacy::new(Arc::new(flaky.clone()), &world.router.secret()), Vec::new());
+    let privacy = Privacy::new(Arc::new(flaky.clone()), &world.router.secret());
+    let mut protected = Vec::new();
     flaky.pause(800).await;
     let key = format!("{hold:?}");
     let Ok(placed) = retry(async || privacy.place_hold(by(&key), &hold).await).await else {
@@ -204,7 +204,8 @@ async fn run(seed: u8, races: &Mutex<Races>) {
     let privacy = Privacy::new(Arc::new(flaky.clone()), &world.router.secret());
     let requested = [world.chat("sales", "ada").await, world.open_chat("sales", "ada").await];
     let expired = [world.chat("support", "bob").await, world.chat("support", "cy").await];
-    let (untouched, ada) = (world.chat("sales", "di").await, world.contact_of(requested[0]).await);
+    let untouched = world.chat("sales", "di").await;
+    let ada = world.contact_of(requested[0]).await;
     let holds = [
         (session_hold(requested[1]), vec![requested[1]]),
         (contact_hold(ada), requested.to_vec()),
@@ -296,7 +297,8 @@ async fn a_pass_does_not_take_a_round_trip_for_each_contact_bucket() {
     drop(job);
 
     world.privacy.request_pass().await.unwrap();
-    let (began, _job) = (world.clock.now(), world.start_job_with(scripted(&world, &[SUCCESS])));
+    let began = world.clock.now();
+    let _job = world.start_job_with(scripted(&world, &[SUCCESS]));
     assert_eq!(world.finished_pass().await.failed, 0);
     let elapsed = world.clock.now().since(began);
     assert!(elapsed < 1_500, "{elapsed} ms for 256 reads of about 7 ms");

@@ -25,14 +25,18 @@ async fn restore(world: &World, records: &[PrivacyRecord], mode: Restore) -> Vec
 #[tokio::test(start_paused = true)]
 async fn a_replay_restores_holds_and_erases_what_the_backup_brought_back() {
     let world = World::new().await;
-    let (erased, held) = (world.chat("support", "ada").await, world.chat("support", "ada").await);
-    let (other, contact) = (world.chat("support", "bob").await, world.contact_of(erased).await);
+    let erased = world.chat("support", "ada").await;
+    let held = world.chat("support", "ada").await;
+    let other = world.chat("support", "bob").await;
+    let contact = world.contact_of(erased).await;
     let backup = world.store.copy();
     let newer = world.chat("support", "ada").await;
     world.hold(session_hold(held)).await;
-    let (id, job) = (world.request(of_contact(contact)).await, world.start_job());
+    let id = world.request(of_contact(contact)).await;
+    let job = world.start_job();
     world.reaches(&id, Partial).await;
-    let (records, clock) = (export_file::read(&export(&world).await).unwrap(), world.clock.clone());
+    let records = export_file::read(&export(&world).await).unwrap();
+    let clock = world.clock.clone();
     let original = world.privacy.certificate(&id).await.unwrap().certificate;
     drop(job);
     world.stop().await;
@@ -57,9 +61,11 @@ async fn a_replay_restores_holds_and_erases_what_the_backup_brought_back() {
 #[tokio::test(start_paused = true)]
 async fn an_export_is_read_only_if_it_is_whole() {
     let world = World::new().await;
-    let (session, held) = (world.chat("support", "ada").await, world.chat("support", "bob").await);
+    let session = world.chat("support", "ada").await;
+    let held = world.chat("support", "bob").await;
     world.hold(session_hold(held)).await;
-    let (id, _job) = (world.request(of_session(session)).await, world.start_job());
+    let id = world.request(of_session(session)).await;
+    let _job = world.start_job();
     world.reaches(&id, Complete).await;
     let text = export(&world).await;
     let [header, hold, request] = text.lines().collect::<Vec<_>>()[..] else { panic!("{text}") };

@@ -26,7 +26,8 @@ async fn a_request_erases_what_was_confirmed_and_nothing_else() {
     world.wait(1).await;
     let excluded = world.chat("support", "ada").await;
     world.wait(1).await;
-    let (merged, other) = (world.open_chat("sales", "ada2").await, world.chat("support", "bob").await);
+    let merged = world.open_chat("sales", "ada2").await;
+    let other = world.chat("support", "bob").await;
     let contact = world.contact_of(closed).await;
     world.merge(contact, world.contact_of(merged).await).await;
     world
@@ -71,7 +72,8 @@ async fn a_request_erases_what_was_confirmed_and_nothing_else() {
 #[tokio::test(start_paused = true)]
 async fn a_request_needs_the_current_count_and_is_accepted_once() {
     let world = World::new().await;
-    let (session, other) = (world.chat("support", "ada").await, world.chat("support", "bob").await);
+    let session = world.chat("support", "ada").await;
+    let other = world.chat("support", "bob").await;
     let new = NewErasure { confirmed_count: Some(1), ..of_contact(world.contact_of(session).await) };
     let send = async |key, new: &NewErasure| world.privacy.request_erasure(by(key), new).await;
     for (wrong, expected) in [
@@ -91,9 +93,11 @@ async fn a_request_needs_the_current_count_and_is_accepted_once() {
     world.chat("support", "ada").await;
     assert_eq!(send("1", &new).await, Err(PrivacyError::CountChanged { confirmed: 1, count: 2 }));
 
-    let (new, _job) = (NewErasure { confirmed_count: Some(2), ..new }, world.start_job());
+    let new = NewErasure { confirmed_count: Some(2), ..new };
+    let _job = world.start_job();
     world.wait(5).await;
-    let (id, accepted) = (send("1", &new).await.unwrap().id, world.clock.now());
+    let id = send("1", &new).await.unwrap().id;
+    let accepted = world.clock.now();
     let finished = world.reaches(&id, Complete).await;
     assert!(world.clock.now().since(accepted) <= 2_000);
     assert_eq!(send("1", &new).await.as_ref(), Ok(&finished));
@@ -107,12 +111,14 @@ async fn a_request_needs_the_current_count_and_is_accepted_once() {
 #[tokio::test(start_paused = true)]
 async fn a_request_for_a_conversation_covers_its_thread_past_erased_ones_and_keeps_the_contact() {
     let world = World::new().await;
-    let (first, hasher) = (world.chat("support", "ada").await, Hasher::new(&world.router.secret()));
+    let first = world.chat("support", "ada").await;
+    let hasher = Hasher::new(&world.router.secret());
     let second = thread_successor(&hasher, first);
     let third = thread_successor(&hasher, second);
     world.create(second, "support", "ada").await;
     world.create(third, "support", "ada").await;
-    let (contact, _job) = (world.contact_of(first).await, world.start_job());
+    let contact = world.contact_of(first).await;
+    let _job = world.start_job();
     let exclude = vec![first.to_string(), third.to_string()];
     world.reaches(&world.request(NewErasure { exclude, ..of_session(first) }).await, Complete).await;
     assert_eq!(world.erased([first, second, third]).await, [false, true, false]);
@@ -125,11 +131,13 @@ async fn a_request_for_a_conversation_covers_its_thread_past_erased_ones_and_kee
 #[tokio::test(start_paused = true)]
 async fn holds_make_a_request_partial_until_they_are_released() {
     let world = World::new().await;
-    let (free, held) = (world.chat("support", "ada").await, world.open_chat("support", "ada").await);
+    let free = world.chat("support", "ada").await;
+    let held = world.open_chat("support", "ada").await;
     let contact = world.contact_of(free).await;
     let holds = [world.hold(contact_hold(contact)).await, world.hold(session_hold(held)).await];
     assert!(world.privacy.preview(&of_contact(contact)).await.unwrap().contact_held);
-    let (id, _job) = (world.request(of_contact(contact)).await, world.start_job());
+    let id = world.request(of_contact(contact)).await;
+    let _job = world.start_job();
     let erasure = world.reaches(&id, Partial).await;
     assert_eq!((erasure.erased, erasure.held, erasure.contact_held), (0, 2, true));
     assert!(world.has_contact(contact).await);
@@ -154,8 +162,8 @@ async fn a_request_without_final_statistics_stays_open_and_blocks_no_other() {
     let world = World::new().await;
     let sessions = [world.chat("support", "ada").await, world.chat("support", "bob").await];
     world.ports.stuck.lock().insert(JournalId::Session(sessions[0]));
-    let (stuck, other) =
-        (world.request(of_session(sessions[0])).await, world.request(of_session(sessions[1])).await);
+    let stuck = world.request(of_session(sessions[0])).await;
+    let other = world.request(of_session(sessions[1])).await;
     let _job = world.start_job();
     world.reaches(&other, Complete).await;
     world.wait(30).await;
@@ -190,8 +198,8 @@ async fn a_contact_that_is_merged_in_after_the_confirmation_is_not_erased() {
 async fn the_check_is_repeated_after_a_day_and_erases_late_writes() {
     let world = World::new().await;
     let sessions = [world.chat("support", "ada").await, world.chat("support", "bob").await];
-    let (clean, late) =
-        (world.request(of_session(sessions[0])).await, world.request(of_session(sessions[1])).await);
+    let clean = world.request(of_session(sessions[0])).await;
+    let late = world.request(of_session(sessions[1])).await;
     let job = world.start_job();
     world.reaches(&late, Complete).await;
     let key = (keys::journal(&JournalId::Session(sessions[1])).into(), part_key(7));
@@ -221,7 +229,8 @@ async fn a_large_request_erases_fifty_conversations_a_second_and_lists_are_paged
     let world = World::new().await;
     world.privacy.erase_imported((0..=200).map(|number| SessionId([number; 16])).collect()).await.unwrap();
     let id = world.privacy.erasures(None).await.unwrap().erasures.remove(0).id;
-    let (began, _job) = (world.clock.now(), world.start_job());
+    let began = world.clock.now();
+    let _job = world.start_job();
     assert_eq!(world.reaches(&id, Complete).await.erased, 201);
     assert!((4_000..=5_000).contains(&world.clock.now().since(began)));
 }

@@ -31,8 +31,10 @@ async fn periods(world: &World) -> [Option<String>; 2] {
 async fn a_pass_erases_only_archived_conversations_of_the_service_that_ended_long_enough_ago() {
     let world = World::new().await;
     let _job = world.start_job();
-    let (old, held) = (world.chat("support", "ada").await, world.chat("support", "bob").await);
-    let (open, sales) = (world.open_chat("support", "cy").await, world.chat("sales", "di").await);
+    let old = world.chat("support", "ada").await;
+    let held = world.chat("support", "bob").await;
+    let open = world.open_chat("support", "cy").await;
+    let sales = world.chat("sales", "di").await;
     let hold = world.hold(session_hold(held)).await.hold;
     world.wait(70).await;
     let all = [old, held, open, sales, world.chat("support", "ed").await];
@@ -53,7 +55,8 @@ async fn a_pass_erases_only_archived_conversations_of_the_service_that_ended_lon
 #[tokio::test(start_paused = true)]
 async fn a_new_or_shorter_period_waits_and_a_longer_one_applies_at_once() {
     let world = World::new().await;
-    let (session, _job) = (world.chat("support", "ada").await, world.start_job());
+    let session = world.chat("support", "ada").await;
+    let _job = world.start_job();
     let step = async |support: &str, skipped: u64| {
         world.configure(center(support, "")).await;
         world.wait(2).await;
@@ -122,7 +125,8 @@ async fn the_daily_pass_leaves_a_new_process_an_hour_to_replay_holds() {
 #[tokio::test(start_paused = true)]
 async fn a_finished_month_is_skipped_until_an_import_or_a_release() {
     let world = World::new().await;
-    let (expired, held) = (world.chat("support", "ada").await, world.chat("support", "bob").await);
+    let expired = world.chat("support", "ada").await;
+    let held = world.chat("support", "bob").await;
     let hold = world.hold(session_hold(held)).await.hold;
     world.clock.skip(60 * DAY);
     world.configure(center("keep = '10d'", AT_ONCE)).await;
@@ -140,14 +144,16 @@ async fn a_finished_month_is_skipped_until_an_import_or_a_release() {
 
 #[tokio::test(start_paused = true)]
 async fn a_busy_list_is_estimated_and_erased_with_its_buckets() {
-    let (world, mut sessions) = (World::new().await, Vec::new());
+    let world = World::new().await;
+    let mut sessions = Vec::new();
     for name in ["ada", "bob", "cy"] {
         sessions.push(world.chat("support", name).await);
         world.clock.skip(HOUR);
     }
     // The two newest entries move to buckets, as if another node had found the list busy.
-    let (table, list, writer) =
-        (Table::RecordIndex, index_partition("service:support", "2026-03"), ListWriter::default());
+    let table = Table::RecordIndex;
+    let list = index_partition("service:support", "2026-03");
+    let writer = ListWriter::default();
     let entries = world.store.table(table).into_iter().filter(|((partition, _), _)| *partition == list);
     for (key, (timestamp, value)) in entries.take(2) {
         world.store.damage(table, &key, None);
@@ -212,7 +218,8 @@ async fn expired_contacts_share_their_batches() {
 
 #[tokio::test(start_paused = true)]
 async fn agents_days_expire_except_the_newest_and_so_do_audit_entries() {
-    let (world, ann) = (World::new().await, AgentId("ann".into()));
+    let world = World::new().await;
+    let ann = AgentId("ann".into());
     let day = async |run| world.proof(JournalId::Agent(ann.clone(), run)).await;
     let work = async |run: u32| {
         let sign_in = AgentAct::SignIn { device: "d".into(), capacity: 1, queues: Vec::new() };

@@ -133,8 +133,8 @@ impl World {
     }
 
     pub async fn on(clock: Arc<Clock>, store: Arc<Memory>) -> Self {
-        let (shards, ports) =
-            (start(clock.clone(), store.clone(), 1).await.unwrap(), Arc::<Ports>::default());
+        let shards = start(clock.clone(), store.clone(), 1).await.unwrap();
+        let ports = Arc::<Ports>::default();
         let router: Arc<dyn StaffRouter> = shards.router.clone();
         router.support_erasure(ErasurePorts {
             node: "one".into(),
@@ -160,8 +160,8 @@ impl World {
     }
 
     pub fn start_job_with(&self, privacy: Privacy) -> Running {
-        let (job, lease) =
-            (PrivacyJob::new(privacy, self.router.eraser(), self.ports.clone()), Arc::<TestLease>::default());
+        let job = PrivacyJob::new(privacy, self.router.eraser(), self.ports.clone());
+        let lease = Arc::<TestLease>::default();
         let (task, abort) = abortable(job.run(lease.clone()));
         self.clock.spawn(Box::pin(task.map(drop)));
         Running(lease, abort)

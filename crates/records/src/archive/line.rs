@@ -41,7 +41,8 @@ pub(super) struct Part {
 
 /// The line for `data`, with its line ending. `content` holds JSON values, separated by commas.
 pub(super) fn format(entry: &Entry, part: Part, content: &str, data: &[u8]) -> (String, Checksum) {
-    let (kind, id) = (serde_json::json!(entry.kind), serde_json::json!(entry.id));
+    let kind = serde_json::json!(entry.kind);
+    let id = serde_json::json!(entry.id);
     let Part { number, is_last } = part;
     let mut line = format!(
         r#"{{"kind":{kind},"id":{id},"part":{number},"last":{is_last},"content":[{content}],"data":""#

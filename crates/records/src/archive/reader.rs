@@ -73,7 +73,8 @@ impl Archive {
 
 /// All conversations of an archive, in memory. Any damage is an error.
 pub fn read_conversations(directory: &Path) -> Result<Vec<Conversation>, ArchiveError> {
-    let (archive, mut conversations) = (Archive::open(directory)?, Vec::<Conversation>::new());
+    let archive = Archive::open(directory)?;
+    let mut conversations = Vec::<Conversation>::new();
     for located in archive.manifest.files.iter().flat_map(|file| archive.entries(file)) {
         let entry = located?.entry;
         if entry.kind == Kind::Conversation {
@@ -191,7 +192,8 @@ impl Entries {
     fn end(&mut self) {
         self.input = None;
         self.abandon_started();
-        let (found, expected) = (self.complete + self.damaged, self.listed.entries);
+        let found = self.complete + self.damaged;
+        let expected = self.listed.entries;
         if found < expected || self.complete > expected {
             self.report(None, format!("the file has {found} entries, but the manifest lists {expected}"));
         } else if self.damaged == 0 && hex(&self.checksum.clone().finalize()) != self.listed.checksum {
@@ -221,7 +223,8 @@ pub(crate) fn read_line(input: &mut impl BufRead, max_bytes: usize) -> io::Resul
             return Ok((!line.is_empty()).then_some(line));
         }
         let end = buffered.iter().position(|byte| matches!(byte, b'\n' | b'\r'));
-        let (length, ending) = (end.unwrap_or(buffered.len()), end.map(|end| buffered[end]));
+        let length = end.unwrap_or(buffered.len());
+        let ending = end.map(|end| buffered[end]);
         line.extend_from_slice(&buffered[..length.min(max_bytes + 1 - line.len())]);
         input.consume(length + usize::from(end.is_some()));
         if ending == Some(b'\r') && input.fill_buf()?.first() == Some(&b'\n') {

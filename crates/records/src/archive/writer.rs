@@ -62,7 +62,8 @@ impl ArchiveWriter {
             .mode(0o700)
             .create(directory)
             .map_err(cannot("create", directory))?;
-        let (unfinished, open) = (BTreeMap::new(), BTreeMap::new());
+        let unfinished = BTreeMap::new();
+        let open = BTreeMap::new();
         let writer = Self { directory: directory.to_owned(), manifest, unfinished, open, render: None };
         writer.save_manifest()?;
         writer.remove_unlisted().map_err(cannot("clear", directory))?;
@@ -89,7 +90,8 @@ impl ArchiveWriter {
 
     /// Adds an entry to an unfinished file.
     pub fn append(&mut self, name: FileName, entry: &Entry) -> Result<(), ArchiveError> {
-        let (path, render) = (self.partial(name), self.render);
+        let path = self.partial(name);
+        let render = self.render;
         let (file, totals) = self.file(name)?;
         let written = with_content(entry, render, |content| write_entry(file, totals, entry, content));
         written.map_err(cannot("write", &path))
@@ -97,7 +99,8 @@ impl ArchiveWriter {
 
     /// Completes a file, which may be empty.
     pub fn finish_file(&mut self, name: FileName) -> Result<(), ArchiveError> {
-        let (partial, path) = (self.partial(name), self.directory.join(name.to_string()));
+        let partial = self.partial(name);
+        let path = self.directory.join(name.to_string());
         let (file, _) = self.file(name)?;
         let stored = file.flush().and_then(|()| file.get_ref().sync_all());
         stored.and_then(|()| fs::rename(&partial, &path)).map_err(cannot("write", &path))?;
@@ -202,7 +205,8 @@ fn write_entry(
     entry: &Entry,
     content: &mut dyn Iterator<Item = String>,
 ) -> io::Result<()> {
-    let (mut content, mut data) = (content.peekable(), entry.data.chunks(PART_BYTES).peekable());
+    let mut content = content.peekable();
+    let mut data = entry.data.chunks(PART_BYTES).peekable();
     for number in 1.. {
         let mut values = String::new();
         while let Some(value) = content.next_if(|_| values.len() < PART_BYTES) {

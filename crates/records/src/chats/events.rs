@@ -56,13 +56,15 @@ pub(super) fn parts(
     settings: &Settings,
     summary: &mut Summary,
 ) -> Result<Vec<Part>, Invalid> {
-    let (contact, data) = (contact(chat, settings, summary), userdata(chat, settings, summary));
+    let contact = contact(chat, settings, summary);
+    let data = userdata(chat, settings, summary);
     let service = chat.service.as_deref().map(fold).filter(|service| !service.is_empty());
     let service = service.as_ref().unwrap_or(&settings.service);
     let id_of = |part| session_id(&settings.source, &chat.id.to_string(), part);
     let mut parts = Vec::new();
     for (messages, number) in split(messages).zip(1..) {
-        let (id, first) = (id_of(number), &messages[0]);
+        let id = id_of(number);
+        let first = &messages[0];
         let mut journal = Journal::new(id, first.at, summary);
         let creator = if first.from == Sender::Customer { Actor::Party(CUSTOMER) } else { Actor::System };
         let data = data.iter().flat_map(|items| journal.set_data(items.clone())).collect();
@@ -118,7 +120,8 @@ fn userdata(chat: &Chat, settings: &Settings, summary: &mut Summary) -> [Items; 
     let origin = [("source".to_owned(), settings.source.clone()), ("id".to_owned(), chat.id.to_string())];
     let given = [("subject", chat.subject.clone()), ("tags", chat.tags.as_ref().map(|tags| tags.join(", ")))];
     let given = given.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?)));
-    let (mut labels, mut data) = (given.collect(), Items::new());
+    let mut labels = given.collect();
+    let mut data = Items::new();
     chat.data.iter().flatten().for_each(|(key, value)| flatten(key.clone(), value, &mut data));
     drop_secrets(&mut labels, &settings.drop_data, summary);
     drop_secrets(&mut data, &settings.drop_data, summary);

@@ -46,7 +46,8 @@ pub(super) fn read<'a>(
     settings: &Settings,
     report: &mut Report,
 ) -> Result<Vec<Message<'a>>, ChatError> {
-    let (mut messages, mut at) = (Vec::new(), Time(0));
+    let mut messages = Vec::new();
+    let mut at = Time(0);
     for (index, message) in chat.messages.iter().enumerate() {
         let field = |name: &str| format!("messages[{index}].{name}");
         at = at.max(time(&message.at).map_err(|problem| invalid(field("at"), problem))?);
@@ -72,7 +73,8 @@ pub(super) fn read<'a>(
             report.summary.count(Dropped::EmptyMessage);
             continue;
         }
-        let (author, is_internal) = (message.author.as_ref(), message.internal == Some(true));
+        let author = message.author.as_ref();
+        let is_internal = message.internal == Some(true);
         messages.push(Message { at, from: message.from, author, is_internal, text, files });
     }
     if messages.is_empty() {
@@ -127,7 +129,9 @@ fn file<'a>(given: &'a format::File, settings: &Settings, report: &mut Report) -
         report.missing_files += 1;
         return Ok(deleted);
     };
-    let (mut input, mut hash, mut bytes) = (BufReader::new(fs::File::open(&path)?), Sha256::new(), 0);
+    let mut input = BufReader::new(fs::File::open(&path)?);
+    let mut hash = Sha256::new();
+    let mut bytes = 0;
     while let length @ 1.. = input.fill_buf()?.len() {
         hash.update(input.buffer());
         input.consume(length);

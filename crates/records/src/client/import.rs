@@ -116,7 +116,8 @@ pub async fn import(
     purpose: Purpose,
     observer: &dyn Observer,
 ) -> Result<ImportReport, TransferError> {
-    let (outcomes, causes) = (BTreeMap::new(), BTreeMap::new());
+    let outcomes = BTreeMap::new();
+    let causes = BTreeMap::new();
     let mut report = ImportReport {
         purpose,
         outcomes,
@@ -145,7 +146,8 @@ impl<N: Node> Import<'_, N> {
             file.name.section,
             Section::Holds | Section::Accounts | Section::AgentDays | Section::Erasures
         );
-        let (mut entries, mut running) = (self.archive.entries(file), FuturesOrdered::new());
+        let mut entries = self.archive.entries(file);
+        let mut running = FuturesOrdered::new();
         let mut pieces = Pieces::default();
         loop {
             let (batch, bytes) = self.next_batch(&mut entries, report);
@@ -170,7 +172,8 @@ impl<N: Node> Import<'_, N> {
     }
 
     fn next_batch(&self, entries: &mut Entries, report: &mut ImportReport) -> (Vec<Located>, usize) {
-        let (mut batch, mut bytes) = (Vec::new(), 0);
+        let mut batch = Vec::new();
+        let mut bytes = 0;
         while batch.len() < BATCH_ENTRIES && bytes < BATCH_BYTES {
             match entries.next() {
                 Some(Ok(located)) => {
@@ -197,7 +200,8 @@ impl<N: Node> Import<'_, N> {
         }
         let mut done = Vec::new();
         for ((line, entry), result) in lines.into_iter().zip(batch.entries).zip(results) {
-            let (converted, mut file_problems) = (self.converted(&entry), Vec::new());
+            let converted = self.converted(&entry);
+            let mut file_problems = Vec::new();
             for file in &result.missing_files {
                 let predicted =
                     result.detail.lines().find_map(|line| line.strip_prefix(file)?.strip_prefix(": "));

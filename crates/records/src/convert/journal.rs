@@ -42,7 +42,9 @@ pub(crate) fn split_text(mut rest: &str, keep: fn(&str) -> usize) -> impl Iterat
 impl<'a> Journal<'a> {
     /// An empty journal, whose first event must come from [`Self::create`].
     pub fn new(id: SessionId, now: Time, summary: &'a mut Summary) -> Self {
-        let (events, present, data) = (Vec::new(), BTreeMap::new(), Userdata::default());
+        let events = Vec::new();
+        let present = BTreeMap::new();
+        let data = Userdata::default();
         Self { summary, id, events, now, present, joined: 0, assigned: None, data }
     }
 

@@ -45,7 +45,8 @@ fn open_rows(
     chosen: Option<Encoding>,
     score: impl Fn(&[String]) -> usize,
 ) -> Result<Rows, SheetError> {
-    let (mut file, mut start) = (File::open(path)?, Vec::new());
+    let mut file = File::open(path)?;
+    let mut start = Vec::new();
     (&file).take(BYTES_MAX as u64 + 1).read_to_end(&mut start)?;
     if !is_workbook(&start) {
         let encoding = Encoding::detect(start.as_slice().chain(&file), chosen)?;

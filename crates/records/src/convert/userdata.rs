@@ -67,7 +67,8 @@ impl Userdata {
     pub(crate) fn set(&mut self, items: Items, summary: &mut Summary) -> Items {
         let mut changed = Items::new();
         for (key, value) in items {
-            let (key, value) = (line(&key), lines(&value).into_owned());
+            let key = line(&key);
+            let value = lines(&value).into_owned();
             // Customers would see keys in this namespace.
             let key = if key.starts_with("customer.") { format!("ucs.{key}") } else { key.into_owned() };
             let old = self.values.get(&key);

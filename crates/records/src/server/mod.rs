@@ -78,7 +78,8 @@ impl Records {
     /// The caller checks the role and the storage level.
     #[must_use]
     pub fn new(router: Arc<dyn StaffRouter>, files: Option<Box<dyn FileStore>>) -> Self {
-        let (source, secret) = (router.journals(), router.secret());
+        let source = router.journals();
+        let secret = router.secret();
         let privacy = Privacy::new(source.clone(), &secret);
         Self { rows: source.rows(), hasher: Hasher::new(&secret), router, source, privacy, files }
     }

@@ -42,7 +42,8 @@ pub(super) async fn read_up_to(rows: &dyn Rows, id: &JournalId, limit: usize) ->
         Ok(head) => head,
         Err(error) => return Ok(damaged(error)),
     };
-    let (mut parts, mut bytes) = (Vec::new(), 0);
+    let mut parts = Vec::new();
+    let mut bytes = 0;
     while parts.len() < head.parts as usize
         && let Some(part) = found.next().await?
     {
@@ -70,7 +71,8 @@ pub(super) async fn part(
     number: u32,
 ) -> Result<Option<Part>, ReadError> {
     let id = JournalId::Session(session);
-    let (partition, from) = (keys::journal(&id).into(), part_key(number));
+    let partition = keys::journal(&id).into();
+    let from = part_key(number);
     let to = number.checked_add(1).map(part_key);
     let slice =
         Slice { table: Table::Records, partition, from, to, limit: 1, bytes: usize::MAX, reverse: false };

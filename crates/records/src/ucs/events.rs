@@ -157,7 +157,8 @@ impl Builder<'_> {
         {
             self.journal.assign(party);
         }
-        let (by, text) = (self.actor(sender), lines(text));
+        let by = self.actor(sender);
+        let text = lines(text);
         for part in split_text(&text, str::len) {
             self.journal.push(by.clone(), audience, EventKind::message(part));
         }
@@ -165,7 +166,8 @@ impl Builder<'_> {
 
     /// Takes the items that the notice uses out of `data`.
     fn notice(&mut self, notice_type: &str, text: &str, data: &mut Items) -> Option<Notice> {
-        let (kind, word) = (notice_type.to_ascii_uppercase(), text.trim());
+        let kind = notice_type.to_ascii_uppercase();
+        let word = text.trim();
         let is_url = ["https://", "http://"].iter().any(|scheme| word.starts_with(scheme))
             && word.len() <= limits::URL_BYTES
             && !word.contains(|c: char| c.is_whitespace() || c.is_control());
@@ -207,7 +209,8 @@ impl Builder<'_> {
     }
 
     fn push_notice(&mut self, sender: Option<&Party>, audience: Audience, notice: Notice) {
-        let (by, is_file) = (self.actor(sender), matches!(notice, Notice::File { .. }));
+        let by = self.actor(sender);
+        let is_file = matches!(notice, Notice::File { .. });
         let file = self.journal.push(by, audience, EventKind::Notice(notice));
         if is_file {
             self.journal.omit_content(file, audience);

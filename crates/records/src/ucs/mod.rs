@@ -117,7 +117,8 @@ pub fn convert(
     if let Some(render) = settings.render {
         writer = writer.rendering(render);
     }
-    let (mut summary, mut seen) = (Summary::default(), HashSet::new());
+    let mut summary = Summary::default();
+    let mut seen = HashSet::new();
     let mut shared = SharedNumbers::default();
     for (place, found) in std::iter::once(first).chain(&mut transcripts) {
         let error = match found.and_then(|found| convert_found(found, settings)) {

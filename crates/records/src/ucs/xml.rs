@@ -130,7 +130,8 @@ pub(super) fn parse(text: &str, summary: &mut Summary) -> Result<Transcript, Tra
     let session = attribute(root, "sessionId").ok_or_else(|| invalid(root, "sessionId", "present"))?;
     let started = attribute(root, "startAt").and_then(|text| time(&text));
     let started = started.ok_or_else(|| invalid(root, "startAt", "a time such as 2018-01-15T11:55:00Z"))?;
-    let (mut entries, mut position) = (Vec::new(), 0);
+    let mut entries = Vec::new();
+    let mut position = 0;
     for node in root.children().filter(Node::is_element) {
         let Some(body) = body(node, summary)? else {
             summary.count(Dropped::UnknownElement);

@@ -65,7 +65,9 @@ fn write(conversations: &[Conversation]) -> (TempDir, PathBuf) {
 
 /// The first bytes of the ids that are read, and the damage.
 fn read(directory: &Path) -> (Vec<u8>, Vec<String>) {
-    let (archive, mut ids, mut damage) = (Archive::open(directory).unwrap(), Vec::new(), Vec::new());
+    let archive = Archive::open(directory).unwrap();
+    let mut ids = Vec::new();
+    let mut damage = Vec::new();
     for entry in archive.manifest.files.iter().flat_map(|file| archive.entries(file)) {
         match entry {
             Ok(located) => ids.push(SessionId::parse(&located.entry.id).unwrap().0[0]),

@@ -70,8 +70,8 @@ impl Observer for FailingNode {
 /// The number of entries that this attempt wrote, if it finished.
 fn resume(directory: &Path, requests: usize) -> Option<u64> {
     let origin = Origin::Exported { store: "one".into(), filter: Filter::default() };
-    let (node, writer) =
-        (FailingNode { requests_left: requests.into() }, ArchiveWriter::resume(directory, origin));
+    let node = FailingNode { requests_left: requests.into() };
+    let writer = ArchiveWriter::resume(directory, origin);
     let report =
         export(&node, (writer.unwrap(), directory), &Filter::default(), &node).now_or_never().unwrap();
     report.ok().map(|report| report.entries.values().sum())

@@ -30,7 +30,8 @@ fn berlin_loses_an_hour_in_march_and_repeats_one_in_october() {
     let day = |date, step| spans("Europe/Berlin", date, date, step);
     assert_eq!(day("2026-03-29", Step::Day), [span("2026-03-29T00:00:00+01:00", 92)]);
     assert_eq!(day("2026-10-25", Step::Day), [span("2026-10-25T00:00:00+02:00", 100)]);
-    let (spring, autumn) = (day("2026-03-29", Step::Hour), day("2026-10-25", Step::Hour));
+    let spring = day("2026-03-29", Step::Hour);
+    let autumn = day("2026-10-25", Step::Hour);
     assert_eq!((spring.len(), autumn.len()), (23, 25));
     assert_eq!(spring[1..3], [span("2026-03-29T01:00:00+01:00", 4), span("2026-03-29T03:00:00+02:00", 4)]);
     assert_eq!(autumn[2..4], [span("2026-10-25T02:00:00+02:00", 4), span("2026-10-25T02:00:00+01:00", 4)]);
@@ -109,7 +110,8 @@ const ZONES: &[&str] = &[
 
 /// What the quarter hours of one interval have in common, according to the calendar.
 fn calendar_key(time: &Zoned, step: Step) -> (i32, i32, i32) {
-    let (year, week) = (i32::from(time.year()), time.date().iso_week_date());
+    let year = i32::from(time.year());
+    let week = time.date().iso_week_date();
     let hour_of_year = i32::from(time.day_of_year()) * 24 + i32::from(time.hour());
     match step {
         Step::QuarterHour => (hour_of_year, time.minute().into(), time.offset().seconds()),

@@ -75,7 +75,8 @@ fn names_are_unique_and_every_measure_is_shown() {
     let names: BTreeSet<_> = descriptions().map(|description| description.name).collect();
     assert_eq!(names.len(), descriptions().count());
     for &measure in Measure::ALL {
-        let (mut vector, options) = (Vector::default(), Options::default());
+        let mut vector = Vector::default();
+        let options = Options::default();
         if measure.is_labeled() {
             vector.add_labeled(measure, "label", 1);
         } else {

@@ -11,7 +11,8 @@ fn columns() -> Vec<Column> {
 }
 
 fn rows() -> Vec<Vec<Cell>> {
-    let (instant, day) = (Cell::Instant(1_774_746_000_120), Cell::Date(date(2026, 3, 29)));
+    let instant = Cell::Instant(1_774_746_000_120);
+    let day = Cell::Date(date(2026, 3, 29));
     let tags = Cell::List(vec!["late".to_owned(), "refund".to_owned()]);
     let full =
         vec!["=1+1;Jürgen".into(), (-3_i64).into(), 0.25.into(), Cell::Boolean(true), instant, day, tags];

@@ -9,7 +9,8 @@ use super::{Run, agent, availability, matches, request, session};
 
 #[test]
 fn a_large_backlog_is_matched_in_order_over_several_calls() {
-    let (mut matchmaker, now) = (Run::new().matchmaker, Time(20_000));
+    let mut matchmaker = Run::new().matchmaker;
+    let now = Time(20_000);
     for number in 0..3_000 {
         let request = request(&format!("q{}", number % 20), &[], Time(u64::from(number)));
         assert!(matchmaker.register(session(number), request, now));
@@ -18,7 +19,9 @@ fn a_large_backlog_is_matched_in_order_over_several_calls() {
         let queues = format!("q{}", number % 20);
         matchmaker.announce(&agent(&format!("agent{number}")), availability(&queues, 2, Time(number)));
     }
-    let (mut generated, mut order, mut load) = (0, Vec::new(), BTreeMap::<AgentId, u32>::new());
+    let mut generated = 0;
+    let mut order = Vec::new();
+    let mut load = BTreeMap::<AgentId, u32>::new();
     loop {
         let proposals = matches(&mut matchmaker, &mut generated, now);
         assert!(proposals.len() <= limits::PROPOSALS_MAX);
@@ -37,7 +40,8 @@ fn a_large_backlog_is_matched_in_order_over_several_calls() {
 
 #[test]
 fn the_night_during_which_messages_waited_is_not_part_of_the_estimate() {
-    let (mut matchmaker, mut generated) = (Run::new().matchmaker, 0);
+    let mut matchmaker = Run::new().matchmaker;
+    let mut generated = 0;
     for number in 0..4 {
         let mut message = request("q", &[], Time(u64::from(number)));
         message.is_message = true;
@@ -57,8 +61,10 @@ fn the_night_during_which_messages_waited_is_not_part_of_the_estimate() {
 
 #[test]
 fn a_full_matchmaker_rejects_new_requests_only() {
-    let (mut matchmaker, now) = (Run::new().matchmaker, Time(1));
-    let (count, plain) = (u32::try_from(limits::SEEKS_MAX).unwrap(), request("q", &[], now));
+    let mut matchmaker = Run::new().matchmaker;
+    let now = Time(1);
+    let count = u32::try_from(limits::SEEKS_MAX).unwrap();
+    let plain = request("q", &[], now);
     assert!((0..count).all(|number| matchmaker.register(session(number), plain.clone(), now)));
     assert!(!matchmaker.register(session(count), plain, now));
     assert!(matchmaker.register(session(0), request("q", &["priority", "1"], now), now));
@@ -66,7 +72,8 @@ fn a_full_matchmaker_rejects_new_requests_only() {
 
 #[test]
 fn reasons_name_only_the_longest_idle_of_the_skipped_agents() {
-    let (mut matchmaker, now) = (Run::new().matchmaker, Time(100));
+    let mut matchmaker = Run::new().matchmaker;
+    let now = Time(100);
     for number in 0..=20_u64 {
         let announced = availability("q", u32::from(number == 20), Time(number));
         matchmaker.announce(&agent(&number.to_string()), announced);

@@ -43,7 +43,8 @@ fn profile<'a>(center: &'a mut Center, name: &str) -> &'a mut Agent {
 #[track_caller]
 fn check(script: &str) {
     let mut run = Run::new();
-    let (mut actual, mut expected) = (String::new(), String::new());
+    let mut actual = String::new();
+    let mut expected = String::new();
     for line in script.lines().map(str::trim).filter(|line| !line.is_empty()) {
         let (command, wanted) = line.split_once("=>").map_or((line, None), |(c, e)| (c, Some(e.trim())));
         let output = run.command(command.trim());
@@ -71,7 +72,8 @@ impl Run {
 
     fn command(&mut self, command: &str) -> String {
         let words: Vec<&str> = command.split_whitespace().collect();
-        let (now, matchmaker) = (at(words[0]), &mut self.matchmaker);
+        let now = at(words[0]);
+        let matchmaker = &mut self.matchmaker;
         match words[1..] {
             ["match"] => return self.matches(now),
             ["set", ref setting @ ..] => self.set(setting, now),
@@ -87,7 +89,8 @@ impl Run {
                 matchmaker.announce(&agent(who), Availability { ready, free_consults, ..announced });
             }
             [who, "uses", load, "of", capacity, "idle", idle] => {
-                let (load, capacity): (u32, u32) = (load.parse().unwrap(), capacity.parse().unwrap());
+                let load: u32 = load.parse().unwrap();
+                let capacity: u32 = capacity.parse().unwrap();
                 let announced = availability("q", capacity - load, at(idle));
                 matchmaker.announce(&agent(who), Availability { load, capacity, ..announced });
             }
@@ -178,7 +181,10 @@ fn place(Estimate { position, wait_s }: Estimate) -> String {
 }
 
 fn reasons(Proposal { queue, reasons, .. }: &Proposal) -> String {
-    let (tier, ahead, eligible, idle) = (reasons.tier, reasons.ahead, reasons.eligible, reasons.idle / 1_000);
+    let tier = reasons.tier;
+    let ahead = reasons.ahead;
+    let eligible = reasons.eligible;
+    let idle = reasons.idle / 1_000;
     let levels = reasons.levels.iter().map(|(skill, level)| format!("{skill}={level}"));
     let runner_up = reasons.runner_up.iter().map(|agent| format!("then {}", agent.0));
     let skipped = reasons.skipped.iter().map(|it| format!("{} {:?}", it.agent.0, it.cause));
@@ -223,7 +229,8 @@ fn request(queue: &str, options: &[&str], now: Time) -> RoutingRequest {
     let unit = Some("shop".to_owned());
     let mut request = RoutingRequest { queue: queue.into(), since: now, unit, ..RoutingRequest::default() };
     for option in options.chunks(2) {
-        let (value, parts) = (option[1], option[1].split(':').collect::<Vec<_>>());
+        let value = option[1];
+        let parts = option[1].split(':').collect::<Vec<_>>();
         match option[0] {
             "priority" => request.priority = value.parse().unwrap(),
             "since" => request.since = at(value),

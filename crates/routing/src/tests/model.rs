@@ -63,7 +63,8 @@ fn any_request() -> impl Strategy<Value = Box<RoutingRequest>> {
                 prefer: last.map(|(agent, duration)| Preference { agent, duration }),
                 tiers: tiers.map(|((queue, skills), n)| Tier { after: n * 10_000, queue, skills }).collect(),
             };
-            let (since, unit) = (Time(since), Some("shop".to_owned()));
+            let since = Time(since);
+            let unit = Some("shop".to_owned());
             let plain = RoutingRequest { queue, priority, since, prefer, avoid, ..RoutingRequest::default() };
             Box::new(RoutingRequest { consult, unit, requirements, exclude, ..plain })
         },
@@ -191,7 +192,8 @@ impl Model {
     }
 
     fn register(&mut self, number: u32, request: RoutingRequest) {
-        let (id, now) = (RequestId { session: session(number), consult: request.consult }, self.now);
+        let id = RequestId { session: session(number), consult: request.consult };
+        let now = self.now;
         assert!(self.matchmaker.register(id.session, request.clone(), now));
         let known = self.requests.get(&id);
         let first = known.filter(|known| known.request == request).map_or(now, |known| known.first);
@@ -242,14 +244,16 @@ impl Model {
         let mut open: Vec<_> = self.requests.iter().filter(|(_, known)| is_open(known)).collect();
         let aging = self.center.routing.as_ref().and_then(|routing| routing.priority_aging);
         open.sort_by_key(|(id, Registered { request, .. })| {
-            let (since, priority) = (request.since.0.cast_signed(), i64::from(request.priority));
+            let since = request.since.0.cast_signed();
+            let priority = i64::from(request.priority);
             (aging.map_or(-priority, |aging| since - priority * aging.cast_signed()), since, **id)
         });
         open.into_iter().map(|(id, known)| (*id, self.ranking(known))).find(|(_, agents)| !agents.is_empty())
     }
 
     fn ranking(&self, known: &Registered) -> Vec<(AgentId, u32)> {
-        let (request, exclusive) = (&known.request, self.exclusive(known));
+        let request = &known.request;
+        let exclusive = self.exclusive(known);
         let is_paused =
             |agent| request.avoid.contains(agent) && self.now < known.first.plus(limits::AVOID_PAUSE);
         let agents = self.agents.keys().filter(|agent| {
@@ -278,8 +282,8 @@ impl Model {
     /// The agent's load and the start of their idle time, with the proposals in flight.
     fn load(&self, agent: &AgentId) -> (u32, Time) {
         let counted = self.in_flight.iter().filter(|it| it.is_counted && it.proposal.agent == *agent);
-        let (proposed, announced) =
-            (counted.map(|it| it.proposal.weight).sum::<u32>(), &self.agents[agent].0);
+        let proposed = counted.map(|it| it.proposal.weight).sum::<u32>();
+        let announced = &self.agents[agent].0;
         (announced.load + proposed, if proposed > 0 { self.proposed_at[agent] } else { announced.idle_since })
     }
 

@@ -109,7 +109,8 @@ impl Simulation<'_> {
             // Visitors sign in as the demo's own agents, so those are preferred.
             let weight =
                 |agent: &usize| if self.agents[*agent].coverage() < 1.0 { free.len() as u64 } else { 1 };
-            let (agent, hours) = (*self.random.weighted(&free, weight), *self.random.pick(&[4, 5, 6, 8, 8]));
+            let agent = *self.random.weighted(&free, weight);
+            let hours = *self.random.pick(&[4, 5, 6, 8, 8]);
             self.start_shift(agent, slot.start, hours.min(open_hours));
         }
     }
@@ -142,7 +143,8 @@ impl Simulation<'_> {
     }
 
     pub(super) fn perform_duty(&mut self, index: usize, duty: Duty) {
-        let (now, is_winding_down) = (self.now, self.now >= self.wind_down_at());
+        let now = self.now;
+        let is_winding_down = self.now >= self.wind_down_at();
         let agent = &mut self.agents[index];
         let not_ready = |reason: &str| AgentAct::State { ready: false, reason: Some(reason.to_owned()) };
         match duty {

@@ -55,7 +55,8 @@ impl<'a> Simulation<'a> {
         let label = BTreeMap::from([(SAMPLE_KEY.to_owned(), "yes".to_owned())]);
         let question = chat.story.question(&mut self.random);
         if let Some(event) = self.channel_event(&chat, &question) {
-            let (name, address) = (event.channel.clone(), event.address.clone());
+            let name = event.channel.clone();
+            let address = event.address.clone();
             birth.channel = Some(Box::new(ChannelOrigin { name, address, ..ChannelOrigin::default() }));
             let event = ChannelEvent { birth: Some(birth), nick: Some(nick), ..event };
             self.act(&mut chat, Actor::System, Act::ReceiveChannelEvent(Box::new(event)));
@@ -81,7 +82,8 @@ impl<'a> Simulation<'a> {
 
     /// A conversation before its first event, and the name of its service.
     fn new_chat(&mut self) -> (Box<Chat<'a>>, &'static str) {
-        let (is_answerable, languages) = (self.is_open_at(self.now.plus(OPEN_AFTER)), self.languages);
+        let is_answerable = self.is_open_at(self.now.plus(OPEN_AFTER));
+        let languages = self.languages;
         let random = &mut self.random;
         let customer = self.customers.arrive(languages, random);
         let language = &languages[customer.language];
@@ -210,7 +212,8 @@ impl<'a> Simulation<'a> {
         }
         chat.story.values.set_agent(&agent.settings.nick);
         let waited = chat.waiting_since.take().map_or(0, |since| self.now.since(since));
-        let (story, random) = (&chat.story, &mut self.random);
+        let story = &chat.story;
+        let random = &mut self.random;
         let script = if chat.has_vanished {
             story.without_customer(agent.habits, random)
         } else if chat.channel.is_none() && chat.session.place() != Some(story.topic.queue) {
@@ -262,7 +265,8 @@ impl<'a> Simulation<'a> {
                 }) else {
                     return;
                 };
-                let (acts, done) = (text.into_iter().map(BotAct::Say).collect(), result.map(str::to_owned));
+                let acts = text.into_iter().map(BotAct::Say).collect();
+                let done = result.map(str::to_owned);
                 (Some(Actor::System), Act::Turn { party, seq, acts, done })
             }
         };

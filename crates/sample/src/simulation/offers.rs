@@ -45,9 +45,11 @@ impl<'a> Simulation<'a> {
     /// The agent's journal reserves capacity, the session makes the offer, and the journal learns of it.
     fn offer(&mut self, chat: &mut Chat<'a>, place: Place, agent: usize) {
         let settings = &self.center.queues[place.queue];
-        let (reservation, deadline) =
-            (ReservationId(self.random.bits()), self.now.plus(settings.offer_timeout));
-        let (session, queue, terms) = (chat.session.id(), place.queue.to_owned(), Terms::default());
+        let reservation = ReservationId(self.random.bits());
+        let deadline = self.now.plus(settings.offer_timeout);
+        let session = chat.session.id();
+        let queue = place.queue.to_owned();
+        let terms = Terms::default();
         let reserve = AgentInput::Reserve {
             reservation,
             session,

@@ -60,7 +60,8 @@ impl Store {
 
 /// The waits that ended with an agent, in milliseconds, without those on messaging channels.
 fn answered_waits(all: &[(Head, Vec<Event>)]) -> Vec<u64> {
-    let (mut waits, mut queued) = (Vec::new(), None);
+    let mut waits = Vec::new();
+    let mut queued = None;
     for event in all.iter().filter(|(head, _)| head.channel.is_none()).flat_map(|(_, events)| events) {
         match event.what {
             EventKind::Created(_) => queued = None,
@@ -115,7 +116,8 @@ async fn check_contacts(store: &Store, all: &[(Head, Vec<Event>)]) {
 
 /// Ann's generated days are complete, and her next sign-in starts the day after them.
 async fn check_agent_days(store: &Store) {
-    let (ann, journals) = (AgentId("ann".to_owned()), store.router.journals());
+    let ann = AgentId("ann".to_owned());
+    let journals = store.router.journals();
     let mut run = 1;
     while let Some(day) = journals.agent_day(ann.clone(), run).await.expect("a read") {
         assert!(
@@ -137,7 +139,8 @@ async fn the_history_is_that_of_a_plausible_contact_center() {
     assert_eq!((filled.conversations, filled.rejected), (600, 0));
     assert!(is_present(&*store.rows).await.unwrap());
     assert_eq!(store.router.apply_center(0, filled.center).await.unwrap(), 1);
-    let (center, all) = (store.router.center(), store.conversations().await);
+    let center = store.router.center();
+    let all = store.conversations().await;
     assert!(center.units["demo"].reasons.iter().any(|reason| reason == "lunch"));
     assert_eq!(all.len(), 600);
     assert!(END.since(all[0].0.started) < DAY / 24, "the history reaches its end");
@@ -183,7 +186,8 @@ async fn a_repeated_run_keeps_the_first_plan_and_adds_nothing() {
 async fn a_history_may_end_at_any_time_of_day() {
     // Just after opening, at closing time, and at night.
     for minutes in [-445, 272, 600] {
-        let (store, end) = (Store::new().await, END.moved(minutes * 60_000));
+        let store = Store::new().await;
+        let end = END.moved(minutes * 60_000);
         let filled = store.fill(40, 1, end).await;
         assert_eq!((filled.conversations, filled.rejected), (40, 0));
         let ids: BTreeSet<_> = store.conversations().await.iter().map(|(head, _)| head.id).collect();

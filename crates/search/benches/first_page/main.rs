@@ -84,7 +84,9 @@ fn p95(millis: &mut [f64]) -> f64 {
 
 /// Returns the bounded p95 of all queries.
 fn measure(directory: &Path, size: u64) -> Outcome<f64> {
-    let (index, mut bounded, mut full) = (index(directory, size)?, Vec::new(), Vec::new());
+    let index = index(directory, size)?;
+    let mut bounded = Vec::new();
+    let mut full = Vec::new();
     println!("{size} documents: p95 in ms, bounded and full scan");
     for kind in KINDS {
         let first = full.len();

@@ -110,10 +110,11 @@ fn with_any(
     terms: impl Iterator<Item = Vec<u8>>,
     candidates: &Docs,
 ) -> io::Result<Docs> {
-    let (mut docs, count) = (candidates.cleared(), candidates.len());
+    let mut docs = candidates.cleared();
+    let count = candidates.len();
     for term in terms {
         let Some(info) = field.terms().get(term)? else { continue };
-        insert_candidates(field, &info, (candidates, count), &mut docs)?;
+        insert_candidates(field, &info, candidates, count, &mut docs)?;
     }
     docs.intersect(candidates);
     Ok(docs)
@@ -129,8 +130,9 @@ fn with_phrase(field: &InvertedIndexReader, phrase: &Phrase, mut candidates: Doc
         if candidates.is_empty() {
             return Ok(candidates);
         }
-        let (mut docs, count) = (candidates.cleared(), candidates.len());
-        expand(field, term, |info| insert_candidates(field, info, (&candidates, count), &mut docs))?;
+        let mut docs = candidates.cleared();
+        let count = candidates.len();
+        expand(field, term, |info| insert_candidates(field, info, &candidates, count, &mut docs))?;
         candidates.intersect(&docs);
     }
     let [before @ .., last] = &phrase.terms[..] else { return Ok(candidates.cleared()) };
@@ -225,7 +227,8 @@ fn followed_by_prefix(
     for doc in candidates.iter() {
         ends.extend(sequence.ends(doc).iter().map(|position| (doc, *position)));
     }
-    let (mut docs, mut positions) = (candidates.cleared(), Vec::new());
+    let mut docs = candidates.cleared();
+    let mut positions = Vec::new();
     expand(field, prefix, |info| {
         let mut postings =
             field.read_postings_from_terminfo(info, IndexRecordOption::WithFreqsAndPositions)?;
@@ -266,7 +269,8 @@ fn expand(
 fn insert_candidates(
     field: &InvertedIndexReader,
     info: &TermInfo,
-    (candidates, count): (&Docs, u32),
+    candidates: &Docs,
+    count: u32,
     docs: &mut Docs,
 ) -> io::Result<()> {
     if count == 0 {

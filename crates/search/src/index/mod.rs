@@ -62,9 +62,11 @@ impl Index {
     /// If the index cannot be read.
     pub fn rejected_by(&self, request: &Request, filters: Vec<Filter>) -> Result<Vec<Hit>, IndexError> {
         guarded(|| {
-            let (searcher, mut narrowed) = (self.reader.searcher(), request.clone());
+            let searcher = self.reader.searcher();
+            let mut narrowed = request.clone();
             narrowed.filters.extend(filters);
-            let (mut hits, passing) = (page(&searcher, request)?.hits, page(&searcher, &narrowed)?.hits);
+            let mut hits = page(&searcher, request)?.hits;
+            let passing = page(&searcher, &narrowed)?.hits;
             hits.retain(|hit| passing.binary_search(hit).is_err());
             Ok(hits)
         })
@@ -88,13 +90,16 @@ impl Index {
 }
 
 fn page(searcher: &Searcher, request: &Request) -> Result<Page, IndexError> {
-    let (period, mut segments) = (request.from.unwrap_or(0)..request.to.unwrap_or(u64::MAX), Vec::new());
+    let period = request.from.unwrap_or(0)..request.to.unwrap_or(u64::MAX);
+    let mut segments = Vec::new();
     for segment in searcher.segment_readers() {
         segments.push((segment, column(segment, &TIME)?));
     }
     segments.retain(|(_, times)| times.max_value() >= period.start && times.min_value() < period.end);
     segments.sort_by_key(|(_, times)| std::cmp::Reverse(times.max_value()));
-    let (mut collector, mut searched, mut total_is_minimum) = (Collector::new(request), 0, false);
+    let mut collector = Collector::new(request);
+    let mut searched = 0;
+    let mut total_is_minimum = false;
     for (segment, times) in segments {
         let has_counted = collector.total >= COUNTED_MATCHES
             || (searched >= COUNTED_PHRASE_DOCUMENTS && matching::has_phrase(request));
@@ -150,7 +155,8 @@ impl<'a> Collector<'a> {
         period: &Range<u64>,
     ) -> tantivy::Result<()> {
         let request = self.request;
-        let (high, low) = (column(segment, &ID_HIGH)?, column(segment, &ID_LOW)?);
+        let high = column(segment, &ID_HIGH)?;
+        let low = column(segment, &ID_LOW)?;
         for doc in matching::matching(segment, request)?.iter().filter(|doc| !segment.is_deleted(*doc)) {
             let time = times.get_val(doc);
             if period.contains(&time) {

@@ -48,7 +48,8 @@ impl Manifest {
     /// # Errors
     /// If there is none, or a merge has just replaced one of its files.
     pub fn read(directory: &Path) -> io::Result<Self> {
-        let (meta, mut files) = (fs::read_to_string(directory.join(META_FILE))?, Vec::new());
+        let meta = fs::read_to_string(directory.join(META_FILE))?;
+        let mut files = Vec::new();
         for segment in serde_json::from_str::<Meta>(&meta)?.segments {
             let deletes = segment.deletes.map(|deletes| format!("{}.del", deletes.opstamp));
             for extension in
@@ -77,7 +78,8 @@ impl Manifest {
 /// # Errors
 /// If the file is gone, or is not part of a segment.
 pub fn read_chunk(directory: &Path, name: &str, offset: u64) -> io::Result<Vec<u8>> {
-    let (mut file, mut chunk) = (File::open(segment_path(directory, name)?)?, Vec::new());
+    let mut file = File::open(segment_path(directory, name)?)?;
+    let mut chunk = Vec::new();
     file.seek(SeekFrom::Start(offset))?;
     file.take(CHUNK_BYTES).read_to_end(&mut chunk)?;
     Ok(chunk)

@@ -122,7 +122,8 @@ fn old_documents_are_deleted_by_time() {
 
 #[test]
 fn a_copy_reads_and_writes_only_the_files_of_segments() {
-    let (directory, folder) = (tempfile::tempdir().unwrap(), format!("{}.x", "0".repeat(32)));
+    let directory = tempfile::tempdir().unwrap();
+    let folder = format!("{}.x", "0".repeat(32));
     let replica = Replica::empty(directory.path()).unwrap();
     fs::create_dir(directory.path().join(&folder)).unwrap();
     for name in ["store.redb", "meta.json", &format!("{folder}/../other.idx")] {

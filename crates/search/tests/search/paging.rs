@@ -12,7 +12,8 @@ fn pages_list_every_match_once_newest_first() {
     };
     let mut fixture = Fixture::with(documents(0..1_500));
     fixture.add(documents(1_400..2_100));
-    let (mut request, mut listed) = (Request { limit: 300, ..request("word") }, Vec::new());
+    let mut request = Request { limit: 300, ..request("word") };
+    let mut listed = Vec::new();
     for is_last in (1..=7).map(|page| page == 7) {
         let page = fixture.search(&request);
         assert_eq!((page.total, page.more), (2_100, !is_last));
@@ -44,8 +45,8 @@ fn a_bounded_search_skips_segments_and_finds_the_hits_of_a_full_scan() {
     ] {
         let after = after.map(|number| Hit { time: number as u64 / 10, id: id(number) });
         let request = Request { after, to, limit: 5, ..Request::default() };
-        let (full, bounded) =
-            (fixture.search(&request), fixture.search(&Request { bounded: true, ..request }));
+        let full = fixture.search(&request);
+        let bounded = fixture.search(&Request { bounded: true, ..request });
         assert_eq!((&bounded.hits, bounded.more), (&full.hits, full.more), "{after:?}");
         assert_eq!((bounded.total, bounded.total_is_minimum), (counted, counted < full.total), "{after:?}");
         assert!(!full.total_is_minimum);

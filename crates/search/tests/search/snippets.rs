@@ -36,6 +36,7 @@ fn three_snippets_show_every_word_of_the_query() {
 fn a_long_passage_is_cut_between_words() {
     let filler = "filler ".repeat(100);
     let snippets = shown("first last", &[&format!("{filler}first {filler}last")]);
-    let (lead, tail) = ("filler ".repeat(7), " filler".repeat(20));
+    let lead = "filler ".repeat(7);
+    let tail = " filler".repeat(20);
     assert_eq!(snippets, [format!("0 …{lead}[first]{tail}…"), format!("0 …{lead}[last]")]);
 }

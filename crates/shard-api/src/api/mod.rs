@@ -287,7 +287,8 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// which are the same in every retry.
     fn reserve_pull(&self, agent: AgentId, pull: Pull) -> Wait<Result<(ReservationId, Time), RequestError>> {
         let reservation = pull.reservation(&agent);
-        let (id, act) = (MessageId(reservation.to_string()), AgentAct::Pull(pull));
+        let id = MessageId(reservation.to_string());
+        let act = AgentAct::Pull(pull);
         let sent = self.send(Request::ChangeAgent { agent, id, act });
         Box::pin(async move { Ok((reservation, sent.await?.into_receipt()?.at)) })
     }

@@ -59,7 +59,8 @@ mod tests {
 
     #[test]
     fn a_background_customer_has_no_units_for_an_earlier_release() {
-        let (who, mut bytes) = (Principal::in_background(PartyId(1)), Vec::new());
+        let who = Principal::in_background(PartyId(1));
+        let mut bytes = Vec::new();
         Writer::<Peer>::row(1, &mut bytes, |row| row.flatten(&who));
         let row = Fields::<Peer>::read(1, &bytes).unwrap();
         assert!(row.strings(6).unwrap().is_empty());

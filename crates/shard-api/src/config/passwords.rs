@@ -70,7 +70,8 @@ pub async fn change(
     for _ in 0..ATTEMPTS {
         load(rows, centers).await.map_err(unreadable)?;
         // In this order, a concurrent load can only make the write lose.
-        let (last, center) = (centers.passwords_seen(), centers.current());
+        let last = centers.passwords_seen();
+        let center = centers.current();
         let Some(known) = center.agents.get(agent) else { return Ok(false) };
         if known.effective_password() != old {
             return Ok(known.effective_password() == new);
@@ -124,7 +125,8 @@ pub async fn restore_password_overrides(
 /// The number of the last row, and the overrides after the row `seen`. An unreadable row is an error, because
 /// skipping it would make the previous password valid again.
 async fn read_after(rows: &dyn Rows, seen: u64) -> Result<(u64, Overrides), ReadError> {
-    let (mut last, mut overrides) = (seen, Overrides::new());
+    let mut last = seen;
+    let mut overrides = Overrides::new();
     for row in reading::partition(rows, Table::Config, PARTITION, key(seen + 1)).await? {
         let own =
             PasswordOverride::from_bytes(&row.value).map_err(|why| ReadError(format!("passwords: {why}")))?;

@@ -42,7 +42,8 @@ impl SecretDirectory {
         let Some((path, runtime)) = self.0.as_ref().filter(|_| !names.is_empty()) else {
             return all_fail("cannot be read, because the node has no secrets.directory");
         };
-        let (path, names) = (path.clone(), names.clone());
+        let path = path.clone();
+        let names = names.clone();
         let files = off_thread(&**runtime, move || read_secret_files(&path, &names)).await;
         files.unwrap_or_else(|| all_fail("was not read, because the node is stopping"))
     }

@@ -57,7 +57,8 @@ pub async fn load((rows, runtime): (&dyn Rows, &dyn Runtime), centers: &Centers)
         let parsed = parse_beside(runtime, stored.text.len(), move || decode(&stored)).await;
         let Parsed { mut center, mut warnings, .. } = parsed.ok_or_else(stopping)??;
         warnings.retain(|warning| !rows.is_encrypted() || warning.message != center::Problem::LITERAL_SECRET);
-        let (version, files) = (center.version, center.secret_files());
+        let version = center.version;
+        let files = center.secret_files();
         let files = centers.secret_directory().read(&files).await;
         if centers.add(center, files) {
             for warning in warnings.iter().filter(|warning| !warning.is_suggestion()) {

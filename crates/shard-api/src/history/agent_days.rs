@@ -51,7 +51,8 @@ pub async fn availability(
 
 async fn open_day(rows: &dyn Rows, id: &JournalId, read: &Read) -> Result<Vec<AgentEvent>, ReadError> {
     let Verdict::Adopted(adopted) = adopt(read, Epoch(u64::MAX)) else { return Ok(Vec::new()) };
-    let (mut events, mut at) = (Vec::new(), Seq(0));
+    let mut events = Vec::new();
+    let mut at = Seq(0);
     while at < adopted.last {
         let page =
             store::reading::rows(rows, id, &adopted.chain, (at, adopted.last), limits::PAGE_EVENTS).await?;

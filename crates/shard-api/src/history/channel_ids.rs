@@ -32,7 +32,8 @@ impl ChannelIds {
     #[must_use]
     pub fn of(session: &Session, id: &MessageId, event: &ChannelEvent) -> Self {
         let own_id = event.kind.is_deduplicated().then(|| id.clone());
-        let (referenced_id, unconfirmed) = (event.kind.refers_to().cloned(), session.unconfirmed_for(event));
+        let referenced_id = event.kind.refers_to().cloned();
+        let unconfirmed = session.unconfirmed_for(event);
         Self { own_id, referenced_id, unconfirmed, ..Self::default() }
     }
 

@@ -54,7 +54,8 @@ impl FirstMonth {
             if let Mutation::Put { table: Table::RecordIndex, partition, value, .. } = mutation
                 && *partition == PARTITION
             {
-                let (day, mut stored) = (start_of_day(value), self.stored.lock());
+                let day = start_of_day(value);
+                let mut stored = self.stored.lock();
                 *stored = Some(stored.map_or(day, |known| known.min(day)));
             }
         }
@@ -78,7 +79,9 @@ fn start_of_day(value: &[u8]) -> Time {
 
 /// The first month of the list `all` that has a row, or else the last one that was read.
 async fn search(rows: &dyn Rows, now: Time) -> Result<Time, ReadError> {
-    let (mut months, mut reads, mut at) = (Vec::new(), Vec::new(), FIRST_RECORD);
+    let mut months = Vec::new();
+    let mut reads = Vec::new();
+    let mut at = FIRST_RECORD;
     while at <= now && months.len() < SEARCHED_MONTHS {
         months.push(at);
         reads.push(first_row(rows, index_partition("all", &month(at))));
@@ -89,7 +92,8 @@ async fn search(rows: &dyn Rows, now: Time) -> Result<Time, ReadError> {
 }
 
 async fn first_row(rows: &dyn Rows, partition: Bytes) -> Result<Option<Row>, ReadError> {
-    let (table, from) = (Table::RecordIndex, Bytes::new());
+    let table = Table::RecordIndex;
+    let from = Bytes::new();
     let slice = Slice { table, partition, from, to: None, limit: 1, bytes: usize::MAX, reverse: false };
     Ok(rows.read(slice).await?.rows.pop())
 }

@@ -188,7 +188,8 @@ impl Key {
     pub fn from_cursor(text: &str) -> Option<Self> {
         let (at, rest) = text.split_once('.')?;
         let (session, seq) = rest.split_once('.')?;
-        let (at, seq) = (Time(at.parse().ok()?), Seq(seq.parse().ok()?));
+        let at = Time(at.parse().ok()?);
+        let seq = Seq(seq.parse().ok()?);
         Some(Self { at, session: SessionId::parse(session)?, seq })
     }
 
@@ -281,7 +282,9 @@ impl List {
 
     /// The same with a value, which must always be the same for one key.
     pub fn put_value(&self, key: Key, value: Bytes, now: Option<Time>) -> Vec<Mutation> {
-        let (day, part, now) = (key.day(), self.part(key), now.filter(|_| !self.is_personal()));
+        let day = key.day();
+        let part = self.part(key);
+        let now = now.filter(|_| !self.is_personal());
         let row = put(self.partition(now.map(|_| day), part), key.bytes(), value);
         [row].into_iter().chain(now.map(|now| self.pointer(key, now))).collect()
     }
@@ -297,8 +300,8 @@ impl List {
     }
 
     fn delete_pointer(&self, pointer: Pointer, now: Time) -> Mutation {
-        let (clustering, timestamp) =
-            (pointer.bytes(), pointer.changed.and(Some(now)).map_or(DELETE, timestamp_at));
+        let clustering = pointer.bytes();
+        let timestamp = pointer.changed.and(Some(now)).map_or(DELETE, timestamp_at);
         Mutation::Delete { table: Table::Workbins, partition: self.index(), clustering, timestamp }
     }
 
@@ -335,7 +338,8 @@ impl List {
         wanted: Wanted<'_>,
         (now, cache): (Time, &PartitionCache),
     ) -> Result<Listed, ReadError> {
-        let (mut listed, mut obsolete) = (Listed::default(), Vec::new());
+        let mut listed = Listed::default();
+        let mut obsolete = Vec::new();
         let mut days = self.pointers(rows, wanted.from.day()).await?;
         cache.expire(now);
         let widths = if wanted.is_bounded {
@@ -353,7 +357,8 @@ impl List {
             }
             // A filter that left the first round short matches few rows.
             let size = if round > 0 && wanted.filter.is_some() { usize::MAX } else { limit };
-            let (partitions, mut reads) = (self.next_partitions(&mut days, width), Vec::new());
+            let partitions = self.next_partitions(&mut days, width);
+            let mut reads = Vec::new();
             for (partition, pointers) in &partitions {
                 let changed = pointers.last().and_then(|pointer| pointer.changed);
                 reads.push(cache.read(
@@ -442,7 +447,8 @@ async fn read(
     wanted: Wanted<'_>,
     mut size: usize,
 ) -> Result<Option<Vec<(Key, Bytes)>>, ReadError> {
-    let (mut found, mut last) = (Vec::new(), None);
+    let mut found = Vec::new();
+    let mut last = None;
     loop {
         let from = last.map_or(wanted.from, Key::successor);
         let slice = Slice {

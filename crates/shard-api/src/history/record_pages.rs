@@ -40,12 +40,14 @@ pub struct RecordLists {
 impl RecordLists {
     /// Reads the page that a query asks for.
     pub async fn page(&self, who: &Principal, query: &RecordQuery) -> Result<RecordPage, ReadError> {
-        let (list, mut walk) = (self.list(query).await?, Walk::begin(query, self.runtime.now()));
+        let list = self.list(query).await?;
+        let mut walk = Walk::begin(query, self.runtime.now());
         let limit = query.limit.clamp(1, limits::RECORDS_PAGE);
         let is_filtered = query.queue.is_some() || query.disposition.is_some() || !query.states.is_empty();
         // Erased records keep their entries, and replacing them must not cost another read of the list.
         let mut wanted = if is_filtered { limits::RECORDS_PAGE } else { limits::RECORDS_PAGE.min(2 * limit) };
-        let (mut page, mut examined) = (RecordPage::default(), 0);
+        let mut page = RecordPage::default();
+        let mut examined = 0;
         while !walk.is_finished() {
             if examined >= limits::RECORDS_LOOKED {
                 page.cursor = Some(cursor(walk.month, &walk.from));
@@ -94,7 +96,8 @@ impl RecordLists {
 
     /// Like [`Self::page`], but it reads the list once and heads in two rounds, even if the page stays short.
     pub async fn short_page(&self, who: &Principal, query: &RecordQuery) -> Result<RecordPage, ReadError> {
-        let (list, mut walk) = (self.list(query).await?, Walk::begin(query, self.runtime.now()));
+        let list = self.list(query).await?;
+        let mut walk = Walk::begin(query, self.runtime.now());
         let limit = query.limit.clamp(1, limits::RECORDS_PAGE / ENTRIES_PER_RECORD);
         let entries = self.entries(&list, &mut walk, limit * ENTRIES_PER_RECORD).await?;
         let (mut page, mut examined, mut width) = (RecordPage::default(), 0, limit);
@@ -232,7 +235,8 @@ impl Walk {
         wanted: usize,
         entries: &mut Vec<Entry>,
     ) -> Result<bool, ReadError> {
-        let (mut reads, mut from) = (Vec::new(), self.from.clone());
+        let mut reads = Vec::new();
+        let mut from = self.from.clone();
         while reads.len() < months && months_back(self.month, reads.len()) >= self.last {
             let month = months_back(self.month, reads.len());
             reads.push(list.read(month, std::mem::take(&mut from), wanted - entries.len()));
@@ -326,7 +330,9 @@ mod tests {
         let default = months(&RecordQuery::default());
         for cursor in [None, Some("9999-12.00"), Some("0001-01.")] {
             for (from, to) in [(None, None), (Some(0), None), (Some(0), Some(253_000_000_000_000))] {
-                let (from, to, cursor) = (from.map(Time), to.map(Time), cursor.map(str::to_owned));
+                let from = from.map(Time);
+                let to = to.map(Time);
+                let cursor = cursor.map(str::to_owned);
                 let query = RecordQuery { from, to, cursor, ..RecordQuery::default() };
                 assert!(months(&query) <= default, "{query:?}");
             }

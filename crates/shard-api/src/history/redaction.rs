@@ -65,7 +65,8 @@ pub async fn unlist_redacted(
     let head = router.contacts().head(session).await.map_err(|_| RequestError::Unknown)?;
     let mut head = head.ok_or(RequestError::Unknown)?;
     head.contact.retain(|key, _| key == redacted);
-    let (rows, hasher) = (router.journals().rows(), Hasher::new(&router.secret()));
+    let rows = router.journals().rows();
+    let hasher = Hasher::new(&router.secret());
     let mutations = erase_attribute_rows(&*rows, &head, &hasher).await.map_err(|_| RequestError::Unknown)?;
     rows.write(Batch { mutations }).await.map_err(|_| RequestError::Unknown)
 }

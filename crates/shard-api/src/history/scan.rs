@@ -58,7 +58,8 @@ impl Replay {
             events.iter_mut().for_each(|event| redactions.apply(event));
             return Scan::in_memory(state, Journal { events, is_archived });
         }
-        let (id, last) = (JournalId::Session(state.id()), state.seq());
+        let id = JournalId::Session(state.id());
+        let last = state.seq();
         let stored = Arc::new(StoredEvents { rows, id, location, redactions, last });
         let read: ReadPage = Arc::new(move |after| Box::pin(stored.clone().page(after)));
         Scan { state, is_archived, read }
@@ -80,7 +81,8 @@ impl StoredEvents {
     }
 
     async fn events(&self, after: Seq) -> Result<Vec<Arc<Event>>, SourceError> {
-        let (rows, id) = (&*self.rows, &self.id);
+        let rows = &*self.rows;
+        let id = &self.id;
         let (parts, last) = match &self.location {
             Location::Record { parts, last } => (*parts, *last),
             Location::Journal(chain) => {

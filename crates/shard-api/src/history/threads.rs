@@ -222,9 +222,11 @@ impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reope
     /// The party's last nickname, if it may continue this conversation. A customer who was invited later must
     /// not inherit the first one's identity.
     async fn nick_of(&self, session: SessionId, party: PartyId) -> Result<String, RequestError> {
-        let (mut customer, mut from) = (None, Seq(0));
+        let mut customer = None;
+        let mut from = Seq(0);
         loop {
-            let (who, limit) = (principal(Actor::System), limits::PAGE_EVENTS);
+            let who = principal(Actor::System);
+            let limit = limits::PAGE_EVENTS;
             let page = (self.send)(Request::Page { who, session, from, limit }).await?.into_page()?;
             page.events.iter().for_each(|event| observe(&mut customer, event));
             if !page.more {
@@ -283,7 +285,8 @@ fn rejoin(summary: &Summary) -> Result<Response, RequestError> {
     if !summary.parties.iter().any(|party| party.id == CUSTOMER) {
         return Err(Refusal::SessionOpen.into());
     }
-    let (at, party) = (summary.head.started, Some(CUSTOMER));
+    let at = summary.head.started;
+    let party = Some(CUSTOMER);
     let receipt = Receipt { seq: Seq(1), at, repeated: true, party, masked: 0 };
     Ok(Response::Reopened { session: summary.head.id, receipt })
 }

@@ -162,7 +162,8 @@ impl Directory {
         };
         for records in page.chunks(AT_ONCE) {
             self.yield_to_requests().await;
-            let (config, is_repeat) = (progress.config, progress.is_repeat);
+            let config = progress.config;
+            let is_repeat = progress.is_repeat;
             try_join_all(records.iter().map(|record| self.backfill_record(record.1, config, is_repeat)))
                 .await?;
         }
@@ -212,8 +213,10 @@ impl Directory {
         if is_repeat {
             return Ok(());
         }
-        let (id, month) = (JournalId::Session(session), month(head.started));
-        let (mut hashed, mut clear) = (Vec::new(), Vec::new());
+        let id = JournalId::Session(session);
+        let month = month(head.started);
+        let mut hashed = Vec::new();
+        let mut clear = Vec::new();
         for (key, value) in &head.contact {
             let list = self.services.hasher.record_list(key, value);
             hashed.push(record::index(&list, &month, head.started, &id, 1));

@@ -16,7 +16,8 @@ impl Directory {
         let _subjects = self.lock_subjects(&[conversation.session.0], &conversation.identifiers).await;
         let (link, _) = self.ensure_link(conversation, None, None).await?.ok_or(ContactError::NoContact)?;
         let (_guard, [before]) = self.lock_contacts([link.contact]).await?;
-        let (mut after, now) = (before.clone(), self.services.runtime.now());
+        let mut after = before.clone();
+        let now = self.services.runtime.now();
         match until {
             Some(_) if before.identifiers().is_empty() => return Err(ContactError::NoContact.into()),
             Some(until) => after.place_block(conversation, &link, (until, by), now),

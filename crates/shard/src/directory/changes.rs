@@ -24,14 +24,16 @@ impl Directory {
         let applied = self.applied(request);
         let scope = |unit| Scope::of_author(&self.services.centers.current(), &request.author, unit);
         let note = |unit: &str, text: &str, conversation| {
-            let (author, unit, text) = (request.author.clone(), unit.to_owned(), text.to_owned());
+            let author = request.author.clone();
+            let unit = unit.to_owned();
+            let text = text.to_owned();
             Note { id: EntryId(applied.id), author, unit, at: now, text, conversation }
         };
         match &request.change {
             Change::FindOrCreate { identifiers, attributes, unit } => {
-                self.find_or_create(identifiers, (attributes, &scope(unit)), applied).await
+                self.find_or_create(identifiers, attributes, &scope(unit), applied).await
             }
-            Change::Edit { contact, version, edit } => self.edit(*contact, (*version, edit), applied).await,
+            Change::Edit { contact, version, edit } => self.edit(*contact, *version, edit, applied).await,
             Change::AddNote { contact, unit, text } => {
                 self.add_note(*contact, note(unit, text, None), applied).await
             }
@@ -47,7 +49,8 @@ impl Directory {
                 self.relink(
                     &scope(&conversation.unit).for_link(),
                     conversation,
-                    (*contact, identifiers),
+                    *contact,
+                    identifiers,
                     applied,
                 )
                 .await
@@ -90,7 +93,8 @@ impl Directory {
     async fn find_or_create(
         &self,
         identifiers: &[Identifier],
-        (attributes, scope): (&BTreeMap<String, String>, &Scope<'_>),
+        attributes: &BTreeMap<String, String>,
+        scope: &Scope<'_>,
         request: Applied,
     ) -> Attempt<Written> {
         let _subjects = self.lock_subjects(&[], identifiers).await;
@@ -107,7 +111,7 @@ impl Directory {
         Ok(Written { created: decision.created, ..Written::of(&contact) })
     }
 
-    async fn edit(&self, id: ContactId, (version, edit): (u64, &Edit), request: Applied) -> Attempt<Written> {
+    async fn edit(&self, id: ContactId, version: u64, edit: &Edit, request: Applied) -> Attempt<Written> {
         let version = self.release_before_edit(id, version, edit).await?;
         let identifiers = [&edit.add_identifiers[..], &edit.remove_identifiers].concat();
         let _subjects = self.lock_subjects(&[id.0], &identifiers).await;
@@ -243,7 +247,8 @@ impl Directory {
         for mutation in self.services.list_writer.place(rows::put_item(item, self.next_stamp(0)?)) {
             self.write(vec![mutation]).await;
         }
-        let (subject, state) = (Subject::Item(item.id), ChangeState::Item);
+        let subject = Subject::Item(item.id);
+        let state = ChangeState::Item;
         let change = changes::Change { at: item.at, subject, seq: Seq(0), state, unit: item.unit.clone() };
         changes::announce(&*self.services.rows, &*self.services.runtime, change).await;
         Ok(())

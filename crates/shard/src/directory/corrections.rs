@@ -28,7 +28,8 @@ impl Directory {
     /// Moves out the conversations that joined a contact through an identifier that `session` mistyped. It
     /// precedes the correction, so that a retry completes it. The caller holds no lock. Returns whether any moved.
     pub(super) async fn release_joiners(&self, session: SessionId, mistyped: &[Identifier]) -> Attempt<bool> {
-        let (reader, mut has_moved) = (self.services.contacts(), false);
+        let reader = self.services.contacts();
+        let mut has_moved = false;
         for identifier in mistyped {
             let Some(link) = reader.link(session).await? else { break };
             let found = reader.contact(link.contact).await?;
@@ -55,7 +56,8 @@ impl Directory {
         if change.remove_identifiers.is_empty() || !self.tracks_sources() {
             return Ok(version);
         }
-        let (reader, mut has_moved) = (self.services.contacts(), false);
+        let reader = self.services.contacts();
+        let mut has_moved = false;
         let found = reader.contact(id).await?;
         let Some(contact) = found.filter(|it| edit::apply(it, version, change).is_ok()) else {
             return Ok(version);

@@ -19,7 +19,8 @@ impl Directory {
         &self,
         scope: &Scope<'_>,
         conversation: &Conversation,
-        (target, identifiers): (Option<ContactId>, &[Identifier]),
+        target: Option<ContactId>,
+        identifiers: &[Identifier],
         request: Applied,
     ) -> Attempt<Written> {
         let session = conversation.session;
@@ -42,7 +43,7 @@ impl Directory {
                     (None, Some(own)) => self.is_sole_holder(scope, own, identifiers).await?.then_some(own),
                     (Some(_), _) | (None, None) => target,
                 };
-                let profile = self.relink_target(scope, conversation, (target, identifiers), request).await?;
+                let profile = self.relink_target(scope, conversation, target, identifiers, request).await?;
                 self.replace_link(conversation, profile, request).await?
             }
         };
@@ -76,7 +77,8 @@ impl Directory {
         &self,
         scope: &Scope<'_>,
         conversation: &Conversation,
-        (target, identifiers): (Option<ContactId>, &[Identifier]),
+        target: Option<ContactId>,
+        identifiers: &[Identifier],
         request: Applied,
     ) -> Attempt<ContactId> {
         let fill =
@@ -107,7 +109,8 @@ impl Directory {
         target: ContactId,
         request: Applied,
     ) -> Attempt<(Link, Contact)> {
-        let (reader, session) = (self.services.contacts(), conversation.session);
+        let reader = self.services.contacts();
+        let session = conversation.session;
         // Read again, because storing the conversation's own contact writes its link.
         let stored = reader.link(session).await?;
         let old = stored.clone().unwrap_or_else(|| Link::new(session.into(), false, 0));
@@ -116,8 +119,11 @@ impl Directory {
         let (_guard, found) = self.lock_candidates(&[target, old.contact]).await?;
         let holder = |id| found.iter().find(|contact| contact.profile(id).is_some());
         let before = holder(target).ok_or(ContactError::NoContact)?;
-        let (mut after, visit, is_moved) = (before.clone(), old.visit(conversation), old.contact != target);
-        let (mut left, mut withdrawn) = (None, Withdrawn::default());
+        let mut after = before.clone();
+        let visit = old.visit(conversation);
+        let is_moved = old.contact != target;
+        let mut left = None;
+        let mut withdrawn = Withdrawn::default();
         if let Some(previous) = holder(old.contact).filter(|_| is_moved) {
             let (remainder, mut taken) = self.without(previous, conversation, &old).await?;
             if previous.id() != before.id() {
@@ -149,7 +155,7 @@ impl Directory {
                 // A proof that stayed behind would lead the customer back to this profile.
                 let typed =
                     previous.identifiers().into_iter().find(|held| held.scope.is_empty() && !held.verified);
-                self.store_remainder(previous, remainder, (typed, session)).await?;
+                self.store_remainder(previous, remainder, typed, session).await?;
             }
             None => {}
         }
@@ -173,7 +179,9 @@ impl Directory {
 
     /// Removes the values that `redacted` lists from the conversation's profile, and then from its link.
     pub(super) async fn redact(&self, redacted: &Conversation) -> Attempt<()> {
-        let (reader, session, values) = (self.services.contacts(), redacted.session, Supplied::by(redacted));
+        let reader = self.services.contacts();
+        let session = redacted.session;
+        let values = Supplied::by(redacted);
         let _subjects = self.lock_subjects(&[session.0], &redacted.identifiers).await;
         let (Some(head), Some(link)) = reader.head_and_link(session).await? else { return Ok(()) };
         let (_guard, found) = self.lock_candidates(&[link.contact]).await?;
@@ -208,7 +216,7 @@ impl Directory {
             remainder.mark_shared(&link.visit(conversation).supplied);
         }
         let first = before.identifiers().into_iter().next();
-        self.store_remainder(&before, remainder, (first, conversation.session)).await?;
+        self.store_remainder(&before, remainder, first, conversation.session).await?;
         Ok(Some(guard))
     }
 
@@ -247,7 +255,8 @@ impl Directory {
     ) -> Attempt<(Contact, Withdrawn)> {
         let reader = self.services.contacts();
         let before = contact.profile(link.contact).ok_or(ContactError::NoContact)?;
-        let (mut after, departure) = (before.clone(), reader.departure(conversation, link));
+        let mut after = before.clone();
+        let departure = reader.departure(conversation, link);
         let mut remaining = Vec::new();
         if before.depends_on(&departure) {
             remaining = reader.visits(&Contact::single(before.clone()), &[conversation.session]).await?;
@@ -269,7 +278,8 @@ impl Directory {
         &self,
         before: &Contact,
         mut after: Contact,
-        (last, session): (Option<Identifier>, SessionId),
+        last: Option<Identifier>,
+        session: SessionId,
     ) -> Attempt<()> {
         if let Some(last) = last
             && after.identifiers().is_empty()

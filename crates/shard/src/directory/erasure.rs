@@ -35,8 +35,10 @@ impl Directory {
     /// Deletes the history in rounds, and then the profiles. Sessions and items must be locked before contacts,
     /// so each round locks those that the one before has found.
     pub(super) async fn erase_contact(&self, request: &ContactErasure) -> Attempt<ContactErased> {
-        let (reader, mut erased) = (self.services.contacts(), ContactErased::default());
-        let (mut round, mut identifiers) = (Vec::<HistoryRow>::new(), Vec::new());
+        let reader = self.services.contacts();
+        let mut erased = ContactErased::default();
+        let mut round = Vec::<HistoryRow>::new();
+        let mut identifiers = Vec::new();
         loop {
             self.relink_survivors(request, &round).await?;
             let subjects: Vec<_> = round.iter().map(HistoryRow::id).chain([request.contact.0]).collect();
@@ -110,7 +112,8 @@ impl Directory {
         } else if contact.profile(session.into()).is_none() {
             let own =
                 Link { contact: session.into(), verified: false, decided: self.next_decision(), ..link };
-            let (unit, started) = (row.unit.clone(), row.at);
+            let unit = row.unit.clone();
+            let started = row.at;
             self.store_link(
                 &Conversation { session, unit, started, identifiers: Vec::new(), name: None },
                 own,
@@ -128,7 +131,8 @@ impl Directory {
             return Ok(false);
         }
         self.write(vec![erasure::delete_item(id)]).await;
-        let (subject, unit) = (changes::Subject::Item(id), row.unit.clone());
+        let subject = changes::Subject::Item(id);
+        let unit = row.unit.clone();
         let change = Change { at: row.at, subject, seq: Seq(0), state: ChangeState::Erased, unit };
         changes::announce(&*self.services.rows, &*self.services.runtime, change).await;
         Ok(item.is_some())

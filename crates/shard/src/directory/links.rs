@@ -150,7 +150,8 @@ impl Directory {
         request: Applied,
     ) -> Attempt<(Contact, bool)> {
         let (_guard, [before]) = self.lock_contacts([link.contact]).await?;
-        let (mut after, mut verified) = (before.clone(), link.verified);
+        let mut after = before.clone();
+        let mut verified = link.verified;
         let is_read_only = scope::is_read_only(&self.services.centers.current(), &conversation.unit, &before);
         after.update(link.contact, |profile| {
             verified |= self.tracks_sources() && profile.admits(&conversation.identifiers);
@@ -240,7 +241,8 @@ impl Directory {
         if !self.is_verified(visit) {
             return Ok(None);
         }
-        let (reader, tags) = (self.services.contacts(), contact.tags_for(visit));
+        let reader = self.services.contacts();
+        let tags = contact.tags_for(visit);
         let is_own =
             |(_, other): (ContactId, Visit)| other.supplied.proofs().any(|it| visit.supplied.proves(it));
         for (previous, verified) in served {

@@ -28,8 +28,8 @@ impl Directory {
             return (Vec::new(), Vec::new());
         }
         let hasher = &self.services.hasher;
-        let (old, new) =
-            (stored.map(|old| hasher.prefix_rows(old)).unwrap_or_default(), hasher.prefix_rows(after));
+        let old = stored.map(|old| hasher.prefix_rows(old)).unwrap_or_default();
+        let new = hasher.prefix_rows(after);
         let added = new.iter().filter(|row| is_earlier || !old.contains(row)).map(|row| row.put(after.stamp));
         (added.collect(), old.difference(&new).map(|row| row.delete(after.stamp)).collect())
     }
@@ -74,7 +74,9 @@ impl Directory {
 
     /// Returns the number of its profiles.
     async fn index_bucket(&self, bucket: u8) -> Attempt<usize> {
-        let (reader, mut after, mut count) = (self.services.contacts(), None, 0);
+        let reader = self.services.contacts();
+        let mut after = None;
+        let mut count = 0;
         loop {
             let (ids, next) = reader.changed_before(bucket, after, Time(u64::MAX)).await?;
             for ids in ids.chunks(AT_ONCE) {

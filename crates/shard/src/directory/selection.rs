@@ -148,8 +148,10 @@ impl Directory {
     /// The contacts that are listed under the identifiers. If an identifier has more than are read, those
     /// created from it are added, because one of them wins.
     pub(super) async fn candidates(&self, identifiers: &[Identifier]) -> Attempt<Vec<ContactId>> {
-        let (reader, hasher) = (self.services.contacts(), &self.services.hasher);
-        let (mut reads, mut owners) = (Vec::new(), Vec::new());
+        let reader = self.services.contacts();
+        let hasher = &self.services.hasher;
+        let mut reads = Vec::new();
+        let mut owners = Vec::new();
         for identifier in identifiers {
             for term in hasher.lookups(identifier) {
                 reads.push(reader.listed(term, limits::CANDIDATES));

@@ -19,7 +19,8 @@ impl Directory {
         rows: &[HistoryRow],
     ) -> Attempt<()> {
         let Some(excluded_before) = request.excluded_before else { return Ok(()) };
-        let (reader, sessions) = (self.services.contacts(), rows.iter().filter_map(HistoryRow::session));
+        let reader = self.services.contacts();
+        let sessions = rows.iter().filter_map(HistoryRow::session);
         let sessions: Vec<SessionId> = sessions.collect();
         if sessions.is_empty() {
             return Ok(());
@@ -100,8 +101,9 @@ impl Directory {
         };
         let Selection { profile, decision, .. } =
             self.select_for(&scope, Some(conversation), &conversation.identifiers, request, fill).await?;
-        let (verified, decided, supplied) =
-            (decision.verified, decision.position, Some(Supplied::by(conversation)));
+        let verified = decision.verified;
+        let decided = decision.position;
+        let supplied = Some(Supplied::by(conversation));
         self.store_link(conversation, Link { contact: profile, verified, decided, supplied, ..old })
             .await
             .map(drop)

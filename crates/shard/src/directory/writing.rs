@@ -90,8 +90,8 @@ impl Directory {
             self.link_to_itself(SessionId(after.id.0)).await?;
         }
         let hasher = &self.services.hasher;
-        let (old, new) =
-            (stored.map(|stored| hasher.terms(stored)).unwrap_or_default(), hasher.terms(&after));
+        let old = stored.map(|stored| hasher.terms(stored)).unwrap_or_default();
+        let new = hasher.terms(&after);
         let added = new.iter().filter(|term| is_earlier || !old.contains(term));
         let added: Vec<Mutation> = added.map(|term| rows::put_term(*term, &after)).collect();
         let removed: Vec<Mutation> =

@@ -82,7 +82,8 @@ fn checks_keep_the_minimum_interval() {
 fn an_error_is_not_clean_and_is_retried_with_backoff() {
     let mut order = CheckOrder::new(pace(1, 0));
     order.want(1);
-    let (mut now, mut waits) = (0, Vec::new());
+    let mut now = 0;
+    let mut waits = Vec::new();
     for number in 1..=9 {
         assert_eq!(order.next(now), Next::Begin(number));
         order.record_failure(number, now);
@@ -201,7 +202,8 @@ async fn a_failed_check_releases_no_waiter_and_is_retried() {
 async fn a_fence_notifies_all_workers_and_releases_no_waiter() {
     let (fence_checks, mut asked) = fence_checks(2);
     let mut served = Box::pin(fence_checks.answered(fence_checks.request()));
-    let (one, other) = (fence_checks.fenced(), fence_checks.clone().fenced());
+    let one = fence_checks.fenced();
+    let other = fence_checks.clone().fenced();
     next(&mut asked).await.send(Ok(FenceState::Fenced)).unwrap();
     one.await;
     other.await;

@@ -85,7 +85,8 @@ pub async fn begin_after(
 /// # Errors
 /// The store failed. It is safe to retry.
 pub async fn finish(rows: &dyn Rows, taken: &Cluster) -> Result<bool, GenerationError> {
-    let (mut known, mut bytes) = (taken.clone(), taken.bytes());
+    let mut known = taken.clone();
+    let mut bytes = taken.bytes();
     while known.generation == taken.generation && known.fenced_below < known.generation {
         let next = Cluster { fenced_below: known.generation, ..known };
         match rows.compare_and_set(Table::Cluster, key(), Some(bytes), next.bytes()).await {

@@ -293,12 +293,14 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_request_that_arrives_after_its_withdrawal_leaves_the_queue() {
-        let (clock, (sender, inbox)) = (Clock::starting(Time(1_000)), mpsc::channel(8));
+        let clock = Clock::starting(Time(1_000));
+        let (sender, inbox) = mpsc::channel(8);
         let shards = LocalShards::open(1, Arc::new(NoRemoteShards));
         let known = (Arc::new(Centers::new(SecretDirectory::default())), Arc::default());
         clock.spawn(Box::pin(MatchmakerTask::new(clock.clone(), shards, known, inbox).run()));
         let send = |message| assert!(sender.try_send(message).is_ok());
-        let (ended, waiting) = (SessionId([1; 16]), SessionId([2; 16]));
+        let ended = SessionId([1; 16]);
+        let waiting = SessionId([2; 16]);
         send(ToMatchmaker::Unseek(ended.into()));
         send(ToMatchmaker::Seek(ended, Box::default()));
         let mut positions = Vec::new();
@@ -315,7 +317,8 @@ mod tests {
 
     #[test]
     fn an_agent_who_stops_announcing_is_signed_out_but_not_by_a_pause_of_the_matchmaker() {
-        let (mut silence, ann) = (Silence::new(SILENT_ROUNDS_MAX), AgentId("ann".into()));
+        let mut silence = Silence::new(SILENT_ROUNDS_MAX);
+        let ann = AgentId("ann".into());
         silence.rounds.insert(ann.clone(), 0);
         let hour = 3_600_000;
         for now in [0, hour, hour + 1, hour + 5_000, hour + 10_000] {

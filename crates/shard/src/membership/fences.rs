@@ -26,7 +26,7 @@ impl Fences {
     /// Registers a shard that `map` assigns to this node, and returns the fence writes to start. The shard
     /// waits for the fences of all evicted incarnations in that map, not only that of its last owner (trace
     /// F1).
-    pub(super) fn granted(&mut self, (shard, epoch): (Shard, Epoch), map: &Map) -> Vec<Incarnation> {
+    pub(super) fn granted(&mut self, shard: Shard, epoch: Epoch, map: &Map) -> Vec<Incarnation> {
         let needs: BTreeSet<Incarnation> =
             map.unfenced().filter(|incarnation| !self.stored.contains(incarnation)).collect();
         let new = needs.difference(&self.storing).copied().collect();

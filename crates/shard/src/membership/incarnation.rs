@@ -212,7 +212,7 @@ impl RunningIncarnation {
                 || self.leaving.get(&shard) == Some(&epoch)
                 || self.fences.awaits(shard, epoch);
             if !known {
-                for incarnation in self.fences.granted((shard, epoch), map) {
+                for incarnation in self.fences.granted(shard, epoch, map) {
                     self.fence(map.generation(), incarnation);
                 }
             }
@@ -251,7 +251,8 @@ impl RunningIncarnation {
     /// Starts writing an evicted incarnation's fence, with retries until it is stored.
     fn fence(&mut self, generation: u32, incarnation: Incarnation) {
         self.services.recovery.defer();
-        let (rows, runtime) = (self.services.rows.clone(), self.services.runtime.clone());
+        let rows = self.services.rows.clone();
+        let runtime = self.services.runtime.clone();
         let of = rows::FenceKey { generation, number: incarnation.0 };
         self.jobs.push(Box::pin(async move {
             let mut pause = limits::REWRITE_AFTER;
@@ -301,21 +302,22 @@ impl RunningIncarnation {
         });
         for (shard, to) in surplus.into_iter().take(room) {
             if let Some(epoch) = self.working.remove(&shard) {
-                self.release((shard, epoch), Some(to));
+                self.release(shard, epoch, Some(to));
             }
         }
     }
 
     /// Rule 13: stops the worker, then proposes the release until it is confirmed. The worker must never
     /// resume, even if the outcome is unknown (trace F5).
-    fn release(&mut self, (shard, epoch): (Shard, Epoch), to: Option<Incarnation>) {
+    fn release(&mut self, shard: Shard, epoch: Epoch, to: Option<Incarnation>) {
         self.leaving.insert(shard, epoch);
-        let (workers, ownership_log, runtime) =
-            (self.workers.clone(), self.ownership_log.clone(), self.services.runtime.clone());
+        let workers = self.workers.clone();
+        let ownership_log = self.ownership_log.clone();
+        let runtime = self.services.runtime.clone();
         let within =
             self.draining.as_ref().map_or(Duration::from_millis(limits::HAND_OVER), |order| order.within);
         let release = Command::Release { shard, epoch, by: self.me, to };
-        let next = to.filter(|to| *to != self.me).map(|to| self.recovered((shard, epoch), to));
+        let next = to.filter(|to| *to != self.me).map(|to| self.recovered(shard, epoch, to));
         self.jobs.push(Box::pin(async move {
             workers.stop(shard.0, within).await;
             while let Err(error) = ownership_log.propose(release.clone()).await {
@@ -331,7 +333,7 @@ impl RunningIncarnation {
 
     /// Waits, with a timeout, until the next owner has read the shard's journals. Without this backpressure,
     /// many shards would be unavailable at once.
-    fn recovered(&self, (shard, epoch): (Shard, Epoch), to: Incarnation) -> impl Future<Output = ()> + use<> {
+    fn recovered(&self, shard: Shard, epoch: Epoch, to: Incarnation) -> impl Future<Output = ()> + use<> {
         let node = self.ownership_log.view().map.incarnations().get(&to).map(|info| info.node.0.clone());
         let peers = self.peers.clone();
         let request = Request::Recovered { shard: shard.0, epoch: journal::Epoch(epoch.0) };
@@ -400,7 +402,8 @@ impl RunningIncarnation {
     }
 
     fn ended(&mut self, ended: Ended) -> Option<EndReason> {
-        let (shard, epoch) = (Shard(ended.shard), Epoch(ended.epoch.0));
+        let shard = Shard(ended.shard);
+        let epoch = Epoch(ended.epoch.0);
         match ended.how {
             Some(End::Stopped) => None,
             Some(End::Deposed) => Some(EndReason::Fenced),
@@ -408,7 +411,7 @@ impl RunningIncarnation {
                 if self.working.get(&shard) == Some(&epoch) {
                     self.working.remove(&shard);
                     let me = self.me;
-                    self.release((shard, epoch), Some(me));
+                    self.release(shard, epoch, Some(me));
                 }
                 None
             }
@@ -419,7 +422,8 @@ impl RunningIncarnation {
     fn drain(&mut self, order: Drain) {
         tracing::info!("handing over this node's shards");
         self.draining = Some(order);
-        let (ownership_log, incarnation) = (self.ownership_log.clone(), self.me);
+        let ownership_log = self.ownership_log.clone();
+        let incarnation = self.me;
         self.jobs.push(Box::pin(async move {
             // Best effort: the shutdown continues even if the proposal fails.
             let _ = ownership_log.propose(Command::Drain { incarnation }).await;
@@ -455,7 +459,8 @@ impl Shutdown {
     }
 
     async fn run_steps(&self, within: Duration) {
-        let (incarnation, ownership_log) = (self.me, &self.ownership_log);
+        let incarnation = self.me;
+        let ownership_log = &self.ownership_log;
         let of = rows::FenceKey { generation: ownership_log.view().map.generation(), number: incarnation.0 };
         futures_util::future::join_all(self.shards.iter().map(|shard| self.workers.stop(shard.0, within)))
             .await;

@@ -120,7 +120,8 @@ impl Membership {
     async fn run_incarnations(mut self) {
         // Unlike a rejoin, the first join does not wait until all sites are reachable. This node's previous
         // process may still own shards, and the join frees them by evicting that incarnation.
-        let (mut joined, mut rest) = (self.join(Duration::ZERO).await, RejoinBackoff::default());
+        let mut joined = self.join(Duration::ZERO).await;
+        let mut rest = RejoinBackoff::default();
         while let Some(incarnation) = joined {
             let began = self.services.runtime.monotonic();
             self.owners.is_now(Some(incarnation));

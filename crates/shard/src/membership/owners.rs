@@ -22,7 +22,8 @@ impl MapOwners {
     /// Creates the view of node `name`, which has not joined yet.
     #[must_use]
     pub fn new(ownership_log: Arc<dyn OwnershipLog>, name: &str) -> Arc<Self> {
-        let (now, notifiers) = (RwLock::new(None), RwLock::default());
+        let now = RwLock::new(None);
+        let notifiers = RwLock::default();
         Arc::new(Self { ownership_log, name: name.to_owned(), now, notifiers })
     }
 
@@ -90,7 +91,8 @@ impl SharedOwners for MapOwners {
     }
 
     fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> Wait<()> {
-        let (owners, notifier) = (self.clone(), self.notifier(shard));
+        let owners = self.clone();
+        let notifier = self.notifier(shard);
         Box::pin(async move {
             loop {
                 let mut notification = std::pin::pin!(notifier.notified());

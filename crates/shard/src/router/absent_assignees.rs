@@ -68,7 +68,8 @@ async fn load_waiting(
     agent: &AgentId,
     units: &[String],
 ) -> Result<(), RequestError> {
-    let (reader, lists) = (services.lists(), [List::Mine(agent.clone())]);
+    let reader = services.lists();
+    let lists = [List::Mine(agent.clone())];
     let is_hidden =
         |head: &Head| head.inbox.as_ref().is_some_and(|it| it.wait.is_some() && it.unattended.is_none());
     let mut paging = Paging { limit: limits::RECORDS_PAGE, cursor: None };

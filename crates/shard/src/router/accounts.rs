@@ -15,7 +15,8 @@ use super::staff::{NodeRouter, for_node_routers};
 use crate::services::NodeServices;
 
 fn refresh(node: &NodeServices, buckets: Option<Vec<u8>>) -> Wait<Result<(), RequestError>> {
-    let (rows, access) = (node.rows.clone(), node.access.clone());
+    let rows = node.rows.clone();
+    let access = node.access.clone();
     Box::pin(async move {
         revocations::load_committed(&*rows, &access, buckets).await.map_err(|_| RequestError::Unknown)
     })

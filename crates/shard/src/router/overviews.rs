@@ -28,8 +28,8 @@ pub(super) struct EncodedOverview(Mutex<Option<(Duration, u64, Bytes)>>);
 impl EncodedOverview {
     pub(super) fn get(&self, services: &NodeServices) -> Bytes {
         let mut cached = self.0.lock();
-        let (now, expiries) =
-            (Duration::from_nanos(services.runtime.monotonic()), services.overviews.expiries());
+        let now = Duration::from_nanos(services.runtime.monotonic());
+        let expiries = services.overviews.expiries();
         cached.take_if(|(at, before, _)| now >= *at + OVERVIEW_CACHED_FOR || *before != expiries);
         let encode = || Answer(Ok(Response::Overview(Box::new(services.overviews.here())))).encode();
         cached.get_or_insert_with(|| (now, expiries, encode())).2.clone()
@@ -43,7 +43,8 @@ pub async fn other_overviews(search: &OwnerSearch, request: &Bytes) -> Overview 
         let answer = answer.ok().and_then(|answer| Answer::decode(&answer).ok()?.0.ok());
         answer.and_then(|response| response.into_overview().ok()).ok_or(node)
     };
-    let (mut all, mut silent) = (Overview::default(), BTreeSet::new());
+    let mut all = Overview::default();
+    let mut silent = BTreeSet::new();
     for answer in join_all(search.owners.others().into_iter().map(ask)).await {
         match answer {
             Ok(overview) => all = all.with(overview),

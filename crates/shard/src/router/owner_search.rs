@@ -78,7 +78,8 @@ impl OwnerSearch {
             let position = self.ask_owner(&self.owners.owner(shard), request).await;
             return Ok(position.unwrap_or(Response::Position(None, None)));
         }
-        let (mut stale, mut gone) = (0_u32, 0_u32);
+        let mut stale = 0_u32;
+        let mut gone = 0_u32;
         loop {
             let owner = self.owners.owner(shard);
             let asked = match &owner {

@@ -37,14 +37,16 @@ impl MaintenanceJob for ParkedCopy {
 
 impl ParkedCopy {
     async fn passes(&self) -> Result<(), ReadError> {
-        let (services, lists) = (&self.0, self.0.lists());
+        let services = &self.0;
+        let lists = self.0.lists();
         for (pass, pause) in (0..).zip(PAUSES) {
             if lists.has_pass(pass).await? {
                 continue;
             }
             services.runtime.sleep(pause).await;
             services.load_former(Wanted::AllAgents).await?;
-            let (center, mut workbins) = (services.centers.current(), services.centers.former_workbins());
+            let center = services.centers.current();
+            let mut workbins = services.centers.former_workbins();
             workbins.extend(center.workbins.keys().cloned().map(WorkbinId::Group));
             workbins.extend(center.agents.keys().cloned().map(WorkbinId::Agent));
             for workbin in workbins {

@@ -53,8 +53,11 @@ impl PeerShards {
     fn send(&self, shard: u16, note: PeerNote, subject: Option<Subject>) -> bool {
         // A local owner whose worker has not started gets the next repeat.
         let Owner::There(node, _) = self.owners.owner(shard) else { return false };
-        let (runtime, peers, in_flight) = (self.runtime.clone(), self.peers.clone(), self.in_flight.clone());
-        let (key, (done, ended)) = (subject.map(|subject| (node.clone(), subject)), oneshot::channel());
+        let runtime = self.runtime.clone();
+        let peers = self.peers.clone();
+        let in_flight = self.in_flight.clone();
+        let key = subject.map(|subject| (node.clone(), subject));
+        let (done, ended) = oneshot::channel();
         let previous = key.clone().and_then(|key| in_flight.lock().insert(key, ended));
         self.runtime.spawn(Box::pin(async move {
             let within = Duration::from_millis(limits::REPEAT_AFTER);
@@ -149,7 +152,8 @@ mod tests {
 
     impl Peers for Delayed {
         fn call(&self, _: &str, _: Method, body: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
-            let (clock, arrived) = (self.0.clone(), self.1.clone());
+            let clock = self.0.clone();
+            let arrived = self.1.clone();
             Box::pin(async move {
                 if let Ok(PeerNote::Matchmaker(note)) = PeerNote::decode_at(&body, clock.now())
                     && let ToMatchmaker::Announce(_, Availability { free, .. }) = note.into()

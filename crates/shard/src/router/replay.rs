@@ -33,7 +33,7 @@ for_node_routers!(impl WebhookReplay for Router {
             if services.centers.current().subscription(&name).is_some_and(|own| !own.for_staff) {
                 withhold_retracted(&*self, head.id, &mut page).await?;
             }
-            let replayed = post(services, (&name, &head), page).await?;
+            let replayed = post(services, &name, &head, page).await?;
             if replayed.next.is_none() {
                 let deletes = records::clear_undelivered(&*services.rows, &head, &name).await;
                 let mutations = deletes.map_err(|_| RequestError::Unknown)?;
@@ -73,13 +73,15 @@ async fn withhold_retracted(
 
 async fn post(
     services: &NodeServices,
-    (name, head): (&str, &Head),
+    name: &str,
+    head: &Head,
     page: EventPage,
 ) -> Result<Replayed, RequestError> {
     let center = services.centers.current();
     let unknown = Refusal::Malformed { field: "name", wants: "must name a webhook with `events`" };
     let subscription = center.subscription(name).ok_or(unknown)?;
-    let (reader, for_staff) = (Reader::of_webhook(subscription.for_staff), subscription.for_staff);
+    let reader = Reader::of_webhook(subscription.for_staff);
+    let for_staff = subscription.for_staff;
     let until = services.runtime.monotonic().saturating_add(REPLAY_FOR * 1_000_000);
     let mut sent = 0;
     for event in

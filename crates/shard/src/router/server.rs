@@ -72,7 +72,8 @@ impl PeerServer {
 
     /// Handles one call from another node or an edge.
     pub fn call(&self, from: &str, method: Method, body: Bytes) -> Wait<Result<Bytes, Lost>> {
-        let (serve, from) = (self.clone(), Arc::<str>::from(from));
+        let serve = self.clone();
+        let from = Arc::<str>::from(from);
         Box::pin(async move {
             match method {
                 Method::Call => {
@@ -351,7 +352,8 @@ impl Drop for StreamServer<'_> {
 
 impl StreamServer<'_> {
     async fn serve(&self, mut ups: mpsc::Receiver<(u64, Bytes)>, mut inbox: mpsc::Receiver<Delivery>) {
-        let (mut order, mut attaching) = (FrameOrder::default(), None);
+        let mut order = FrameOrder::default();
+        let mut attaching = None;
         let mut going = self.send_down(&Down::Opened).await;
         while going.is_ok() && !self.mailbox.overflowed() {
             let turn = {
@@ -424,7 +426,8 @@ impl StreamServer<'_> {
     /// Starts an attach without waiting for it. It can be slow when many clients subscribe, and must not
     /// delay later requests.
     fn attach(&self, from: Seq) -> Called<Seq> {
-        let (local, mailbox) = (&self.serve.search.local, self.mailbox.clone());
+        let local = &self.serve.search.local;
+        let mailbox = self.mailbox.clone();
         match &self.open {
             Open::Session { who, session } => local.attach(who.clone(), *session, from, mailbox),
             Open::Agent { agent, device } => {

@@ -67,7 +67,8 @@ impl SessionRouter for SingleNodeRouter {
 
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
         if matches!(request, Request::Reopen { .. } | Request::Continue { .. }) {
-            let (runtime, local) = (self.services.runtime.clone(), self.local.clone());
+            let runtime = self.services.runtime.clone();
+            let local = self.local.clone();
             return self
                 .services
                 .follow_closed(request, move |request| answer(&runtime, local.send(request)));
@@ -109,7 +110,8 @@ impl NodeRouter for SingleNodeRouter {
     }
 
     fn sender(&self) -> Sender {
-        let (runtime, local) = (self.services.runtime.clone(), self.local.clone());
+        let runtime = self.services.runtime.clone();
+        let local = self.local.clone();
         Arc::new(move |request| answer(&runtime, local.send(request)))
     }
 

@@ -121,7 +121,9 @@ impl NodeServices {
 
     /// Reads workbins and follow-up lists.
     pub fn lists(&self) -> ListReader {
-        let (rows, runtime, shared) = (self.rows.clone(), self.runtime.clone(), self.shared_lists.clone());
+        let rows = self.rows.clone();
+        let runtime = self.runtime.clone();
+        let shared = self.shared_lists.clone();
         ListReader { rows, heads: self.contacts(), runtime, shared, level: self.centers.current().level }
     }
 
@@ -137,7 +139,9 @@ impl NodeServices {
         let Request::Continue { session, party, first } = request else {
             return Box::pin(std::future::ready(Err(RequestError::Unknown)));
         };
-        let (center, hasher, now) = (self.centers.current(), self.hasher.clone(), self.runtime.now());
+        let center = self.centers.current();
+        let hasher = self.hasher.clone();
+        let now = self.runtime.now();
         Box::pin(Reopener { send, center, hasher, now }.continue_unverified(session, party, first))
     }
 
@@ -147,13 +151,17 @@ impl NodeServices {
         (session, party): (SessionId, PartyId),
         send: impl Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync + 'static,
     ) -> Wait<Result<Response, RequestError>> {
-        let (center, hasher, now) = (self.centers.current(), self.hasher.clone(), self.runtime.now());
+        let center = self.centers.current();
+        let hasher = self.hasher.clone();
+        let now = self.runtime.now();
         Box::pin(Reopener { send, center, hasher, now }.reopen(session, party))
     }
 
     /// Stores a new version of the configuration.
     pub fn apply_center(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>> {
-        let (rows, centers, levels) = (self.rows.clone(), self.centers.clone(), self.levels.clone());
+        let rows = self.rows.clone();
+        let centers = self.centers.clone();
+        let levels = self.levels.clone();
         let runtime = self.runtime.clone();
         Box::pin(
             async move { versions::apply((&*rows, &*runtime), (&centers, &levels), (base, text, by)).await },
@@ -162,13 +170,16 @@ impl NodeServices {
 
     /// Reads earlier versions of the configuration until one has what is wanted.
     pub fn load_former(&self, wanted: Wanted) -> Wait<Result<(), ReadError>> {
-        let (rows, runtime, centers) = (self.rows.clone(), self.runtime.clone(), self.centers.clone());
+        let rows = self.rows.clone();
+        let runtime = self.runtime.clone();
+        let centers = self.centers.clone();
         Box::pin(async move { versions::load_former((&*rows, &*runtime), &centers, &wanted).await })
     }
 
     /// Stores a new version of the standard responses.
     pub fn apply_responses(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
-        let (rows, centers) = (self.rows.clone(), self.centers.clone());
+        let rows = self.rows.clone();
+        let centers = self.centers.clone();
         Box::pin(async move { responses::apply(&*rows, &centers, base, text).await })
     }
 
@@ -180,7 +191,9 @@ impl NodeServices {
 
     /// Stores the account of a user who signed in through an identity provider.
     pub fn put_person(&self, agent: AgentId, person: Person) -> Wait<Result<(), RequestError>> {
-        let (rows, centers, access) = (self.rows.clone(), self.centers.clone(), self.access.clone());
+        let rows = self.rows.clone();
+        let centers = self.centers.clone();
+        let access = self.access.clone();
         Box::pin(async move {
             let stored = people::put(&*rows, &centers, &agent, &person).await;
             access.note_people(centers.accounts_revision());
@@ -190,7 +203,9 @@ impl NodeServices {
 
     /// Reloads the configuration, accounts and standard responses, which another node may just have changed.
     pub fn look_for_center(&self) -> Wait<()> {
-        let (rows, runtime, centers) = (self.rows.clone(), self.runtime.clone(), self.centers.clone());
+        let rows = self.rows.clone();
+        let runtime = self.runtime.clone();
+        let centers = self.centers.clone();
         Box::pin(async move {
             // After a failure, the loaded version stays active.
             let _ = versions::load((&*rows, &*runtime), &centers).await;
@@ -200,7 +215,8 @@ impl NodeServices {
 
     /// The text of a configuration version; `None` selects the active one.
     pub fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>> {
-        let (rows, current) = (self.rows.clone(), self.centers.current().version);
+        let rows = self.rows.clone();
+        let current = self.centers.current().version;
         let version = version.unwrap_or(current);
         Box::pin(async move {
             let text = versions::text(&*rows, version).await.map_err(|_| RequestError::Unknown)?;

@@ -75,8 +75,10 @@ impl RecoveryQueue {
         let marks = Arc::new(Semaphore::new(limits::MARKS_AT_ONCE));
         let repeats = Arc::new(Semaphore::new(limits::READ_AGAIN_AT_ONCE));
         let woken = Arc::new(Semaphore::new(WOKEN_AT_ONCE));
-        tell(width.now);
-        let (width, few_until, deferred_until) = (Mutex::new(width), AtomicU64::new(0), AtomicU64::new(0));
+        publish_permits(width.now);
+        let width = Mutex::new(width);
+        let few_until = AtomicU64::new(0);
+        let deferred_until = AtomicU64::new(0);
         let unread = Arc::default();
         Arc::new(Self { gate, marks, repeats, woken, width, unread, few_until, deferred_until, runtime })
     }
@@ -115,7 +117,8 @@ impl RecoveryQueue {
     /// Waits for a permit.
     pub fn next(&self) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
         self.fit(&mut self.width.lock());
-        let (gate, deferral) = (self.gate.clone(), self.deferral());
+        let gate = self.gate.clone();
+        let deferral = self.deferral();
         async move {
             deferral.await;
             gate.acquire_owned().await.ok().map(RecoveryPermit)
@@ -155,7 +158,8 @@ impl RecoveryQueue {
         let began = self.runtime.monotonic();
         let opened = journal.await;
         let nanos = self.runtime.monotonic().saturating_sub(began);
-        let (queue, is_quick) = (self.clone(), self.width.lock().is_quick(nanos));
+        let queue = self.clone();
+        let is_quick = self.width.lock().is_quick(nanos);
         self.after_rest(nanos, is_quick, move || queue.ended(turn, nanos));
         opened
     }
@@ -205,11 +209,11 @@ impl RecoveryQueue {
         } else {
             width.given -= self.gate.forget_permits(width.given - wanted);
         }
-        tell(width.given);
+        publish_permits(width.given);
     }
 }
 
-fn tell(turns: usize) {
+fn publish_permits(turns: usize) {
     holdfast_store::metrics::shard().recovery_turns.set(i64::try_from(turns).unwrap_or(i64::MAX));
 }
 
@@ -275,7 +279,9 @@ mod tests {
     /// Simulates opening journals. `takes` maps the number of concurrent reads to a latency in nanoseconds.
     /// Returns the total time and the final number of permits.
     fn opened(journals: usize, takes: impl Fn(u64) -> u64) -> (u64, usize) {
-        let (mut width, mut waiting, mut now) = (RecoveryWidth::new(2), journals, 0);
+        let mut width = RecoveryWidth::new(2);
+        let mut waiting = journals;
+        let mut now = 0;
         let mut under_way = BinaryHeap::new();
         let mut last = width.now;
         loop {

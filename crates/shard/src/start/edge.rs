@@ -16,9 +16,9 @@ use crate::services::local::{LocalShards, NoRemoteShards};
 pub fn start_edge(
     runtime: Arc<dyn Runtime>,
     shards: u16,
-    (heard, peers): (&Arc<EdgeView>, Arc<dyn Peers>),
+    (edge_view, peers): (&Arc<EdgeView>, Arc<dyn Peers>),
 ) -> Arc<dyn SessionRouter> {
     let local_shards = LocalShards::open(shards, Arc::new(NoRemoteShards));
-    let search = OwnerSearch::new((runtime, local_shards), Arc::new(heard.clone()), peers);
-    Arc::new(ClusterRouter::on(search, heard.clone()))
+    let search = OwnerSearch::new((runtime, local_shards), Arc::new(edge_view.clone()), peers);
+    Arc::new(ClusterRouter::on(search, edge_view.clone()))
 }

@@ -124,7 +124,8 @@ pub async fn start_reaching(
     let secret = [runtime.random().to_be_bytes(), runtime.random().to_be_bytes()].concat();
     let secret: [u8; 32] = secret.try_into().expect("twice 16 bytes are 32");
     let cluster = generation::generation(&*rows, shards, secret).await?;
-    let (ports, away) = ((runtime.clone(), rows.clone()), Arc::new(NoRemoteShards));
+    let ports = (runtime.clone(), rows.clone());
+    let away = Arc::new(NoRemoteShards);
     let services = services(ports, (shards, cluster.secret), away, local).await?;
     let services = NodeServices { outside, ..services };
     #[cfg(test)]
@@ -137,7 +138,8 @@ pub async fn start_reaching(
         workers.start(shard, epoch);
     }
     holdfast_store::metrics::shard().shards_owned.set(i64::from(shards));
-    let (node, running) = (runtime.clone(), Arc::downgrade(&workers));
+    let node = runtime.clone();
+    let running = Arc::downgrade(&workers);
     runtime.spawn(Box::pin(async move {
         while let Some(ended) = ends.recv().await {
             match ended.how {

@@ -62,7 +62,8 @@ async fn run(
         responses: revisions.watch(Table::Config, &[responses::KIND]),
         status: revisions.watch(Table::Config, &[status::PARTITION]),
     };
-    let (mut current_at, mut has_warned) = (services.runtime.monotonic(), false);
+    let mut current_at = services.runtime.monotonic();
+    let mut has_warned = false;
     while polls.changed().await.is_ok() {
         let polled = polls.borrow_and_update().clone();
         let result = polled.and(watches.refresh(&services, revisions.is_enabled()).await);
@@ -88,7 +89,9 @@ async fn run(
 impl Watches {
     /// One failure does not prevent the other reads.
     async fn refresh(&self, services: &NodeServices, has_revisions: bool) -> Result<(), ReadError> {
-        let (rows, centers, access) = (&*services.rows, &*services.centers, &*services.access);
+        let rows = &*services.rows;
+        let centers = &*services.centers;
+        let access = &*services.access;
         let revoked = if has_revisions {
             self.revocations.refresh(revocations::reload(rows, access)).await.map(drop)
         } else {

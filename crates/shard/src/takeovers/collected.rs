@@ -28,7 +28,7 @@ struct Open {
     /// The gained shards that this node still owns.
     gained: BTreeMap<Shard, (Epoch, Stage)>,
     /// Whether [`Takeovers::settled`] has returned it.
-    told: bool,
+    is_logged: bool,
 }
 
 /// The recovery progress of a gained shard.
@@ -69,21 +69,22 @@ impl Takeovers {
         }
         for (life, _) in before.incarnations().iter().filter(|(_, life)| life.state.owns()) {
             if !map.state(*life).is_some_and(State::owns) {
-                self.takeover(*life, (&before, map), now);
+                self.takeover(*life, &before, map, now);
             }
         }
         self.found.retain(|life, _| map.state(*life).is_some_and(State::owns));
         for (shard, holding) in map.shards() {
             let former = before.holding(shard).unwrap_or_default();
             if former != holding {
-                self.moved(shard, (former, holding), (&before, me), now);
+                self.moved(shard, former, holding, &before, me, now);
             }
         }
     }
 
-    fn takeover(&mut self, life: Incarnation, (before, map): (&Map, &Map), now: Now) {
+    fn takeover(&mut self, life: Incarnation, before: &Map, map: &Map, now: Now) {
         let began = self.found.remove(&life);
-        let (found_here, began) = (began.is_some(), began.unwrap_or(now));
+        let found_here = began.is_some();
+        let began = began.unwrap_or(now);
         let mut entry = entry(What::Takeover, (before, life), began.time);
         entry.found_here = found_here;
         entry.why = map.incarnations().get(&life).and_then(|life| life.ended);
@@ -95,8 +96,10 @@ impl Takeovers {
     fn moved(
         &mut self,
         shard: Shard,
-        (former, holding): (Holding, Holding),
-        (before, me): (&Map, Option<Incarnation>),
+        former: Holding,
+        holding: Holding,
+        before: &Map,
+        me: Option<Incarnation>,
         now: Now,
     ) {
         for open in &mut self.entries {
@@ -107,7 +110,7 @@ impl Takeovers {
         let lost = |open: &Open| open.entry.life == loser && open.entry.what == What::Takeover;
         let at = match self.entries.iter().rposition(lost) {
             Some(at) => at,
-            None if comes => self.hand_over((before, loser), now),
+            None if comes => self.hand_over(before, loser, now),
             None => return,
         };
         let Some(open) = self.entries.get_mut(at) else { return };
@@ -118,10 +121,10 @@ impl Takeovers {
     }
 
     /// Returns the index of the ongoing handover from `giver`, creating an entry if needed.
-    fn hand_over(&mut self, (before, giver): (&Map, Incarnation), now: Now) -> usize {
+    fn hand_over(&mut self, before: &Map, giver: Incarnation, now: Now) -> usize {
         let goes_on = |open: &Open| {
             let same = open.entry.life == giver && open.entry.what == What::HandOver;
-            same && !open.told && !open.is_quiet(now.ticks)
+            same && !open.is_logged && !open.is_quiet(now.ticks)
         };
         if let Some(at) = self.entries.iter().rposition(goes_on) {
             return at;
@@ -135,7 +138,7 @@ impl Takeovers {
         if self.entries.len() == limits::CHRONICLE {
             self.entries.pop_front();
         }
-        self.entries.push_back(Open { entry, began, grew, gained: BTreeMap::new(), told: false });
+        self.entries.push_back(Open { entry, began, grew, gained: BTreeMap::new(), is_logged: false });
     }
 
     /// The fences that a gained shard waited for are stored, and its worker begins.
@@ -168,9 +171,9 @@ impl Takeovers {
 
     /// Returns the entries that are complete or have timed out, each only once.
     pub(super) fn settled(&mut self, now: Now) -> Vec<SeenTakeover> {
-        let due = self.entries.iter_mut().filter(|open| !open.told && open.is_settled(now.ticks));
+        let due = self.entries.iter_mut().filter(|open| !open.is_logged && open.is_settled(now.ticks));
         due.map(|open| {
-            open.told = true;
+            open.is_logged = true;
             open.entry.clone()
         })
         .collect()

@@ -88,8 +88,11 @@ fn tell(entry: &SeenTakeover) {
     // Round to 0.1 ms, which is enough to compare phases.
     let millis = |phase: Option<Duration>| phase.map(|since| (since.as_secs_f64() * 1e4).round() / 10.0);
     let Phases { deposed, fenced, read, acknowledged } = entry.phases;
-    let (peer, incarnation, shards) = (entry.node.0.as_str(), entry.life.0, entry.shards);
-    let (gained, sessions) = (entry.gained, entry.sessions);
+    let peer = entry.node.0.as_str();
+    let incarnation = entry.life.0;
+    let shards = entry.shards;
+    let gained = entry.gained;
+    let sessions = entry.sessions;
     match entry.what {
         What::Takeover => {
             // A drill's failovers must not spend the error budget.

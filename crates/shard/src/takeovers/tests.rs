@@ -56,11 +56,11 @@ impl World {
     /// Three nodes with two shards each.
     fn three() -> (Self, [Incarnation; 3]) {
         let mut world = Self::new();
-        let lives = ["a", "b", "c"].map(|name| world.join(name));
+        let incarnations = ["a", "b", "c"].map(|name| world.join(name));
         for (shard, to) in [(2, 1), (3, 1), (4, 2), (5, 2)] {
-            world.give(Shard(shard), lives[to]);
+            world.give(Shard(shard), incarnations[to]);
         }
-        (world, lives)
+        (world, incarnations)
     }
 }
 
@@ -93,8 +93,8 @@ fn a_takeover_has_all_its_phases() {
     book.acknowledged(shard, epoch, at(150));
     book.acknowledged(shard, epoch, at(170));
 
-    let told = book.settled(at(171));
-    let [entry] = &told[..] else { panic!("{told:?}") };
+    let logged = book.settled(at(171));
+    let [entry] = &logged[..] else { panic!("{logged:?}") };
     assert_eq!((entry.what, entry.node.0.as_str(), entry.life), (What::Takeover, "c", c));
     assert_eq!((entry.why, entry.found_here), (Some(Reason::PortRefuses), true));
     assert_eq!((entry.shards, entry.gained, entry.sessions), (2, 1, 7));
@@ -127,7 +127,8 @@ fn a_phase_ends_with_its_last_shard() {
     for (step, (shard, epoch)) in gained.iter().enumerate() {
         book.read((*shard, *epoch), 1, at(40 + step as u64));
     }
-    let (last_b, last_c) = (phases(&book, b), phases(&book, c));
+    let last_b = phases(&book, b);
+    let last_c = phases(&book, c);
     assert_eq!(last_b, (Some(11), Some(31)), "the second of four");
     assert_eq!(last_c, (Some(13), Some(33)), "the last of four");
 }
@@ -139,10 +140,10 @@ fn a_takeover_by_other_nodes_is_logged_immediately() {
     book.saw(&Arc::new(world.map.clone()), None, at(0));
     world.depose(b);
     book.saw(&Arc::new(world.map.clone()), None, at(5));
-    let told = book.settled(at(5));
-    assert_eq!(told.len(), 1, "{told:?}");
-    assert_eq!((told[0].life, told[0].shards, told[0].gained, told[0].found_here), (b, 2, 0, false));
-    assert_eq!(millis(told[0].phases.deposed), Some(0));
+    let logged = book.settled(at(5));
+    assert_eq!(logged.len(), 1, "{logged:?}");
+    assert_eq!((logged[0].life, logged[0].shards, logged[0].gained, logged[0].found_here), (b, 2, 0, false));
+    assert_eq!(millis(logged[0].phases.deposed), Some(0));
 }
 
 #[test]
@@ -153,9 +154,9 @@ fn an_idle_takeover_is_logged_after_a_timeout() {
     world.depose(c);
     see(&mut book, &world, a, 10);
     assert!(book.settled(at(limits::CHRONICLE_WAIT + 9)).is_empty());
-    let told = book.settled(at(limits::CHRONICLE_WAIT + 10));
-    assert_eq!(told.len(), 1);
-    assert_eq!(told[0].phases.acknowledged, None);
+    let logged = book.settled(at(limits::CHRONICLE_WAIT + 10));
+    assert_eq!(logged.len(), 1);
+    assert_eq!(logged[0].phases.acknowledged, None);
 }
 
 #[test]
@@ -165,7 +166,8 @@ fn shards_that_are_handed_over_one_by_one_are_one_entry() {
     see(&mut book, &world, a, 0);
     world.give(Shard(2), a);
     see(&mut book, &world, a, 10);
-    let (shard, epoch) = (Shard(2), world.map.holding(Shard(2)).expect("it exists").epoch);
+    let shard = Shard(2);
+    let epoch = world.map.holding(Shard(2)).expect("it exists").epoch;
     book.fenced(shard, epoch, at(11));
     book.read((shard, epoch), 3, at(12));
     world.give(Shard(3), a);

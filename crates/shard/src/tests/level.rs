@@ -13,7 +13,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Options, open_at};
 use holdfast_store::store::rows::{Rows, Table};
 
-use super::life::{Clock, Node, accepted, center, customer, live, session};
+use super::harness::{Clock, Node, accepted, center, customer, live, session};
 
 const FLOW: &str = r#"
 [[flow.main]]
@@ -72,7 +72,8 @@ fn a_timer_above_the_level_quarantines_the_session() {
         let clock = Clock::new();
         let node = start(&clock).await;
         clock.advance(6_000);
-        let (customer, typing) = (customer(), || ("t", None, Act::Typing { on: false, preview: None }));
+        let customer = customer();
+        let typing = || ("t", None, Act::Typing { on: false, preview: None });
         let quarantined = async {
             while node.ask(&customer, session(1), typing()).await != Err(RequestError::Quarantined) {
                 tokio::task::yield_now().await;

@@ -10,7 +10,7 @@ use holdfast_shard_api::api::place;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::life::{Clock, Node, SHARDS, accepted, customer, live, session};
+use super::harness::{Clock, Node, SHARDS, accepted, customer, live, session};
 
 /// A shard's list, and the sessions on it.
 pub(super) async fn listed((node, shard): (&Node, u16)) -> (reading::Active, BTreeSet<SessionId>) {
@@ -46,10 +46,12 @@ pub(super) async fn until(of: (&Node, u16), is: impl Fn(&reading::Active, &BTree
 
 #[test]
 fn the_list_starts_above_ended_sessions_and_keeps_the_open_ones() {
-    let (clock, disk) = (Clock::new(), Disk::new());
+    let clock = Clock::new();
+    let disk = Disk::new();
     let mut ids = (1..).map(session).filter(|id| place::shard_of_session(*id, SHARDS) == 0);
     let mut some = |count| ids.by_ref().take(count).collect::<Vec<_>>();
-    let (many, living) = ([some(300), some(300), some(100), some(100)], some(5));
+    let many = [some(300), some(300), some(100), some(100)];
+    let living = some(5);
     let alive: BTreeSet<_> = living.iter().copied().collect();
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();

@@ -3,10 +3,10 @@
 
 mod delivery;
 mod erasure;
+pub(crate) mod harness;
 mod inbound;
 mod late;
 mod level;
-pub(crate) mod life;
 mod list;
 mod live_changes;
 mod many;

@@ -5,7 +5,7 @@ use holdfast_conversation::session::event::{Event, EventKind};
 use holdfast_shard_api::api::RequestError;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::life::{Clock, Node, accepted, customer, live, session};
+use super::harness::{Clock, Node, accepted, customer, live, session};
 
 /// The message text that triggers the failpoint.
 pub(super) const POISON: &str = "replay this and panic";
@@ -21,7 +21,8 @@ pub(crate) fn panic_on(event: &Event) {
 /// working.
 #[test]
 fn a_journal_that_panics_on_replay_affects_no_other_session() {
-    let (clock, disk) = (Clock::new(), Disk::new());
+    let clock = Clock::new();
+    let disk = Disk::new();
     // Far more sessions than shards, so that the poisoned session shares its shard with others.
     let all: Vec<_> = (1..=40).map(session).collect();
     let poisoned = all[0];

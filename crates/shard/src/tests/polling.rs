@@ -7,7 +7,7 @@ use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::{EventPage, PartyInfo};
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::life::{Clock, Node, accepted, customer, live, session, staff};
+use super::harness::{Clock, Node, accepted, customer, live, session, staff};
 
 async fn page(node: &Node, id: SessionId, from: u64) -> EventPage {
     node.router.page(customer(), id, Seq(from), 500).await.unwrap()
@@ -19,7 +19,9 @@ fn named<'a>(page: &'a EventPage, nick: &str) -> Option<&'a PartyInfo> {
 
 #[test]
 fn a_page_names_its_authors_even_after_they_have_left() {
-    let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let id = session(1);
     let left = live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         accepted(&node.create(id).await);
@@ -54,7 +56,9 @@ fn a_page_names_its_authors_even_after_they_have_left() {
 
 #[test]
 fn a_polling_customer_is_not_away() {
-    let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let id = session(1);
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         accepted(&node.create(id).await);

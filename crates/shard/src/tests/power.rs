@@ -11,7 +11,7 @@ use holdfast_conversation::session::event::Event;
 use holdfast_shard_api::api::{Delivery, Mailbox};
 use holdfast_store::store::rows::embedded::disk::{Dice, Disk};
 
-use super::life::{Clock, Node, auditor, customer, live, session};
+use super::harness::{Clock, Node, auditor, customer, live, session};
 
 const SESSIONS: u64 = 6;
 /// Power cuts per disk.
@@ -121,7 +121,9 @@ async fn verify(disk: &Disk, clock: &Arc<Clock>, known: &RefCell<Known>) -> Resu
 }
 
 fn run(seed: u64, cuts: u64, break_it: impl Fn(&Disk)) -> Result<usize, String> {
-    let (mut dice, disk, clock) = (Dice::new(seed), Disk::new(), Clock::new());
+    let mut dice = Dice::new(seed);
+    let disk = Disk::new();
+    let clock = Clock::new();
     let known = RefCell::new(Known::default());
     live(async { Node::start(&disk, &clock).await.map(|node| node.store.close()) })?;
     disk.kill();

@@ -10,18 +10,18 @@ use holdfast_shard_api::api::{Principal, RequestError};
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{self, Options};
 
-use super::life::{Answer, Clock, Node, accepted, auditor, customer, live, session, staff};
+use super::harness::{Answer, Clock, Node, accepted, auditor, customer, live, session, staff};
 
 const EVENTS: usize = 50_000;
 
 /// Asserts that a retry returns the first result, that other content is rejected, and that neither adds an
 /// event.
 async fn assert_idempotent(node: &Node, id: SessionId, who: &Principal, name: &str, after: u64, seq: u64) {
-    let before = node.router.summary(super::life::auditor(), id).await.unwrap().seq;
+    let before = node.router.summary(super::harness::auditor(), id).await.unwrap().seq;
     assert_eq!(accepted(&node.say(who, id, (name, Some(after), "first")).await), (seq, true), "{name}");
     let other: Answer = node.say(who, id, (name, Some(after), "other")).await;
     assert_eq!(other, Err(RequestError::Refused(Refusal::IdReused)), "{name}");
-    assert_eq!(node.router.summary(super::life::auditor(), id).await.unwrap().seq, before, "{name}");
+    assert_eq!(node.router.summary(super::harness::auditor(), id).await.unwrap().seq, before, "{name}");
 }
 
 async fn say_many(node: &Node, id: SessionId, count: usize) {
@@ -40,7 +40,8 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
         let options = Options { reserve_bytes: 0, cache_bytes: 64 << 20, ..Options::new(home.path()) };
         embedded::open(options).unwrap()
     };
-    let (clock, id) = (Clock::new(), session(1));
+    let clock = Clock::new();
+    let id = session(1);
     let firsts = live(async {
         let node = Node::on(open(), &clock).await.unwrap();
         accepted(&node.create(id).await);
@@ -87,7 +88,7 @@ fn a_message_repeated_fifty_thousand_events_later_adds_nothing() {
 /// Waits until the conversation is archived and its journal is deleted.
 async fn until_archived(node: &Node, id: SessionId) {
     loop {
-        let attached = node.router.page(super::life::auditor(), id, Seq(0), 1).await.unwrap();
+        let attached = node.router.page(super::harness::auditor(), id, Seq(0), 1).await.unwrap();
         let store: &dyn holdfast_store::store::rows::Rows = &*node.store;
         let heads = holdfast_store::store::rows::Slice {
             table: holdfast_store::store::rows::Table::Heads,
@@ -112,7 +113,9 @@ async fn until_archived(node: &Node, id: SessionId) {
 /// follows it.
 #[test]
 fn two_late_retries_store_one_message_and_keep_the_order() {
-    let (clock, disk, id) = (Clock::new(), Disk::new(), session(2));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let id = session(2);
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         accepted(&node.create(id).await);
@@ -121,7 +124,9 @@ fn two_late_retries_store_one_message_and_keep_the_order() {
         let late = || node.say(&me, id, ("late", Some(3), "late"));
         let newer = node.say(&me, id, ("newer", Some(1_400), "newer"));
         let (one, two, newer) = tokio::join!(late(), late(), newer);
-        let (one, two, newer) = (accepted(&one), accepted(&two), accepted(&newer));
+        let one = accepted(&one);
+        let two = accepted(&two);
+        let newer = accepted(&newer);
         assert_eq!((one.0, one.1, two.1), (two.0, false, true));
         assert_eq!(newer, (one.0 + 1, false));
     });
@@ -130,7 +135,9 @@ fn two_late_retries_store_one_message_and_keep_the_order() {
 /// The first release used one id for an invitation and its user. Later releases have an id for each.
 #[test]
 fn an_invitation_used_before_an_upgrade_can_be_retried_after_it() {
-    let (disk, clock, id) = (Disk::new(), Clock::new(), session(3));
+    let disk = Disk::new();
+    let clock = Clock::new();
+    let id = session(3);
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         accepted(&node.create(id).await);

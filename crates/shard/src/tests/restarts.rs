@@ -12,7 +12,7 @@ use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::Summary;
 use holdfast_store::store::rows::embedded::disk::{Dice, Disk};
 
-use super::life::{Clock, Node, auditor, customer, live, session, staff};
+use super::harness::{Clock, Node, auditor, customer, live, session, staff};
 
 const SESSIONS: u64 = 5;
 const AGENTS: [&str; 3] = ["ann", "ben", "sue"];
@@ -23,7 +23,9 @@ type Seen = BTreeMap<SessionId, (Vec<Arc<Event>>, Summary)>;
 fn delivered_events_are_unchanged_after_any_restart() {
     let mut same = 0;
     for seed in 0..12 {
-        let (mut dice, disk, clock) = (Dice::new(seed), Disk::new(), Clock::new());
+        let mut dice = Dice::new(seed);
+        let disk = Disk::new();
+        let clock = Clock::new();
         let mut seen = Seen::new();
         for round in 0..6 {
             seen = live(async {
@@ -108,7 +110,8 @@ fn compare(before: &Seen, now: &Seen, at: &str) -> u32 {
         let (found, current) = now.get(id).unwrap_or_else(|| panic!("{at}: session {id} is gone"));
         assert!(found.starts_with(events), "{at}: {events:?} became {found:?}");
         if current.seq == summary.seq {
-            let (current, summary) = (without_position(current), without_position(summary));
+            let current = without_position(current);
+            let summary = without_position(summary);
             assert_eq!(current, summary, "{at}");
             same += 1;
         }

@@ -9,7 +9,7 @@ use holdfast_conversation::session::input::Act;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::life::{Clock, Node, accepted, auditor, birth, customer, live, session, staff};
+use super::harness::{Clock, Node, accepted, auditor, birth, customer, live, session, staff};
 
 /// Userdata of about `bytes`, with the maximum number of keys.
 fn data(bytes: usize, fill: char) -> BTreeMap<String, String> {
@@ -21,7 +21,9 @@ fn data(bytes: usize, fill: char) -> BTreeMap<String, String> {
 
 #[test]
 fn the_largest_events_fit_their_segment() {
-    let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let id = session(1);
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         let Act::Create { mut birth, .. } = birth() else { panic!("a create") };
@@ -39,7 +41,8 @@ fn the_largest_events_fit_their_segment() {
                 .await,
         );
         accepted(&node.join("ann", id, "join").await);
-        let (text, all) = ("t".repeat(limits::TEXT_BYTES), Audience::All);
+        let text = "t".repeat(limits::TEXT_BYTES);
+        let all = Audience::All;
         let set = data(limits::DATA_BYTES, 'b');
         let name: String = "f".repeat(8);
         let custom = Notice::Custom { name, data: "d".repeat(limits::TEXT_BYTES - 8) };

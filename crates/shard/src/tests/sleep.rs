@@ -9,7 +9,7 @@ use holdfast_store::store::reading;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::life::{Clock, Node, SHARDS, accepted, auditor, center, customer, live, session, staff};
+use super::harness::{Clock, Node, SHARDS, accepted, auditor, center, customer, live, session, staff};
 
 /// Waits until the session is dormant, which removes its active-list row.
 async fn until_dormant(node: &Node, clock: &Clock, id: SessionId) {
@@ -29,7 +29,9 @@ async fn until_dormant(node: &Node, clock: &Clock, id: SessionId) {
 
 #[test]
 fn a_dormant_session_responds_immediately_after_a_restart() {
-    let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let id = session(1);
     let first_seq = live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         accepted(&node.create(id).await);
@@ -86,7 +88,8 @@ fn absence_timers_keep_running_while_a_session_is_dormant() {
     for (timers, before, after) in
         [("", (2, 0), (2, 2)), ("absent_after = '5m'\nleave_after = '8m'", (0, 0), (2, 0))]
     {
-        let (clock, id) = (Clock::new(), session(1));
+        let clock = Clock::new();
+        let id = session(1);
         live(async {
             let node = abandoned(&clock, id, timers).await;
             // A supervisor's read loads the session without restarting them.
@@ -102,7 +105,8 @@ fn absence_timers_keep_running_while_a_session_is_dormant() {
 
 #[test]
 fn a_late_wakeup_gives_absent_parties_time_to_reconnect() {
-    let (clock, id) = (Clock::new(), session(1));
+    let clock = Clock::new();
+    let id = session(1);
     live(async {
         let node = abandoned(&clock, id, "").await;
         clock.advance(360_000);
@@ -112,7 +116,8 @@ fn a_late_wakeup_gives_absent_parties_time_to_reconnect() {
 
 #[test]
 fn an_agent_who_polls_is_not_absent() {
-    let (clock, id) = (Clock::new(), session(1));
+    let clock = Clock::new();
+    let id = session(1);
     live(async {
         let node = abandoned(&clock, id, "").await;
         node.router.page(staff("ann"), id, Seq(0), 10).await.unwrap();

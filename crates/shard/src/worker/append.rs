@@ -161,7 +161,9 @@ impl Worker {
         }
         journal.checkpoint = seq;
         let state = journal.machine.encode();
-        let (writer, chain, ids) = (self.epoch, journal.chain.clone(), journal.ids.hashes());
+        let writer = self.epoch;
+        let chain = journal.chain.clone();
+        let ids = journal.ids.hashes();
         journal.states.push_back(Checkpoint { seq, writer, chain, ids, state });
     }
 
@@ -235,7 +237,8 @@ impl Worker {
         let tries = flight.tries;
         holdfast_store::metrics::shard().store_unknown_total.inc();
         tracing::debug!(shard = self.shard, tries, error = %error, "write outcome unknown; retrying");
-        let (key, sleep) = (journal.key(), self.shared.runtime.sleep(backoff(tries)));
+        let key = journal.key();
+        let sleep = self.shared.runtime.sleep(backoff(tries));
         self.wait(async move {
             sleep.await;
             Completion::RetryWrite(key, ticket)

@@ -58,11 +58,11 @@ impl Worker {
         let requests = match &journal.machine {
             Machine::Agent(day, _) => {
                 let knew = self.shared.centers.knew(day.agent());
-                let acts = for_agent(day, (before, &center), knew).into_iter();
+                let acts = for_agent(day, before, &center, knew).into_iter();
                 acts.map(|act| PendingInput::Agent(ToAgent::Act(self.random_id(), act, Reply::Nobody)))
                     .collect()
             }
-            Machine::Session(session, _) => self.for_session(session, (before, &center)),
+            Machine::Session(session, _) => self.for_session(session, before, &center),
         };
         requests.into_iter().for_each(|request: PendingInput| self.input(journal, request));
     }
@@ -72,7 +72,7 @@ impl Worker {
     }
 
     /// The inputs that rename parties, and remove those who have lost a role or unit.
-    fn for_session(&self, session: &Session, (before, now): (&Center, &Center)) -> Vec<PendingInput> {
+    fn for_session(&self, session: &Session, before: &Center, now: &Center) -> Vec<PendingInput> {
         let mut requests = Vec::new();
         for (party, _) in session.parties() {
             let Some(agent) = &party.agent else { continue };
@@ -117,7 +117,7 @@ pub(super) fn report_template_failures(
 }
 
 /// The acts that sign an agent out, or update their capacity and queues.
-fn for_agent(day: &AgentDay, (before, now): (&Center, &Center), knew: bool) -> Vec<AgentAct> {
+fn for_agent(day: &AgentDay, before: &Center, now: &Center, knew: bool) -> Vec<AgentAct> {
     let is_agent = |known: &&Agent| known.roles.contains(&StaffRole::Agent);
     let old = before.agents.get(day.agent());
     let Some(new) = now.agents.get(day.agent()) else {
@@ -127,7 +127,8 @@ fn for_agent(day: &AgentDay, (before, now): (&Center, &Center), knew: bool) -> V
     if lost_role || new.disabled || old.is_some_and(|old| old.password != new.password) {
         return sign_out(day);
     }
-    let (capacity, queues) = (new.capacity, new.serves());
+    let capacity = new.capacity;
+    let queues = new.serves();
     let differs = day.capacity() != capacity || day.queues() != queues;
     let devices = day.signed_in().keys().filter(|_| differs).cloned();
     devices.map(|device| AgentAct::SignIn { device, capacity, queues: queues.to_vec() }).collect()

@@ -48,7 +48,8 @@ impl Maintenance {
 
     /// Starts every job that is registered now or later.
     pub(super) async fn run(self) -> Infallible {
-        let (mut registered, mut started) = (self.shared.maintenance_jobs.subscribe(), 0);
+        let mut registered = self.shared.maintenance_jobs.subscribe();
+        let mut started = 0;
         loop {
             let jobs = registered.borrow_and_update().clone();
             jobs.iter().skip(started).for_each(|job| self.start(job.clone()));
@@ -60,7 +61,8 @@ impl Maintenance {
     }
 
     fn start(&self, job: Arc<dyn MaintenanceJob>) {
-        let (lease, runtime) = (self.lease.clone(), self.shared.runtime.clone());
+        let lease = self.lease.clone();
+        let runtime = self.shared.runtime.clone();
         let mut stop = self.stop.0.subscribe();
         self.shared.runtime.spawn(Box::pin(async move {
             let stopped = stop.wait_for(|is_stopped| *is_stopped).map(drop);

@@ -242,10 +242,10 @@ impl Worker {
                     reply.give(result);
                 }
                 // If the recipient's queue is full, the recipient asks again.
-                AfterPublish::ToAgent(agent, reservation, told) => {
+                AfterPublish::ToAgent(agent, reservation, agent_reply) => {
                     // The matchmaker evidently missed that no agent is needed, so it is notified again.
-                    journal.announced |= told == ReservationReply::Denied;
-                    self.shared.local_shards.tell_agent(&agent, ToAgent::Told(reservation, told));
+                    journal.announced |= agent_reply == ReservationReply::Denied;
+                    self.shared.local_shards.tell_agent(&agent, ToAgent::Told(reservation, agent_reply));
                 }
                 AfterPublish::ToSession(session, message) => {
                     let JournalId::Agent(agent, _) = &journal.id else { continue };

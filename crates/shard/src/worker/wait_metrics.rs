@@ -28,7 +28,8 @@ pub(super) fn waits_as_message(session: &Session, center: &Center, now: Time) ->
 #[expect(clippy::wildcard_enum_match_arm, reason = "other events end no wait")]
 pub(super) fn record(session: &Session, event: &Event, center: &Center) {
     let Some((name, since)) = session.waits_since() else { return };
-    let (waited, queue) = (event.at.since(since), center.queues.get(name));
+    let waited = event.at.since(since);
+    let queue = center.queues.get(name);
     // As in reports, the service level omits bots' answers and short abandons.
     let (outcome, is_in_time) = match &event.what {
         EventKind::Assigned { agent, .. } => {

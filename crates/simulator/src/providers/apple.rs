@@ -92,8 +92,8 @@ impl Provider for Apple {
 
     fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
         let segments = request.segments();
-        let (api_url, path) =
-            (world.api_url(Kind::Apple), segments.strip_prefix(&["v1"]).unwrap_or(&segments));
+        let api_url = world.api_url(Kind::Apple);
+        let path = segments.strip_prefix(&["v1"]).unwrap_or(&segments);
         if path.first() != Some(&"content") {
             authenticate(request)?;
         }
@@ -104,7 +104,8 @@ impl Provider for Apple {
                     ["size", "mmcs-size"].iter().any(|name| request.header(name).parse::<u64>().is_ok());
                 require(has_size, "the size header is required")?;
                 let id = world.store_file("", "", Bytes::new()).id;
-                let (upload, url) = (format!("{api_url}/content/{id}"), format!("{api_url}/mmcs/{id}"));
+                let upload = format!("{api_url}/content/{id}");
+                let url = format!("{api_url}/mmcs/{id}");
                 ok(json!({"upload-url": upload, "mmcs-url": url, "mmcs-owner": OWNER}))
             }
             ("POST", ["content", id]) => {
@@ -184,7 +185,8 @@ fn answer(message: &Message, choice: &Choice) -> Value {
 
 fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
     let params = &request.params;
-    let (id, destination) = (text(params, "/id", 36)?, text(params, "/destinationId", 512)?);
+    let id = text(params, "/id", 36)?;
+    let destination = text(params, "/destinationId", 512)?;
     require(id.split('-').map(str::len).eq([8, 4, 4, 4, 12]), "id must be a UUID")?;
     require(params["v"] == 1 && params["sourceId"] == BUSINESS, "v must be 1, and sourceId the business")?;
     let agree = request.header("id") == id && request.header("destination-id") == destination;
@@ -199,7 +201,8 @@ fn send(world: &mut World, request: &Request) -> Result<Reply, Failure> {
             return Ok(Reply::Respond(().into_response()));
         }
         "text" => {
-            let (body, attachments) = (text(params, "/body", TEXT)?, list(params, "/attachments", 0..=1)?);
+            let body = text(params, "/body", TEXT)?;
+            let attachments = list(params, "/attachments", 0..=1)?;
             require(
                 body.matches(PLACEHOLDER).count() == attachments.len(),
                 "body needs U+FFFC per attachment",

@@ -172,7 +172,8 @@ impl Messenger {
     }
 
     fn envelope(&self, thread: &Thread, time: i64, field: &str, content: Value) -> String {
-        let (customer, business) = (json!({"id": thread.address}), json!({"id": self.account}));
+        let customer = json!({"id": thread.address});
+        let business = json!({"id": self.account});
         let (sender, recipient) =
             if content["is_echo"] == true { (business, customer) } else { (customer, business) };
         let event = json!({"sender": sender, "recipient": recipient, "timestamp": time, field: content});
@@ -195,7 +196,8 @@ impl Messenger {
     }
 
     fn send(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
-        let (params, sent) = (&request.params, &request.params["message"]);
+        let params = &request.params;
+        let sent = &request.params["message"];
         let thread =
             world.thread_at(self.kind, &scalar(&params["recipient"]["id"])).ok_or(Failure::Unreachable)?;
         if let Some(action) = params["sender_action"].as_str() {
@@ -235,7 +237,8 @@ impl Messenger {
 
 fn attachment(world: &mut World, request: &Request, submission: &mut Submission) -> Result<(), Failure> {
     let attachment = &request.params["message"]["attachment"];
-    let (kind, payload) = (text(attachment, "/type", 16)?, &attachment["payload"]);
+    let kind = text(attachment, "/type", 16)?;
+    let payload = &attachment["payload"];
     if kind == "template" {
         return template(payload, &mut submission.message);
     }

@@ -152,7 +152,9 @@ impl Kind {
 
 /// The types of the optional actions that a channel supports.
 pub(crate) fn features(kind: Kind) -> Vec<&'static str> {
-    let (thread, message, file) = (Thread::default(), &Message::default(), &File::default());
+    let thread = Thread::default();
+    let message = &Message::default();
+    let file = &File::default();
     let event = Event { thread: &thread, id: "", serial: 0, time: 0, api_url: "" };
     let inputs = [
         ("file", Input::File { file, caption: "", voice: false }),

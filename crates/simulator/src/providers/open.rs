@@ -97,7 +97,8 @@ impl Provider for Open {
     }
 
     fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
-        let (key, timestamp) = (webhook.key(crypto::STANDARD_KEY), (now() / 1_000).to_string());
+        let key = webhook.key(crypto::STANDARD_KEY);
+        let timestamp = (now() / 1_000).to_string();
         let signature = crypto::standard_signature(&key, &webhook.id, &timestamp, webhook.body.as_bytes());
         let mut signed = webhook.json_with("webhook-signature", signature);
         signed.headers.extend([("webhook-id", webhook.id.clone()), ("webhook-timestamp", timestamp)]);
@@ -153,8 +154,8 @@ fn read_item(item: &Value, submission: &mut Submission) -> Result<(), Failure> {
     let message = &mut submission.message;
     match text(item, "/contentType", 32)? {
         "Attachment" => {
-            let (url, name) =
-                (text(item, "/attachment/url", TEXT)?, optional(item, "/attachment/filename", TEXT)?);
+            let url = text(item, "/attachment/url", TEXT)?;
+            let name = optional(item, "/attachment/filename", TEXT)?;
             submission.link = Some((url.to_owned(), name.to_owned()));
         }
         "QuickReply" => message.choices.push(choice(&item["quickReply"], "/text")?),

@@ -29,8 +29,10 @@ impl Provider for Telegram {
     }
 
     fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
-        let (thread, date) = (event.thread, event.time / 1_000);
-        let (user, chat) = (user(thread), chat(thread));
+        let thread = event.thread;
+        let date = event.time / 1_000;
+        let user = user(thread);
+        let chat = chat(thread);
         let mut message = json!({"message_id": number(event.id), "from": user, "chat": chat, "date": date});
         let update = |field: &str, content: Value| {
             Some(json!({"update_id": event.serial % 2_000_000_000, field: content}).to_string())
@@ -197,7 +199,8 @@ fn call(world: &mut World, method: &str, request: &Request) -> Result<Reply, Fai
     let result = match method {
         "getMe" => bot(),
         "setWebhook" => {
-            let (secret, url) = (text(params, "/secret_token", 256)?, text(params, "/url", 2_048)?);
+            let secret = text(params, "/secret_token", 256)?;
+            let url = text(params, "/url", 2_048)?;
             let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"_-".contains(&byte);
             require(secret.bytes().all(is_allowed), "secret token contains unallowed characters")?;
             world.telegram_webhook =

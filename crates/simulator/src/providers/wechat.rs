@@ -65,13 +65,15 @@ impl Provider for WeChat {
         };
         let id = if kind == "event" { String::new() } else { format!("<MsgId>{}</MsgId>", event.id) };
         let parties = element("ToUserName", ACCOUNT) + &element("FromUserName", &event.thread.address);
-        let (time, kind) = (event.time / 1_000, element("MsgType", kind));
+        let time = event.time / 1_000;
+        let kind = element("MsgType", kind);
         Some(format!("<xml>{parties}\n<CreateTime>{time}</CreateTime>\n{kind}\n{fields}\n{id}\n</xml>"))
     }
 
     fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
         let token = String::from_utf8_lossy(&webhook.key(TOKEN)).into_owned();
-        let (timestamp, nonce) = ((now() / 1_000).to_string(), (now() % 1_000_000_007).to_string());
+        let timestamp = (now() / 1_000).to_string();
+        let nonce = (now() % 1_000_000_007).to_string();
         let encrypted = crypto::base64(encrypt(&webhook.body));
         let signature = |extra: &str| {
             let mut parts = [token.as_str(), &timestamp, &nonce, extra];
@@ -88,7 +90,8 @@ impl Provider for WeChat {
     }
 
     fn api(&self, world: &mut World, request: &Request) -> Result<Reply, Failure> {
-        let (params, path) = (&request.params, request.path.join("/"));
+        let params = &request.params;
+        let path = request.path.join("/");
         if path == "cgi-bin/stable_token" {
             authorize(params["appid"] == APP_ID && params["secret"] == APP_SECRET)?;
             require(params["grant_type"] == "client_credential", "grant_type must be client_credential")?;
@@ -102,7 +105,8 @@ impl Provider for WeChat {
                 ok(json!({"errcode": 0, "errmsg": "ok"}))
             }
             ("POST", "cgi-bin/media/upload") => {
-                let (upload, kind) = (request.upload("media")?, request.query("type"));
+                let upload = request.upload("media")?;
+                let kind = request.query("type");
                 require(["image", "voice", "video", "thumb"].contains(&kind), "invalid media type")?;
                 require(
                     upload.data.len() <= if kind == "voice" { 2 << 20 } else { 10 << 20 },

@@ -31,7 +31,8 @@ impl Provider for WhatsApp {
     }
 
     fn inbound(&self, event: &Event<'_>, input: &Input<'_>) -> Option<String> {
-        let (thread, timestamp) = (event.thread, (event.time / 1_000).to_string());
+        let thread = event.thread;
+        let timestamp = (event.time / 1_000).to_string();
         let (kind, content) = content(input)?;
         let mut message = json!({"id": event.id, "timestamp": timestamp, "type": kind, kind: content});
         if let Input::Text { quoted: Some(quoted), .. } | Input::Tap { message: quoted, .. } = input {
@@ -42,7 +43,7 @@ impl Provider for WhatsApp {
             (message["from"], message["to"]) = (json!(DISPLAY_NUMBER), json!(thread.address));
             return Some(envelope("smb_message_echoes", json!({"message_echoes": [message]})));
         }
-        identify(&mut message, thread, ("from", "from_user_id"));
+        identify(&mut message, thread, "from", "from_user_id");
         Some(envelope("messages", json!({"contacts": [contact(thread)], "messages": [message]})))
     }
 
@@ -50,7 +51,7 @@ impl Provider for WhatsApp {
         let timestamp = (now() / 1_000).to_string();
         let mut status =
             json!({"id": message.id, "status": stage.unwrap_or(Status::Failed), "timestamp": timestamp});
-        identify(&mut status, thread, ("recipient_id", "recipient_user_id"));
+        identify(&mut status, thread, "recipient_id", "recipient_user_id");
         if let Some(data) = message.request.get("biz_opaque_callback_data") {
             status["biz_opaque_callback_data"] = data.clone();
         }
@@ -116,7 +117,7 @@ fn scoped_id(number: u32) -> String {
     format!("US.1349120865{number:010}")
 }
 
-fn identify(object: &mut Value, thread: &Thread, (number_field, id_field): (&str, &str)) {
+fn identify(object: &mut Value, thread: &Thread, number_field: &str, id_field: &str) {
     object[id_field] = json!(scoped_id(thread.number));
     if !thread.hides_number {
         object[number_field] = json!(thread.address);
@@ -125,7 +126,7 @@ fn identify(object: &mut Value, thread: &Thread, (number_field, id_field): (&str
 
 fn contact(thread: &Thread) -> Value {
     let mut contact = json!({"profile": {"name": thread.name()}});
-    identify(&mut contact, thread, ("wa_id", "user_id"));
+    identify(&mut contact, thread, "wa_id", "user_id");
     contact
 }
 

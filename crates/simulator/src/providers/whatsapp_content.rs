@@ -26,7 +26,8 @@ pub(super) fn read(world: &mut World, params: &Value, submission: &mut Submissio
 }
 
 fn media(world: &mut World, kind: &str, media: &Value, submission: &mut Submission) -> Result<(), Failure> {
-    let (caption, name) = (optional(media, "/caption", 1_024)?, optional(media, "/filename", 240)?);
+    let caption = optional(media, "/caption", 1_024)?;
+    let name = optional(media, "/filename", 240)?;
     require(caption.is_empty() || !matches!(kind, "audio" | "sticker"), "this type has no caption")?;
     require(name.is_empty() || kind == "document", "only a document has a filename")?;
     submission.message.add_line(caption);
@@ -66,7 +67,8 @@ fn template(template: &Value, message: &mut Message) -> Result<(), Failure> {
 }
 
 fn interactive(interactive: &Value, message: &mut Message) -> Result<(), Failure> {
-    let (kind, action) = (text(interactive, "/type", 32)?, &interactive["action"]);
+    let kind = text(interactive, "/type", 32)?;
+    let action = &interactive["action"];
     message.add_line(optional(interactive, "/header/text", 60)?);
     message.add_line(text(interactive, "/body/text", if kind == "list" { 4_096 } else { 1_024 })?);
     message.add_line(optional(interactive, "/footer/text", 60)?);
@@ -113,7 +115,8 @@ fn rows(action: &Value, message: &mut Message) -> Result<(), Failure> {
 
 fn link(action: &Value, message: &mut Message) -> Result<(), Failure> {
     require(action["name"] == "cta_url", "the action's name must be cta_url")?;
-    let (label, url) = (text(action, "/parameters/display_text", 20)?, text(action, "/parameters/url", URL)?);
+    let label = text(action, "/parameters/display_text", 20)?;
+    let url = text(action, "/parameters/url", URL)?;
     message.add_line(&format!("{label}: {url}"));
     Ok(())
 }

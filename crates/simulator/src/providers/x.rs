@@ -61,7 +61,7 @@ impl Provider for X {
             }
             _ => return None,
         };
-        Some(direct_message(kind, event.thread, (event.id, event.time), data))
+        Some(direct_message(kind, event.thread, event.id, event.time, data))
     }
 
     fn receipt(&self, thread: &Thread, message: &Message, stage: Stage<'_>) -> Option<String> {
@@ -70,7 +70,7 @@ impl Provider for X {
             None => json!({"text": message.text}),
         };
         (stage == Ok(Status::Sent))
-            .then(|| direct_message("dm.sent", thread, (&message.id, message.time), data))
+            .then(|| direct_message("dm.sent", thread, &message.id, message.time, data))
     }
 
     fn sign(&self, _: &World, webhook: &Webhook) -> Signed {
@@ -135,7 +135,7 @@ fn with_photo(caption: &str, file: &File, url: &str) -> Value {
     json!({"text": format!("{caption} {MEDIA_LINK}"), "attachment": {"type": "media", "media": media}})
 }
 
-fn direct_message(kind: &str, thread: &Thread, (id, time): (&str, i64), mut data: Value) -> String {
+fn direct_message(kind: &str, thread: &Thread, id: &str, time: i64, mut data: Value) -> String {
     let customer = thread.address.as_str();
     let (sender, recipient) = if kind == "dm.sent" { (USER, customer) } else { (customer, USER) };
     // X escapes these three characters as HTML does.

@@ -29,7 +29,9 @@ pub(super) struct Connection {
 
 impl Connection {
     pub(super) fn new(frames: Frames, submissions: UnboundedReceiver<Submission>, timing: Timing) -> Self {
-        let (sequence, pending, enquired_at) = (FIRST_SEQUENCE, HashMap::new(), Instant::now());
+        let sequence = FIRST_SEQUENCE;
+        let pending = HashMap::new();
+        let enquired_at = Instant::now();
         Self { frames, submissions, timing, sequence, pending, enquired_at }
     }
 

@@ -53,7 +53,8 @@ impl Frame {
     }
 
     pub(super) fn submit_sm(from: &str, to: &str, segment: &Segment) -> Result<Self, Reason> {
-        let ((from_ton, from_npi, from), (to_ton, to_npi, to)) = (address::write(from), address::write(to));
+        let (from_ton, from_npi, from) = address::write(from);
+        let (to_ton, to_npi, to) = address::write(to);
         let too_long = |_| Reason::new(ErrorClass::ContentRejected, "The segment is too long.");
         let submit = SubmitSm::builder()
             .source_addr_ton(from_ton)
@@ -141,7 +142,9 @@ impl Frames {
             Some(Ok(_) | Err(_)) => return Err(unreachable("The server does not speak SMPP.")),
             None => return Err(unreachable("The SMS center closed the connection.")),
         };
-        let (id, status, sequence) = (bytes.get_u32(), bytes.get_u32(), bytes.get_u32());
+        let id = bytes.get_u32();
+        let status = bytes.get_u32();
+        let sequence = bytes.get_u32();
         Ok(Frame { id, status, sequence, body: bytes.freeze() })
     }
 

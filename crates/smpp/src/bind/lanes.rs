@@ -43,7 +43,8 @@ pub(super) struct Lanes<'a, L> {
 
 impl<'a, L: Listener> Lanes<'a, L> {
     pub(super) fn new(listener: &'a L) -> Self {
-        let (waiting, unconfirmed) = (HashMap::new(), HashMap::new());
+        let waiting = HashMap::new();
+        let unconfirmed = HashMap::new();
         Self { listener, running: FuturesUnordered::new(), waiting, unconfirmed, count: 0 }
     }
 
@@ -116,7 +117,8 @@ impl<'a, L: Listener> Lanes<'a, L> {
     /// A further delivery on the same connection also confirms the lane's last response: only a broken
     /// connection loses a prompt one.
     fn start(&mut self, lane: Lane, delivery: Option<Delivery>, queue: VecDeque<Delivery>) {
-        let (listener, confirmed) = (self.listener, self.unconfirmed.remove(&lane));
+        let listener = self.listener;
+        let confirmed = self.unconfirmed.remove(&lane);
         self.waiting.insert(lane.clone(), queue);
         self.running.push(Box::pin(async move {
             if let Some((_, earlier)) = confirmed {

@@ -89,7 +89,8 @@ impl Center {
             window: 2,
             timing,
         }));
-        let ((sender, deliveries), running) = (mpsc::unbounded_channel(), bind.clone());
+        let (sender, deliveries) = mpsc::unbounded_channel();
+        let running = bind.clone();
         let (confirmations, acknowledged) = mpsc::unbounded_channel();
         tokio::spawn(async move { running.run(&Recorder(sender, confirmations)).await });
         Self { socket, bind, deliveries, acknowledged }
@@ -106,7 +107,8 @@ impl Center {
     }
 
     fn submit(&self, to: &'static str) -> JoinHandle<Result<String, Reason>> {
-        let (bind, account) = (self.bind.clone(), account());
+        let bind = self.bind.clone();
+        let account = account();
         tokio::spawn(async move { bind.submit(&account.from, to, &account.segments("Hello", 0)[0]).await })
     }
 
@@ -159,8 +161,10 @@ async fn submissions_wait_for_the_window_and_responses_may_be_reordered() {
     let center = Center::start(patient()).await;
     let mut peer = center.accept(0).await;
     // Concurrent submissions have no order, so each starts when the previous one is written.
-    let (first, one) = (center.submit(CUSTOMER), peer.expect(SUBMIT).await);
-    let (second, two) = (center.submit("national:2025550101"), peer.expect(SUBMIT).await);
+    let first = center.submit(CUSTOMER);
+    let one = peer.expect(SUBMIT).await;
+    let second = center.submit("national:2025550101");
+    let two = peer.expect(SUBMIT).await;
     let third = center.submit("12345");
     assert_eq!(one.body, b"\0\x01\x0115550001111\0\x01\x0115552223333\0\0\0\0\0\0\x01\0\0\0\x05Hello");
     assert!(two.body[15..].starts_with(b"\x02\x012025550101\0"));
@@ -255,7 +259,8 @@ async fn a_delivery_is_acknowledged_after_it_is_stored_and_in_order_per_sender()
     for (sequence, source) in [(1, CUSTOMER), (2, CUSTOMER), (3, CUSTOMER), (4, "15559990000")] {
         peer.send([DELIVER, 0, sequence], &deliver_sm(source, 0, b"Hi", b"")).await;
     }
-    let ((first, first_result), (other, other_result)) = (center.delivery().await, center.delivery().await);
+    let (first, first_result) = center.delivery().await;
+    let (other, other_result) = center.delivery().await;
     assert_eq!([first.source, other.source], [CUSTOMER, "15559990000"]);
     peer.ping().await;
     other_result.send(Ok(())).unwrap();

@@ -180,7 +180,8 @@ async fn the_stored_layout_of_a_part_never_changes() {
 
 #[tokio::test]
 async fn parts_are_joined_in_any_order_and_across_hours_before_decoding() {
-    let (inbox, parts) = (inbox(), parts("a📦bcd"));
+    let inbox = inbox();
+    let parts = parts("a📦bcd");
     for index in [2, 0, 0, 1, 1, 2] {
         inbox.receive(&parts[index]).await.unwrap();
         wait(&inbox, MINUTE / 3);
@@ -193,7 +194,8 @@ async fn parts_are_joined_in_any_order_and_across_hours_before_decoding() {
 
 #[tokio::test]
 async fn the_scan_submits_an_incomplete_message_after_ten_minutes_and_deletes_old_hours() {
-    let (inbox, first) = (inbox(), parts("aabbccdd"));
+    let inbox = inbox();
+    let first = parts("aabbccdd");
     for part in [&first[0], &first[3]].into_iter().chain(&parts("11223344")) {
         inbox.receive(part).await.unwrap();
     }

@@ -34,7 +34,8 @@ pub(super) struct Package {
 pub(super) fn inspect(file: &[u8]) -> Result<Package, SheetError> {
     let mut archive = ZipArchive::new(Cursor::new(file)).map_err(|_| SheetError::UnreadableWorkbook)?;
     at_most("parts", archive.len(), PARTS_MAX)?;
-    let (mut package, mut left) = (Package::default(), UNPACKED_BYTES_MAX);
+    let mut package = Package::default();
+    let mut left = UNPACKED_BYTES_MAX;
     for index in 0..archive.len() {
         let part = archive.by_index(index).map_err(|_| SheetError::UnreadableWorkbook)?;
         let declared = part.size();
@@ -58,8 +59,10 @@ impl Package {
         let mut xml = quick_xml::Reader::from_reader(part);
         xml.config_mut().check_end_names = false;
         xml.config_mut().expand_empty_elements = true;
-        let (mut buffer, mut depth) = (Vec::new(), 0_usize);
-        let (mut is_number, mut awaits_result) = (false, false);
+        let mut buffer = Vec::new();
+        let mut depth = 0_usize;
+        let mut is_number = false;
+        let mut awaits_result = false;
         loop {
             buffer.clear();
             match xml.read_event_into(&mut buffer) {

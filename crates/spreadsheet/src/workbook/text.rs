@@ -41,7 +41,8 @@ fn patterned(digits: &str, format: &str) -> Option<String> {
         return None;
     }
     // Each symbol, and whether it stands for a digit.
-    let (mut symbols, mut chars) = (Vec::new(), format.chars());
+    let mut symbols = Vec::new();
+    let mut chars = format.chars();
     while let Some(c) = chars.next() {
         match c {
             '0' | '#' => symbols.push((c, true)),
@@ -52,7 +53,8 @@ fn patterned(digits: &str, format: &str) -> Option<String> {
         }
     }
     let first = symbols.iter().position(|(_, is_digit)| *is_digit)?;
-    let (mut digits, mut reversed) = (digits.chars().rev(), Vec::new());
+    let mut digits = digits.chars().rev();
+    let mut reversed = Vec::new();
     for (index, (symbol, is_digit)) in symbols.into_iter().enumerate().rev() {
         reversed.extend(if is_digit {
             digits.next().or((symbol == '0').then_some('0'))

@@ -14,7 +14,8 @@ const FORMULA: &[u8] = include_bytes!("../workbooks/formula.xlsx");
 
 fn with_part(file: &[u8], name: &str, xml: &str) -> Vec<u8> {
     let mut old = ZipArchive::new(Cursor::new(file)).expect("an archive");
-    let (replaced, mut new) = (old.index_for_name(name), ZipWriter::new(Cursor::new(Vec::new())));
+    let replaced = old.index_for_name(name);
+    let mut new = ZipWriter::new(Cursor::new(Vec::new()));
     for index in (0..old.len()).filter(|index| Some(*index) != replaced) {
         new.raw_copy_file(old.by_index(index).expect("a part")).expect("copied");
     }

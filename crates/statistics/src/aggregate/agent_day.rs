@@ -97,7 +97,8 @@ impl<'a> Timeline<'a> {
         let mut sessions: Vec<_> = engaged.clone().map(|held| held.session).collect();
         sessions.sort_unstable();
         sessions.dedup();
-        let (used, capacity) = (Load::of(engaged, day.work()).total(), day.capacity());
+        let used = Load::of(engaged, day.work()).total();
+        let capacity = day.capacity();
         let working = Activity::Working {
             engagements: sessions.len() as u64,
             used: u64::from(used),
@@ -115,7 +116,8 @@ impl<'a> Timeline<'a> {
     }
 
     fn finish(self, dimensions: Dimensions) -> Aggregate {
-        let (mut totals, mut intervals) = (Vector::default(), BTreeMap::new());
+        let mut totals = Vector::default();
+        let mut intervals = BTreeMap::new();
         for (quarter, vector) in self.quarters {
             totals.merge(&vector);
             let mut row = IntervalRow::default();

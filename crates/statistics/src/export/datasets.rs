@@ -142,7 +142,9 @@ impl Dataset {
     /// The columns, in the order of the file.
     #[must_use]
     pub fn columns(self) -> Vec<Column> {
-        let (date, session, handlers) = (columns(&LOCAL_DATE), columns(&SESSION), columns(&HANDLERS));
+        let date = columns(&LOCAL_DATE);
+        let session = columns(&SESSION);
+        let handlers = columns(&HANDLERS);
         let measures = self.measures().map(|(measure, basis)| match basis {
             Basis::Clock if measure.is_labeled() => Column::new(measure.name(), Kind::Text),
             Basis::Clock => Column::new(measure.name(), Kind::Integer),

@@ -84,8 +84,10 @@ impl MaintenanceJob for NightlyExport {
     fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
         let job = self.clone();
         Box::pin(async move {
-            let (_running, runtime) = (Running, job.source.runtime());
-            let (mut pause, mut completed_at) = (PAUSE.0, runtime.now());
+            let _running = Running;
+            let runtime = job.source.runtime();
+            let mut pause = PAUSE.0;
+            let mut completed_at = runtime.now();
             loop {
                 if let Err(error) = job.check(&*lease, &mut completed_at).await {
                     tracing::warn!(error = %error, "the nightly export failed; retrying");
@@ -109,7 +111,9 @@ impl NightlyExport {
 
     /// Runs the export if a day is due and its statistics are complete.
     async fn check(&self, lease: &dyn Lease, completed_at: &mut Time) -> Result<(), ExportError> {
-        let (center, rows, now) = (self.source.center(), self.source.rows(), self.source.runtime().now());
+        let center = self.source.center();
+        let rows = self.source.rows();
+        let now = self.source.runtime().now();
         if center.level < LEVEL {
             return Ok(());
         }
@@ -130,7 +134,8 @@ impl NightlyExport {
         if exported.completed == due {
             return Ok(());
         }
-        let (status, end) = (progress::status(&*rows).await?, period(&zone, due)?.end());
+        let status = progress::status(&*rows).await?;
+        let end = period(&zone, due)?.end();
         if status.is_backfilling || status.as_of < Some(Time(end.start_millis() + SETTLED_AFTER)) {
             return Ok(());
         }
@@ -152,7 +157,8 @@ impl NightlyExport {
         let first = exported.first.clamp(due.saturating_sub(PERIOD_DAYS_MAX), due);
         exported.fingerprints.retain(|number, _| *number >= first);
         // A local date overlaps the UTC days before and after it.
-        let (rows, days) = (self.source.rows(), (Day(first.saturating_sub(1)), Day(due + 1)));
+        let rows = self.source.rows();
+        let days = (Day(first.saturating_sub(1)), Day(due + 1));
         let revisions = progress::day_revisions(&*rows, days.0, days.1).await?;
         for number in (first..=due).rev() {
             let day = period(zone, number)?;
@@ -209,7 +215,8 @@ impl NightlyExport {
 /// One file, and whether the dataset has ended. A day without rows gets a file with only the schema.
 async fn next_part(dataset: Dataset, reader: &mut DatasetReader) -> Result<(Vec<u8>, bool), ExportError> {
     let mut writer = TableWriter::new(dataset.columns(), Format::Parquet)?;
-    let (mut content, mut is_last) = (Vec::new(), false);
+    let mut content = Vec::new();
+    let mut is_last = false;
     while content.len() < PART_BYTES && !is_last {
         let rows = reader.next_rows().await?;
         is_last = rows.is_none();
@@ -244,7 +251,9 @@ impl Exported {
 
     fn decode(value: &[u8]) -> Result<Self, DecodeError> {
         let mut row = Reader::versioned(value, VERSION)?;
-        let (first, completed, completed_at) = (small(&mut row)?, small(&mut row)?, Time(row.integer()?));
+        let first = small(&mut row)?;
+        let completed = small(&mut row)?;
+        let completed_at = Time(row.integer()?);
         let mut fingerprints = BTreeMap::new();
         for _ in 0..row.integer()? {
             fingerprints.insert(small(&mut row)?, row.integer()?);

@@ -84,7 +84,8 @@ impl DatasetReader {
     }
 
     async fn convert(&self, quarter: Quarter, row: Row) -> Result<Vec<Vec<Cell>>, ExportError> {
-        let (journal, interval) = (parse_journal(&row.clustering)?, IntervalRow::decode(&row.value)?);
+        let journal = parse_journal(&row.clustering)?;
+        let interval = IntervalRow::decode(&row.value)?;
         let session = match journal {
             JournalId::Session(session) => Some(session),
             JournalId::Agent(..) => None,

@@ -137,7 +137,8 @@ impl Check {
 
     /// Checks the next part.
     pub async fn page(self, source: Arc<dyn JournalSource>) -> Result<CheckPage, CheckError> {
-        let (runtime, mut walk) = (source.runtime(), self.0);
+        let runtime = source.runtime();
+        let mut walk = self.0;
         let checker = Checker { deriver: Deriver::new(source.clone()), source, days: walk.days };
         let deadline = runtime.monotonic().saturating_add(PAGE_NANOS);
         let mut differences = BTreeSet::new();
@@ -165,7 +166,8 @@ impl Checker {
     /// differences that every attempt finds count.
     async fn confirmed_step(&self, walk: &Walk) -> Result<(BTreeSet<Difference>, Walk), CheckError> {
         let rows = &*self.source.rows();
-        let (mut pauses, mut earlier) = (REPEAT_AFTER.into_iter(), None::<BTreeSet<Difference>>);
+        let mut pauses = REPEAT_AFTER.into_iter();
+        let mut earlier = None::<BTreeSet<Difference>>;
         loop {
             let progress = Progress::read(rows).await?.ok_or(CheckError::Backfilling)?;
             match progress.purpose() {
@@ -278,7 +280,8 @@ impl Checker {
         let mut quarters: BTreeSet<Quarter> = hashes.into_keys().collect();
         quarters.extend(stored.hashes.keys().chain(target.seen_quarters()));
         quarters.retain(|quarter| self.days.contains(quarter.day()));
-        let (rows, empty) = (self.source.rows(), IntervalRow::default().encode());
+        let rows = self.source.rows();
+        let empty = IntervalRow::default().encode();
         for quarter in quarters {
             let row = read_interval(&*rows, quarter, id).await?;
             if row.as_deref().unwrap_or(&empty) != expected.get(&quarter).unwrap_or(&empty).as_slice() {

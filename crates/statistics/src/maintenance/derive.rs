@@ -217,7 +217,9 @@ impl Deriver {
         let rows: Vec<_> =
             intervals.iter().map(|(quarter, row)| (*quarter, Bytes::from(row.encode()))).collect();
         let hashes = rows.iter().map(|(quarter, row)| (*quarter, hash(row))).collect();
-        let (seq, definition, config) = (events.last(), DEFINITION_VERSION, center.version);
+        let seq = events.last();
+        let definition = DEFINITION_VERSION;
+        let config = center.version;
         Ok(Some((StoredSummary { summary, seq, state, definition, config, until, stamp: 0, hashes }, rows)))
     }
 
@@ -235,7 +237,8 @@ impl Deriver {
         let state = |is_archived| if is_archived { ChangeState::Archived } else { ChangeState::Open };
         Ok(match id {
             JournalId::Session(session) => isolated(read(*session)).await?.map(|scan| {
-                let (last, state) = (scan.state.seq(), state(scan.is_archived));
+                let last = scan.state.seq();
+                let state = state(scan.is_archived);
                 (Events::Conversation(Box::new(scan), last), state)
             }),
             JournalId::Agent(agent, run) => {
@@ -286,8 +289,8 @@ impl Deriver {
                 isolated(async { Ok(aggregate::agent_day(events, context)) }).await
             }
             Events::Conversation(scan, last) => {
-                let (created, current) =
-                    (self.source.center_version(scan.state.config()).await?, context.center);
+                let created = self.source.center_version(scan.state.config()).await?;
+                let current = context.center;
                 let versions = Versions { created: created.as_deref().unwrap_or(current), current };
                 let tracked =
                     isolated(streamed::track(scan, |event: &Event| event.seq <= *last, versions)).await?;

@@ -89,7 +89,8 @@ impl Writer {
         let stamp = self.lease.stamp().await;
         let days: BTreeSet<Day> = updates.iter().flat_map(Update::days).collect();
         self.store(days.into_iter().map(|day| progress::revise(day, stamp)).collect()).await;
-        let (mut intervals, mut affected) = (Vec::new(), BTreeMap::<Day, BTreeSet<Quarter>>::new());
+        let mut intervals = Vec::new();
+        let mut affected = BTreeMap::<Day, BTreeSet<Quarter>>::new();
         for Update { id, rows, summary } in updates {
             for (quarter, row) in rows {
                 affected.entry(quarter.day()).or_default().insert(quarter);
@@ -181,7 +182,8 @@ impl Writer {
 }
 
 fn batches(mutations: Vec<Mutation>) -> Vec<Batch> {
-    let (mut batches, mut bytes) = (Vec::<Batch>::new(), 0);
+    let mut batches = Vec::<Batch>::new();
+    let mut bytes = 0;
     for mutation in mutations {
         let size = match &mutation {
             Mutation::Put { value, .. } => value.len(),

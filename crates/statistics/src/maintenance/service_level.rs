@@ -38,12 +38,14 @@ struct Published(Vec<String>);
 
 impl MaintenanceJob for ServiceLevelMetrics {
     fn run(&self, _: Arc<dyn Lease>) -> Wait<()> {
-        let (source, runtime) = (self.source.clone(), self.source.runtime());
+        let source = self.source.clone();
+        let runtime = self.source.runtime();
         Box::pin(async move {
             while source.center().level < changes::LEVEL {
                 runtime.sleep(PAUSE.0).await;
             }
-            let (mut published, mut pause) = (Published::default(), PAUSE.0);
+            let mut published = Published::default();
+            let mut pause = PAUSE.0;
             loop {
                 if let Err(error) = published.update(&*source).await {
                     tracing::warn!(%error, "cannot read the service level for metrics; retrying");
@@ -58,8 +60,10 @@ impl MaintenanceJob for ServiceLevelMetrics {
 
 impl Published {
     async fn update(&mut self, source: &dyn JournalSource) -> Result<(), QueryError> {
-        let (center, now) = (source.center(), Quarter::containing(source.runtime().now().0));
-        let (units, period) = (center.units.keys().cloned().collect(), Period::recent(now, PAST_QUARTERS));
+        let center = source.center();
+        let now = Quarter::containing(source.runtime().now().0);
+        let units = center.units.keys().cloned().collect();
+        let period = Period::recent(now, PAST_QUARTERS);
         let totals = query::totals_by_unit(&*source.rows(), Dimension::Queue, units, &period).await?;
         let gauges = metrics::reports();
         for (name, queue) in &center.queues {

@@ -72,7 +72,9 @@ impl MaintenanceTask {
 
 impl MaintenanceJob for MaintenanceTask {
     fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
-        let (source, runtime, requests) = (self.source.clone(), self.source.runtime(), self.requests.clone());
+        let source = self.source.clone();
+        let runtime = self.source.runtime();
+        let requests = self.requests.clone();
         let erasures = self.finalizer.waiting.clone();
         Box::pin(async move {
             while source.center().level < changes::LEVEL {
@@ -121,7 +123,9 @@ struct Task {
 
 impl Task {
     async fn resume(source: Arc<dyn JournalSource>, lease: Arc<dyn Lease>, erasures: Waiting) -> Self {
-        let (rows, runtime, mut backoff) = (source.rows(), source.runtime(), Backoff::new());
+        let rows = source.rows();
+        let runtime = source.runtime();
+        let mut backoff = Backoff::new();
         let progress = loop {
             match Progress::read(&*rows).await {
                 Ok(stored) => break stored.unwrap_or_else(|| first_progress(runtime.now())),
@@ -216,7 +220,8 @@ impl Task {
         let batch = self.reader.read(&*self.rows, self.runtime.now(), CHANGES_PER_PASS).await?;
         let targets = batch.changes.into_iter().filter_map(Target::changed).collect();
         let (updates, failed) = self.derive(targets).await;
-        let (now, mut as_of) = (self.runtime.now(), batch.as_of);
+        let now = self.runtime.now();
+        let mut as_of = batch.as_of;
         for (target, error) in failed {
             let Reason::Changed(change) = target.reason else { continue };
             tracing::debug!(journal = names::journal(&target.id), %error, "a changed journal is deferred");
@@ -237,10 +242,12 @@ impl Task {
 
     /// The updates, and the journals that cannot be read now. Those that can never be read are skipped.
     async fn derive(&self, targets: Vec<Target>) -> (Vec<Update>, Vec<(Target, SourceError)>) {
-        let (deriver, first_stamp) = (&self.deriver, self.first_stamp);
+        let deriver = &self.deriver;
+        let first_stamp = self.first_stamp;
         let read = move |target: Target| async move { (deriver.update(&target, first_stamp).await, target) };
         let mut reads = stream::iter(targets).map(read).buffer_unordered(CONCURRENT_JOURNALS);
-        let (mut updates, mut failed) = (Vec::new(), Vec::new());
+        let mut updates = Vec::new();
+        let mut failed = Vec::new();
         while let Some((result, target)) = reads.next().await {
             match result {
                 Ok(update) => updates.extend(update),
@@ -329,7 +336,8 @@ impl Task {
             let starts = open.filter_map(|summary| summary.first_day()).map(|day| Days::one(day).start());
             recheck.from = starts.fold(recheck.from, Time::min);
         }
-        let (is_finished, count) = (next.position == Position::Finished, next.journals);
+        let is_finished = next.position == Position::Finished;
+        let count = next.journals;
         if let (Purpose::Rebuild(id), true) = (walk.purpose, is_finished) {
             pass.finally.push(rebuild::delete(id));
         }

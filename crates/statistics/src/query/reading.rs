@@ -92,7 +92,7 @@ impl<'a> RollupReader<'a> {
         for run in days.chunk_by(|one, other| partition(one) == partition(other)) {
             let ((first, resolution), (last, _)) = (run[0], run[run.len() - 1]);
             ranges.extend(
-                keys::days_ranges(resolution, dimension, (first, last)).map(|range| (resolution, range)),
+                keys::days_ranges(resolution, dimension, first, last).map(|range| (resolution, range)),
             );
         }
         ranges

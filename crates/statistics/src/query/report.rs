@@ -49,7 +49,8 @@ pub async fn report(
     }
     let mut reader = RollupReader::new(rows, selection);
     if reader.source.is_exact {
-        let (days, dimension) = (resolutions(period, &intervals), reader.source.dimension);
+        let days = resolutions(period, &intervals);
+        let dimension = reader.source.dimension;
         reader.visit(&days, &mut |rollup| sums.add_rollup(dimension, rollup)).await?;
     } else {
         sums.scan(rows, &mut reader, period).await?;
@@ -158,7 +159,8 @@ impl Sums<'_> {
                 self.intervals.position(quarter).map(|position| (position, intervals::range(quarter))),
             );
         }
-        let (mut pages, mut scanned) = (Pages::new(rows, ranges), 0);
+        let mut pages = Pages::new(rows, ranges);
+        let mut scanned = 0;
         while let Some((position, page)) = pages.next().await? {
             scanned += page.len();
             if scanned > INTERVAL_ROWS_MAX {
@@ -186,7 +188,8 @@ impl Sums<'_> {
     }
 
     async fn finish(self) -> (Vec<ReportRow>, Vector) {
-        let (mut rows, mut sum) = (Vec::with_capacity(self.rows), Vector::default());
+        let mut rows = Vec::with_capacity(self.rows);
+        let mut sum = Vector::default();
         for (id, vectors) in self.groups {
             for (position, vector) in vectors {
                 sum.merge(&vector);

@@ -86,7 +86,8 @@ fn partition(resolution: Resolution, dimension: Dimension, day: Day, bucket: u8)
 pub(crate) fn days_ranges(
     resolution: Resolution,
     dimension: Dimension,
-    (first, last): (Day, Day),
+    first: Day,
+    last: Day,
 ) -> impl Iterator<Item = Range> + use<> {
     (0..bucket_count(resolution, dimension)).map(move |bucket| Range {
         partition: partition(resolution, dimension, first, bucket),

@@ -52,7 +52,8 @@ impl Range {
 
     /// Reads all pages.
     pub async fn all(self, rows: &dyn Rows) -> Result<Vec<Row>, ReadError> {
-        let (mut found, mut rest) = (Vec::new(), Some(self));
+        let mut found = Vec::new();
+        let mut rest = Some(self);
         while let Some(range) = rest {
             let (mut page, next) = range.page(rows).await?;
             found.append(&mut page);

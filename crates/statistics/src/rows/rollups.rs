@@ -202,7 +202,7 @@ impl DayRollups {
         let mut reads = Vec::new();
         for resolution in [Resolution::QuarterHour, Resolution::Daily] {
             for dimension in Dimension::ALL {
-                reads.extend(keys::days_ranges(resolution, dimension, (day, day)).map(|range| async move {
+                reads.extend(keys::days_ranges(resolution, dimension, day, day).map(|range| async move {
                     range.all(rows).await.map(|found| (resolution, dimension, found))
                 }));
             }

@@ -270,7 +270,8 @@ impl AddressBook {
             if flags == rows.flags {
                 return Ok(());
             }
-            let (key, value) = ((rows.partition.clone(), FLAGS), encode(&flags));
+            let key = (rows.partition.clone(), FLAGS);
+            let value = encode(&flags);
             let expected = rows.stored_flags.clone();
             match self.rows.compare_and_set(Table::ChannelAddresses, key, expected, value.clone()).await? {
                 Swap::Won => {

@@ -277,7 +277,8 @@ pub async fn all_pages<F: Future<Output = Result<Page, ReadError>>>(
 ) -> Result<Vec<Row>, ReadError> {
     let mut all = Vec::new();
     loop {
-        let (limit, bytes) = (limits::STORE_PAGE_ROWS, limits::STORE_PAGE_BYTES);
+        let limit = limits::STORE_PAGE_ROWS;
+        let bytes = limits::STORE_PAGE_BYTES;
         let slice =
             Slice { table, partition: partition.clone(), from, to: None, limit, bytes, reverse: false };
         let mut page = read(slice).await?;
@@ -304,7 +305,8 @@ impl<'a> PartitionRows<'a> {
     /// Starts at the clustering key `from`.
     #[must_use]
     pub fn new(store: &'a dyn Rows, table: Table, partition: Bytes, from: Bytes) -> Self {
-        let (limit, bytes) = (limits::STORE_PAGE_ROWS, Self::READ_BYTES);
+        let limit = limits::STORE_PAGE_ROWS;
+        let bytes = Self::READ_BYTES;
         let unread = Some(Slice { table, partition, from, to: None, limit, bytes, reverse: false });
         Self { store, unread, page: Vec::new().into_iter() }
     }
@@ -343,7 +345,9 @@ pub async fn rows(
     (from, last): (Seq, Seq),
     limit: usize,
 ) -> Result<Vec<(Seq, Stored)>, ReadError> {
-    let (mut found, mut at, mut bytes) = (Vec::new(), from, 0);
+    let mut found = Vec::new();
+    let mut at = from;
+    let mut bytes = 0;
     while at < last && found.len() < limit && bytes < limits::PAGE_BYTES {
         let Some((epoch, epoch_last)) = chain.iter().find(|(_, epoch_last)| at.next() <= *epoch_last) else {
             break;

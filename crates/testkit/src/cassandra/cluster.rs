@@ -8,9 +8,9 @@ use anyhow::{Context as _, bail, ensure};
 
 use super::cql::{Client, ConnectOptions};
 use super::cut::{self, Cut};
+use super::external::VARIABLE;
 use super::server::Server;
 use super::settings::{ClusterLayout, Settings, write};
-use super::there::VARIABLE;
 use super::{ready, tls};
 use crate::process::State;
 
@@ -71,12 +71,12 @@ impl Cluster {
     fn begin(self, fresh: bool) -> anyhow::Result<Self> {
         self.prepare_folder(fresh)?;
         self.layout.store(&self.settings)?;
-        self.mend()?;
+        self.clear_faults()?;
         Ok(self)
     }
 
     /// Clears every fault, starts the stopped servers, and waits until all reach each other.
-    pub fn mend(&self) -> anyhow::Result<()> {
+    pub fn clear_faults(&self) -> anyhow::Result<()> {
         let nodes: Vec<u8> = self.nodes().collect();
         for node in &nodes {
             self.heal(*node)?;

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 
-use super::look::Look;
 use super::plan::{NodeSlot, Plan, Role};
+use super::snapshot::Snapshot;
 use super::tls;
 use crate::node::{Listeners, spawn};
 use crate::process::{Process, State};
@@ -90,8 +90,8 @@ impl Node<'_> {
     }
 
     /// Reads its readiness and metrics.
-    pub fn look(self) -> anyhow::Result<Look> {
-        Look::at(self.slot.ops())
+    pub fn snapshot(self) -> anyhow::Result<Snapshot> {
+        Snapshot::at(self.slot.ops())
     }
 
     /// Starts it unless it is running. With `founds`, it may bootstrap the cluster; otherwise it joins

@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 
-use super::look::Look;
-use super::whole::Cluster;
+use super::control::Cluster;
+use super::snapshot::Snapshot;
 pub use holdfast_pauses::history::SHARDS;
 
 use crate::process::State;
@@ -23,7 +23,7 @@ pub fn wait(cluster: &Cluster) -> anyhow::Result<Duration> {
 
 /// Waits until the cluster is serving, even if shards are still being handed over.
 pub fn at_work(cluster: &Cluster) -> anyhow::Result<Duration> {
-    until(cluster, "the cluster to serve", || looks(cluster).map(drop))
+    until(cluster, "the cluster to serve", || snapshots(cluster).map(drop))
 }
 
 fn until(cluster: &Cluster, what: &str, check: impl Fn() -> anyhow::Result<()>) -> anyhow::Result<Duration> {
@@ -39,7 +39,7 @@ fn until(cluster: &Cluster, what: &str, check: impl Fn() -> anyhow::Result<()>) 
 pub fn first(cluster: &Cluster, number: u8) -> anyhow::Result<Duration> {
     let node = cluster.node(number)?;
     until(cluster, &format!("node {number}"), || {
-        ensure!(node.look()?.is_ready, "it is not ready");
+        ensure!(node.snapshot()?.is_ready, "it is not ready");
         Ok(())
     })
 }
@@ -48,7 +48,8 @@ pub fn first(cluster: &Cluster, number: u8) -> anyhow::Result<Duration> {
 pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
     let began = now();
     let nodes = cluster.numbers().len();
-    let is_connected = |look: Look| look.is_ready && look.count("holdfast_edge_nodes_heard") == nodes;
+    let is_connected =
+        |snapshot: Snapshot| snapshot.is_ready && snapshot.count("holdfast_edge_nodes_heard") == nodes;
     for edge in cluster.edges() {
         let name = edge.slot.name();
         let log = edge.log();
@@ -59,7 +60,7 @@ pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
                 log.display(),
                 edge.last_words()
             );
-            Ok(edge.look().is_ok_and(is_connected).then_some(()))
+            Ok(edge.snapshot().is_ok_and(is_connected).then_some(()))
         })?;
     }
     Ok(began.elapsed())
@@ -79,9 +80,9 @@ fn alive(cluster: &Cluster) -> anyhow::Result<()> {
 
 /// Checks once whether the cluster has settled. The error says what is missing.
 pub fn settled(cluster: &Cluster) -> anyhow::Result<()> {
-    let looks = looks(cluster)?;
-    let share = SHARDS / looks.len();
-    for (number, own) in looks.iter().map(|(number, look)| (number, look.owned())) {
+    let snapshots = snapshots(cluster)?;
+    let share = SHARDS / snapshots.len();
+    for (number, own) in snapshots.iter().map(|(number, snapshot)| (number, snapshot.owned())) {
         ensure!(
             (share..=share + 1).contains(&own),
             "node {number} owns {own} shards, but its share is {share}"
@@ -91,30 +92,32 @@ pub fn settled(cluster: &Cluster) -> anyhow::Result<()> {
 }
 
 /// A snapshot of each node, if the cluster is serving. The error says what is missing.
-fn looks(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Look)>> {
-    let mut looks = Vec::new();
+fn snapshots(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Snapshot)>> {
+    let mut snapshots = Vec::new();
     for number in cluster.numbers() {
-        let look =
-            cluster.node(number)?.look().with_context(|| format!("node {number} does not respond yet"))?;
-        ensure!(look.is_ready, "node {number} is not ready yet");
-        looks.push((number, look));
+        let snapshot = cluster
+            .node(number)?
+            .snapshot()
+            .with_context(|| format!("node {number} does not respond yet"))?;
+        ensure!(snapshot.is_ready, "node {number} is not ready yet");
+        snapshots.push((number, snapshot));
     }
-    linked(&looks)?;
-    let owned: usize = looks.iter().map(|(_, look)| look.owned()).sum();
+    linked(&snapshots)?;
+    let owned: usize = snapshots.iter().map(|(_, snapshot)| snapshot.owned()).sum();
     ensure!(owned == SHARDS, "{owned} of {SHARDS} shards are served");
-    let leaders = looks.iter().filter(|(_, look)| look.leads()).count();
+    let leaders = snapshots.iter().filter(|(_, snapshot)| snapshot.leads()).count();
     ensure!(leaders == 1, "{leaders} Raft leaders");
-    let votes = looks.iter().filter(|(_, look)| look.count("holdfast_raft_votes") == 1).count();
-    let least = least_votes(cluster.plan.voters, looks.len());
+    let votes = snapshots.iter().filter(|(_, snapshot)| snapshot.count("holdfast_raft_votes") == 1).count();
+    let least = least_votes(cluster.plan.voters, snapshots.len());
     ensure!(votes >= least, "{votes} of {least} nodes are voters");
-    Ok(looks)
+    Ok(snapshots)
 }
 
-fn linked(looks: &[(u8, Look)]) -> anyhow::Result<()> {
-    let nodes = looks.len();
-    for (number, look) in looks {
-        ensure!(look.up() == nodes, "node {number} knows {} of {nodes} nodes", look.up());
-        let links = look.sum("holdfast_links", "\"connected\"") as usize;
+fn linked(snapshots: &[(u8, Snapshot)]) -> anyhow::Result<()> {
+    let nodes = snapshots.len();
+    for (number, snapshot) in snapshots {
+        ensure!(snapshot.up() == nodes, "node {number} knows {} of {nodes} nodes", snapshot.up());
+        let links = snapshot.sum("holdfast_links", "\"connected\"") as usize;
         ensure!(links + 1 == nodes, "node {number} has links with {links} of {} others", nodes - 1);
     }
     Ok(())

@@ -62,7 +62,7 @@ impl Store {
     pub fn prepare(&self, binary: &Path, fresh: bool) -> anyhow::Result<()> {
         if let Some(first) = self.started {
             // The servers may have been stopped since they were started.
-            Cluster::found(ClusterLayout { first })?.mend()?;
+            Cluster::found(ClusterLayout { first })?.clear_faults()?;
         }
         if fresh {
             self.drop_keyspace()?;

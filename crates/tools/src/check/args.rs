@@ -57,13 +57,13 @@ impl CheckArgs {
     }
 
     fn explain(&self, report: &Report) -> Result<()> {
-        let mut told = Vec::new();
+        let mut reported = Vec::new();
         for finding in &report.findings {
             println!("{finding}");
-            if told.contains(&finding.kind) {
+            if reported.contains(&finding.kind) {
                 continue;
             }
-            told.push(finding.kind);
+            reported.push(finding.kind);
             match super::shrink(&self.history, self.expect, finding)? {
                 Some(lines) => lines.iter().for_each(|line| println!("    {line}")),
                 None => println!("    too many related lines to find a minimal example"),

@@ -31,7 +31,9 @@ pub struct Figures {
 impl Figures {
     pub(super) fn of(run: &Run) -> Self {
         let mut longest: HashMap<u32, Micros> = HashMap::new();
-        let (mut ack, mut screen, mut pause) = (histogram(), histogram(), histogram());
+        let mut ack = histogram();
+        let mut screen = histogram();
+        let mut pause = histogram();
         let (mut first, mut last, mut count) = (Micros::MAX, 0, 0_u64);
         for message in &run.messages {
             let Some((_, at)) = message.acked else { continue };
@@ -49,7 +51,9 @@ impl Figures {
         longest.values().for_each(|&wait| pause.saturating_record(wait));
         let seconds = last.saturating_sub(first).max(1) as f64 / 1e6;
         let sends_per_second = count as f64 / seconds;
-        let (sessions, silence, refusals) = (longest.len() as u64, Silence::of(run), run.refusals.clone());
+        let sessions = longest.len() as u64;
+        let silence = Silence::of(run);
+        let refusals = run.refusals.clone();
         Self { ack, screen, pause, sends_per_second, sessions, silence, refusals }
     }
 
@@ -74,7 +78,8 @@ impl fmt::Display for Figures {
         line(f, "send to acknowledgement", &self.ack)?;
         writeln!(f)?;
         line(f, "send to delivery", &self.screen)?;
-        let (ms, began) = (self.silence.ms(), self.silence.began as f64 / 1e6);
+        let ms = self.silence.ms();
+        let began = self.silence.began as f64 / 1e6;
         write!(f, "\nlongest gap between acknowledgements, ms: {ms}, starting at second {began:.1}")?;
         write!(f, "\nrefusals:{}", if self.refusals.is_empty() { " none" } else { "" })?;
         self.refusals.iter().try_for_each(|(code, count)| write!(f, " {code} {count}"))

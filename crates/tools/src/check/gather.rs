@@ -208,7 +208,8 @@ impl Gather {
 
     /// Resolves the remaining message ids, and returns the model.
     pub fn finish(mut self) -> Run {
-        let (ids, names) = (&self.ids, &self.names);
+        let ids = &self.ids;
+        let names = &self.names;
         for (number, session) in &mut self.run.sessions {
             let Some(ids) = ids.get(number) else { continue };
             resolve(session, |name| ids.get(&names.texts[name as usize]).copied());

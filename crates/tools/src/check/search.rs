@@ -24,16 +24,16 @@ impl Searched {
     /// Searches these files and directories recursively.
     pub fn at(places: &[PathBuf]) -> io::Result<Self> {
         let mut searched = Self::default();
-        places.iter().try_for_each(|place| searched.look(place))?;
+        places.iter().try_for_each(|place| searched.scan(place))?;
         Ok(searched)
     }
 
-    fn look(&mut self, place: &Path) -> io::Result<()> {
+    fn scan(&mut self, place: &Path) -> io::Result<()> {
         let kind = std::fs::symlink_metadata(place)?;
         if kind.is_dir() {
             let mut entries = std::fs::read_dir(place)?.collect::<io::Result<Vec<_>>>()?;
             entries.sort_by_key(std::fs::DirEntry::path);
-            return entries.iter().try_for_each(|entry| self.look(&entry.path()));
+            return entries.iter().try_for_each(|entry| self.scan(&entry.path()));
         }
         if kind.is_file() && self.has_canary(std::fs::File::open(place)?)? {
             self.found.push(place.to_owned());

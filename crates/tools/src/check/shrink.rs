@@ -75,7 +75,8 @@ fn of(line: &Line<'_>) -> Option<(u32, u32)> {
 }
 
 fn keep(line: Line<'_>) -> Kept {
-    let (counts, counted) = (matches!(line, Line::Transcript(_)), matches!(line, Line::Kept(_)));
+    let counts = matches!(line, Line::Transcript(_));
+    let counted = matches!(line, Line::Kept(_));
     let of = of(&line).filter(|_| counts || counted);
     let line = match line {
         Line::Send(send) => Line::Send(crate::history::Send { x: None, ..send }),
@@ -108,9 +109,11 @@ fn shows(lines: &[&Kept], expect: Expect, finding: &Finding) -> bool {
 /// Delta debugging: removes halves, then quarters and so on, as long as `shows` holds.
 fn without(lines: &[Kept], shows: impl Fn(&[&Kept]) -> bool) -> Vec<&Kept> {
     let mut left: Vec<&Kept> = lines.iter().collect();
-    let (mut size, mut tries) = (left.len().div_ceil(2), 0);
+    let mut size = left.len().div_ceil(2);
+    let mut tries = 0;
     loop {
-        let (mut at, before) = (0, left.len());
+        let mut at = 0;
+        let before = left.len();
         while at < left.len() && tries < CHECK_SHRINK.1 {
             let end = (at + size).min(left.len());
             let rest: Vec<&Kept> = left[..at].iter().chain(&left[end..]).copied().collect();

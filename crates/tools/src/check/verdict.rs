@@ -97,9 +97,11 @@ impl Verdict {
     /// A description of each missed threshold.
     #[must_use]
     pub fn missed(&self) -> Vec<String> {
-        let (mut missed, expect) = (Vec::new(), &self.expect);
+        let mut missed = Vec::new();
+        let expect = &self.expect;
         if self.acknowledged < expect.acknowledged {
-            let (some, all) = (self.acknowledged, expect.acknowledged);
+            let some = self.acknowledged;
+            let all = expect.acknowledged;
             missed.push(format!("only {some} messages were acknowledged, {all} were expected"));
         }
         if let Some(most) = expect.longest_gap.filter(|most| self.gap_ms > *most) {

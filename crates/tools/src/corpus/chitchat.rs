@@ -48,7 +48,8 @@ fn turns(talk: RawConversation) -> Vec<Turn> {
     let messages: Vec<Message> =
         talk.messages.into_iter().flatten().filter(|message| !message.text.trim().is_empty()).collect();
     let Some(first) = messages.first() else { return Vec::new() };
-    let (began, customer) = (first.timestamp.as_millisecond(), first.sender.clone());
+    let began = first.timestamp.as_millisecond();
+    let customer = first.sender.clone();
     let turn = |message: Message| Turn {
         side: if message.sender == customer { Side::Customer } else { Side::Agent },
         at_ms: u64::try_from(message.timestamp.as_millisecond() - began).unwrap_or(0),

@@ -48,7 +48,8 @@ impl Guard {
     #[must_use]
     pub fn suffering(&self) -> Option<f64> {
         let sum = |part: fn(&Count) -> f64| self.recent.iter().map(part).sum::<f64>();
-        let (all, bad) = (sum(|count| count.all), sum(|count| count.bad));
+        let all = sum(|count| count.all);
+        let bad = sum(|count| count.bad);
         (self.recent.len() == DRILL_GUARD_SECONDS && all >= DRILL_GUARD_LEAST).then(|| bad / all)
     }
 }

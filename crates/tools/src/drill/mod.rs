@@ -120,17 +120,19 @@ impl DrillArgs {
     }
 
     async fn play(&self, Prepared { nodes, canaries, subject, folder }: Prepared) -> Result<ExitCode> {
-        let (began, scenarios) = (timestamp()?.to_string(), self.scenarios.clone());
+        let began = timestamp()?.to_string();
+        let scenarios = self.scenarios.clone();
         let mut report = Report { began, subject, scenarios, most: self.most, ..Report::default() };
-        let (mut terminate, mut interrupt) =
-            (signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
+        let mut terminate = signal(SignalKind::terminate())?;
+        let mut interrupt = signal(SignalKind::interrupt())?;
         let mut signalled = async || {
             tokio::select! {
                 _ = terminate.recv() => "interrupted by SIGTERM".to_owned(),
                 _ = interrupt.recv() => "interrupted by Ctrl-C".to_owned(),
             }
         };
-        let (mut rounds, mut patience) = (Vec::new(), self.patience().max(SIGNAL_GRACE));
+        let mut rounds = Vec::new();
+        let mut patience = self.patience().max(SIGNAL_GRACE);
         let drill = Drill { args: self, nodes: &nodes, canaries: &canaries };
         report.broken = tokio::select! {
             done = drill.scenarios(&mut rounds) => done.err().map(|error| format!("{error:#}")),

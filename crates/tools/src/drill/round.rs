@@ -149,7 +149,8 @@ impl Drill<'_> {
     /// Waits for the end of `window` and for full recovery. Returns the last time at which the cluster was
     /// not healthy.
     async fn recovered(&self, scenario: Scenario, window: Duration) -> Result<UnixMicros> {
-        let (clock, mut guard) = (Clock::start(), Guard::default());
+        let clock = Clock::start();
+        let mut guard = Guard::default();
         let mut missed = now();
         for check in 0_u64.. {
             let healthy_status = self.healthy_status().await;

@@ -67,7 +67,7 @@ pub(super) async fn converse(run: &Arc<Run>, number: usize) -> Result<()> {
     let mut log = run.history.actor(&format!("customer {number}"), Side::Customer);
     log.write(&Line::Session(Session { s: session, id: created.session.as_str().into() }));
     if run.options.strew {
-        run.strew(number, (&created.session, &created.token)).await;
+        run.strew(number, &created.session, &created.token).await;
     }
     let opened = Opened { id: created.session, token: created.token, number: session };
     // This cannot fail, because each conversation has one customer.
@@ -93,7 +93,9 @@ pub(super) async fn converse(run: &Arc<Run>, number: usize) -> Result<()> {
 
 impl Customer {
     async fn live(&mut self) {
-        let (mut wait, mut attempt, mut second) = (LOAD_RECONNECT_WAIT, 0, None);
+        let mut wait = LOAD_RECONNECT_WAIT;
+        let mut attempt = 0;
+        let mut second = None;
         while !self.closed && !self.gives_up() {
             let connected = match second.take() {
                 Some(link) => Ok(link),
@@ -154,7 +156,9 @@ impl Customer {
     /// Opens a connection. The HTTP transports have no handshake, so a replacement for an unresponsive HTTP
     /// connection (`is_second`) is used only if a probe request succeeds.
     fn connect(&self, attempt: usize, is_second: bool) -> Connecting<Link> {
-        let (run, number, from) = (Arc::clone(&self.run), self.number, self.part.last_seq);
+        let run = Arc::clone(&self.run);
+        let number = self.number;
+        let from = self.part.last_seq;
         Box::pin(async move {
             let Some(session) = run.talks[number].session.get() else { return Err(Refusal::Over) };
             let base = run.url(&run.options.urls, number, attempt);

@@ -66,9 +66,11 @@ pub struct Playing {
 /// The history cannot be written.
 pub fn start(options: Options) -> Result<Playing> {
     let run = Arc::new(Run::new(options)?);
-    let (seen, mut played) = (Arc::downgrade(&run), JoinSet::new());
+    let seen = Arc::downgrade(&run);
+    let mut played = JoinSet::new();
     played.spawn(async move {
-        let (history, expect) = (run.options.history.clone(), run.options.expect);
+        let history = run.options.history.clone();
+        let expect = run.options.expect;
         let played = play(&run).await;
         finish(run).await?;
         played?;
@@ -216,7 +218,8 @@ async fn customers(run: &Arc<Run>) -> Result<()> {
     let count = run.options.sessions.min(run.options.conversations);
     let mut seats = JoinSet::new();
     for seat in 0..count {
-        let (run, next) = (Arc::clone(run), Arc::clone(&next));
+        let run = Arc::clone(run);
+        let next = Arc::clone(&next);
         let delay = run.options.ramp.mul_f64(seat as f64 / count as f64);
         seats.spawn(async move { seat_taken(&run, &next, delay).await });
     }

@@ -120,13 +120,13 @@ impl Part {
         self.session
     }
 
-    /// Resumes the script after `said` turns have been sent and `seen` turns received.
-    pub fn resume_script(&mut self, (said, seen): (u32, u32)) {
-        (self.next, self.settled, self.seen) = (said, said, seen);
+    /// Resumes the script after `sent` turns have been sent and `seen` turns received.
+    pub fn resume_script(&mut self, (sent, seen): (u32, u32)) {
+        (self.next, self.settled, self.seen) = (sent, sent, seen);
     }
 
     /// The numbers of started and received turns.
-    pub fn said(&self) -> (u32, u32) {
+    pub fn script_position(&self) -> (u32, u32) {
         (self.next, self.seen)
     }
 
@@ -151,9 +151,9 @@ impl Part {
     /// Whether all turns are sent and received, or the conversation was abandoned.
     pub fn is_finished(&self) -> bool {
         let talk = self.talk();
-        let said = talk.total(self.side).is_some_and(|total| self.settled >= total);
+        let sent = talk.total(self.side).is_some_and(|total| self.settled >= total);
         let seen = talk.total(other(self.side)).is_some_and(|total| self.seen >= total);
-        (said && seen) || talk.is_broken()
+        (sent && seen) || talk.is_broken()
     }
 
     /// Whether a response has timed out, so that the connection counts as lost.
@@ -169,7 +169,8 @@ impl Part {
 
     /// Records that a stream starts after seq `from`.
     pub fn listen(&mut self, log: &mut ActorLog, connection: u32, from: u64) {
-        let (a, s) = (log.number(), self.session);
+        let a = log.number();
+        let s = self.session;
         let b = self.run.now();
         log.write(&Line::Listen(Listen { a, s, c: connection, from, b }));
     }
@@ -305,7 +306,8 @@ impl Part {
             v: false,
         }));
         let op = (carrier.connection != 0).then_some("send");
-        let (session, after) = (carrier.session, pending.after);
+        let session = carrier.session;
+        let after = pending.after;
         Say { op, session, id: &id, text: &text, after, audience: None }.json()
     }
 

@@ -24,7 +24,8 @@ pub(super) async fn show(run: Arc<Run>) {
         let acked = run.counts.acked.load(Ordering::Relaxed);
         let rate = (acked - before) as f64 / every.as_secs_f64();
         before = acked;
-        let (done, line) = (run.counts.done.load(Ordering::Relaxed), line(&run, acked, rate));
+        let done = run.counts.done.load(Ordering::Relaxed);
+        let line = line(&run, acked, rate);
         if terminal {
             bar.set_position(done);
             bar.set_message(line);
@@ -36,7 +37,8 @@ pub(super) async fn show(run: Arc<Run>) {
 
 /// The summary line for second connections. A client opens one when its first connection is unresponsive.
 pub(super) fn second_connections(counts: &Counts) -> String {
-    let (opened, used) = (&counts.second_opened, &counts.second_used);
+    let opened = &counts.second_opened;
+    let used = &counts.second_used;
     format!(
         "second connections: opened {}, used {}",
         opened.load(Ordering::Relaxed),
@@ -46,8 +48,8 @@ pub(super) fn second_connections(counts: &Counts) -> String {
 
 fn line(run: &Run, acked: u64, rate: f64) -> String {
     let counts = &run.counts;
-    let (repeated, again) =
-        (counts.repeated.load(Ordering::Relaxed), counts.reconnected.load(Ordering::Relaxed));
+    let repeated = counts.repeated.load(Ordering::Relaxed);
+    let again = counts.reconnected.load(Ordering::Relaxed);
     let opened = counts.second_opened.load(Ordering::Relaxed);
     let refusal = counts.refusal.lock().clone().map(|r| format!(", last error: {r}")).unwrap_or_default();
     format!(

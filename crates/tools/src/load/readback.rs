@@ -41,7 +41,8 @@ fn keep(run: &Run, log: &mut ActorLog, opened: &Opened, text: Option<String>) {
     let Ok(transcript) = serde_json::from_str::<wire::Transcript<'_>>(&text) else {
         return run.counts.refused("a transcript", "cannot be parsed");
     };
-    let (a, s) = (log.number(), opened.number);
+    let a = log.number();
+    let s = opened.number;
     for event in &transcript.events {
         let t = event.at.as_ref().map_or(0, |at| run.moment(&at.0));
         let d = event.due().map(|at| run.moment(at));

@@ -153,7 +153,8 @@ impl Run {
             .build()
             .context("cannot create an HTTP client")?;
         // Read both clocks together, because the setup below can take 100 ms.
-        let (clock, began_unix_ms) = (Clock::start(), Clock::unix_millis());
+        let clock = Clock::start();
+        let began_unix_ms = Clock::unix_millis();
         Ok(Self {
             history: HistoryWriter::create(&options.history, began_unix_ms)?,
             began_unix_ms,

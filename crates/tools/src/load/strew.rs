@@ -30,7 +30,8 @@ pub static CANARIES: LazyLock<Vec<String>> = LazyLock::new(|| {
         text.chars().map(|c| digit(c).unwrap_or(c)).collect()
     };
     let of_script = |(at, zero): (usize, &char)| {
-        let (card, account) = (card(at as u64), account(at as u64));
+        let card = card(at as u64);
+        let account = account(at as u64);
         // For every second writing system, the numbers are written in groups of four characters.
         let written = |text: String| if at % 2 == 1 { grouped(&text) } else { text };
         [in_script(&written(card), *zero), in_script(&written(account), *zero), ADDRESSES[at].to_owned()]
@@ -75,7 +76,7 @@ pub(super) fn among(text: &str, number: usize) -> String {
 
 impl Run {
     /// Sends a canary through each of a customer's text inputs other than messages.
-    pub(super) async fn strew(self: &Arc<Self>, number: usize, (session, token): (&str, &str)) {
+    pub(super) async fn strew(self: &Arc<Self>, number: usize, session: &str, token: &str) {
         let say = |at: usize| format!("it is {}", canary(number + at));
         let url = format!("https://shop.example.com/?card={}", canary(0));
         let requests: [(&str, Value); 5] = [
@@ -88,15 +89,15 @@ impl Run {
             ("data", json!({"id": "strewn-4", "set": {"customer.number": say(4), "customer.more": say(5)}})),
             ("typing", json!({"on": true, "preview": say(6)})),
         ];
-        for (door, body) in requests {
+        for (route, body) in requests {
             let ask = |base: &str| {
-                let request = self.http.post(format!("{base}/v1/sessions/{session}/{door}"));
+                let request = self.http.post(format!("{base}/v1/sessions/{session}/{route}"));
                 request.bearer_auth(token).json(&body)
             };
             match self.until_answered(&self.options.urls, number, ask).await {
                 Ok(answer) if answer.status < 300 => {}
-                Ok(answer) => self.counts.refused("a canary", &format!("{door}: {}", answer.says())),
-                Err(_) => self.counts.refused("a canary", door),
+                Ok(answer) => self.counts.refused("a canary", &format!("{route}: {}", answer.describe())),
+                Err(_) => self.counts.refused("a canary", route),
             }
         }
     }

@@ -11,12 +11,9 @@ use holdfast_core::shard::router::edge::EdgeView;
 use holdfast_store::metrics;
 
 /// Copies the Raft, failure detector and link counters.
-pub(super) fn copy(
-    cluster: &Cluster,
-    (detector, links): (&Arc<Detector>, &Arc<Links>),
-    counters: &LinkCounters,
-) {
-    let (into, status) = (metrics::cluster(), cluster.status());
+pub(super) fn copy(cluster: &Cluster, detector: &Arc<Detector>, links: &Arc<Links>, counters: &LinkCounters) {
+    let into = metrics::cluster();
+    let status = cluster.status();
     wires(links, counters);
     into.term.set(whole(status.term));
     into.leads.set(i64::from(status.leads));
@@ -66,9 +63,9 @@ pub(super) fn edges(port: &Port) {
 }
 
 /// Copies an edge's view of the cluster.
-pub(in crate::node::backend) fn heard(heard: &Arc<EdgeView>) {
-    metrics::cluster().nodes_heard.set(whole(heard.count() as u64));
-    metrics::process().config_version.set(whole(heard.center().version));
+pub(in crate::node::backend) fn record_edge(edge_view: &Arc<EdgeView>) {
+    metrics::cluster().nodes_heard.set(whole(edge_view.count() as u64));
+    metrics::process().config_version.set(whole(edge_view.center().version));
 }
 
 /// Copies the outcomes of inbound and outbound handshakes.

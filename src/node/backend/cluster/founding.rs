@@ -52,7 +52,8 @@ pub(super) struct Log<'a> {
 
 impl Log<'_> {
     async fn open(&self) -> Result<Cluster, OpenError> {
-        let (directory, config) = (self.directory.clone(), self.config.clone());
+        let directory = self.directory.clone();
+        let config = self.config.clone();
         let transport = self.transport.clone();
         self.pipes.apart().run(async move { Cluster::open(&directory, config, transport).await }).await
     }
@@ -63,7 +64,7 @@ pub(super) struct Founding<'a> {
     pub settings: &'a Settings,
     /// The advertised peer address.
     pub address: &'a str,
-    pub life: &'a Lifecycle,
+    pub lifecycle: &'a Lifecycle,
     pub runtime: &'a Arc<dyn Runtime>,
     pub rows: Arc<dyn Rows>,
     /// The timeout of a join attempt, which is also the time a bootstrapping node has to finish.
@@ -122,7 +123,7 @@ impl Founding<'_> {
                     self.wait_for(error.to_string())
                 }
                 started => {
-                    self.life.wait_for(None);
+                    self.lifecycle.wait_for(None);
                     return started;
                 }
             }
@@ -193,7 +194,8 @@ impl Founding<'_> {
         if self.preempt_stalled_bootstrap(stored).await? {
             return Ok(Some(false));
         }
-        let (status, view) = (cluster.status(), cluster.map());
+        let status = cluster.status();
+        let view = cluster.map();
         let is_obsolete = if view.map.is_founded() {
             !self.is_in_force(view.map.generation(), stored).await?
         } else {
@@ -275,7 +277,8 @@ impl Founding<'_> {
     /// voter. Seed addresses point only to designated voters, so joining nodes could not discover a cluster
     /// bootstrapped by any other node.
     fn may_bootstrap(&self) -> bool {
-        let (cluster, name) = (&self.settings.cluster, &self.settings.node.name);
+        let cluster = &self.settings.cluster;
+        let name = &self.settings.node.name;
         let is_chosen = cluster.electorate.is_empty() || cluster.electorate.contains(name);
         cluster.join.is_empty() || (self.bootstraps_once() && is_chosen)
     }
@@ -322,10 +325,10 @@ impl Founding<'_> {
     }
 
     fn wait_for(&self, what: String) {
-        if self.life.waits_for().as_ref() != Some(&what) {
+        if self.lifecycle.waits_for().as_ref() != Some(&what) {
             tracing::warn!(error = what, "the node has not joined its cluster yet");
         }
-        self.life.wait_for(Some(what));
+        self.lifecycle.wait_for(Some(what));
     }
 
     async fn pause(&self) {

@@ -39,7 +39,7 @@ struct Seat {
 type Started = Arc<Mutex<Option<anyhow::Result<Member>>>>;
 
 struct Node {
-    life: Lifecycle,
+    lifecycle: Lifecycle,
     started: Started,
 }
 
@@ -65,7 +65,7 @@ impl Node {
     }
 
     fn waits_for(&self, what: &str) -> bool {
-        self.life.waits_for().is_some_and(|why| why.contains(what))
+        self.lifecycle.waits_for().is_some_and(|why| why.contains(what))
     }
 }
 
@@ -93,18 +93,22 @@ impl Seat {
         settings.cluster.electorate = all.iter().map(|seat| seat.name.to_owned()).collect();
         settings.store.directory = self.folder.path().to_owned();
         settings.decision_log.url = Some(self.folder.path().join("decisions").display().to_string());
-        let (address, rows) = (self.port.address(), rows.clone());
+        let address = self.port.address();
+        let rows = rows.clone();
         Process::start(async move {
-            let (life, started) = (Lifecycle::default(), Started::default());
-            let node = Node { life: life.clone(), started: started.clone() };
+            let lifecycle = Lifecycle::default();
+            let started = Started::default();
+            let node = Node { lifecycle: lifecycle.clone(), started: started.clone() };
             let peer = Peering { socket: Some(port(address).await), tls: None };
             let runtime = Real::start();
             let at = runtime.clone();
             runtime.spawn(Box::pin(async move {
                 let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
-                let (settings, runtime, life) = (&settings, &at, &life);
-                let ground = Ground { settings, runtime, rows, life, peer, fence_checks, join_within };
-                let member = super::start(ground).await;
+                let settings = &settings;
+                let runtime = &at;
+                let lifecycle = &lifecycle;
+                let inputs = Inputs { settings, runtime, rows, lifecycle, peer, fence_checks, join_within };
+                let member = super::start(inputs).await;
                 if let Ok(member) = &member {
                     let center = Some(demo::CENTER.to_owned());
                     apply_initial_center(member.router.as_ref(), &at, center)
@@ -177,7 +181,8 @@ async fn taken(rows: &Arc<dyn Rows>) -> (u32, u32) {
 #[tokio::test(flavor = "multi_thread")]
 async fn concurrent_starts_bootstrap_one_cluster() {
     for _ in 0..3 {
-        let (rows, seats) = (store(), seats());
+        let rows = store();
+        let seats = seats();
         let nodes = start_from(0, &rows, &seats, LONG_TIMEOUT).await;
         assert_eq!(one(&nodes, &rows).await, 1);
     }
@@ -185,8 +190,11 @@ async fn concurrent_starts_bootstrap_one_cluster() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_bootstrap_waits_for_the_decision_log_of_its_store() {
-    let (rows, seats) = (store(), seats());
-    let (partition, clustering, value) = ("decisions".into(), "logged".into(), Bytes::from_static(&[0; 8]));
+    let rows = store();
+    let seats = seats();
+    let partition = "decisions".into();
+    let clustering = "logged".into();
+    let value = Bytes::from_static(&[0; 8]);
     let marker = Mutation::Put { table: Table::Audit, partition, clustering, value, timestamp: 1 };
     rows.write(Batch { mutations: vec![marker] }).await.unwrap();
     let node = seats[0].start(&rows, &seats, LONG_TIMEOUT).await;
@@ -202,7 +210,8 @@ async fn a_bootstrap_waits_for_the_decision_log_of_its_store() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn node_outside_the_electorate_waits_for_bootstrap() {
-    let (rows, seats) = (store(), seats());
+    let rows = store();
+    let seats = seats();
     let seed_nodes = &seats[..2];
     let mut nodes = vec![seats[2].start(&rows, seed_nodes, LONG_TIMEOUT).await];
     until("the node waits", || nodes[0].what.waits_for("waiting for another node to bootstrap")).await;
@@ -214,7 +223,8 @@ async fn node_outside_the_electorate_waits_for_bootstrap() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn wiped_node_rejoins_and_never_bootstraps() {
-    let (rows, seats) = (store(), seats());
+    let rows = store();
+    let seats = seats();
     let mut nodes = start_from(0, &rows, &seats, LONG_TIMEOUT).await;
     // Wipe each node in turn, including the one that bootstrapped.
     for at in 0..3 {
@@ -235,7 +245,7 @@ async fn wiped_node_rejoins_and_never_bootstraps() {
     seats[2].wipe().await;
     nodes[2] = seats[2].start(&rows, &seats, SHORT_TIMEOUT).await;
     until("the node suggests `refound`", || nodes[2].what.waits_for("holdfast cluster refound 1")).await;
-    assert!(nodes[2].what.waits_for(&seats[0].address()), "{:?}", nodes[2].what.life.waits_for());
+    assert!(nodes[2].what.waits_for(&seats[0].address()), "{:?}", nodes[2].what.lifecycle.waits_for());
     assert_eq!(taken(&rows).await, (1, 1));
     for at in 0..2 {
         nodes[at] = seats[at].start(&rows, &seats, SHORT_TIMEOUT).await;
@@ -245,7 +255,8 @@ async fn wiped_node_rejoins_and_never_bootstraps() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn wiped_nodes_bootstrap_again_after_refound() {
-    let (rows, seats) = (store(), seats());
+    let rows = store();
+    let seats = seats();
     let mut nodes = start_from(0, &rows, &seats, LONG_TIMEOUT).await;
     assert_eq!(one(&nodes, &rows).await, 1);
     all_vote(&nodes).await;
@@ -286,21 +297,23 @@ async fn refound_rewrites_the_fences_that_a_restored_backup_lacks() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_failed_configuration_read_at_startup_is_retried() {
-    let (rows, seats) = (store(), seats());
+    let rows = store();
+    let seats = seats();
     let faulty = BlockingStore::up(&rows, usize::MAX, false);
     faulty.fails_config_reads.store(true, Ordering::SeqCst);
     let node = seats[0].start(&faulty.rows(), &seats[..1], LONG_TIMEOUT).await;
     until("the node reports the error", || node.what.waits_for("injected timeout")).await;
     faulty.fails_config_reads.store(false, Ordering::SeqCst);
     assert_eq!(one([&node], &rows).await, 1);
-    assert_eq!(node.what.life.waits_for(), None);
+    assert_eq!(node.what.lifecycle.waits_for(), None);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn node_that_crashes_during_bootstrap_is_replaced_and_rejoins() {
     // Crash after claiming the generation, or after initializing Raft but before finishing the generation.
     for (claim, is_done) in [(1, true), (2, false)] {
-        let (rows, seats) = (store(), seats());
+        let rows = store();
+        let seats = seats();
         let held = BlockingStore::up(&rows, claim, is_done);
         let mut founder = seats[0].start(&held.rows(), &seats, LONG_TIMEOUT).await;
         until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
@@ -315,7 +328,8 @@ async fn node_that_crashes_during_bootstrap_is_replaced_and_rejoins() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupted_bootstrap_resumes_after_quick_restart() {
-    let (rows, seats) = (store(), seats());
+    let rows = store();
+    let seats = seats();
     let held = BlockingStore::up(&rows, 2, false);
     let mut founder = seats[0].start(&held.rows(), &seats, LONG_TIMEOUT).await;
     until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
@@ -326,8 +340,10 @@ async fn interrupted_bootstrap_resumes_after_quick_restart() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn node_that_crashed_before_logging_its_generation_joins_its_successor() {
-    let (rows, seats) = (store(), seats());
-    let (config, nobody) = (Config::new("a", &seats[0].address()), Network::default().transport("a"));
+    let rows = store();
+    let seats = seats();
+    let config = Config::new("a", &seats[0].address());
+    let nobody = Network::default().transport("a");
     let log = seats[0].folder.path().join("raft");
     let founder = Cluster::open(&log, config, nobody).await.expect("an empty directory opens");
     founder.bootstrap(1, limits::SHARDS, Duration::ZERO).await.expect_err("the bootstrap should time out");
@@ -341,7 +357,8 @@ async fn node_that_crashed_before_logging_its_generation_joins_its_successor() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn preempted_node_joins_the_faster_bootstrap() {
-    let (rows, seats) = (store(), seats());
+    let rows = store();
+    let seats = seats();
     let held = BlockingStore::up(&rows, 2, false);
     let founder = seats[0].start(&held.rows(), &seats, LONG_TIMEOUT).await;
     until("the bootstrap is paused", || held.reached.load(Ordering::SeqCst)).await;
@@ -365,7 +382,8 @@ struct BlockingStore {
 
 impl BlockingStore {
     fn up(rows: &Arc<dyn Rows>, claim: usize, is_done: bool) -> Arc<Self> {
-        let (rows, at) = (rows.clone(), (claim, is_done));
+        let rows = rows.clone();
+        let at = (claim, is_done);
         Arc::new(Self {
             rows,
             at,
@@ -415,8 +433,10 @@ impl Rows for BlockingStore {
         value: Bytes,
     ) -> Pending<Result<Swap, WriteError>> {
         let is_held = self.claims.fetch_add(1, Ordering::SeqCst) + 1 == self.at.0;
-        let (rows, is_done) = (self.rows.clone(), self.at.1);
-        let (reached, free) = (self.reached.clone(), self.free.clone());
+        let rows = self.rows.clone();
+        let is_done = self.at.1;
+        let reached = self.reached.clone();
+        let free = self.free.clone();
         Box::pin(async move {
             if is_held && is_done {
                 let _ = rows.compare_and_set(table, key.clone(), expected.clone(), value.clone()).await;

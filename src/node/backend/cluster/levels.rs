@@ -90,7 +90,7 @@ mod tests {
         story.join("new", 2);
         assert_eq!(due(&story.map, 1), Some(1));
         assert_eq!(due(&story.map, 2), Some(1));
-        story.tell(&Command::SetLevel { level: 1 });
+        story.commit(&Command::SetLevel { level: 1 });
         story.join("old", 2);
         assert_eq!(due(&story.map, 1), None, "the level stays at 1 although all nodes support 2");
     }

@@ -58,11 +58,11 @@ use super::pods;
 const DISK_FULL_BYTES: u64 = 16 << 20;
 
 /// The inputs of [`start`].
-pub(super) struct Ground<'a> {
+pub(super) struct Inputs<'a> {
     pub settings: &'a Settings,
     pub runtime: &'a Arc<dyn Runtime>,
     pub rows: Arc<dyn Rows>,
-    pub life: &'a Lifecycle,
+    pub lifecycle: &'a Lifecycle,
     /// The open peer port.
     pub peer: Peering,
     pub fence_checks: CheckPace,
@@ -96,35 +96,37 @@ struct PeerNetwork {
 }
 
 /// Bootstraps or joins the cluster, and starts the shards.
-pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
-    let settings = ground.settings;
-    let Peering { socket, tls } = ground.peer;
+pub(super) async fn start(inputs: Inputs<'_>) -> anyhow::Result<Member> {
+    let settings = inputs.settings;
+    let Peering { socket, tls } = inputs.peer;
     let socket = socket.context("the node has no peer port")?;
     let here = socket.local_addr().context("cannot read the address of the peer port")?;
     let address = settings.cluster.advertise.clone().unwrap_or_else(|| here.to_string());
-    let (life, runtime, rows) = (ground.life, ground.runtime, ground.rows.clone());
-    let within = ground.join_within;
-    let founding = Founding { settings, address: &address, life, runtime, rows, within };
+    let lifecycle = inputs.lifecycle;
+    let runtime = inputs.runtime;
+    let rows = inputs.rows.clone();
+    let within = inputs.join_within;
+    let founding = Founding { settings, address: &address, lifecycle, runtime, rows, within };
     let stored = founding.stored().await?;
     let secret = stored.row.secret;
-    let apart = RaftThread::start(&**ground.runtime).context("cannot start the Raft thread")?;
+    let apart = RaftThread::start(&**inputs.runtime).context("cannot start the Raft thread")?;
     let wires = wires((settings, apart), &secret, tls.as_deref())?;
     wires.port.serve(socket);
     let directory: PathBuf = settings.store.directory.join("raft");
     let config = raft_config(settings, &address);
-    let transport = Arc::new(RaftTransport::new(wires.dialer.clone(), ground.runtime.clone()));
+    let transport = Arc::new(RaftTransport::new(wires.dialer.clone(), inputs.runtime.clone()));
     let log = founding::Log { directory, config, transport, pipes: &wires.pipes };
     let cluster = founding.enter(stored, &log).await?;
-    ground.life.wait_for(None);
+    inputs.lifecycle.wait_for(None);
 
-    let edges = settings.cluster.pods.then(|| pods::begin(ground.runtime, &cluster, settings));
+    let edges = settings.cluster.pods.then(|| pods::begin(inputs.runtime, &cluster, settings));
     let edges = edges.transpose()?;
-    let takeover_log = TakeoverLog::new(ground.runtime.clone());
+    let takeover_log = TakeoverLog::new(inputs.runtime.clone());
     let has_sites = settings.site().is_some();
-    let watching = Watcher::new((ground.runtime, &takeover_log), cluster.clone(), &wires, has_sites);
+    let watching = Watcher::new((inputs.runtime, &takeover_log), cluster.clone(), &wires, has_sites);
     wires.observed.watched_by(watching.clone());
     watching.start();
-    sites::start(ground.runtime, &cluster, &wires.links, settings.round_trip());
+    sites::start(inputs.runtime, &cluster, &wires.links, settings.round_trip());
     export_metrics(&cluster, &wires, log.directory.clone());
     let ownership_log = Arc::new(RaftOwnershipLog::new(cluster.clone(), wires.detector.clone()));
     let peers = Arc::new(LinkedPeers::new(wires.links.clone(), settings.round_trip()));
@@ -133,7 +135,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         secret,
         customers: customers_key(&secret),
         me: me(settings, current_address(settings.cluster.ip, address.clone())),
-        fence_checks: ground.fence_checks,
+        fence_checks: inputs.fence_checks,
     };
     let admin = Arc::new(RaftAdmin {
         name: settings.cluster.name.clone(),
@@ -142,10 +144,10 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         links: wires.links.clone(),
         port: wires.port.clone(),
         takeover_log: takeover_log.clone(),
-        rows: ground.rows.clone(),
-        runtime: ground.runtime.clone(),
+        rows: inputs.rows.clone(),
+        runtime: inputs.runtime.clone(),
     });
-    let outside = Arc::new(Outbound::new(ground.runtime.clone(), holdfast_api::auth::links::seal));
+    let outside = Arc::new(Outbound::new(inputs.runtime.clone(), holdfast_api::auth::links::seal));
     let ports =
         Ports { ownership_log, peers, takeover_log, outside: outside.clone(), local: settings.local() };
     let many = founding.start_shards(ports, member).await?;
@@ -153,8 +155,10 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     wires.served.serves(many.serve.clone(), None);
     let edge_feed = many.edge_feed.clone().with_vapid_key(holdfast_outbound::outbound::push::vapid_key);
     wires.served_edges.serves(many.serve.for_edges(), Some(ForEdges { edge_feed, edges }));
-    let (router, isolated) = (many.router.clone(), many.isolated.clone());
-    let (links, served) = (wires.links.clone(), wires.served.clone());
+    let router = many.router.clone();
+    let isolated = many.isolated.clone();
+    let links = wires.links.clone();
+    let served = wires.served.clone();
     let relay = LinkedRelay { me: settings.node.name.clone(), links, served, cluster: cluster.clone() };
     let stop: Stop = Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline)));
     Ok(Member { router, outside, admin, stop, relay, isolated })
@@ -163,11 +167,14 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
 fn export_metrics(cluster: &Cluster, wires: &PeerNetwork, directory: PathBuf) {
     // The metrics registry outlives the node. It gets a weak reference to the detector, so that the
     // detector's thread can stop.
-    let (counted, detector, links) = (cluster.clone(), Arc::downgrade(&wires.detector), wires.links.clone());
-    let (counters, port) = (wires.dialer.counters().clone(), wires.port.clone());
+    let counted = cluster.clone();
+    let detector = Arc::downgrade(&wires.detector);
+    let links = wires.links.clone();
+    let counters = wires.dialer.counters().clone();
+    let port = wires.port.clone();
     metrics::before_scrape(move || {
         let Some(detector) = detector.upgrade() else { return };
-        figures::copy(&counted, (&detector, &links), &counters);
+        figures::copy(&counted, &detector, &links, &counters);
         figures::edges(&port);
         if let Ok(space) = rustix::fs::statvfs(&directory) {
             let free = space.f_bavail.saturating_mul(space.f_frsize);
@@ -195,7 +202,8 @@ fn wires(
         Some(secret) => secret.expose_secret().as_bytes().to_vec(),
         None => [b"holdfast peer".as_slice(), stored].concat(),
     };
-    let (cluster, name) = (&settings.cluster.name, &settings.node.name);
+    let cluster = &settings.cluster.name;
+    let name = &settings.node.name;
     let edges = settings.edge_secret.as_ref().map(|secret| secret.expose_secret().as_bytes());
     let identity = match edges {
         Some(edges) => Identity::with_edges(cluster, name, (&secret, edges))?,
@@ -206,12 +214,14 @@ fn wires(
     let detector =
         Arc::new(Detector::start(dialer.clone()).context("cannot start the failure detector thread")?);
     detector.set_round_trip(settings.round_trip().unwrap_or_default());
-    let (served, served_edges) = (Arc::<Served>::default(), Arc::<Served>::default());
+    let served = Arc::<Served>::default();
+    let served_edges = Arc::<Served>::default();
     let pipes = Arc::new(Pipes::new(apart));
     let observed = Arc::<watching::LinkObserver>::default();
     let tell = observed.clone();
     let links = Links::new(dialer.clone(), Arc::new(move |peer, state| tell.changed(peer, state)));
-    let (met, meets) = (links.clone(), dialer.clone());
+    let met = links.clone();
+    let meets = dialer.clone();
     let services = Services {
         calls: Some(served.clone()),
         edges: edges.is_some().then(|| served_edges.clone() as Arc<dyn Handler>),

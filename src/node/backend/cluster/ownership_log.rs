@@ -12,7 +12,7 @@ use holdfast_shard_api::api::Wait;
 use holdfast_shard_api::api::ownership::{OwnershipLog, ProposalUnknown};
 use holdfast_store::runtime::watch;
 
-use super::watching::hears_majority;
+use super::watching::has_quorum;
 
 /// Implements [`OwnershipLog`] with Raft.
 pub(super) struct RaftOwnershipLog {
@@ -50,6 +50,6 @@ impl OwnershipLog for RaftOwnershipLog {
     }
 
     fn is_alone(&self) -> bool {
-        !hears_majority(&self.cluster, &self.detector.verdicts().borrow())
+        !has_quorum(&self.cluster, &self.detector.verdicts().borrow())
     }
 }

@@ -75,7 +75,8 @@ const fn method(number: u16) -> Option<Method> {
 
 impl Peers for LinkedPeers {
     fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>> {
-        let (links, node) = (self.links.clone(), node.to_owned());
+        let links = self.links.clone();
+        let node = node.to_owned();
         Box::pin(async move { links.call(&node, number(method), body, within).await.map_err(|_| Lost) })
     }
 
@@ -99,7 +100,8 @@ impl SearchPeers for LinkedPeers {
     }
 
     fn call(&self, node: &str, request: Bytes, within: Duration) -> Wait<Option<Bytes>> {
-        let (links, node) = (self.links.clone(), node.to_owned());
+        let links = self.links.clone();
+        let node = node.to_owned();
         Box::pin(async move { links.call(&node, SEARCH, request, within).await.ok() })
     }
 }
@@ -120,7 +122,8 @@ impl IndexPeers for LinkedIndexes {
     }
 
     fn call(&self, node: &str, request: Vec<u8>, within: Duration) -> Wait<Option<Vec<u8>>> {
-        let (links, node) = (self.links.clone(), node.to_owned());
+        let links = self.links.clone();
+        let node = node.to_owned();
         Box::pin(async move {
             links.call(&node, INDEX_COPY, Bytes::from(request), within).await.ok().map(Vec::from)
         })
@@ -234,7 +237,7 @@ impl Handler for Served {
         Box::pin(async move {
             let (serve, for_edges) = self.shards.get().ok_or_else(refused)?;
             if let (HERE, Some(ForEdges { edges, .. })) = (number, for_edges) {
-                edges.iter().for_each(|edges| edges.heard(&from.name));
+                edges.iter().for_each(|edges| edges.record_contact(&from.name));
                 return Ok(Bytes::new());
             }
             if number == SEARCH {

@@ -63,7 +63,9 @@ fn is_active(map: &Map, node: &Node) -> bool {
 }
 
 fn report_zones(cluster: &Cluster) {
-    let (map, voters, gauges) = (cluster.map().map.clone(), cluster.status().voters, metrics::sites());
+    let map = cluster.map().map.clone();
+    let voters = cluster.status().voters;
+    let gauges = metrics::sites();
     let mut zones = BTreeMap::<&str, [usize; 3]>::new();
     for (name, node) in map.nodes().iter().filter(|(_, node)| !node.zone.is_empty()) {
         let [up, votes, shards] = zones.entry(node.zone.as_str()).or_default();
@@ -91,7 +93,8 @@ struct Prober {
 
 impl Prober {
     async fn run(self, limit: Duration) {
-        let (gauges, mut next_warning) = (metrics::sites(), Duration::ZERO);
+        let gauges = metrics::sites();
+        let mut next_warning = Duration::ZERO;
         gauges.round_trip_limit.set(micros(limit));
         loop {
             let fastest = self.measure().await;
@@ -165,7 +168,8 @@ mod tests {
 
     #[test]
     fn only_the_younger_end_of_a_cut_link_yields() {
-        let (older, younger) = (Incarnation(3), Incarnation(8));
+        let older = Incarnation(3);
+        let younger = Incarnation(8);
         for reason in [Reason::Silent, Reason::NeverHeard, Reason::Unreachable] {
             assert!(yields_to(older, younger, reason) && !yields_to(younger, older, reason));
         }

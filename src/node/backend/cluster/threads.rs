@@ -30,8 +30,10 @@ impl RaftThread {
     pub(super) fn start(runtime: &dyn Runtime) -> io::Result<Arc<Self>> {
         let threads =
             Builder::new_multi_thread().worker_threads(1).enable_all().thread_name("agreement").build()?;
-        let (handle, over) = (threads.handle().clone(), CancellationToken::new());
-        let (owned, ended) = (Owned(Some(threads)), over.clone());
+        let handle = threads.handle().clone();
+        let over = CancellationToken::new();
+        let owned = Owned(Some(threads));
+        let ended = over.clone();
         runtime.spawn(Box::pin(async move {
             ended.cancelled().await;
             drop(owned);

@@ -129,7 +129,9 @@ async fn until(what: &str, condition: impl Fn() -> bool) {
 
 async fn three(authority: &Authority) -> [TestMember; 3] {
     let [a, b, c] = ["a", "b", "c"].map(|name| TestMember::start(name, Some(authority)));
-    let (a, b, c) = (a.await, b.await, c.await);
+    let a = a.await;
+    let b = b.await;
+    let c = c.await;
     a.cluster.bootstrap(1, 8, PATIENCE).await.expect("the bootstrap should succeed");
     for joins in [&b, &c] {
         joins.join(&a).await.expect("the node should join");
@@ -142,7 +144,8 @@ async fn three(authority: &Authority) -> [TestMember; 3] {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cluster_keeps_working_during_ca_rotation() {
-    let (old, new) = (Authority::new(), Authority::new());
+    let old = Authority::new();
+    let new = Authority::new();
     let nodes = three(&old).await;
     for node in &nodes {
         until("all links are up", || node.is_linked()).await;
@@ -186,8 +189,8 @@ async fn join_without_trusted_certificate_fails_with_reason() {
     let authority = Authority::new();
     let founder = TestMember::start("a", Some(&authority)).await;
     founder.cluster.bootstrap(1, 8, PATIENCE).await.expect("the bootstrap should succeed");
-    let (plain, foreign) =
-        (TestMember::start("b", None).await, TestMember::start("c", Some(&Authority::new())).await);
+    let plain = TestMember::start("b", None).await;
+    let foreign = TestMember::start("c", Some(&Authority::new())).await;
     let (without_tls, untrusted) = tokio::join!(plain.join(&founder), foreign.join(&founder));
     let why = without_tls.expect_err("a node without TLS is rejected").to_string();
     assert!(why.contains("the other node uses TLS and this one does not"), "{why}");

@@ -71,7 +71,8 @@ impl Watcher {
     }
 
     pub(super) fn start(self: &Arc<Self>) {
-        let (map, verdicts) = (self.clone(), self.clone());
+        let map = self.clone();
+        let verdicts = self.clone();
         self.runtime.spawn(Box::pin(async move { map.watch_map().await }));
         self.runtime.spawn(Box::pin(async move { verdicts.watch_verdicts().await }));
     }
@@ -111,7 +112,8 @@ impl Watcher {
     fn link(self: &Arc<Self>, peer: &PeerId, state: LinkState) {
         self.detector.link(peer, state);
         let leader = self.cluster.status().leader;
-        let (map, me) = (&self.cluster.map().map, self.identity.id());
+        let map = &self.cluster.map().map;
+        let me = self.identity.id();
         // Between sites, a lost connection usually indicates a network fault, so only a closed port counts as
         // the loss of the leader.
         let is_lost =
@@ -142,7 +144,7 @@ impl Watcher {
     /// suspicions are out of date.
     fn evict_suspects(&self, verdicts: &Verdicts) {
         let map = self.cluster.map().map.clone();
-        if !self.is_up(&map) || !hears_majority(&self.cluster, verdicts) {
+        if !self.is_up(&map) || !has_quorum(&self.cluster, verdicts) {
             return;
         }
         for (life, (peer, why)) in verdicts.iter() {
@@ -170,7 +172,8 @@ impl Watcher {
             Suspected::Unreachable => Reason::Unreachable,
             Suspected::Silent | Suspected::NeverHeard => Reason::Silent,
         };
-        let (cluster, runtime) = (self.cluster.clone(), self.runtime.clone());
+        let cluster = self.cluster.clone();
+        let runtime = self.runtime.clone();
         let mut verdicts = self.detector.verdicts();
         let yields =
             self.has_sites && sites::yields_to(incarnation, Incarnation(self.identity.id().incarnation), why);
@@ -194,11 +197,11 @@ impl Watcher {
 }
 
 fn is_suspected(cluster: &Cluster, verdicts: &Verdicts, life: Incarnation) -> bool {
-    verdicts.contains_key(&life.0) && hears_majority(cluster, verdicts)
+    verdicts.contains_key(&life.0) && has_quorum(cluster, verdicts)
 }
 
 /// Whether the voters that this node does not suspect form a majority.
-pub(super) fn hears_majority(cluster: &Cluster, verdicts: &Verdicts) -> bool {
+pub(super) fn has_quorum(cluster: &Cluster, verdicts: &Verdicts) -> bool {
     let lost = verdicts.values().map(|(peer, _)| &*peer.name);
     is_majority(&cluster.status().voters, &lost.collect())
 }
@@ -256,12 +259,13 @@ mod tests {
     fn only_unexpected_loss_of_leader_triggers_election() {
         let mut story = Story::begin();
         let incarnation = story.join("a", 1);
-        let (a, leader) = (PeerId::new("a", incarnation.0), NodeName::from("a"));
+        let a = PeerId::new("a", incarnation.0);
+        let leader = NodeName::from("a");
         let me = PeerId::new("c", story.join("c", 1).0);
         assert!(needs_election(&story.map, &me, &a, Some(&leader)), "losing the leader triggers an election");
         assert!(!needs_election(&story.map, &me, &a, Some(&NodeName::from("b"))));
         assert!(!needs_election(&story.map, &me, &a, None));
-        story.tell(&Command::Depose { incarnation, reason: Reason::Stopped });
+        story.commit(&Command::Depose { incarnation, reason: Reason::Stopped });
         assert!(
             !needs_election(&story.map, &me, &a, Some(&leader)),
             "a leader that stops cleanly transfers its leadership, so no election is needed"
@@ -271,16 +275,17 @@ mod tests {
     #[test]
     fn a_follower_that_is_leaving_starts_no_election() {
         let mut story = Story::begin();
-        let (leader, name) = (PeerId::new("a", story.join("a", 1).0), NodeName::from("a"));
+        let leader = PeerId::new("a", story.join("a", 1).0);
+        let name = NodeName::from("a");
         let incarnation = story.join("b", 1);
         let me = PeerId::new("b", incarnation.0);
         assert!(needs_election(&story.map, &me, &leader, Some(&name)));
-        story.tell(&Command::Drain { incarnation });
+        story.commit(&Command::Drain { incarnation });
         assert!(
             !needs_election(&story.map, &me, &leader, Some(&name)),
             "a draining node must not start an election"
         );
-        story.tell(&Command::Depose { incarnation, reason: Reason::Stopped });
+        story.commit(&Command::Depose { incarnation, reason: Reason::Stopped });
         assert!(!needs_election(&story.map, &me, &leader, Some(&name)), "a departed node starts no election");
     }
 
@@ -294,9 +299,9 @@ mod tests {
             !is_active_incarnation(&story.map, &PeerId::new("a", 0)),
             "a node is inactive until it joins"
         );
-        story.tell(&Command::Drain { incarnation });
+        story.commit(&Command::Drain { incarnation });
         assert!(is_active_incarnation(&story.map, &first), "a draining node is still active");
-        story.tell(&Command::Depose { incarnation, reason: Reason::Silent });
+        story.commit(&Command::Depose { incarnation, reason: Reason::Silent });
         assert!(!is_active_incarnation(&story.map, &first), "an evicted node is not active");
         let second = PeerId::new("a", story.join("a", 1).0);
         assert!(is_active_incarnation(&story.map, &second) && !is_active_incarnation(&story.map, &first));

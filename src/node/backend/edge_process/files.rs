@@ -39,7 +39,9 @@ impl Tunnels {
 
 impl FileRelay for Tunnels {
     fn send(&self, request: Request) -> Wait<Result<Response, NotRelayed>> {
-        let (nodes, links, runtime) = (self.nodes(), self.links.clone(), self.runtime.clone());
+        let nodes = self.nodes();
+        let links = self.links.clone();
+        let runtime = self.runtime.clone();
         Box::pin(async move {
             for node in nodes {
                 let Ok(opened) = links.tunnel(&node).await else { continue };

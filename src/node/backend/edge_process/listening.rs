@@ -20,7 +20,7 @@ use super::super::cluster::peers::{listen, send_heartbeats};
 /// Manages an edge's feed subscriptions.
 pub(super) struct Subscriptions {
     runtime: Arc<dyn Runtime>,
-    life: Lifecycle,
+    lifecycle: Lifecycle,
     view: Arc<EdgeView>,
     dialer: Dialer,
     links: Arc<Links>,
@@ -32,16 +32,18 @@ pub(super) struct Subscriptions {
 
 impl Subscriptions {
     pub(super) fn new(
-        (runtime, life): (Arc<dyn Runtime>, Lifecycle),
+        (runtime, lifecycle): (Arc<dyn Runtime>, Lifecycle),
         view: Arc<EdgeView>,
         (dialer, links): (Dialer, Arc<Links>),
     ) -> Arc<Self> {
-        let (followed, linked) = (Mutex::default(), watch::channel(0).0);
-        Arc::new(Self { runtime, life, view, dialer, links, followed, linked })
+        let followed = Mutex::default();
+        let linked = watch::channel(0).0;
+        Arc::new(Self { runtime, lifecycle, view, dialer, links, followed, linked })
     }
 
     pub(super) fn start(self: &Arc<Self>, addresses: Vec<String>) {
-        let (map, first) = (self.clone(), self.clone());
+        let map = self.clone();
+        let first = self.clone();
         self.runtime.spawn(Box::pin(async move { map.follow_map().await }));
         self.runtime.spawn(Box::pin(async move { first.follow_seeds(addresses).await }));
     }
@@ -60,7 +62,8 @@ impl Subscriptions {
 
     fn begin_to_follow(self: &Arc<Self>, node: &str) {
         if self.followed.lock().insert(node.to_owned()) {
-            let (ears, node) = (self.clone(), node.to_owned());
+            let ears = self.clone();
+            let node = node.to_owned();
             self.runtime.spawn(Box::pin(async move { ears.follow(&node).await }));
         }
     }
@@ -106,7 +109,9 @@ impl Subscriptions {
                         select(listening, a_moment).await;
                     }
                 }
-                Err(why) => self.life.wait_for(Some(format!("waiting for the cluster: {address}: {why}"))),
+                Err(why) => {
+                    self.lifecycle.wait_for(Some(format!("waiting for the cluster: {address}: {why}")))
+                }
             }
             self.pause().await;
         }

@@ -26,7 +26,7 @@ use super::super::lifecycle::Lifecycle;
 use super::super::listeners::Mutual;
 use super::cluster::figures;
 use super::cluster::peers::LinkedPeers;
-use super::{audit, part, strangers};
+use super::{audit, client_rules, part};
 
 /// Builds an edge.
 pub(super) struct Outside;
@@ -36,10 +36,10 @@ impl Build for Outside {
         self: Box<Self>,
         settings: &Settings,
         runtime: Arc<dyn Runtime>,
-        (life, peer): (Lifecycle, Peering),
+        (lifecycle, peer): (Lifecycle, Peering),
     ) -> Wait<anyhow::Result<Built>> {
         let settings = settings.clone();
-        Box::pin(async move { start(&settings, runtime, (&life, peer.tls)).await })
+        Box::pin(async move { start(&settings, runtime, (&lifecycle, peer.tls)).await })
     }
 }
 
@@ -47,7 +47,7 @@ impl Build for Outside {
 async fn start(
     settings: &Settings,
     runtime: Arc<dyn Runtime>,
-    (life, tls): (&Lifecycle, Option<Arc<Mutual>>),
+    (lifecycle, tls): (&Lifecycle, Option<Arc<Mutual>>),
 ) -> anyhow::Result<Built> {
     let secret = settings.edge_secret.as_ref().context("an edge requires a secret")?.expose_secret();
     let identity = Identity::of_edge(&settings.cluster.name, &settings.node.name, secret.as_bytes())?;
@@ -56,32 +56,34 @@ async fn start(
     // Link state changes are ignored, because a node's stream of cluster updates shows whether it is
     // reachable.
     let links = Links::new(dialer.clone(), Arc::new(|_, _| {}));
-    let heard = EdgeView::start(runtime.clone());
+    let edge_view = EdgeView::start(runtime.clone());
     let listening =
-        Subscriptions::new((runtime.clone(), life.clone()), heard.clone(), (dialer, links.clone()));
+        Subscriptions::new((runtime.clone(), lifecycle.clone()), edge_view.clone(), (dialer, links.clone()));
     listening.start(settings.cluster.join.0.clone());
-    let shards = heard.ready().await;
-    life.wait_for(None);
-    tracing::info!(shards, count = heard.count(), "the edge connected to its cluster");
+    let shards = edge_view.ready().await;
+    lifecycle.wait_for(None);
+    tracing::info!(shards, count = edge_view.count(), "the edge connected to its cluster");
 
     let peers = LinkedPeers::new(links.clone(), settings.round_trip());
-    let router = start_edge(runtime.clone(), shards, (&heard, Arc::new(peers)));
-    let key = heard.key().borrow().context("the cluster has not sent the customer token key")?;
-    let signer = Signer::of_customers(&key).rotating(heard.status(), runtime.clone());
-    let (audit, strangers) = (Arc::new(audit), strangers(settings));
-    let shared = ApiState::new((router, signer), runtime.clone(), audit, strangers, None);
+    let router = start_edge(runtime.clone(), shards, (&edge_view, Arc::new(peers)));
+    let key = edge_view.key().borrow().context("the cluster has not sent the customer token key")?;
+    let signer = Signer::of_customers(&key).rotating(edge_view.status(), runtime.clone());
+    let audit = Arc::new(audit);
+    let client_rules = client_rules(settings);
+    let shared = ApiState::new((router, signer), runtime.clone(), audit, client_rules, None);
     shared.file_relay.get_or_init(|| Box::new(files::Tunnels::new(links.clone(), runtime.clone())));
-    shared.watch_isolation(heard.isolated());
-    runtime.spawn(Box::pin(renew(shared.clone(), heard.clone())));
-    let (counted, kept) = (heard.clone(), links.clone());
+    shared.watch_isolation(edge_view.isolated());
+    runtime.spawn(Box::pin(renew(shared.clone(), edge_view.clone())));
+    let counted = edge_view.clone();
+    let kept = links.clone();
     metrics::before_scrape(move || {
         figures::wires(&kept, &counters);
-        figures::heard(&counted);
+        figures::record_edge(&counted);
     });
     Ok(Built {
         public: holdfast_api::public(shared.clone()),
         within: None,
-        check: Arc::new(move || ready(&heard)),
+        check: Arc::new(move || ready(&edge_view)),
         part: part(shared.clone()),
         drain: Box::new(move || Box::pin(async move { shared.close().await })),
         close: Box::new(move || Box::pin(async move { links.stop().await })),
@@ -89,8 +91,8 @@ async fn start(
 }
 
 /// Applies changes of the customer token key.
-async fn renew(shared: Arc<ApiState>, heard: Arc<EdgeView>) {
-    let mut key = heard.key();
+async fn renew(shared: Arc<ApiState>, edge_view: Arc<EdgeView>) {
+    let mut key = edge_view.key();
     while key.changed().await.is_ok() {
         let known = *key.borrow_and_update();
         known.iter().for_each(|key| shared.signer.renew(key));
@@ -98,8 +100,8 @@ async fn renew(shared: Arc<ApiState>, heard: Arc<EdgeView>) {
 }
 
 /// An edge is ready while it can reach a node that serves customers.
-fn ready(heard: &EdgeView) -> Result<(), String> {
-    if *heard.isolated().borrow() {
+fn ready(edge_view: &EdgeView) -> Result<(), String> {
+    if *edge_view.isolated().borrow() {
         return Err("no node is reachable; the edge becomes ready when one responds".into());
     }
     Ok(())

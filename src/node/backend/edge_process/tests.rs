@@ -102,21 +102,23 @@ async fn node_at(
         settings.store.directory = folder.path().to_owned();
         let socket = port(reserved.address()).await;
         let address = socket.local_addr().expect("the socket should be bound").to_string();
-        let (runtime, life) = (Real::start(), Lifecycle::default());
+        let runtime = Real::start();
+        let lifecycle = Lifecycle::default();
         let peer = Peering { socket: Some(socket), tls: None };
         let fence_checks = CheckPace { in_flight: 2, apart: Duration::ZERO };
-        let (settings, at) = (&settings, &runtime);
+        let settings = &settings;
+        let at = &runtime;
         let join_within = PATIENCE;
-        let ground = cluster::Ground {
+        let inputs = cluster::Inputs {
             settings,
             runtime: at,
             rows: rows.clone(),
-            life: &life,
+            lifecycle: &lifecycle,
             peer,
             fence_checks,
             join_within,
         };
-        let member = cluster::start(ground).await.expect("the node should join its cluster");
+        let member = cluster::start(inputs).await.expect("the node should join its cluster");
         apply_initial_center(
             member.router.as_ref(),
             &runtime,
@@ -153,8 +155,9 @@ async fn node_at(
 
 async fn edge(name: &'static str, join: Vec<String>) -> Process<Built> {
     Process::start(async move {
-        let (settings, life) = (settings(name, &join), Lifecycle::default());
-        start(&settings, Real::start(), (&life, None)).await.expect("the edge should start")
+        let settings = settings(name, &join);
+        let lifecycle = Lifecycle::default();
+        start(&settings, Real::start(), (&lifecycle, None)).await.expect("the edge should start")
     })
     .await
 }
@@ -380,15 +383,15 @@ async fn edge_serves_only_customer_routes() {
 async fn edge_with_wrong_secret_is_rejected_with_reason() {
     let rows = store();
     let node = node(rows, "a", Vec::new()).await;
-    let life = Lifecycle::default();
+    let lifecycle = Lifecycle::default();
     let mut settings = settings("dmz", std::slice::from_ref(&node.what.address));
     settings.edge_secret = Some("another secret with enough letters".to_owned().into());
     let runtime = Real::start();
-    let starting = start(&settings, runtime, (&life, None));
+    let starting = start(&settings, runtime, (&lifecycle, None));
     tokio::select! {
         _ = starting => panic!("an edge with the wrong secret must not start"),
         () = until("the edge reports the wrong secret", || {
-            life.waits_for().is_some_and(|why| why.contains("the other node has a different secret"))
+            lifecycle.waits_for().is_some_and(|why| why.contains("the other node has a different secret"))
         }) => {}
     }
     // The edge secret does not authenticate a node.
@@ -455,7 +458,8 @@ async fn search_until(staff: &Router, token: &str, check: impl Fn(&Value) -> boo
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_without_an_index_forwards_searches_to_the_peer_that_has_one() {
     let mut nodes = three(&store()).await;
-    let (public, staff) = (nodes[1].what.public.clone(), nodes[2].what.staff.clone());
+    let public = nodes[1].what.public.clone();
+    let staff = nodes[2].what.staff.clone();
     let customer = Customer::create(&public).await;
     customer.say(&public, "forwarded").await;
     let body = json!({"agent": "sue", "password": "holdfast-demo", "device": "test"});

@@ -22,7 +22,7 @@ impl Edges {
 
     /// Records a heartbeat. Edges report their own names, so the name is validated: a compromised edge must
     /// not get unrelated pods removed from their Services.
-    pub(in crate::node::backend) fn heard(&self, edge: &Arc<str>) {
+    pub(in crate::node::backend) fn record_contact(&self, edge: &Arc<str>) {
         let is_name_char =
             |letter: u8| letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == b'-';
         if edge.strip_prefix(&self.prefix).is_some_and(|rest| rest.bytes().all(is_name_char)) {
@@ -57,11 +57,12 @@ mod tests {
 
     #[test]
     fn silent_edge_is_reported_until_forgotten() {
-        let (edges, [one, other]) = (Edges::of("blue"), ["blue-edge-1", "blue-edge-2"].map(Arc::<str>::from));
-        edges.heard(&one);
-        edges.heard(&other);
+        let edges = Edges::of("blue");
+        let [one, other] = ["blue-edge-1", "blue-edge-2"].map(Arc::<str>::from);
+        edges.record_contact(&one);
+        edges.record_contact(&other);
         assert!(tick(&edges, limits::EDGE_GONE - 1).is_empty());
-        edges.heard(&other);
+        edges.record_contact(&other);
         assert!(edges.silent().iter().eq([&one]));
         assert!(edges.silent().iter().eq([&one]), "a silent edge is reported until it is handled");
         edges.forget(&one);
@@ -72,19 +73,20 @@ mod tests {
     fn ignores_names_of_unrelated_pods() {
         let edges = Edges::of("blue");
         for name in ["blue-edge-1", "blue-0", "cassandra-0", "blue-edge-../../x", "green-edge-1"] {
-            edges.heard(&name.into());
+            edges.record_contact(&name.into());
         }
         assert!(edges.silent_ticks.lock().keys().map(|name| &**name).eq(["blue-edge-1"]));
     }
 
     #[test]
     fn reports_nothing_when_all_edges_are_silent() {
-        let (edges, [one, other]) = (Edges::of("blue"), ["blue-edge-1", "blue-edge-2"].map(Arc::<str>::from));
+        let edges = Edges::of("blue");
+        let [one, other] = ["blue-edge-1", "blue-edge-2"].map(Arc::<str>::from);
         assert!(edges.silent().is_empty());
-        edges.heard(&one);
-        edges.heard(&other);
+        edges.record_contact(&one);
+        edges.record_contact(&other);
         assert!(tick(&edges, limits::EDGE_GONE * 2).is_empty());
-        edges.heard(&one);
+        edges.record_contact(&one);
         assert_eq!(edges.silent(), [other], "another edge can take the traffic");
         tick(&edges, limits::EDGE_FORGOTTEN);
         assert!(edges.silent_ticks.lock().is_empty(), "silent edges are eventually forgotten");

@@ -38,9 +38,11 @@ pub(super) fn begin(
     cluster: &Cluster,
     settings: &Settings,
 ) -> anyhow::Result<Arc<Edges>> {
-    let (name, site) = (&settings.cluster.name, settings.site().map(str::to_owned));
+    let name = &settings.cluster.name;
+    let site = settings.site().map(str::to_owned);
     let release = site.as_ref().map_or_else(|| name.clone(), |site| format!("{name}-{site}"));
-    let (pods, edges) = (Arc::new(Pods { site, ..Pods::here()? }), Arc::new(Edges::of(&release)));
+    let pods = Arc::new(Pods { site, ..Pods::here()? });
+    let edges = Arc::new(Edges::of(&release));
     let both = (runtime.clone(), cluster.clone());
     runtime.spawn(Box::pin(pods.clone().watch_nodes(both.clone())));
     runtime.spawn(Box::pin(pods.watch_edges(both, edges.clone())));
@@ -112,7 +114,8 @@ impl Pods {
     /// Reports evicted nodes after each map change.
     async fn watch_nodes(self: Arc<Self>, (runtime, cluster): (Arc<dyn Runtime>, Cluster)) {
         let mut changed = cluster.changed();
-        let (mut reported, mut rest) = (BTreeSet::new(), limits::REST);
+        let mut reported = BTreeSet::new();
+        let mut rest = limits::REST;
         loop {
             changed.mark_unchanged();
             let map = cluster.map();
@@ -241,7 +244,7 @@ mod tests {
         story.join("a", 1);
         let life = story.join("b", 1);
         assert_eq!(due(&story.map, &BTreeSet::new()), []);
-        story.tell(&Command::Depose { incarnation: life, reason: Reason::Silent });
+        story.commit(&Command::Depose { incarnation: life, reason: Reason::Silent });
         assert_eq!(due(&story.map, &BTreeSet::new()), [(NodeName::from("b"), life)]);
         assert_eq!(due(&story.map, &BTreeSet::from([life])), []);
         story.join("b", 1);
@@ -254,7 +257,7 @@ mod tests {
         let incarnation = story.join("b", 1);
         story.join("a", 1);
         assert_eq!(oldest_in(&story.map, ""), Some(&NodeName::from("b")));
-        story.tell(&Command::Depose { incarnation, reason: Reason::Silent });
+        story.commit(&Command::Depose { incarnation, reason: Reason::Silent });
         assert_eq!(oldest_in(&story.map, ""), Some(&NodeName::from("a")));
         assert_eq!(oldest_in(&story.map, "west"), None);
     }
@@ -304,7 +307,8 @@ mod tests {
         (router.tls_certificate, router.tls_key) = (Some(certificate), Some(key));
         let listener =
             crate::node::listeners::Listener::bind("ops", &router).expect("the port should be free");
-        let (url, runtime) = (listener.url(), holdfast_store::runtime::Real::start());
+        let url = listener.url();
+        let runtime = holdfast_store::runtime::Real::start();
         let app = crate::node::listeners::App::Http(axum::Router::new().fallback(|| async { "{}" }));
         runtime.spawn(Box::pin(listener.serve(app, runtime.clone(), Default::default())));
         (url, made.cert.pem())

@@ -114,7 +114,8 @@ pub async fn confirm_overwrite(node: &Node, active: u64, text: &str) -> anyhow::
 /// The versions up to `active` that the console has stored since the last file, newest first.
 async fn console_versions(node: &Node, active: u64) -> anyhow::Result<Vec<Version>> {
     let is_file = |name: &str| [VersionSource::Seed, VersionSource::Apply].iter().any(|it| it.name() == name);
-    let (mut found, mut cursor) = (Vec::new(), Some((active + 1).to_string()));
+    let mut found = Vec::new();
+    let mut cursor = Some((active + 1).to_string());
     while let Some(below) = cursor {
         let page: VersionPage = match node.get("/v1/admin/config/versions", &[("cursor", &below)]).await {
             Ok(page) => page,

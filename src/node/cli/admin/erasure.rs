@@ -88,8 +88,10 @@ pub fn run(command: &Command) -> anyhow::Result<Exit> {
 }
 
 async fn export(file: Option<&Path>, node: &Remote) -> anyhow::Result<Exit> {
-    let (node, bar) = (Node::of(node)?, progress(None, "holds and requests"));
-    let (mut records, mut cursor) = (Vec::new(), None::<String>);
+    let node = Node::of(node)?;
+    let bar = progress(None, "holds and requests");
+    let mut records = Vec::new();
+    let mut cursor = None::<String>;
     loop {
         let query: Vec<_> = cursor.iter().map(|cursor| ("cursor", cursor.as_str())).collect();
         let page: PrivacyRecords = node.get("/v1/admin/erasure-export", &query).await?;
@@ -127,8 +129,10 @@ async fn replay(file: &Path, node: &Remote) -> anyhow::Result<Exit> {
     let records = export_file::read(&read_text(file, EXPORT_BYTES)?)
         .map_err(|error| Wrong(format!("{}: {error}; nothing was replayed", file.display())))?;
     let (holds, requests) = records.split_at(records.partition_point(|record| record.hold.is_some()));
-    let (node, bar) = (Node::of(node)?, progress(Some(records.len()), "holds and requests"));
-    let (mut added, mut finished) = (0, Vec::new());
+    let node = Node::of(node)?;
+    let bar = progress(Some(records.len()), "holds and requests");
+    let mut added = 0;
+    let mut finished = Vec::new();
     for hold in holds {
         added += usize::from(send(&node, hold).await? == Restored::Added);
         bar.inc(1);
@@ -164,7 +168,9 @@ async fn send(node: &Node, record: &PrivacyRecord) -> anyhow::Result<Restored> {
 
 /// Returns the request when it has finished or stalled.
 async fn wait_for(node: &Node, id: &str) -> anyhow::Result<Erasure> {
-    let (runtime, mut erased, mut polls) = (Real::start(), 0, 0);
+    let runtime = Real::start();
+    let mut erased = 0;
+    let mut polls = 0;
     loop {
         let erasure: Erasure = node.get(&format!("/v1/admin/erasures/{id}"), &[]).await?;
         polls = if erasure.erased == erased { polls + 1 } else { 0 };

@@ -174,7 +174,8 @@ fn report(preview: &Preview) {
         show(&format!("column {letter} ({header}): {}", field.as_deref().unwrap_or("ignored")));
     }
     if preview.encoding_guessed {
-        let (encoding, samples) = (&preview.encoding, preview.samples.join(", "));
+        let encoding = &preview.encoding;
+        let samples = preview.samples.join(", ");
         show(&format!("warning: read as {encoding}; use --encoding if these look wrong: {samples}"));
     }
     preview.warnings.iter().for_each(|warning| show(&format!("warning: {warning}")));
@@ -206,7 +207,8 @@ async fn apply(node: &Node, options: &Import, preview: &Preview) -> anyhow::Resu
     let rows: Vec<&Row> =
         preview.rows.iter().filter(|row| matches!(row.status.as_str(), "new" | "changed")).collect();
     let path = format!("/v1/admin/import/{}/apply", options.kind);
-    let (bar, mut imported) = (progress(Some(rows.len()), "rows imported"), 0);
+    let bar = progress(Some(rows.len()), "rows imported");
+    let mut imported = 0;
     let mut passwords = csv::Writer::from_writer(Vec::new());
     for batch in rows.chunks(if options.kind == "contacts" { CONTACT_BATCH } else { usize::MAX }) {
         let key = format!("{:032x}", Real::start().random());

@@ -84,8 +84,8 @@ pub(super) async fn of_cassandra(reader: RowReader<'_>) -> Vec<Finding> {
     let Some(status) = read_status(reader).await else { return Vec::new() };
     let now = Real::start().now();
     let mut findings = vec![
-        age(("backup_age", "backup"), status.backed_up_at, now, BACKUP_AGE),
-        age(("repair_age", "repair"), status.repaired_at, now, REPAIR_AGE),
+        age("backup_age", "backup", status.backed_up_at, now, BACKUP_AGE),
+        age("repair_age", "repair", status.repaired_at, now, REPAIR_AGE),
     ];
     if status.is_held() {
         findings.push(Finding::warn("restore", "deliveries and retention wait for `holdfast store release`"));
@@ -100,7 +100,7 @@ async fn read_status(reader: RowReader<'_>) -> Option<StoreStatus> {
     }
 }
 
-fn age((code, task): (&'static str, &str), at: Option<Time>, now: Time, max_hours: u64) -> Finding {
+fn age(code: &'static str, task: &str, at: Option<Time>, now: Time, max_hours: u64) -> Finding {
     let Some(hours) = at.map(|at| now.since(at) / HOUR) else {
         return Finding::warn(
             code,

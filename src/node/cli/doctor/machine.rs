@@ -17,7 +17,7 @@ pub(super) const CODES: [&str; 8] =
 pub(super) const PAGE: &str = "docs/runbook/node.md";
 
 /// Runs the checks that need no store.
-pub(super) fn look(settings: &Settings) -> Vec<Finding> {
+pub(super) fn inspect(settings: &Settings) -> Vec<Finding> {
     let running = running(&settings.store.directory);
     let findings = [
         directory(settings),
@@ -116,9 +116,9 @@ fn ports(settings: &Settings, running: bool) -> Finding {
         .listen
         .all()
         .iter()
-        .filter_map(|(name, door)| {
-            let error = open(door.address).err()?;
-            Some(format!("{name} {} ({error})", door.address))
+        .filter_map(|(name, listener)| {
+            let error = open(listener.address).err()?;
+            Some(format!("{name} {} ({error})", listener.address))
         })
         .collect();
     if taken.is_empty() {
@@ -156,8 +156,8 @@ fn files(settings: &Settings) -> Finding {
 fn certificates(settings: &Settings) -> Finding {
     let mut wrong = Vec::new();
     let mut good = 0;
-    for (name, door) in settings.listen.all() {
-        let (Some(certificate), Some(key)) = (&door.tls_certificate, &door.tls_key) else { continue };
+    for (name, listener) in settings.listen.all() {
+        let (Some(certificate), Some(key)) = (&listener.tls_certificate, &listener.tls_key) else { continue };
         let opened = match settings.listen.peer_tls() {
             Some(files) if name == "peer" => Mutual::open(files).map(drop),
             _ => Tls::open(name, certificate, key).map(drop),
@@ -175,10 +175,10 @@ fn certificates(settings: &Settings) -> Finding {
 
 fn secrets(settings: &Settings) -> Finding {
     let cassandra = &settings.store.cassandra;
-    let (key, token) =
-        (&settings.encryption.key_file, settings.encryption.vault.clone().map(|vault| vault.token_file));
+    let key = &settings.encryption.key_file;
+    let token = settings.encryption.vault.clone().map(|vault| vault.token_file);
     let files = [&settings.cluster.secret_file, &cassandra.password_file, &cassandra.tls_key, key, &token];
-    let doors = settings.listen.all().map(|(_, door)| door.tls_key.clone());
+    let doors = settings.listen.all().map(|(_, listener)| listener.tls_key.clone());
     let files = files.into_iter().flatten().cloned().chain(doors.into_iter().flatten());
     let open = |file: &std::path::PathBuf| {
         std::fs::metadata(file).is_ok_and(|found| found.permissions().mode() & 0o007 != 0)

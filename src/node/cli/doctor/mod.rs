@@ -69,7 +69,7 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
     let config: Option<PathBuf> = asked.at.config.clone();
     let settings = load(&Sources::of_process(config, flags))
         .map_err(|findings| Wrong(format!("invalid configuration\n{findings}")))?;
-    let mut findings = machine::look(&settings);
+    let mut findings = machine::inspect(&settings);
     let metrics = block_on(async { Ok(scrape(&settings).await) })?.unwrap_or_default();
     if settings.store.kind == StoreKind::Cassandra {
         findings.extend(block_on(cluster(&settings))?);
@@ -128,7 +128,8 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
 fn text(findings: &[Finding]) -> String {
     let mut lines: Vec<String> = findings.iter().map(ToString::to_string).collect();
     let count = |severity| findings.iter().filter(|finding| finding.severity == severity).count();
-    let (warned, refused) = (count(Severity::Warn), count(Severity::Refuse));
+    let warned = count(Severity::Warn);
+    let refused = count(Severity::Refuse);
     lines.push(match (refused, warned) {
         (0, 0) => "all checks passed".to_owned(),
         (0, warned) => format!("a node can start; warnings: {warned}"),

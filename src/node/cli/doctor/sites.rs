@@ -43,7 +43,8 @@ fn voters(zones: &[(u64, &str)], has_sites: bool) -> Option<Finding> {
 
 fn round_trip(zones: &[(u64, &str)], limit: u64) -> Option<Finding> {
     let (longest, zone) = *zones.iter().max()?;
-    let (measured, configured) = (longest.div_ceil(1_000), limit / 1_000);
+    let measured = longest.div_ceil(1_000);
+    let configured = limit / 1_000;
     let message = format!("{measured} ms to site {zone}; cluster.round_trip is {configured} ms");
     Some(if longest > limit {
         Finding::warn("round_trip", message)

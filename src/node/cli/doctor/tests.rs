@@ -8,15 +8,15 @@ fn settings(directory: &std::path::Path) -> Settings {
     let mut settings = Settings::default();
     settings.store.directory = directory.join("data");
     let listen = &mut settings.listen;
-    for door in [&mut listen.public, &mut listen.staff, &mut listen.ops, &mut listen.peer] {
-        door.address.set_port(0);
-        door.connections = 1;
+    for listener in [&mut listen.public, &mut listen.staff, &mut listen.ops, &mut listen.peer] {
+        listener.address.set_port(0);
+        listener.connections = 1;
     }
     settings
 }
 
 fn found(settings: &Settings, code: &str) -> Finding {
-    let findings = machine::look(settings);
+    let findings = machine::inspect(settings);
     assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), machine::CODES);
     findings.into_iter().find(|finding| finding.code == code).expect("every code is reported")
 }
@@ -25,7 +25,7 @@ fn found(settings: &Settings, code: &str) -> Finding {
 fn a_fresh_machine_passes() {
     let directory = tempfile::tempdir().expect("a directory");
     let settings = settings(directory.path());
-    for finding in machine::look(&settings) {
+    for finding in machine::inspect(&settings) {
         // The machine that runs the tests may be short of space.
         assert!(finding.severity == Severity::Ok || finding.code == "space", "{finding}");
     }

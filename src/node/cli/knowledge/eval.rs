@@ -131,7 +131,8 @@ pub(super) async fn run(options: &Eval) -> anyhow::Result<Exit> {
 }
 
 async fn embed(embedder: &Embedder, catalog: &Catalog) -> anyhow::Result<Vectors> {
-    let (inputs, mut found) = (vectors::inputs(catalog), HashMap::new());
+    let inputs = vectors::inputs(catalog);
+    let mut found = HashMap::new();
     eprintln!("embedding {} passages", inputs.len());
     for batch in inputs.chunks(BATCH) {
         found.extend(embedder.batch(batch).await.context("the embedding model failed")?);
@@ -194,7 +195,8 @@ impl Eval {
     async fn measure(&self, library: &Library, questions: Vec<Question>) -> anyhow::Result<Evaluation> {
         let chat = library.outbound.model(&library.center, Some(&CHAT.to_owned()), Feature::Answer);
         let masks = ModelMasks::of(&library.center, &Service::default());
-        let (mut trials, mut threshold) = (Vec::new(), 0);
+        let mut trials = Vec::new();
+        let mut threshold = 0;
         for question in questions {
             let scope = Scope {
                 unit: self.unit.clone(),

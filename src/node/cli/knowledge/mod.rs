@@ -198,7 +198,8 @@ fn add_folder(importer: &mut Importer, folder: &Path, prefix: &str) {
     };
     entries.sort_by_key(std::fs::DirEntry::file_name);
     for entry in entries.iter().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.')) {
-        let (path, name) = (entry.path(), format!("{prefix}{}", entry.file_name().to_string_lossy()));
+        let path = entry.path();
+        let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
         match entry.file_type() {
             Ok(kind) if kind.is_dir() => add_folder(importer, &path, &format!("{name}/")),
             Ok(kind) if kind.is_file() => importer.add(&name, || read(&path)),

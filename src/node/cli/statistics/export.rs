@@ -83,8 +83,8 @@ pub(super) async fn run(options: &Options) -> anyhow::Result<Exit> {
 
 /// Writes beside the file and renames, so that an incomplete export never has the file's name.
 async fn save(response: reqwest::Response, path: &Path) -> anyhow::Result<()> {
-    let (partial, cannot) =
-        (path.with_added_extension("partial"), || format!("cannot write {}", path.display()));
+    let partial = path.with_added_extension("partial");
+    let cannot = || format!("cannot write {}", path.display());
     let mut file = File::create(&partial).with_context(cannot)?;
     let saved = async {
         copy(response, &mut file).await?;

@@ -78,7 +78,8 @@ pub(super) async fn status(remote: &Remote) -> anyhow::Result<Exit> {
 
 pub(super) async fn check(options: &Options) -> anyhow::Result<Exit> {
     let (DateRange { from, to }, node) = (options.range()?, Node::of(&options.node)?);
-    let (bar, mut printed) = (progress(None, "journals"), BTreeSet::new());
+    let bar = progress(None, "journals");
+    let mut printed = BTreeSet::new();
     let mut page: CheckPage = node.get(CHECK, &[("from", &from), ("to", &to)]).await?;
     loop {
         show(&bar, &page.progress);
@@ -97,9 +98,11 @@ pub(super) async fn check(options: &Options) -> anyhow::Result<Exit> {
 }
 
 pub(super) async fn rebuild(options: &Options) -> anyhow::Result<Exit> {
-    let (range, node) = (options.range()?, Node::of(&options.node)?);
+    let range = options.range()?;
+    let node = Node::of(&options.node)?;
     let requested: Rebuild = node.post("/statistics/rebuild", &range).await?;
-    let (bar, runtime) = (progress(None, "journals"), Real::start());
+    let bar = progress(None, "journals");
+    let runtime = Real::start();
     loop {
         let status: Status = with_retries(|| node.get(STATUS, &[])).await.context(
             "the rebuild continues, but its progress is unknown; run `holdfast statistics status`",

@@ -87,7 +87,7 @@ fn read(listener: &'static str, certificate: &Path, key: &Path) -> Result<Arc<Se
     let (chain, private) = pair(certificate, key)?;
     let ends = ends(&chain);
     let mut config = ServerConfig::builder().with_no_client_auth().with_single_cert(chain, private)?;
-    tell_end(listener, ends);
+    report_expiry(listener, ends);
     config.alpn_protocols = vec![b"http/1.1".to_vec()];
     Ok(Arc::new(config))
 }
@@ -99,7 +99,7 @@ fn ends(chain: &[CertificateDer<'_>]) -> Option<i64> {
 }
 
 /// Exports the expiry of the active certificate as a metric.
-fn tell_end(listener: &'static str, ends: Option<i64>) {
+fn report_expiry(listener: &'static str, ends: Option<i64>) {
     if let Some(ends) = ends {
         holdfast_store::metrics::listeners().certificate_ends.with_label_values(&[listener]).set(ends);
     }

@@ -11,7 +11,7 @@ use rustls::server::WebPkiClientVerifier;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
 
 use super::super::super::config::PeerTls;
-use super::{Renew, TlsError, certificates, changed_at, ends, pair, problem, tell_end};
+use super::{Renew, TlsError, certificates, changed_at, ends, pair, problem, report_expiry};
 
 /// The modification times of the certificate, the key and the CA file.
 type Changed = [Option<SystemTime>; 3];
@@ -95,6 +95,6 @@ fn read(files: &PeerTls) -> Result<(Arc<ServerConfig>, Arc<ClientConfig>), TlsEr
     let outward = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
     let ends = ends(&chain);
     let outward = outward.with_root_certificates(roots).with_client_auth_cert(chain, key)?;
-    tell_end("peer", ends);
+    report_expiry("peer", ends);
     Ok((Arc::new(inward), Arc::new(outward)))
 }

@@ -37,7 +37,8 @@ impl Fixture {
         let session = builder.build().await.expect("a session through the proxy");
         let insert = session.prepare(format!("INSERT INTO hf_proxy.{table} (k, v) VALUES (?, ?)")).await;
         let select = session.prepare(format!("SELECT v FROM hf_proxy.{table} WHERE k = ?")).await;
-        let (insert, select) = (insert.expect("a valid statement"), select.expect("a valid statement"));
+        let insert = insert.expect("a valid statement");
+        let select = select.expect("a valid statement");
         let salt = holdfast::runtime::Real::start().random();
         Some(Self { proxy, session, insert, select, salt })
     }

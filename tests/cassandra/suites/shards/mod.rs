@@ -1,7 +1,7 @@
 //! Real shard workers on Cassandra: crashes followed by a new generation, and a node that is fenced while
 //! running.
 
-pub mod life;
+pub mod harness;
 
 use std::time::{Duration, Instant};
 
@@ -13,7 +13,7 @@ use holdfast::store::reading;
 use holdfast::store::rows::Rows as _;
 use holdfast::types::{JournalId, Seq, SessionId};
 
-use self::life::{Life, Node, customer};
+use self::harness::{Harness, Node, customer};
 use crate::contact_points;
 
 /// The number of sessions in a run. It exceeds the number of shards, so some sessions share a shard.
@@ -24,7 +24,7 @@ const SESSIONS: u64 = 12;
 #[test]
 fn acknowledged_messages_survive_restart() {
     let Some(points) = contact_points() else { return };
-    let run = life::Run::new(points);
+    let run = harness::Run::new(points);
     let all: Vec<_> = (1..=SESSIONS).map(|number| run.session(number)).collect();
     let before = run.live(async |node| {
         for id in &all {
@@ -53,7 +53,8 @@ fn acknowledged_messages_survive_restart() {
     // The next node completes any unfinished archiving.
     run.live(async |node| {
         for id in &all {
-            let (proof, removed) = (recorded(&node, *id).await, gone(&node, *id).await);
+            let proof = recorded(&node, *id).await;
+            let removed = gone(&node, *id).await;
             assert!(proof > Seq(0) && removed, "only the record remains");
             assert_eq!(node.page(*id).await.phase, Phase::Stopped);
         }
@@ -67,7 +68,7 @@ fn acknowledged_messages_survive_restart() {
 #[test]
 fn fenced_node_acknowledges_nothing() {
     let Some(points) = contact_points() else { return };
-    let run = life::Run::new(points);
+    let run = harness::Run::new(points);
     let id = run.session(1);
     run.live(async |old| {
         surely(async || old.create(id).await).await;
@@ -95,9 +96,9 @@ fn measure_concurrent_fence_checks() {
     let Some(points) = contact_points() else { return };
     for (round, in_flight) in [(0, 1), (0, 2), (0, 4), (1, 1), (1, 2), (1, 4)] {
         for customers in [1, 100] {
-            let run = life::Run::new(points.clone());
+            let run = harness::Run::new(points.clone());
             let pace = CheckPace { in_flight, ..CheckPace::default() };
-            let (rate, p50, fence_checks) = life::runtime().block_on(async {
+            let (rate, p50, fence_checks) = harness::runtime().block_on(async {
                 let node = run.node_with(pace).await;
                 let before = holdfast::metrics::shard().looks.get();
                 let sends =
@@ -120,7 +121,8 @@ fn measure_concurrent_fence_checks() {
 #[expect(clippy::disallowed_methods, reason = "the test measures real elapsed time")]
 async fn sends(node: &Node, id: SessionId, time: Duration) -> Vec<Duration> {
     accepted(&node.create(id).await);
-    let (began, mut took) = (Instant::now(), Vec::new());
+    let began = Instant::now();
+    let mut took = Vec::new();
     while began.elapsed() < time {
         let sent = Instant::now();
         accepted(
@@ -135,7 +137,7 @@ async fn sends(node: &Node, id: SessionId, time: Duration) -> Vec<Duration> {
 
 /// Expects success. Returns the seq, and whether the command was a duplicate.
 #[track_caller]
-pub fn accepted(answer: &life::Answer) -> (Seq, bool) {
+pub fn accepted(answer: &harness::Answer) -> (Seq, bool) {
     let receipt = answer.as_ref().unwrap_or_else(|error| panic!("the command failed: {error}"));
     (receipt.seq, receipt.repeated)
 }
@@ -144,7 +146,7 @@ pub fn accepted(answer: &life::Answer) -> (Seq, bool) {
 const TRIES: usize = 5;
 
 /// Retries with the same id while the outcome is unknown, as a client does.
-pub async fn answered(ask: impl AsyncFn() -> life::Answer) -> life::Answer {
+pub async fn answered(ask: impl AsyncFn() -> harness::Answer) -> harness::Answer {
     for _ in 1..TRIES {
         match ask().await {
             Err(RequestError::Unknown) => {}
@@ -155,7 +157,7 @@ pub async fn answered(ask: impl AsyncFn() -> life::Answer) -> life::Answer {
 }
 
 /// Like [`answered`], but expects success.
-pub async fn surely(ask: impl AsyncFn() -> life::Answer) -> (Seq, bool) {
+pub async fn surely(ask: impl AsyncFn() -> harness::Answer) -> (Seq, bool) {
     accepted(&answered(ask).await)
 }
 
@@ -172,8 +174,8 @@ pub async fn recorded(node: &Node, id: SessionId) -> Seq {
 
 /// Waits until the journal is deleted and the session is unlisted.
 pub async fn gone(node: &Node, id: SessionId) -> bool {
-    let (journal, shard) =
-        (JournalId::Session(id), holdfast::shard::api::place::shard_of_session(id, Life::SHARDS));
+    let journal = JournalId::Session(id);
+    let shard = holdfast::shard::api::place::shard_of_session(id, Harness::SHARDS);
     for _ in 0..500 {
         let read = reading::open(&*node.rows, &journal).await;
         let listed = reading::active(&*node.rows, shard).await;

@@ -25,10 +25,10 @@ use holdfast::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
 use tokio::sync::Notify;
 
 use super::super::owner::Owner;
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::super::through::Through;
 use super::AB;
-use crate::suites::shards::life::{Node, Run, customer};
+use crate::suites::shards::harness::{Node, Run, customer};
 use crate::suites::shards::{answered, gone, recorded, surely};
 
 // -- F12 --
@@ -36,7 +36,8 @@ use crate::suites::shards::{answered, gone, recorded, surely};
 /// The session id is derived from the idempotency key, so a retry finds the first session even at another
 /// edge or after a takeover.
 pub async fn a_session_is_created_twice(play: &Play<'_>, kept: bool) {
-    let created = play.lives(move |run| [0, 1].map(|_| run.live(async |node| created(&node, kept).await)));
+    let created =
+        play.full_nodes(move |run| [0, 1].map(|_| run.live(async |node| created(&node, kept).await)));
     let [first, again] = created.await;
     play.history.must("P3: one creation made two sessions", first == again);
 }
@@ -44,7 +45,8 @@ pub async fn a_session_is_created_twice(play: &Play<'_>, kept: bool) {
 /// Creates a session through a new edge, with a fixed idempotency key if `keyed`, or else a random id.
 async fn created(node: &Node, keyed: bool) -> SessionId {
     let signer = Signer::new(&node.router.secret());
-    let (router, audit) = (node.router.clone(), Arc::new(|_| {}));
+    let router = node.router.clone();
+    let audit = Arc::new(|_| {});
     let edge = ApiState::new((router, signer), Real::start(), audit, Default::default(), None);
     let key = Key(keyed.then(|| "a key of 128 random bits".to_owned()));
     let id = key.session(&edge, "support", &Caller::Anonymous);
@@ -55,7 +57,7 @@ async fn created(node: &Node, keyed: bool) -> SessionId {
 
 /// The record keeps message ids, so a retry after archiving gets the original response.
 pub async fn the_record_forgets_ids(play: &Play<'_>, kept: bool) {
-    let told = play.lives(move |run| {
+    let response = play.full_nodes(move |run| {
         let id = run.session(1);
         let first = run.live(async |_| {
             let node =
@@ -70,7 +72,7 @@ pub async fn the_record_forgets_ids(play: &Play<'_>, kept: bool) {
         let again = run.live(async |node| answered(async || node.say(id, "m", "hello").await).await);
         (first, again.map(|receipt| receipt.seq).ok())
     });
-    let (first, again) = told.await;
+    let (first, again) = response.await;
     play.history.must("P3: a retry after archiving got a different response", again == Some(first));
 }
 
@@ -88,7 +90,8 @@ fn without_ids(mutation: &mut Mutation) {
         return;
     }
     // The journal id only affects the key, so any id will do.
-    let (mut parts, any) = (Parts::default(), holdfast::types::JournalId::Session(SessionId([0; 16])));
+    let mut parts = Parts::default();
+    let any = holdfast::types::JournalId::Session(SessionId([0; 16]));
     for (seq, body) in record::read_part(value).expect("the record part should decode") {
         let mut event = codec::decode_event(seq, &body).expect("the event should decode");
         event.id = None;
@@ -107,7 +110,7 @@ const SECOND: &str = "between";
 
 /// A message with an unknown outcome may be stored. Retrying it with a new id duplicates it.
 pub async fn a_refusal_is_taken_for_a_no(play: &Play<'_>, kept: bool) {
-    let texts = play.lives(move |run| {
+    let texts = play.full_nodes(move |run| {
         let id = run.session(1);
         run.live(async |_| refused_and_adopted(&run, id, kept).await)
     });
@@ -117,8 +120,9 @@ pub async fn a_refusal_is_taken_for_a_no(play: &Play<'_>, kept: bool) {
 /// Delays the store's response to the first owner until the second owner has adopted the message. Then
 /// resends the message to the second owner.
 async fn refused_and_adopted(run: &Run, id: SessionId, kept: bool) -> Vec<String> {
-    let (stored, told) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
-    let old = run.node_over(CheckPace::default(), |rows| late(rows, &stored, &told)).await;
+    let stored = Arc::new(Notify::new());
+    let response = Arc::new(Notify::new());
+    let old = run.node_over(CheckPace::default(), |rows| late(rows, &stored, &response)).await;
     surely(async || old.create(id).await).await;
     surely(async || old.say(id, "m1", "before").await).await;
     let answer = old.say(id, "m2", SECOND);
@@ -126,7 +130,7 @@ async fn refused_and_adopted(run: &Run, id: SessionId, kept: bool) -> Vec<String
         stored.notified().await;
         let new = run.node().await;
         surely(async || new.say(id, "m1", "before").await).await;
-        told.notify_one();
+        response.notify_one();
         new
     };
     let (answer, new) = futures_util::future::join(answer, taken_over).await;
@@ -136,16 +140,19 @@ async fn refused_and_adopted(run: &Run, id: SessionId, kept: bool) -> Vec<String
 }
 
 /// A store that delays the response to the write of [`SECOND`].
-fn late(rows: Arc<dyn Rows>, stored: &Arc<Notify>, told: &Arc<Notify>) -> Arc<dyn Rows> {
-    let (stored, told) = (stored.clone(), told.clone());
+fn late(rows: Arc<dyn Rows>, stored: &Arc<Notify>, response: &Arc<Notify>) -> Arc<dyn Rows> {
+    let stored = stored.clone();
+    let response = response.clone();
     Arc::new(Through::writing(rows, move |rows, batch| {
-        let (write, late) = (rows.write(batch.clone()), batch.mutations.iter().any(is_second));
-        let (stored, told) = (stored.clone(), told.clone());
+        let write = rows.write(batch.clone());
+        let late = batch.mutations.iter().any(is_second);
+        let stored = stored.clone();
+        let response = response.clone();
         Box::pin(async move {
             let outcome = write.await;
             if late {
                 stored.notify_one();
-                told.notified().await;
+                response.notified().await;
             }
             outcome
         })
@@ -180,7 +187,8 @@ pub async fn capacity_is_granted_where_it_is_soft(play: &Play<'_>, kept: bool) {
 
 /// A reservation counts only once it is published, so an evicted owner cannot grant one.
 pub async fn a_deposed_owner_grants_capacity(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (at_work(play).await, Owner::new(play, 2));
+    let mut e0 = at_work(play).await;
+    let mut e1 = Owner::new(play, 2);
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
     play.land_all(&e1.take(), &AB).await;
@@ -199,7 +207,7 @@ pub async fn a_deposed_owner_grants_capacity(play: &Play<'_>, kept: bool) {
 /// An evicted node cannot publish, so it makes no offers even if it hosts the agent, the customer and a
 /// matchmaker. Otherwise the agent would get offers from both nodes.
 pub async fn a_deposed_node_goes_on_offering(play: &Play<'_>, kept: bool) {
-    let offers = play.lives(move |run| {
+    let offers = play.full_nodes(move |run| {
         run.live(async |_| {
             let over = |rows| if kept { rows } else { Arc::new(Through::blind(rows)) as Arc<dyn Rows> };
             let old = run.node_over(CheckPace::default(), over).await;
@@ -211,9 +219,10 @@ pub async fn a_deposed_node_goes_on_offering(play: &Play<'_>, kept: bool) {
             .await;
             works(&old, "ready", AgentAct::State { ready: true, reason: None }).await;
             let new = run.node().await;
-            let agent = new.told(async |router| router.agent(ann()).await).await;
+            let agent = new.query(async |router| router.agent(ann()).await).await;
             assert!(agent.ready, "the new node should see the agent as ready");
-            let (there, here) = (run.session(1), run.session(2));
+            let there = run.session(1);
+            let here = run.session(2);
             let began = if kept {
                 old.create(there).await.is_ok()
             } else {

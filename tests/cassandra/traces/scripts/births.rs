@@ -12,7 +12,7 @@ use holdfast::store::codec::cluster::{Cluster, KEY};
 use holdfast::store::rows::{FenceKey, Rows, Table, WriteError};
 
 use super::super::owner::Owner;
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::super::through::Through;
 use super::AB;
 
@@ -54,7 +54,8 @@ pub async fn a_generation_reads_early(play: &Play<'_>, kept: bool) {
     write_cluster_row(play).await;
     let second = born(play, if kept { None } else { Some(Ok(())) }).await.expect("the generation starts");
     let mut e1 = Owner::of_generation(play, second, 1);
-    let (heads, journal) = (e1.read_heads(AB).await, e1.read_journal(AB).await);
+    let heads = e1.read_heads(AB).await;
+    let journal = e1.read_journal(AB).await;
     play.land_all(&m, &AB).await;
     e0.look(AB).await;
     fenced(play).await;
@@ -63,7 +64,9 @@ pub async fn a_generation_reads_early(play: &Play<'_>, kept: bool) {
 
 /// Writes the cluster row with E0's generation as the latest.
 async fn write_cluster_row(play: &Play<'_>) {
-    let (generation, shards, secret) = (play.generation, 1, [7; 32]);
+    let generation = play.generation;
+    let shards = 1;
+    let secret = [7; 32];
     let cluster = Cluster { generation, fenced_below: generation, shards, secret, replication: None };
     let key = (Bytes::from_static(KEY.0), Bytes::from_static(KEY.1));
     let found = async |rows: Arc<dyn Rows>| {

@@ -4,12 +4,13 @@
 
 use super::super::flight::Flight;
 use super::super::owner::{Opened, Owner};
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::{A, AB, BC};
 
 /// Rule 16: the record is written only after the last event is published, not merely stored.
 pub async fn the_record_is_early(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     play.land_all(&e0.bear("m"), &AB).await;
     e0.look(AB).await;
     let close = e0.append("close");
@@ -31,13 +32,15 @@ pub async fn the_record_is_early(play: &Play<'_>, kept: bool) {
 
 /// Rule 5: the record is read after all other reads have completed.
 pub async fn the_record_is_read_first(play: &Play<'_>, kept: bool) {
-    let (e0, mut e1) = (closed(play).await, Owner::new(play, 2));
+    let e0 = closed(play).await;
+    let mut e1 = Owner::new(play, 2);
     play.fence(e0.incarnation, AB).await;
     let early = !kept && e1.finds_record(AB).await;
     assert!(!early, "the record is not stored yet");
     play.land(&e0.record(), &AB).await;
     play.land(&e0.delete(), &AB).await;
-    let (heads, journal) = (e1.read_heads(AB).await, e1.read_journal(AB).await);
+    let heads = e1.read_heads(AB).await;
+    let journal = e1.read_journal(AB).await;
     if !(kept && e1.finds_record(AB).await) {
         e1.adopt(&heads, journal);
     }
@@ -45,11 +48,13 @@ pub async fn the_record_is_read_first(play: &Play<'_>, kept: bool) {
 
 /// Rule 5: the record must be read.
 pub async fn the_record_is_not_read(play: &Play<'_>, kept: bool) {
-    let (e0, mut e1) = (closed(play).await, Owner::new(play, 2));
+    let e0 = closed(play).await;
+    let mut e1 = Owner::new(play, 2);
     play.land(&e0.record(), &AB).await;
     play.land(&e0.delete(), &AB).await;
     play.fence(e0.incarnation, AB).await;
-    let (heads, journal) = (e1.read_heads(AB).await, e1.read_journal(AB).await);
+    let heads = e1.read_heads(AB).await;
+    let journal = e1.read_journal(AB).await;
     if !(kept && e1.finds_record(AB).await) {
         e1.adopt(&heads, journal);
     }
@@ -57,7 +62,8 @@ pub async fn the_record_is_not_read(play: &Play<'_>, kept: bool) {
 
 /// Rule 16: the journal is deleted only after the record is stored.
 pub async fn the_journal_is_deleted_early(play: &Play<'_>, kept: bool) {
-    let (e0, mut e1) = (closed(play).await, Owner::new(play, 2));
+    let e0 = closed(play).await;
+    let mut e1 = Owner::new(play, 2);
     let record: Flight = e0.record();
     if record.is_stored() || !kept {
         play.land(&e0.delete(), &AB).await;
@@ -68,7 +74,8 @@ pub async fn the_journal_is_deleted_early(play: &Play<'_>, kept: bool) {
 
 /// Rule 15: a session with a client-supplied id is read before it is created, even if it is not listed.
 pub async fn created_unread(play: &Play<'_>, kept: bool) {
-    let (e0, mut e1) = (closed(play).await, Owner::new(play, 2));
+    let e0 = closed(play).await;
+    let mut e1 = Owner::new(play, 2);
     play.land(&e0.record(), &AB).await;
     play.fence(e0.incarnation, AB).await;
     assert!(!play.lists(AB).await, "the archived session is not listed");
@@ -82,23 +89,26 @@ pub async fn created_unread(play: &Play<'_>, kept: bool) {
 /// Rule 16: an owner that finds a record rewrites it before deleting the journal, because the original write
 /// may have reached only one replica.
 pub async fn a_found_record_is_trusted(play: &Play<'_>, kept: bool) {
-    let (e0, mut e1, mut e2) = (closed(play).await, Owner::new(play, 2), Owner::new(play, 3));
-    finishes(play, (&e0, &mut e1), kept).await;
+    let e0 = closed(play).await;
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
+    finishes(play, &e0, &mut e1, kept).await;
     e2.open(BC).await;
 }
 
 /// Rule 16: the record is also rewritten before the session is unlisted.
 pub async fn a_found_record_is_trusted_and_unlisted(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (closed(play).await, Owner::new(play, 2));
+    let mut e0 = closed(play).await;
+    let mut e1 = Owner::new(play, 2);
     play.land(&e0.list(), &AB).await;
-    finishes(play, (&e0, &mut e1), kept).await;
+    finishes(play, &e0, &mut e1, kept).await;
     let timestamp = e1.stamps.draw();
     play.land(&play.unlisting(e0.place, timestamp), &BC).await;
     play.history.listed(play.lists(BC).await || e1.finds_record(BC).await);
 }
 
 /// E1 finds E0's record on a single replica, and completes the archiving.
-async fn finishes(play: &Play<'_>, (e0, e1): (&Owner<'_, '_>, &mut Owner<'_, '_>), kept: bool) {
+async fn finishes(play: &Play<'_>, e0: &Owner<'_, '_>, e1: &mut Owner<'_, '_>, kept: bool) {
     let record = e0.record();
     play.land(&record, &[A]).await;
     play.fence(e0.incarnation, BC).await;

@@ -7,12 +7,13 @@ use holdfast::store::rows::{FenceKey, fences};
 
 use super::super::flight::Flight;
 use super::super::owner::Owner;
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::AB;
 
 /// Rule 4: the previous owner is fenced before its successor reads the journal.
 pub async fn nobody_is_fenced(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     if kept {
         play.fence(e0.incarnation, AB).await;
@@ -24,7 +25,9 @@ pub async fn nobody_is_fenced(play: &Play<'_>, kept: bool) {
 
 /// Trace F1: E1 gets the shard and dies before it has fenced E0.
 pub async fn only_the_last_is_fenced(play: &Play<'_>, kept: bool) {
-    let (mut e0, e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     let m = e0.bear("m");
     play.fence(e1.incarnation, AB).await;
     if kept {
@@ -37,7 +40,9 @@ pub async fn only_the_last_is_fenced(play: &Play<'_>, kept: bool) {
 
 /// Trace F1: E1 releases a shard before recovering it. E1 needs no fence, but E0 still does.
 pub async fn a_shard_is_handed_on_unrecovered(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     let m = e0.bear("m");
     e1.end();
     if kept {
@@ -50,7 +55,8 @@ pub async fn a_shard_is_handed_on_unrecovered(play: &Play<'_>, kept: bool) {
 
 /// Trace F5: the shard is moved although its owner has not released it and has not been evicted.
 pub async fn a_shard_is_moved_live(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     if kept {
         // Without a release, the owner must be evicted and therefore fenced.
@@ -64,7 +70,8 @@ pub async fn a_shard_is_moved_live(play: &Play<'_>, kept: bool) {
 
 /// Rule 13: the worker stops before the release is proposed.
 pub async fn released_and_goes_on(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     if kept {
         e0.end();
@@ -77,7 +84,8 @@ pub async fn released_and_goes_on(play: &Play<'_>, kept: bool) {
 
 /// Fences have no TTL and are never deleted.
 pub async fn fences_vanish(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
@@ -91,8 +99,10 @@ pub async fn fences_vanish(play: &Play<'_>, kept: bool) {
 /// Trace F8: the second generation claims its number and crashes. The third must fence every generation from
 /// `fenced_below` on.
 pub async fn only_the_last_generation_is_fenced(play: &Play<'_>, kept: bool) {
-    let (first, third) = (play.generation, play.generation + 2);
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::of_generation(play, third, 1));
+    let first = play.generation;
+    let third = play.generation + 2;
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::of_generation(play, third, 1);
     let m = e0.bear("m");
     for generation in if kept { first..third } else { third - 1..third } {
         play.fence(FenceKey { generation, number: 0 }, AB).await;
@@ -104,7 +114,8 @@ pub async fn only_the_last_generation_is_fenced(play: &Play<'_>, kept: bool) {
 
 /// Trace F8: a generation is fenced in every bucket, because a fence check reads only one.
 pub async fn only_one_bucket_is_fenced(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 17), Owner::of_generation(play, play.generation + 1, 1));
+    let mut e0 = Owner::new(play, 17);
+    let mut e1 = Owner::of_generation(play, play.generation + 1, 1);
     let m = e0.bear("m");
     let mut rows = fences::mutations(FenceKey { generation: play.generation, number: 0 });
     if !kept {

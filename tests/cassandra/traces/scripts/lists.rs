@@ -6,13 +6,14 @@ use holdfast::store::journal::lists::ListClock;
 
 use super::super::flight::Flight;
 use super::super::owner::Owner;
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::AB;
 
 /// Rule 14: the first acknowledgement waits until the active-list row is stored.
 pub async fn the_active_row_is_not_awaited(play: &Play<'_>, kept: bool) {
     let mut e0 = Owner::new(play, 1);
-    let (m, _nowhere) = (e0.bear("m"), e0.list());
+    let m = e0.bear("m");
+    let _nowhere = e0.list();
     e0.waits_for_list = kept;
     play.land_all(&m, &AB).await;
     e0.look(AB).await;
@@ -80,7 +81,8 @@ pub async fn wakes_unlisted(play: &Play<'_>, kept: bool) {
 /// E0, with a session that is listed and has a published event.
 async fn listed<'p, 's>(play: &'p Play<'s>) -> Owner<'p, 's> {
     let mut e0 = Owner::new(play, 1);
-    let (m, row) = (e0.bear("m"), e0.list());
+    let m = e0.bear("m");
+    let row = e0.list();
     play.land_all(&m, &AB).await;
     play.land(&row, &AB).await;
     e0.look(AB).await;

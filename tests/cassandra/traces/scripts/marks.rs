@@ -8,7 +8,7 @@ use holdfast::store::journal::lists::{ActiveList, ListPosition};
 use holdfast::types::{JournalId, SessionId};
 
 use super::super::owner::Owner;
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::AB;
 
 /// Enough deleted rows to make the list advance its mark.
@@ -64,7 +64,8 @@ pub async fn a_mark_passes_a_row_on_its_way(play: &Play<'_>, kept: bool) {
 
 /// An owner must not move the mark beyond an earlier owner's row until that row has been replaced.
 pub async fn a_mark_passes_a_row_that_was_found(play: &Play<'_>, kept: bool) {
-    let (e0, mut e1) = (listed(play).await, Owner::new(play, 2));
+    let e0 = listed(play).await;
+    let mut e1 = Owner::new(play, 2);
     play.fence(e0.incarnation, AB).await;
     let found = play.places(AB).await.into_iter().map(|place| (place, play.id.clone())).collect::<Vec<_>>();
     assert_eq!(found.len(), 1, "the session should have exactly one active-list row");
@@ -75,7 +76,8 @@ pub async fn a_mark_passes_a_row_that_was_found(play: &Play<'_>, kept: bool) {
 
 /// An owner writes a mark only after reading the whole list.
 pub async fn a_mark_of_an_unread_list(play: &Play<'_>, kept: bool) {
-    let (e0, mut e1) = (listed(play).await, Owner::new(play, 2));
+    let e0 = listed(play).await;
+    let mut e1 = Owner::new(play, 2);
     play.fence(e0.incarnation, AB).await;
     let mut listing = ActiveList::new(e1.epoch);
     listing.found(ListPosition::default(), &[], !kept);
@@ -85,7 +87,8 @@ pub async fn a_mark_of_an_unread_list(play: &Play<'_>, kept: bool) {
 /// E0, with a session that is listed and has a published event.
 async fn listed<'p, 's>(play: &'p Play<'s>) -> Owner<'p, 's> {
     let mut e0 = Owner::new(play, 1);
-    let (m, row) = (e0.bear("m"), e0.list());
+    let m = e0.bear("m");
+    let row = e0.list();
     play.land_all(&m, &AB).await;
     play.land(&row, &AB).await;
     e0.look(AB).await;

@@ -2,20 +2,20 @@
 //! without its rule. The tables below map each script to the model mutations and protocol traces it replays.
 
 mod above;
+mod adoption;
 mod births;
 mod ending;
+mod fence_checks;
 mod fencing;
 mod lists;
-mod looking;
 mod marks;
 mod projections;
-mod taking;
 mod torn;
 mod twice;
 
 use std::pin::Pin;
 
-use super::stage::{Pair, Play};
+use super::testbed::{Pair, Play};
 
 /// A running script.
 pub type Playing<'a> = Pin<Box<dyn Future<Output = ()> + 'a>>;

@@ -9,7 +9,7 @@ use holdfast::store::rows::{Mutation, Table};
 
 use super::super::flight::Flight;
 use super::super::owner::Owner;
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::AB;
 
 /// A stand-in for a wall-clock timestamp. It is large because, in a new cluster, wall-clock timestamps exceed
@@ -19,7 +19,8 @@ const CLOCK: i64 = i64::MAX - 4_000;
 /// Without the rule, E0 writes a record head that shows an unpublished event. E1's epoch start excludes that
 /// event, but E1 does not overwrite the head.
 pub async fn a_projection_of_what_is_not_published(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     play.land_all(&e0.bear("m"), &AB).await;
     e0.look(AB).await;
     let n = e0.append("n");
@@ -42,7 +43,8 @@ pub async fn a_projection_of_what_is_not_published(play: &Play<'_>, kept: bool) 
 
 /// E0's clock is fast, E1's is slow, and E0's last record head arrives late.
 pub async fn projections_by_clocks(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     play.land_all(&e0.bear("m"), &AB).await;
     e0.look(AB).await;
     let late = head(play, &e0.published(), if kept { stamp(e0.epoch, 1) } else { CLOCK + 2_000 });

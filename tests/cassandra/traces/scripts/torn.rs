@@ -8,12 +8,13 @@ use holdfast::store::journal::row::Stored;
 use holdfast::types::Seq;
 
 use super::super::owner::Owner;
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::AB;
 
 /// Half a decision is stored and published, and the next owner drops it.
 pub async fn half_a_decision_is_published(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let parts = e0.decide(&["m, half", "m, whole"]);
     e0.publishes_halves = !kept;
     play.land_all(&[e0.epoch_start(), parts[0].clone()], &AB).await;
@@ -24,7 +25,8 @@ pub async fn half_a_decision_is_published(play: &Play<'_>, kept: bool) {
 
 /// The next owner finds half a decision and continues from it.
 pub async fn a_torn_decision_is_adopted(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let parts = e0.decide(&["m, half", "m, whole"]);
     play.land_all(&[e0.epoch_start(), parts[0].clone()], &AB).await;
     play.fence(e0.incarnation, AB).await;
@@ -37,7 +39,8 @@ pub async fn a_torn_decision_is_adopted(play: &Play<'_>, kept: bool) {
 /// Half a decision is published, and a later watermark covers it. The next owner ignores the watermark and
 /// drops the published event.
 pub async fn a_torn_tail_is_dropped_though_published(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     play.land_all(&e0.bear("l"), &AB).await;
     let half = e0.append_part("m, half", 1);
     let _nowhere = e0.append("m, whole");

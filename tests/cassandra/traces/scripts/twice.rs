@@ -10,7 +10,7 @@ use holdfast::store::rows::Rows;
 use holdfast::types::Seq;
 
 use super::super::owner::Owner;
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::AB;
 
 /// Trace F7: a worker that has lost its state must not continue in the same incarnation.
@@ -33,7 +33,8 @@ pub async fn goes_on_without_memory(play: &Play<'_>, kept: bool) {
 
 /// Rule 9: deduplication includes adopted events.
 pub async fn ids_are_not_looked_up(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     play.land_all(&e0.bear("m"), &AB).await;
     e0.look(AB).await;
     play.fence(e0.incarnation, AB).await;
@@ -48,7 +49,8 @@ pub async fn ids_are_not_looked_up(play: &Play<'_>, kept: bool) {
 
 /// Rule 9: a message id that is too old to be in memory is looked up in the journal.
 pub async fn old_ids_are_not_paged_for(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let mut flights = e0.bear("message 0").to_vec();
     for number in 1..=ids::WINDOW {
         flights.push(e0.append(&format!("message {number}")));
@@ -77,7 +79,8 @@ pub async fn old_ids_are_not_paged_for(play: &Play<'_>, kept: bool) {
 
 /// Rule 9: every retry carries the `after` of the first attempt. E1's id window holds one event.
 pub async fn after_is_renewed(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     play.land_all(&e0.bear("m"), &AB).await;
     let n = e0.append("n");
     play.land(&n, &AB).await;
@@ -120,7 +123,9 @@ pub async fn a_stale_owner_accepts(play: &Play<'_>, kept: bool) {
 
 /// Rule 9: the search for an old id follows the chain. Other rows are not part of the journal.
 pub async fn rows_off_the_chain_are_found(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     play.land_all(&e0.bear("l"), &AB).await;
     e0.look(AB).await;
     let ghost = e0.append("m");
@@ -145,7 +150,7 @@ pub async fn rows_off_the_chain_are_found(play: &Play<'_>, kept: bool) {
         play.land(&m, &AB).await;
         e1.look(AB).await;
     }
-    play.history.told("m", true);
+    play.history.record_response("m", true);
     play.fence(e1.incarnation, AB).await;
     e2.open(AB).await;
 }

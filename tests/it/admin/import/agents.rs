@@ -43,14 +43,14 @@ async fn agents_are_imported_as_one_version_with_working_passwords() {
     );
     assert_eq!(shown["rows"][3]["problems"][0]["message"], "unknown queue `suport`; did you mean `support`?");
     assert_eq!((&shown["encoding"], &shown["samples"][0]), (&json!("windows-1252"), &json!("Jörg")));
-    assert_eq!(apply(&node, "agents", (&shown, "k"), &json!({ "rows": shown["rows"] })).await.status, 422);
+    assert_eq!(apply(&node, "agents", &shown, "k", &json!({ "rows": shown["rows"] })).await.status, 422);
     assert_eq!(
         configuration(&node).await,
         before,
         "neither a preview nor a rejected request stores anything"
     );
 
-    let applied = apply(&node, "agents", (&shown, "k"), &valid_rows(&shown)).await.good();
+    let applied = apply(&node, "agents", &shown, "k", &valid_rows(&shown)).await.good();
     assert_eq!(applied["version"].as_u64(), shown["version"].as_u64().map(|version| version + 1));
     let [new] = &applied["passwords"].as_array().unwrap()[..] else { panic!("{applied}") };
     assert!(signs_in(&node, "joerg", &new["password"]).await);
@@ -76,13 +76,13 @@ async fn agents_are_imported_as_one_version_with_working_passwords() {
 
 async fn retries_get_the_same_passwords(node: &Node, shown: &Value, first: &Value) {
     let rows = valid_rows(shown);
-    assert_eq!(apply(node, "agents", (shown, "k"), &rows).await.good(), *first);
-    assert_eq!(apply(node, "agents", (shown, "other"), &rows).await.good()["passwords"], json!([]));
+    assert_eq!(apply(node, "agents", shown, "k", &rows).await.good(), *first);
+    assert_eq!(apply(node, "agents", shown, "other", &rows).await.good()["passwords"], json!([]));
 
     let edit = preview(node, "agents", "name,capacity\njoerg,7\n").await;
-    apply(node, "agents", (&edit, "edit"), &valid_rows(&edit)).await.good();
-    assert_eq!(apply(node, "agents", (shown, "k"), &rows).await.good()["passwords"], first["passwords"]);
-    assert_eq!(apply(node, "agents", (shown, "other"), &rows).await.code(), "version_conflict");
+    apply(node, "agents", &edit, "edit", &valid_rows(&edit)).await.good();
+    assert_eq!(apply(node, "agents", shown, "k", &rows).await.good()["passwords"], first["passwords"]);
+    assert_eq!(apply(node, "agents", shown, "other", &rows).await.code(), "version_conflict");
     assert!(configuration(node).await.contains("capacity = 7"), "the other admin's change stays");
 }
 
@@ -96,7 +96,7 @@ async fn lost_passwords_are_reset(node: &Node, lost: &Value) {
     let shown = with("reset").await.good();
     assert_eq!(statuses(&shown), ["2 changed", "3 unchanged"]);
     let body = json!({ "rows": shown["rows"], "passwords": "reset" });
-    let applied = apply(node, "agents", (&shown, "reset"), &body).await.good();
+    let applied = apply(node, "agents", &shown, "reset", &body).await.good();
     assert!(signs_in(node, "joerg", &applied["passwords"][0]["password"]).await);
     assert!(!signs_in(node, "joerg", lost).await);
 }
@@ -109,7 +109,7 @@ async fn a_staff_list_with_names_and_email_addresses_needs_no_mapping() {
     let shown = preview(&node, "agents", file).await;
     assert_eq!(statuses(&shown), ["2 new", "3 new", "4 new"]);
     assert_warns(&shown, &["row 3: the team `Tier 2` is ignored"]);
-    let applied = apply(&node, "agents", (&shown, "k"), &valid_rows(&shown)).await.good();
+    let applied = apply(&node, "agents", &shown, "k", &valid_rows(&shown)).await.good();
     assert!(signs_in(&node, "kim@example.com", &applied["passwords"][0]["password"]).await);
     let stored = json!(configuration(&node).await.parse::<toml::Table>().unwrap()["agent"]);
     assert_eq!(stored["kim@example.com"]["nick"], "Kim Lee");

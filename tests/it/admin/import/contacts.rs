@@ -12,7 +12,7 @@ async fn find(node: &Node, query: &str) -> Vec<Value> {
 
 async fn import(node: &Node, key: &str, file: &str) -> (Value, Value) {
     let shown = preview(node, "contacts", file).await;
-    let applied = apply(node, "contacts", (&shown, key), &valid_rows(&shown)).await.good();
+    let applied = apply(node, "contacts", &shown, key, &valid_rows(&shown)).await.good();
     (shown, applied)
 }
 
@@ -55,7 +55,7 @@ async fn contacts_are_added_and_updated_but_never_merged() {
     assert_eq!(second["rows"][2]["changed"], json!(["email"]));
     assert!(find(&node, "customer=11").await.is_empty(), "it stays in its own unit");
 
-    apply(&node, "contacts", (&first, "a"), &valid_rows(&first)).await.good();
+    apply(&node, "contacts", &first, "a", &valid_rows(&first)).await.good();
     let [ida] = &find(&node, "email=ida@example.com").await[..] else { panic!("the retry adds no contact") };
     assert_eq!(ida["attributes"]["name"], "Ida Kurz", "a late retry undoes nothing");
     assert!(ida["attributes"]["notiz"].is_string(), "a missing column changes nothing");
@@ -63,10 +63,10 @@ async fn contacts_are_added_and_updated_but_never_merged() {
     let row = |values: Value| json!({ "row": 2, "values": values });
     let both =
         json!({ "rows": [row(json!({ "customer": "8", "email": "kim@example.com", "unit": "demo" }))] });
-    let applied = apply(&node, "contacts", (&second, "c"), &both).await.good();
+    let applied = apply(&node, "contacts", &second, "c", &both).await.good();
     assert_eq!(applied["rejected"][0]["problems"][0]["cause"], "several_contacts");
     let many = json!({ "rows": vec![row(json!({})); 501] });
-    assert_eq!(apply(&node, "contacts", (&second, "d"), &many).await.code(), "too_large");
+    assert_eq!(apply(&node, "contacts", &second, "d", &many).await.code(), "too_large");
     let entries = json!(audit_entries(&node, "action=contact_import").await).to_string();
     assert!(
         entries.contains("4 new, 0 existing, 0 rejected") && !entries.contains("example.com"),
@@ -137,7 +137,7 @@ async fn an_import_replaces_no_value_of_a_held_contact() {
     assert_eq!(statuses(&preview)[1], "3 changed");
     let rows =
         json!({"rows": [{"row": 2, "values": {"email": "kim@example.com", "name": "Max", "unit": "demo"}}]});
-    let applied = apply(&node, "contacts", (&preview, "c"), &rows).await.good();
+    let applied = apply(&node, "contacts", &preview, "c", &rows).await.good();
     assert!(applied["rejected"].to_string().contains("legal hold"), "{applied}");
 }
 

@@ -42,7 +42,7 @@ fn valid_rows(preview: &Value) -> Value {
     json!({ "rows": rows.collect::<Vec<_>>() })
 }
 
-async fn apply(node: &Node, kind: &str, (preview, key): (&Value, &str), body: &Value) -> Answer {
+async fn apply(node: &Node, kind: &str, preview: &Value, key: &str, body: &Value) -> Answer {
     let request = admin(node, "POST", &format!("/v1/admin/import/{kind}/apply"));
     let request = request.header("If-Match", &preview["version"].to_string()).header("Idempotency-Key", key);
     request.json(body).send().await
@@ -52,8 +52,7 @@ async fn apply(node: &Node, kind: &str, (preview, key): (&Value, &str), body: &V
 async fn responses_are_imported_as_one_version() {
     let node = start("").await;
     let first = preview(&node, "responses", "name,text,units\nWelcome,Hello,demo\n").await;
-    let version =
-        apply(&node, "responses", (&first, "a"), &valid_rows(&first)).await.good()["version"].clone();
+    let version = apply(&node, "responses", &first, "a", &valid_rows(&first)).await.good()["version"].clone();
 
     let file = "Titel;Kürzel;Text (de)\nwelcome;wel;\"Hallo,\r\n{{ nick }}\"\nthanks;;Danke\nbad;;{{ nick\nnone;x;\n";
     let second = preview(&node, "responses", file).await;
@@ -62,10 +61,10 @@ async fn responses_are_imported_as_one_version() {
         (&second["version"], &second["rows"][0]["changed"]),
         (&version, &json!(["shortcut", "text.de"]))
     );
-    let all = apply(&node, "responses", (&second, "b"), &json!({ "rows": second["rows"] })).await;
+    let all = apply(&node, "responses", &second, "b", &json!({ "rows": second["rows"] })).await;
     assert!(all.status == 422 && all.text.contains("row 4, `text.de`"), "{}", all.text);
     for _ in 0..2 {
-        let applied = apply(&node, "responses", (&second, "b"), &valid_rows(&second)).await.good();
+        let applied = apply(&node, "responses", &second, "b", &valid_rows(&second)).await.good();
         assert_eq!(applied["version"].as_u64(), version.as_u64().map(|version| version + 1));
     }
     let listed = admin(&node, "GET", "/v1/responses/entries").send().await.good();
@@ -77,7 +76,7 @@ async fn responses_are_imported_as_one_version() {
     );
 
     let late = json!({ "rows": [{ "row": 2, "values": { "name": "thanks", "text.de": "Merci" } }] });
-    assert_eq!(apply(&node, "responses", (&second, "c"), &late).await.code(), "version_conflict");
+    assert_eq!(apply(&node, "responses", &second, "c", &late).await.code(), "version_conflict");
     let entries = audit_entries(&node, "action=response_import").await;
     assert_eq!(entries[0]["detail"], "1 new, 1 changed, 0 unchanged");
     bad_requests_are_rejected_with_their_cause(&node).await;

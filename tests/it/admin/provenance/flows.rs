@@ -65,7 +65,8 @@ async fn only_a_verified_claim_opens_an_imported_profile() {
 #[tokio::test]
 async fn a_channel_address_opens_an_imported_number_but_not_a_typed_one() {
     let harness = Harness::builder(&[Kind::WhatsApp]).tables(&super::released_tables()).start().await;
-    let (node, phones) = (&harness.node, [1, 2].map(|number| harness.phone(Kind::WhatsApp, number)));
+    let node = &harness.node;
+    let phones = [1, 2].map(|number| harness.phone(Kind::WhatsApp, number));
     let [own, typed] = phones.each_ref().map(|phone| format!("+{}", phone.address().trim_start_matches('+')));
     import(node, &format!("v-1,Vera,vera@example.com,{own}")).await;
     let stranger = chat(node, "Eve", Value::Null, json!({"email": "vera@example.com", "phone": typed})).await;

@@ -89,7 +89,8 @@ async fn separate_units_share_no_contact_through_an_import_or_a_channel() {
     for (privacy, is_shared) in [("", true), ("[privacy]\nseparate_units = true\n", false)] {
         let harness =
             Harness::builder(&[Kind::WhatsApp]).tables(&format!("{OTHER_UNIT}{privacy}")).start().await;
-        let (node, phone) = (&harness.node, harness.phone(Kind::WhatsApp, 1));
+        let node = &harness.node;
+        let phone = harness.phone(Kind::WhatsApp, 1);
         let number = phone.address().trim_start_matches('+').to_owned();
         let file = format!("name,phone,email\nCora,+{number},\nIda,,ida@example.com\n");
         import_file(node, "unit=other", &file).await;
@@ -119,7 +120,8 @@ async fn a_split_returns_what_was_added_for_the_member_while_it_was_merged() {
     edit.json(&json!({"set": {"city": "Bonn"}})).send().await.good();
 
     post(&node, &format!("/v1/contacts/{anna}/split"), json!({"member": bert})).await;
-    let (of_anna, of_bert) = (exported(&node, &anna, &[]).await, exported(&node, &bert, &[]).await);
+    let of_anna = exported(&node, &anna, &[]).await;
+    let of_bert = exported(&node, &bert, &[]).await;
     for value in ["Bert Zwei", "+4930901820", "In arrears", "Bonn"] {
         assert!(of_bert.contains(value) && !of_anna.contains(value), "{value}");
     }

@@ -47,9 +47,10 @@ async fn assert_moves(node: &Node, stranger: &Chat) {
 #[tokio::test]
 async fn what_staff_wrote_through_an_unverified_conversation_leaves_with_it() {
     let node = super::plan().start().await;
-    let (cora, stranger) = (cora(&node).await, stranger(&node).await);
-    let (path, through) =
-        (format!("/v1/contacts/{}", cora.contact), format!("?through={}", stranger.session));
+    let cora = cora(&node).await;
+    let stranger = stranger(&node).await;
+    let path = format!("/v1/contacts/{}", cora.contact);
+    let through = format!("?through={}", stranger.session);
     for (query, city, text) in [("", "Lyon", "Prefers email"), (through.as_str(), "Bonn", "Is in hospital")] {
         let version = get(&node, &path).await["version"].to_string();
         let edit = admin(&node, "PATCH", &format!("{path}{query}")).header("if-match", &version);
@@ -73,7 +74,8 @@ async fn what_staff_wrote_through_an_unverified_conversation_leaves_with_it() {
 #[tokio::test]
 async fn a_strangers_values_are_excluded_and_move_with_the_conversation() {
     let node = released_plan().start().await;
-    let (cora, stranger) = (cora(&node).await, stranger(&node).await);
+    let cora = cora(&node).await;
+    let stranger = stranger(&node).await;
     assert_eq!(holders(&node).await, [cora.contact]);
     assert_excluded(&node, &stranger).await;
     assert_moves(&node, &stranger).await;
@@ -95,7 +97,8 @@ async fn a_number_that_an_unverified_customer_tells_the_agent_moves_with_the_con
 async fn a_value_stays_until_its_last_conversation_is_erased() {
     let node = released_plan().start().await;
     import(&node, "c-1,Cora,cora@example.com,").await;
-    let (first, second) = (stranger(&node).await, stranger(&node).await);
+    let first = stranger(&node).await;
+    let second = stranger(&node).await;
     erase(&node, json!({"session": first.session})).await;
     assert_eq!(holders(&node).await, [first.contact.as_str()]);
     erase(&node, json!({"session": second.session})).await;
@@ -137,8 +140,10 @@ async fn values_from_level_3_are_traced_to_their_conversation() {
 
 #[tokio::test]
 async fn sources_survive_a_records_export_and_import() {
-    let (source, target) = (released_plan().start().await, released_plan().start().await);
-    let (own, stranger) = (cora(&source).await, stranger(&source).await);
+    let source = released_plan().start().await;
+    let target = released_plan().start().await;
+    let own = cora(&source).await;
+    let stranger = stranger(&source).await;
     for (chat, name) in [(&own, "vip"), (&stranger, "debtor")] {
         tag(&source, &chat.contact, Some(&chat.session), name).await;
         post(&source, &format!("/v1/sessions/{}/close", chat.session), json!({})).await;
@@ -178,7 +183,8 @@ async fn an_address_given_after_the_link_finds_the_contact_and_leaves_with_its_c
 #[tokio::test]
 async fn a_corrected_address_moves_the_conversation_to_its_customer() {
     let node = super::plan().start().await;
-    let (own, mistyped) = (cora(&node).await, stranger(&node).await);
+    let own = cora(&node).await;
+    let mistyped = stranger(&node).await;
     let earlier = chat(&node, "Stanley", Value::Null, json!({"email": "stan@example.com"})).await;
     for (address, to, from) in [("stan", &earlier, &own), ("cora", &own, &earlier), ("stan", &earlier, &own)]
     {
@@ -242,7 +248,8 @@ async fn a_correction_by_staff_leaves_the_mistyped_address_to_its_owner() {
     let vera = visit("Vera").await;
     assert_eq!(history(&node, &vera.contact).await, [vera.session.as_str()]);
 
-    let (second, path) = (visit("Bea").await, format!("/v1/contacts/{}", vera.contact));
+    let second = visit("Bea").await;
+    let path = format!("/v1/contacts/{}", vera.contact);
     let version = get(&node, &path).await["version"].to_string();
     let edit =
         admin(&node, "PATCH", &format!("{path}?through={}", second.session)).header("if-match", &version);
@@ -262,7 +269,8 @@ async fn a_correction_by_staff_leaves_the_mistyped_address_to_its_owner() {
 async fn those_who_joined_through_a_mistyped_address_leave_when_it_is_corrected() {
     let node = super::plan().start().await;
     for (n, way) in ["customer", "edit", "identify"].into_iter().enumerate() {
-        let (hers, his) = (format!("cora{n}@example.com"), format!("stan{n}@example.com"));
+        let hers = format!("cora{n}@example.com");
+        let his = format!("stan{n}@example.com");
         let phone = format!("+493090182{n}");
         let stan = chat(&node, "Stanley", json!({"sub": way}), json!({"email": hers})).await;
         let first = chat(&node, "Cora", Value::Null, json!({"email": hers, "phone": phone})).await;

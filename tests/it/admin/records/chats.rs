@@ -83,7 +83,8 @@ async fn a_returning_customers_history_is_on_the_desk_and_nothing_waits_or_is_se
     let returning = Customer::create_with(&node, &body).await;
     ann.accept(&mut desk, &returning.session).await;
     let contact = get(&node, "/v1/contacts?email=kim@example.com").await["contacts"][0]["contact_id"].clone();
-    let (old, through) = (session_id("old", "7", 1).to_string(), format!("?through={}", returning.session));
+    let old = session_id("old", "7", 1).to_string();
+    let through = format!("?through={}", returning.session);
     let history = format!("/v1/contacts/{}/history{through}", contact.as_str().unwrap());
     until("the history", || async {
         ann.ask("GET", &history).send().await.text.contains(&old).then_some(())

@@ -60,7 +60,8 @@ async fn an_old_conversation_is_masked_listed_found_counted_and_expires() {
     let tables =
         "[privacy]\nretention_delay = '0s'\n[service.brief]\nunit = 'demo'\nqueue = 'support'\nkeep = '30d'";
     let node = start(tables).await;
-    let (archive, [old, brief]) = (node.scratch().join("archive"), [1, 2].map(|byte| SessionId([byte; 16])));
+    let archive = node.scratch().join("archive");
+    let [old, brief] = [1, 2].map(|byte| SessionId([byte; 16]));
     write(&archive, &[conversation(old, "support", &[CARD]), conversation(brief, "brief", &["Hello"])]);
     expect(
         &node,
@@ -96,9 +97,10 @@ async fn an_old_conversation_is_masked_listed_found_counted_and_expires() {
 #[tokio::test]
 async fn an_import_never_replaces_a_conversation_and_stores_large_ones() {
     let node = start("").await;
-    let (archive, [small, large, lost]) =
-        (node.scratch().join("archive"), [1, 2, 3].map(|byte| SessionId([byte; 16])));
-    let (customer, long) = (Customer::create(&node, "support").await, "-".repeat(32_000));
+    let archive = node.scratch().join("archive");
+    let [small, large, lost] = [1, 2, 3].map(|byte| SessionId([byte; 16]));
+    let customer = Customer::create(&node, "support").await;
+    let long = "-".repeat(32_000);
     let open = SessionId::parse(&customer.session).expect("an id");
     let all = [
         conversation(small, "support", &["Hello"]),
@@ -142,7 +144,8 @@ async fn invalid_entries_and_requests_are_rejected_without_harm() {
     let body = json!({"service": "support", "text": "Hello", "contact": {"email": "kim@example.com"}});
     Customer::create_with(&source, &body).await.ask("POST", "/close").json(&json!({})).send().await.good();
     export_with(&source, &source.scratch().join("archive"), &["Conversations: 1", "Contacts: 1"]).await;
-    let (export, import) = (start_run(&source, "export").await, start_run(&node, "import").await);
+    let export = start_run(&source, "export").await;
+    let import = start_run(&node, "import").await;
     for section in ["contacts", "conversations", "audit"] {
         let page =
             source.admin("GET", &format!("/v1/admin/records/sections/{section}?run={export}")).send().await;

@@ -53,8 +53,8 @@ async fn a_damaged_line_is_named_and_a_second_import_completes_the_history() {
 
 async fn expect_filters(node: &crate::support::Node, archive: &Path, records: &Value) {
     let all = records["records"].as_array().expect("a list");
-    let (from, to) =
-        (all[29]["started"].as_str().expect("a time"), all[9]["started"].as_str().expect("a time"));
+    let from = all[29]["started"].as_str().expect("a time");
+    let to = all[9]["started"].as_str().expect("a time");
     let service = all[20]["service"].as_str().expect("a service");
     let count = all[10..30].iter().filter(|record| record["service"] == service).count();
     let arguments = format!("export --from {from} --to {to} --service {service}");

@@ -32,7 +32,8 @@ async fn export(node: &Node, in_pieces: bool, most: usize) -> Vec<Entry> {
     let path =
         format!("/v1/admin/records/sections/conversations?run={}", run["run"].as_str().expect("a run"));
     until("the record", || async {
-        let (mut entries, mut next) = (Vec::new(), Some(String::new()));
+        let mut entries = Vec::new();
+        let mut next = Some(String::new());
         while let Some(cursor) = next.filter(|_| entries.len() < most) {
             let cursor = if in_pieces && cursor.ends_with(".0") { cursor + "1" } else { cursor };
             let page = node.admin("GET", &format!("{path}&cursor={cursor}")).send().await.good();
@@ -63,7 +64,8 @@ async fn a_very_large_conversation_is_counted_found_disclosed_and_erased() {
     assert_eq!(record["metrics"]["customer_messages"], MESSAGES + 1);
     expect_hits(&node, "finalword", 1).await;
     let day: jiff::civil::Date = record["started"].as_str().expect("a time")[..10].parse().expect("a date");
-    let (from, to) = (day - jiff::Span::new().days(1), day + jiff::Span::new().days(2));
+    let from = day - jiff::Span::new().days(1);
+    let to = day + jiff::Span::new().days(2);
     expect_totals(
         &node,
         &format!("/v1/statistics?from={from}&to={to}&metrics=closed"),
@@ -95,7 +97,8 @@ async fn a_very_large_conversation_is_counted_found_disclosed_and_erased() {
 async fn a_conversation_in_pieces_is_imported_only_when_it_is_complete() {
     let (source, target) = tokio::join!(large::start(), large::start());
     let (session, last) = conversation(&source, 34).await;
-    let (archive, pieces) = (source.scratch().join("archive"), export(&source, true, usize::MAX).await);
+    let archive = source.scratch().join("archive");
+    let pieces = export(&source, true, usize::MAX).await;
     assert_eq!(pieces.len(), 2);
     let end = format!("/v1/sessions/{session}/events?from={}", last - 1);
     for (some, problem) in [(&pieces[1..], "an earlier piece"), (&pieces[..1], "its last piece is missing")] {

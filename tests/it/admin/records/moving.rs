@@ -247,7 +247,8 @@ async fn a_center_moves_in_two_runs_while_the_old_node_serves() {
 async fn a_second_factor_moves_with_its_account() {
     let source = start("").await;
     let code = enable_second_factor(&source, "ann").await["recovery_codes"][0].clone();
-    let (target, archive) = (start("").await, source.scratch().join("archive"));
+    let target = start("").await;
+    let archive = source.scratch().join("archive");
     export_with(&source, &archive, &[]).await;
     expect(&target, &archive, "import", 0, &["accounts: 1 added"]).await;
     let url = format!("{}/v1/sign-in", target.staff());
@@ -267,7 +268,8 @@ async fn an_opt_out_moves_and_the_import_sends_nothing() {
     harness.received(&phone, |message| message.text == "Welcome").await;
     phone.send(Action::OptOut).await;
     post(&harness.node, &format!("/v1/sessions/{session}/close"), json!({})).await;
-    let (archive, target) = (harness.node.scratch().join("archive"), target_of(&harness.node, KEY, "").await);
+    let archive = harness.node.scratch().join("archive");
+    let target = target_of(&harness.node, KEY, "").await;
     export_with(&harness.node, &archive, &["Conversations: 1"]).await;
     expect(&target, &archive, "import", 0, &["Conversations: 1 added"]).await;
     let sms = json!({"channel": "twilio", "to": phone.address(), "text": "News"});
@@ -280,7 +282,8 @@ async fn an_opt_out_moves_and_the_import_sends_nothing() {
 async fn the_documented_commands_run() {
     let (old, new) = tokio::join!(start(""), start(""));
     let desk = Desk::new().set("HOLDFAST_OPS_URL", &old.ops()).set("HOLDFAST_KEY", KEY);
-    let (old_url, new_url) = (old.ops(), new.ops());
+    let old_url = old.ops();
+    let new_url = new.ops();
     let own = [("http://old:7082", old_url.as_str()), ("http://new:7082", new_url.as_str())];
     desk.follows(include_str!("../../../../docs/administration/records.md"), &own).await;
 }

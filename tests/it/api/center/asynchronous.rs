@@ -32,7 +32,8 @@ queue = "shop"
 async fn start() -> Node {
     let demo = crate::support::node::center();
     let line = |key: &str| demo.lines().rfind(|line| line.starts_with(key)).expect("a hash").to_owned();
-    let (password, key) = (line("password_hash"), line("key_sha256"));
+    let password = line("password_hash");
+    let key = line("key_sha256");
     let mut text = format!("{CENTER}\n[key.tests]\n{key}\nroles = [\"supervisor\"]\nunits = [\"shop\"]\n");
     text.extend(MANUAL.split("```toml").skip(1).filter_map(|rest| rest.split("```").next()));
     for (name, unit, roles, queues) in [
@@ -67,7 +68,7 @@ async fn listed(agent: &Agent, workbin: &str, expected: &[(&Customer, bool)]) ->
     .await
 }
 
-async fn served(node: &Node, (ann, desk): (&Agent, &mut Socket)) -> Customer {
+async fn served(node: &Node, ann: &Agent, desk: &mut Socket) -> Customer {
     let customer = Customer::create(node, "messages").await;
     ann.accept(desk, &customer.session).await;
     customer
@@ -88,7 +89,7 @@ async fn a_parked_conversation_alerts_its_agent_who_resumes_it_above_capacity() 
     let node = start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
-    let first = served(&node, (&ann, &mut desk)).await;
+    let first = served(&node, &ann, &mut desk).await;
     let seq = first.send("m1", "Where is my parcel?").await.good()["seq"].as_u64().unwrap();
     assert_eq!(act(&ann, &first, "park", json!({"after": seq - 1})).await.code(), "unread_messages");
     let body = json!({"id": "p", "after": seq, "note": "Card 4111 1111 1111 1111"});
@@ -103,7 +104,7 @@ async fn a_parked_conversation_alerts_its_agent_who_resumes_it_above_capacity() 
     assert!(transcript.contains("Card ") && !transcript.contains("4111 1111 1111"), "{transcript}");
 
     // Her only capacity is free again.
-    let second = served(&node, (&ann, &mut desk)).await;
+    let second = served(&node, &ann, &mut desk).await;
     first.send("m2", "Any news?").await.good();
     desk.find(|frame| (frame["alert"]["session"] == first.session).then_some(())).await;
     listed(&ann, "agent:ann", &[(&first, true)]).await;
@@ -132,11 +133,13 @@ async fn a_parked_conversation_alerts_its_agent_who_resumes_it_above_capacity() 
 #[tokio::test]
 async fn a_message_is_routed_at_once_if_the_workbins_agent_is_signed_out() {
     let mut node = start().await;
-    let (customer, sue) = (Customer::create(&node, "messages").await, Agent::sign_in(&node, "sue").await);
+    let customer = Customer::create(&node, "messages").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     act(&sue, &customer, "park", json!({"workbin": "agent:ben"})).await.good();
     node.kill();
     node.start_again().await;
-    let (sue, ann) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "ann").await);
+    let sue = Agent::sign_in(&node, "sue").await;
+    let ann = Agent::sign_in(&node, "ann").await;
     let customer = Customer::known(&node, &customer.session, 1, &customer.token);
     listed(&sue, "agent:ben", &[(&customer, false)]).await;
     customer.send("m", "Hello?").await.good();
@@ -254,7 +257,8 @@ async fn only_an_asynchronous_service_has_long_tokens_and_reopens() {
 #[tokio::test]
 async fn the_routes_require_level_3() {
     let node = Plan::new().at_level_2().start().await;
-    let (customer, sue) = (Customer::create(&node, "support").await, Agent::sign_in(&node, "sue").await);
+    let customer = Customer::create(&node, "support").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     for answer in [
         get(&sue, "/v1/workbins").await,
         get(&sue, &format!("/v1/threads/{}", customer.session)).await,
@@ -270,7 +274,7 @@ async fn the_examples_of_the_manual_work() {
     let node = start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
-    let customer = served(&node, (&ann, &mut desk)).await;
+    let customer = served(&node, &ann, &mut desk).await;
     let after = format!("\"after\": {}", customer.send("m", "Hello").await.good()["seq"]);
     let shell =
         Desk::new().set("STAFF", &node.staff()).set("PUBLIC", &node.public()).set("TOKEN", &ann.token);

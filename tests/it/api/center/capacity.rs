@@ -162,7 +162,8 @@ async fn external_work_is_renewed_by_a_new_id_and_expires() {
 #[tokio::test]
 async fn external_work_needs_an_api_key_of_the_unit_and_valid_values() {
     let (node, ann, _socket) = start("", "").await;
-    let (sue, valid) = (Agent::sign_in(&node, "sue").await, json!({"ttl_s": 60}));
+    let sue = Agent::sign_in(&node, "sue").await;
+    let valid = json!({"ttl_s": 60});
     for request in ["PUT ann/busy/call", "DELETE ann/busy/call"] {
         assert_error(&send(&node, &ann.token, request, valid.clone()).await, 403, "not_allowed");
         assert_error(&send(&node, &sue.token, request, valid.clone()).await, 403, "not_allowed");
@@ -193,7 +194,8 @@ async fn external_work_needs_an_api_key_of_the_unit_and_valid_values() {
 #[tokio::test]
 async fn only_a_supervisor_of_the_unit_sets_an_agents_state() {
     let (node, ann, mut socket) = start("", "").await;
-    let (sue, olga) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "olga").await);
+    let sue = Agent::sign_in(&node, "sue").await;
+    let olga = Agent::sign_in(&node, "olga").await;
     let body = json!({"id": "1", "state": "not_ready", "reason": "meeting"});
     for token in [ann.token.as_str(), PHONE_KEY] {
         assert_error(&send(&node, token, "POST ann/state", body.clone()).await, 403, "not_allowed");
@@ -234,7 +236,8 @@ async fn below_level_3_the_routes_are_rejected_and_offers_have_no_reasons() {
 #[tokio::test]
 async fn the_documented_telephony_bridge_works() {
     let (node, ann, _socket) = start("", "").await;
-    let (staff, page) = (node.staff(), include_str!("../../../../docs/contact-center/capacity.md"));
+    let staff = node.staff();
+    let page = include_str!("../../../../docs/contact-center/capacity.md");
     if !Desk::new().follows(page, &[("http://127.0.0.1:7081", &staff), ("hk_...", KEY)]).await {
         return;
     }

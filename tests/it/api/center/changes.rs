@@ -39,7 +39,8 @@ async fn recently(caller: &Agent) -> String {
 
 /// The records of all pages.
 async fn all(caller: &Agent, query: &str) -> Vec<Value> {
-    let (mut records, mut cursor) = (Vec::new(), String::new());
+    let mut records = Vec::new();
+    let mut cursor = String::new();
     loop {
         let page = changed(caller, &format!("{query}&cursor={cursor}")).await.good();
         records.extend(page["records"].as_array().expect("records").iter().cloned());
@@ -67,7 +68,8 @@ async fn changes_are_listed_in_order_with_their_seq_to_those_who_may_read_them()
     let mut node = start().await;
     let key = Agent::with_token(&node, KEY);
     let since = recently(&key).await;
-    let (ann, otto) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "otto").await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let otto = Agent::sign_in(&node, "otto").await;
     let mut socket = ann.ready().await;
     let served = Customer::create(&node, "support").await;
     ann.accept(&mut socket, &served.session).await;

@@ -70,7 +70,8 @@ fn error(answer: &Answer) -> String {
 
 /// A customer whom Pia has pulled.
 async fn pulled(node: &Node) -> (Customer, Agent) {
-    let (customer, pia) = (Customer::create(node, "pool").await, Agent::sign_in(node, "pia").await);
+    let customer = Customer::create(node, "pool").await;
+    let pia = Agent::sign_in(node, "pia").await;
     post(&pia, &customer, "pull", json!({"id": "pull"})).await.good();
     (customer, pia)
 }
@@ -85,7 +86,7 @@ async fn accept(agent: &Agent, offer: &Value) -> Value {
 }
 
 /// Invites an agent, who accepts.
-async fn invite(node: &Node, (from, customer): (&Agent, &Customer), name: &str, mode: &str) -> Agent {
+async fn invite(node: &Node, from: &Agent, customer: &Customer, name: &str, mode: &str) -> Agent {
     let colleague = Agent::sign_in(node, name).await;
     let mut desk = colleague.socket().await.expect("a socket");
     post(from, customer, "consults", json!({"agent": name, "mode": mode})).await.good();
@@ -178,7 +179,7 @@ async fn a_queue_consult_goes_to_a_ready_expert_without_free_capacity() {
 async fn a_conference_participant_inherits_the_conversation() {
     let node = start().await;
     let (customer, pia) = pulled(&node).await;
-    let pat = invite(&node, (&pia, &customer), "pat", "conference").await;
+    let pat = invite(&node, &pia, &customer, "pat", "conference").await;
     post(&pat, &customer, "messages", json!({"text": "Hello from Pat"})).await.good();
     post(&pia, &customer, "conclude", json!({})).await.good();
     let session = status(&pat, &customer).await;
@@ -203,11 +204,11 @@ async fn a_warm_transfer_needs_capacity_and_never_queues_the_customer() {
     let node = start().await;
     let (customer, pia) = pulled(&node).await;
     let before = customer.events().await.len();
-    invite(&node, (&pia, &customer), "eli", "consult").await;
+    invite(&node, &pia, &customer, "eli", "consult").await;
     assert_eq!(error(&post(&pia, &customer, "transfer", json!({"agent": "eli"})).await), "409 at_capacity");
     assert_eq!(status(&pia, &customer).await["consults"][0]["state"], "active");
 
-    let pat = invite(&node, (&pia, &customer), "pat", "consult").await;
+    let pat = invite(&node, &pia, &customer, "pat", "consult").await;
     let mut desk = pia.socket().await.expect("a socket");
     assert!(
         desk.send(&json!({"op": "transfer", "id": "warm", "session": customer.session, "agent": "pat"}))
@@ -226,7 +227,8 @@ async fn a_warm_transfer_needs_capacity_and_never_queues_the_customer() {
 #[tokio::test]
 async fn agents_see_and_pull_the_waiting_list_of_their_pull_queues() {
     let node = start().await;
-    let (pia, pat) = (Agent::sign_in(&node, "pia").await, Agent::sign_in(&node, "pat").await);
+    let pia = Agent::sign_in(&node, "pia").await;
+    let pat = Agent::sign_in(&node, "pat").await;
     let routed = Customer::create(&node, "support").await;
     let customer = Customer::create(&node, "pool").await;
     let waiting =
@@ -251,7 +253,8 @@ async fn agents_see_and_pull_the_waiting_list_of_their_pull_queues() {
 async fn a_supervisor_takes_over_and_reassigns() {
     let node = start().await;
     let (customer, pia) = pulled(&node).await;
-    let (sue, pat) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "pat").await);
+    let sue = Agent::sign_in(&node, "sue").await;
+    let pat = Agent::sign_in(&node, "pat").await;
     customer.send("c1", "A manager, please").await.good();
     assert_eq!(error(&post(&sue, &customer, "pull", json!({})).await), "409 already_assigned");
     let mut desk = sue.socket().await.expect("a socket");
@@ -331,7 +334,8 @@ async fn the_examples_of_the_manual_work() {
     let demo = include_str!("../../../../config/demo.toml");
     let agents = demo[demo.find("[agent.").expect("agents")..].replace(", \"sales\"", "");
     let node = Plan::new().center(&format!("{}{agents}", example.expect("a configuration"))).start().await;
-    let (customer, sue) = (Customer::create(&node, "support").await, Agent::sign_in(&node, "sue").await);
+    let customer = Customer::create(&node, "support").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     Agent::sign_in(&node, "ben").await;
     post(&Agent::sign_in(&node, "ann").await, &customer, "pull", json!({})).await.good();
     let desk = Desk::new().set("TOKEN", &sue.token).set("SESSION", &customer.session);
@@ -344,7 +348,8 @@ async fn the_examples_of_the_manual_work() {
 #[tokio::test]
 async fn below_level_3_nothing_is_reserved() {
     let node = Plan::new().at_level_2().start().await;
-    let (customer, sue) = (Customer::create(&node, "support").await, Agent::sign_in(&node, "sue").await);
+    let customer = Customer::create(&node, "support").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     for (resource, body) in [("pull", json!({})), ("consults", json!({"agent": "ann"}))] {
         assert_eq!(error(&post(&sue, &customer, resource, body).await), "409 level_too_low");
     }

@@ -31,8 +31,8 @@ fn center() -> String {
 }
 
 fn signed(service: &str, subject: &str, key: &str, expires: u64) -> Value {
-    let (claims, key) =
-        (json!({"sub": subject, "exp": expires}), jsonwebtoken::EncodingKey::from_secret(key.as_bytes()));
+    let claims = json!({"sub": subject, "exp": expires});
+    let key = jsonwebtoken::EncodingKey::from_secret(key.as_bytes());
     let identity = jsonwebtoken::encode(&jsonwebtoken::Header::default(), &claims, &key).expect("a token");
     json!({"service": service, "identity": identity})
 }
@@ -57,8 +57,9 @@ async fn chat(node: &Node, subject: &str) -> Customer {
 async fn an_identity_opens_only_its_own_newest_open_chat() {
     let node = Plan::new().center(&center()).start().await;
     Customer::create_with(&node, &signed("old", "alice", KEY, FUTURE)).await;
-    let (older, newer, bob) =
-        (chat(&node, "alice").await, chat(&node, "alice").await, chat(&node, "bob").await);
+    let older = chat(&node, "alice").await;
+    let newer = chat(&node, "alice").await;
+    let bob = chat(&node, "bob").await;
     for (service, subject) in [("old", "alice"), ("loans", "alice"), ("bank", "Alice"), ("bank", "carol")] {
         assert_eq!(current(&node, service, subject).await, Value::Null, "{service} {subject}");
     }
@@ -113,7 +114,8 @@ async fn a_node_verifies_the_identity_behind_an_edge() {
     let inner = InProcess::start().await;
     let router = inner.shards.router.clone();
     router.apply_center(0, center()).await.expect("applied");
-    let (node, relaying) = (inner.api(), inner.api());
+    let node = inner.api();
+    let relaying = inner.api();
     edge::channels::start(&node, router.clone(), inner.rows.clone());
     let for_edges = edge::files_of_edges(node.clone());
     let tunnel = Arc::new(parking_lot::Mutex::new(Some(for_edges.clone())));

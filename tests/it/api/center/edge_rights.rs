@@ -12,7 +12,8 @@ use holdfast::types::{AgentId, Audience, Seq, SessionId, Time};
 
 fn queued(requirements: Option<Box<Requirements>>) -> Arc<Event> {
     let what = EventKind::Queued { queue: "support".into(), priority: 0, since: Time(1), requirements };
-    let (by, audience) = (Actor::System, Audience::All);
+    let by = Actor::System;
+    let audience = Audience::All;
     Arc::new(Event { seq: Seq(3), at: Time(1), by, audience, id: None, masked: 0, what })
 }
 

@@ -27,7 +27,8 @@ wake_prefer_for = "1h"
 fn center(agents: &[(&str, u32)], more: &str) -> String {
     let demo = crate::support::node::center();
     let line = |key: &str| demo.lines().rfind(|line| line.starts_with(key)).expect("a hash").to_owned();
-    let (password, key) = (line("password_hash"), line("key_sha256"));
+    let password = line("password_hash");
+    let key = line("key_sha256");
     let account = |name: &str, keys: &str| format!("[agent.{name}]\nnick = '{name}'\n{keys}\n{password}\n");
     let mut text = format!("{CENTER}[key.tests]\n{key}\nroles = ['supervisor', 'admin']\nunits = ['shop']\n");
     text += &account("sue", "units = ['shop']\nroles = ['supervisor']");
@@ -176,8 +177,8 @@ async fn the_chats_in_a_removed_workbin_are_open_to_its_unit() {
     assert!(groups(&oli).await.is_empty());
     let _desk = bob.ready().await;
     for (workbin, customer) in &parked {
-        let (list, session) =
-            (format!("/v1/workbins/{workbin}"), format!("/v1/sessions/{}", customer.session));
+        let list = format!("/v1/workbins/{workbin}");
+        let session = format!("/v1/sessions/{}", customer.session);
         assert_eq!(get(&oli, &list).await.code(), "no_target");
         assert_eq!(get(&oli, &session).await.status, 404);
         for agent in [&sue, &bob] {

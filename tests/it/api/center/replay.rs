@@ -77,10 +77,12 @@ async fn a_day_gives_the_same_results_however_it_was_saved() {
 /// `REPLAY_CSV` may name the results of another simulator for 8 agents, in the columns of [`DAY`].
 #[tokio::test]
 async fn the_results_agree_with_a_first_come_first_served_queue() {
-    let (mut free_at, mut day) = ([0_u64; 8], DAY.lines().next().unwrap().to_owned());
+    let mut free_at = [0_u64; 8];
+    let mut day = DAY.lines().next().unwrap().to_owned();
     for id in 1..=500_u64 {
-        let (arrives, handle, patience) =
-            (id * 30_000 + id * 7_919 % 29_000, id * 104_729 % 500_000, id * 611_953 % 120_000);
+        let arrives = id * 30_000 + id * 7_919 % 29_000;
+        let handle = id * 104_729 % 500_000;
+        let patience = id * 611_953 % 120_000;
         let agent = free_at.iter_mut().min().unwrap();
         let wait = agent.saturating_sub(arrives);
         let result =
@@ -108,7 +110,8 @@ fn random_day(seed: u64, percent: u32, capacity: u32) -> String {
         -mean * (((state >> 11) + 1) as f64 / (1_u64 << 53) as f64).ln()
     };
     let gap = HANDLE_MS / (f64::from(10 * capacity * percent) / 100.0);
-    let (mut day, mut at) = ("arrives_ms,handle_ms\n".to_owned(), 0.0);
+    let mut day = "arrives_ms,handle_ms\n".to_owned();
+    let mut at = 0.0;
     while at < 8.0 * 3_600_000.0 {
         at += exponential(gap);
         // A sum of four, because few chats are very short.
@@ -136,7 +139,8 @@ async fn equal_agents_get_equal_shares_of_a_day() {
         let (_, output, customers) = replay(random_day(1, percent, capacity), Some(&center), "").await;
         let results = results(&customers);
         let chats = |number| results.iter().filter(|row| row.ends_with(&format!(" a{number}"))).count();
-        let (chats, total): (Vec<usize>, _) = ((0..10).map(chats).collect(), results.len());
+        let chats: Vec<usize> = (0..10).map(chats).collect();
+        let total = results.len();
         let case = format!("balance_load {balance_load}, capacity {capacity}, {percent}% load: {chats:?}");
         assert!(total > 150 && chats.iter().sum::<usize>() == total, "{case}\n{output}");
         assert!(chats.iter().all(|own| (own * 10).abs_diff(total) * 100 <= total * 15), "{case}");
@@ -241,7 +245,8 @@ async fn recorded_traffic_is_replayed_with_archived_and_current_working_days() {
     }
     assert_eq!(node.admin("GET", "/routing/waits?from=2026-01-01&to=2026-03-01").send().await.status, 422);
 
-    let (ops, page) = (node.ops(), include_str!("../../../../docs/contact-center/replay.md"));
+    let ops = node.ops();
+    let page = include_str!("../../../../docs/contact-center/replay.md");
     let day = holdfast::json::time::Moment(started).to_string();
     let desk = Desk::new();
     if !desk

@@ -94,7 +94,8 @@ async fn tags_reach_the_session_and_its_record_but_not_the_customer() {
 async fn only_those_who_may_edit_a_conversation_can_tag_it() {
     let node = start().await;
     let customer = Customer::create(&node, "tagging").await;
-    let (session, body) = (&customer.session, || json!({"add": ["damaged"]}));
+    let session = &customer.session;
+    let body = || json!({"add": ["damaged"]});
     for (name, code) in
         [("tom", "not_in_session"), ("tad", "not_allowed"), ("otto", "no_session"), ("tess", "")]
     {
@@ -122,7 +123,8 @@ async fn only_those_who_may_edit_a_conversation_can_tag_it() {
 #[tokio::test]
 async fn a_missed_deadline_is_on_the_board_until_the_reply() {
     let node = start().await;
-    let (tia, tess) = (Agent::sign_in(&node, "tia").await, Agent::sign_in(&node, "tess").await);
+    let tia = Agent::sign_in(&node, "tia").await;
+    let tess = Agent::sign_in(&node, "tess").await;
     let customer = Customer::create(&node, "urgent").await;
     let board_shows = async |list: &str, overdue: Value| {
         until("the board", || async {
@@ -145,7 +147,8 @@ async fn a_missed_deadline_is_on_the_board_until_the_reply() {
 #[tokio::test]
 async fn a_colleague_is_offered_the_customer_of_an_agent_who_never_replies() {
     let node = start().await;
-    let (tia, tom) = (Agent::sign_in(&node, "tia").await, Agent::sign_in(&node, "tom").await);
+    let tia = Agent::sign_in(&node, "tia").await;
+    let tom = Agent::sign_in(&node, "tom").await;
     let mut silent = tia.ready().await;
     let mut colleague = tom.ready().await;
     let customer = Customer::create(&node, "impatient").await;

@@ -71,7 +71,8 @@ async fn a_model_gets_alternating_roles_within_its_size_limit() {
 #[tokio::test]
 async fn the_url_keeps_its_query_and_the_key_goes_into_the_right_header() {
     let mock = Mock::start(|_| completion("Hello.")).await;
-    let (key, azure) = (format!("sk-proj-{}", "k".repeat(156)), "/azure/chat/completions?api-version=1");
+    let key = format!("sk-proj-{}", "k".repeat(156));
+    let azure = "/azure/chat/completions?api-version=1";
     let bearer = format!("Bearer {key}");
     let cases = [
         ("openai", "/v1/", "", "/v1/chat/completions", "authorization", &bearer),

@@ -42,7 +42,8 @@ async fn a_left_message_reaches_signed_out_staff_without_its_text_even_after_a_c
     let email = email_to(&smtp, "ann").await;
     let slack = until("Slack", || std::future::ready(chat.requests("/slack").pop())).await.json();
     let teams = until("Teams", || std::future::ready(chat.requests("/teams").pop())).await.json();
-    let (line, link) = ("Waiting for the team (<!here> Sales): 1", "https://desk.example.com/?view=team");
+    let line = "Waiting for the team (<!here> Sales): 1";
+    let link = "https://desk.example.com/?view=team";
     assert!(email.contains(line) && email.contains(link), "{email}");
     assert!(slack["text"].to_string().contains("(&lt;!here&gt; Sales): 1"), "{slack}");
     let card = &teams["attachments"][0]["content"];
@@ -55,7 +56,8 @@ async fn a_left_message_reaches_signed_out_staff_without_its_text_even_after_a_c
 async fn a_signed_out_agent_is_notified_of_an_assignment_and_a_mention_in_their_language() {
     let smtp = SmtpServer::start(Behavior::PlainOnly).await;
     let node = Plan::new().center(&configuration(smtp.port, "notify = true")).start().await;
-    let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let ben = Agent::sign_in(&node, "ben").await;
     ben.ask("PUT", "/v1/agents/me/language").json(&json!({"language": "de"})).send().await;
     let mut desk = ann.ready().await;
     let customer = Customer::create(&node, "care").await;
@@ -95,7 +97,8 @@ fn digests_go_to_the_agents_of_the_queue_and_unit_who_want_them() {
         pending.update(SessionId([1; 16]), unit, vec![(reason, minute(1))]);
         pending.digests(&center, minute(1)).into_iter().map(|digest| digest.to).collect()
     };
-    let (on, only) = ("notify = true", |name| [Recipient::Agent(agent(name))]);
+    let on = "notify = true";
+    let only = |name| [Recipient::Agent(agent(name))];
     assert_eq!(recipients(on, "notify = false", "demo", "sales"), only("ann"));
     assert_eq!(recipients("", on, "demo", "sales"), only("ben"));
     assert_eq!(recipients(on, "", "demo", "unserved"), only("sue"));
@@ -106,7 +109,8 @@ fn digests_go_to_the_agents_of_the_queue_and_unit_who_want_them() {
 #[test]
 fn work_is_reported_once_and_at_most_every_quarter_hour() {
     let center = parsed(&configuration(25, "notify = true"));
-    let (mut pending, ann) = (Pending::new(minute(1)), Recipient::Agent(agent("ann")));
+    let mut pending = Pending::new(minute(1));
+    let ann = Recipient::Agent(agent("ann"));
     let write = |pending: &mut Pending, session: u8, at: u64| {
         pending.update(SessionId([session; 16]), "demo", vec![(Reason::Unread(agent("ann")), minute(at))]);
     };

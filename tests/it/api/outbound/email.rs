@@ -79,7 +79,8 @@ async fn the_email_has_nothing_of_a_consult() {
          [[flow.help]]\nstep = \"agent\"\nqueue = \"support\"\n[[flow.help]]\nstep = \"closed\"\n{MAIL_STEP}"
     );
     let node = start(&server, "smtp://HOST", &flow).await;
-    let (sue, ben) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "ben").await);
+    let sue = Agent::sign_in(&node, "sue").await;
+    let ben = Agent::sign_in(&node, "ben").await;
     let mut desk = ben.socket().await.expect("a socket");
     let session = chat(&node, "help", "Hi").await.session;
     let post = |agent: &Agent, resource: &str, body| {
@@ -178,8 +179,8 @@ async fn xoauth2_uses_a_cached_client_credentials_token() {
 
 #[tokio::test]
 async fn a_silent_server_is_cut_off_at_the_deadline_and_blocks_nothing_else() {
-    let (server, crm) =
-        (SmtpServer::start(Behavior::Silent).await, Mock::start(|_| reply(200, &json!({}))).await);
+    let server = SmtpServer::start(Behavior::Silent).await;
+    let crm = Mock::start(|_| reply(200, &json!({}))).await;
     let tables = [
         service("brief", &[&format!("{MAIL_STEP}; within = \"2s\"")]),
         service("patient", &[&format!("{MAIL_STEP}; within = \"1m\"")]),

@@ -8,7 +8,7 @@ use holdfast::session::input::BotAct;
 use holdfast::shard::api::outbound::Answer;
 use serde_json::{Value, json};
 
-fn says(text: &str, done: Option<&str>) -> Result<Answer, Failure> {
+fn bot_reply(text: &str, done: Option<&str>) -> Result<Answer, Failure> {
     Ok(Answer::Turn(vec![BotAct::Say(text.to_owned())], done.map(str::to_owned)))
 }
 
@@ -37,13 +37,13 @@ fn reasoning_is_not_shown_and_its_markers_end_nothing() {
         ]),
     ];
     for content in contents {
-        assert_eq!(completion(&content, "stop"), says("Tomorrow.", None), "{content}");
+        assert_eq!(completion(&content, "stop"), bot_reply("Tomorrow.", None), "{content}");
     }
 }
 
 #[test]
 fn a_marker_ends_the_step_and_is_not_shown() {
-    assert_eq!(completion(&json!("Goodbye! [Solved]"), "stop"), says("Goodbye!", Some("solved")));
+    assert_eq!(completion(&json!("Goodbye! [Solved]"), "stop"), bot_reply("Goodbye!", Some("solved")));
     assert_eq!(
         completion(&json!("[solved] [agent]"), "stop"),
         Ok(Answer::Turn(vec![], Some("agent".into())))
@@ -83,12 +83,12 @@ fn only_the_configured_lex_intents_end_the_step() {
         });
         lex::parse(body.to_string().as_bytes(), ends)
     };
-    assert_eq!(closes("Greeting", "Fulfilled", &ends), says("OK", None));
-    assert_eq!(closes("Goodbye", "Fulfilled", &ends), says("OK", Some("solved")));
-    assert_eq!(closes("Person", "Fulfilled", &ends), says("OK", Some("agent")));
-    assert_eq!(closes("Goodbye", "Failed", &ends), says("OK", Some("agent")));
-    assert_eq!(closes("FallbackIntent", "Fulfilled", &ends), says("OK", Some("agent")));
-    assert_eq!(closes("Order", "Fulfilled", &BTreeMap::new()), says("OK", Some("solved")));
+    assert_eq!(closes("Greeting", "Fulfilled", &ends), bot_reply("OK", None));
+    assert_eq!(closes("Goodbye", "Fulfilled", &ends), bot_reply("OK", Some("solved")));
+    assert_eq!(closes("Person", "Fulfilled", &ends), bot_reply("OK", Some("agent")));
+    assert_eq!(closes("Goodbye", "Failed", &ends), bot_reply("OK", Some("agent")));
+    assert_eq!(closes("FallbackIntent", "Fulfilled", &ends), bot_reply("OK", Some("agent")));
+    assert_eq!(closes("Order", "Fulfilled", &BTreeMap::new()), bot_reply("OK", Some("solved")));
 }
 
 #[test]
@@ -104,9 +104,9 @@ fn a_marker_counts_only_alone_or_at_the_end() {
         "[solved] Bye",
         "<answer>Bye [solved]</answer><|im_end|>",
     ] {
-        assert_eq!(completion(&json!(content), "stop"), says("Bye", Some("solved")), "{content}");
+        assert_eq!(completion(&json!(content), "stop"), bot_reply("Bye", Some("solved")), "{content}");
     }
-    assert_eq!(completion(&json!("**Bye [agent]**"), "stop"), says("**Bye**", Some("agent")));
+    assert_eq!(completion(&json!("**Bye [agent]**"), "stop"), bot_reply("**Bye**", Some("agent")));
     for content in [
         "Ask an [agent](https://example.com/agents) nearby",
         "Ask an [agent](https://example.com/agents)",
@@ -115,6 +115,6 @@ fn a_marker_counts_only_alone_or_at_the_end() {
         "[solved] is what I write at the end.",
         "I will write [solved]\n\nif 1 < 2 and a <| b.",
     ] {
-        assert_eq!(completion(&json!(content), "stop"), says(content, None), "{content}");
+        assert_eq!(completion(&json!(content), "stop"), bot_reply(content, None), "{content}");
     }
 }

@@ -67,7 +67,8 @@ async fn a_failure_is_logged_once_with_its_cause_and_without_secrets_or_chat_tex
         webhook("down", &mock.url, "within = \"1h\""),
     ];
     let node = plan(&tables).start().await;
-    let (busy, echo) = (chat(&node, "busy", "Hi").await, chat(&node, "echo", "Hi").await);
+    let busy = chat(&node, "busy", "Hi").await;
+    let echo = chat(&node, "echo", "Hi").await;
     chat(&node, "down", "Hi").await;
     assert_eq!([result(&busy).await, result(&echo).await], ["timeout", "refused"]);
     assert_logged_once(&node, &busy, &["busy", "HTTP 429 insufficient_quota"]).await;
@@ -95,7 +96,8 @@ async fn a_large_successful_response_is_ok() {
 
 #[tokio::test]
 async fn without_root_certificates_the_node_warns_and_only_tls_requests_fail() {
-    let (mock, empty) = (Mock::start(|_| reply(200, &json!({}))).await, tempfile::tempdir().unwrap());
+    let mock = Mock::start(|_| reply(200, &json!({}))).await;
+    let empty = tempfile::tempdir().unwrap();
     let https = mock.url.replace("http:", "https:");
     let node = plan(&[webhook("plain", &mock.url, ""), webhook("tls", &https, "within = \"1s\"")])
         .set("SSL_CERT_DIR", empty.path().to_str().unwrap())

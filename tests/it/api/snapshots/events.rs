@@ -29,9 +29,12 @@ fn enum_values() -> Vec<(String, EventKind)> {
         values.iter().map(|value| (format!("{name}-{value:?}").to_lowercase(), kind(*value))).collect()
     }
     use {CloseWhy as C, LeaveReason as L, OfferEnd as O};
-    let (party, reservation, agent) = (PartyId(2), ReservationId(9), || AgentId("ann".into()));
+    let party = PartyId(2);
+    let reservation = ReservationId(9);
+    let agent = || AgentId("ann".into());
     let joined = |role| {
-        let (nick, audience) = ("Ann".into(), Audience::Supervisors);
+        let nick = "Ann".into();
+        let audience = Audience::Supervisors;
         EventKind::Joined(Party { id: party, role, nick, agent: None, audience, holder: None })
     };
     let roles = [Role::Customer, Role::Agent, Role::Supervisor, Role::Bot, Role::Flow, Role::System];
@@ -80,7 +83,9 @@ fn special_cases() -> Vec<(String, EventKind)> {
 
 #[test]
 fn every_event_matches_its_snapshot_for_both_readers() {
-    let (seq, at, audience) = (Seq(7), Time(1_700_000_000_123), Audience::Supervisors);
+    let seq = Seq(7);
+    let at = Time(1_700_000_000_123);
+    let audience = Audience::Supervisors;
     let event = |what| Event { seq, at, by: Actor::System, audience, id: None, masked: 0, what };
     let built = enum_values().into_iter().chain(special_cases()).map(|(name, kind)| (name, event(kind)));
     let mut values = Vec::new();

@@ -68,7 +68,8 @@ fn normalized(value: Value) -> Value {
 fn sse_payloads(body: &str) -> impl Iterator<Item = (String, Value)> {
     body.split("\n\n").filter_map(|block| {
         let field = |name: &str| block.lines().find_map(|line| line.strip_prefix(name));
-        let (name, data) = (field("event: ")?, serde_json::from_str::<Value>(field("data: ")?).ok()?);
+        let name = field("event: ")?;
+        let data = serde_json::from_str::<Value>(field("data: ")?).ok()?;
         if let Some(seq) = field("id: ") {
             assert_eq!((data["seq"].to_string().as_str(), data["type"].as_str()), (seq, Some(name)));
         }
@@ -145,7 +146,8 @@ async fn every_server_frame_matches_its_snapshot() {
     let token = RenewedToken { token: "TOKEN".into(), expires_at: Moment(Time(0)) };
     values.push(("staff/token".into(), json!(StaffServerFrame::Token { token })));
     // An alert needs an asynchronous service, whose tests receive a real one.
-    let (session, workbin) = ("ID".into(), "agent:ann".into());
+    let session = "ID".into();
+    let workbin = "agent:ann".into();
     let alert =
         WorkbinAlertJson { session, workbin, nick: Some("Cleo"), until: Moment(Time(0)), inbox: None };
     values.push(("staff/alert".into(), normalized(json!(StaffServerFrame::Alert { alert }))));

@@ -100,7 +100,8 @@ fn every_event_kind_has_a_snapshot_that_its_schema_describes() {
 
 #[test]
 fn every_server_frame_has_a_snapshot_that_its_schema_describes() {
-    let (public, staff) = (Schemas::of(Surface::Public), Schemas::of(Surface::Staff));
+    let public = Schemas::of(Surface::Public);
+    let staff = Schemas::of(Surface::Staff);
     let snapshot = include_str!("frames.txt");
     public.unused_variants("CustomerServerFrame", snapshot, "customer/");
     public.unused_variants("StreamPayload", snapshot, "sse/");
@@ -132,8 +133,8 @@ fn every_socket_operation_has_a_schema() {
 
 #[test]
 fn every_event_type_is_in_the_api_guide() {
-    let (schemas, guide) =
-        (Schemas::of(Surface::Staff), include_str!("../../../../docs/integration/customer-api.md"));
+    let schemas = Schemas::of(Surface::Staff);
+    let guide = include_str!("../../../../docs/integration/customer-api.md");
     let table = guide.split_once("| Type | Fields |").expect("the table of events").1;
     let first_cells = table.lines().skip(1).map_while(|row| row.split('|').nth(1));
     let listed = first_cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
@@ -146,7 +147,8 @@ fn every_notice_kind_can_be_sent() {
         let body: bodies::Notice = serde_json::from_value(json!({"kind": kind})).expect("a notice");
         body.into_write().act.err().filter(|problem| problem.field.as_deref() == Some("kind"))
     };
-    let (schemas, expected) = (Schemas::of(Surface::Staff), error("-").expect("an unknown kind").detail);
+    let schemas = Schemas::of(Surface::Staff);
+    let expected = error("-").expect("an unknown kind").detail;
     let kinds = schemas.tags("Event", "kind");
     assert_eq!(expected.split_once("one of ").expect("a list").1.split(", ").collect::<BTreeSet<_>>(), kinds);
     for kind in kinds {

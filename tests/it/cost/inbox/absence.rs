@@ -10,7 +10,8 @@ use super::team_center;
 async fn a_dormant_wait_goes_to_the_team_when_its_assignee_moves_to_another_unit() {
     let cluster = Cluster::start(NEWEST).await;
     let keys = "reply_target = '8h'\ntimers = { absent_after = '1s', leave_after = '2s' }";
-    let (center, first) = (team_center(3).replace("reply_target = \"1m\"", keys), &cluster.nodes[0]);
+    let center = team_center(3).replace("reply_target = \"1m\"", keys);
+    let first = &cluster.nodes[0];
     first.router.apply_center(1, center.clone()).await.expect("a valid configuration");
     for node in &cluster.nodes {
         node.router.maintain(node.router.absent_assignees_job().expect("a job"));

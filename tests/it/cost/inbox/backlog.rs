@@ -46,7 +46,8 @@ pub struct Size {
 /// the open ones are never taken, and one in a hundred is in `sales`. By default it is `written` on arrival.
 pub fn conversation(number: u64, size: Size, now: Time, written: Option<Time>) -> Vec<Mutation> {
     let at = Time(now.0 - number.wrapping_mul(0x9e37_79b9_7f4a_7c15) % (size.days * DAY));
-    let (mark, agent) = (Mark { at, seq: Seq(1) }, AgentId(format!("a{}", number % size.agents)));
+    let mark = Mark { at, seq: Seq(1) };
+    let agent = AgentId(format!("a{}", number % size.agents));
     let arrived = Inbox {
         assignee: None,
         assigned: mark,
@@ -69,7 +70,8 @@ pub fn conversation(number: u64, size: Size, now: Time, written: Option<Time>) -
         excerpt: Some(Box::new(Excerpt { nick: "Kim".into(), subject: Some("My order".into()), preview })),
         ..blank_head(number)
     };
-    let (mut earlier, mut rows) = (ListHint::of(&head), Vec::new());
+    let mut earlier = ListHint::of(&head);
+    let mut rows = Vec::new();
     if number >= size.open || !number.is_multiple_of(5) {
         head.inbox = Some(Box::new(taken.clone()));
         earlier.extend(ListHint::of(&head));
@@ -102,7 +104,8 @@ pub async fn fill(store: &dyn Rows, size: Size, now: Time) {
 
 /// The milliseconds of a request, and its response.
 async fn timed(node: &Node, path: &str) -> (u64, Answer) {
-    let (clock, request) = (Real::start(), ask("GET", &format!("{}{path}", node.staff())).bearer(KEY));
+    let clock = Real::start();
+    let request = ask("GET", &format!("{}{path}", node.staff())).bearer(KEY);
     let began = clock.monotonic();
     let response = request.send().await;
     ((clock.monotonic() - began) / 1_000_000, response)
@@ -111,7 +114,10 @@ async fn timed(node: &Node, path: &str) -> (u64, Answer) {
 /// The sorted milliseconds of 40 pages, and whether all were valid. No first page is shared, because the sizes
 /// differ.
 async fn pages(node: &Node, view: &str) -> (Vec<u64>, bool) {
-    let (mut times, mut cursor, mut is_valid, mut has_entries) = (Vec::new(), String::new(), true, false);
+    let mut times = Vec::new();
+    let mut cursor = String::new();
+    let mut is_valid = true;
+    let mut has_entries = false;
     for limit in 11..=50 {
         let (time, response) = timed(node, &format!("/v1/inbox?view={view}&limit={limit}{cursor}")).await;
         let page = response.json();
@@ -177,7 +183,8 @@ async fn traffic(node: &Node) -> [u64; 2] {
 
 /// Compares one desk with all of them. The quietest period counts, because background work follows a sign-in.
 async fn measure_desks(node: &Node, agents: u64) -> bool {
-    let (mut desks, mut quietest) = (Vec::new(), [u64::MAX; 2]);
+    let mut desks = Vec::new();
+    let mut quietest = [u64::MAX; 2];
     for (least, (numbers, periods)) in quietest.iter_mut().zip([(0..1, 2), (1..agents, 3)]) {
         let sign_in = |number: u64| async move { Agent::sign_in(node, &format!("a{number}")).await };
         let team: Vec<_> = stream::iter(numbers).map(sign_in).buffered(4).collect().await;
@@ -186,7 +193,8 @@ async fn measure_desks(node: &Node, agents: u64) -> bool {
             let before = traffic(node).await;
             Real::start().sleep(Duration::from_millis(15 * agents)).await;
             let after = traffic(node).await;
-            let (reads, rows) = (after[0] - before[0], after[1] - before[1]);
+            let reads = after[0] - before[0];
+            let rows = after[1] - before[1];
             println!(
                 "{} idle desks: {reads} reads and {rows} written rows in {} ms.",
                 desks.len(),
@@ -203,7 +211,8 @@ async fn measure_desks(node: &Node, agents: u64) -> bool {
 async fn inbox_benchmark() {
     let server = std::env::var("HOLDFAST_CASSANDRA").expect("HOLDFAST_CASSANDRA is set");
     let open: u64 = std::env::var("INBOX_OPEN").map_or(20_000, |it| it.parse().expect("a number"));
-    let (clock, size) = (Real::start(), Size { open, completed: 5 * open, agents: open / 20, days: 20 });
+    let clock = Real::start();
+    let size = Size { open, completed: 5 * open, agents: open / 20, days: 20 };
     let keyspace = format!("hf_inbox_{}", clock.now().0);
     let settings = [
         ("HOLDFAST_NODE__NAME", "n1"),

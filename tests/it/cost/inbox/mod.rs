@@ -92,7 +92,8 @@ impl Cluster {
 
     /// The entries of all pages of a view.
     async fn inbox_view(&self, token: &str, query: &str) -> Vec<Value> {
-        let (mut entries, mut next) = (Vec::new(), Some(String::new()));
+        let mut entries = Vec::new();
+        let mut next = Some(String::new());
         while let Some(cursor) = next {
             let path = format!("/v1/inbox?view={query}{cursor}");
             let page = call(&self.nodes[1].staff, &path, token, Value::Null).await;
@@ -154,7 +155,8 @@ async fn the_figures_of_many_queues_are_published_in_batches() {
     cluster.nodes[0].router.apply_center(1, team_center(0) + &queues).await.expect("a valid configuration");
     cluster.pass(2_000).await;
     let waiting = || cluster.nodes.iter().map(|node| node.router.queues()["support"].waiting).max();
-    let (began, mut seen) = (cluster.clock.now(), Vec::new());
+    let began = cluster.clock.now();
+    let mut seen = Vec::new();
     for _ in 0..10 {
         call(&cluster.nodes[0].public, "/v1/sessions", "", json!({"service": "team", "text": "Hello"})).await;
         cluster.pass(1).await;
@@ -215,8 +217,8 @@ async fn every_view_of_a_backlog_takes_six_consecutive_reads_and_desks_share_the
 #[tokio::test(start_paused = true)]
 async fn counts_read_only_changed_partitions_and_find_a_row_that_follows_its_pointer() {
     let cluster = Cluster::with_team(1).await;
-    let (store, size) =
-        (&cluster.store.inner, backlog::Size { open: 100, completed: 0, agents: 1, days: 10 });
+    let store = &cluster.store.inner;
+    let size = backlog::Size { open: 100, completed: 0, agents: 1, days: 10 };
     backlog::fill(&**store, size, Time(START.0 - DAY)).await;
     let count = async || {
         cluster.pass(6_000).await;

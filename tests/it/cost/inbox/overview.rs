@@ -48,7 +48,8 @@ async fn the_backlog_of_10000_agents_is_bounded_shared_and_free_for_idle_desks()
 #[tokio::test(start_paused = true)]
 async fn a_snoozed_wait_leaves_the_backlog_with_its_answer_and_no_other_unit_sees_it() {
     let cluster = Cluster::with_team(1).await;
-    let (node, agent) = (&cluster.nodes[0], cluster.token_of("a0").await);
+    let node = &cluster.nodes[0];
+    let agent = cluster.token_of("a0").await;
     let body = json!({"service": "team", "text": "Where is my parcel?"});
     let session = text(&call(&node.public, "/v1/sessions", "", body).await["session"]);
     let act = async |name: &str, body: Value| {

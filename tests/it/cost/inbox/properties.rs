@@ -37,7 +37,8 @@ struct World {
 
 impl World {
     async fn start(seed: u64) -> Self {
-        let (cluster, mut tokens) = (Cluster::with_team(3).await, Vec::new());
+        let cluster = Cluster::with_team(3).await;
+        let mut tokens = Vec::new();
         cluster.copy_parked().await;
         for agent in AGENTS.into_iter().chain(["far"]) {
             tokens.push(cluster.token_of(agent).await);
@@ -97,14 +98,19 @@ impl World {
     }
 
     async fn step(&mut self, word: String) {
-        let (customer, agent, other, choice) =
-            (self.below(6), self.below(3), AGENTS[self.below(3)], self.below(14));
+        let customer = self.below(6);
+        let agent = self.below(3);
+        let other = AGENTS[self.below(3)];
+        let choice = self.below(14);
         let Some(thread) = self.threads.get(&customer).filter(|_| choice > 2) else {
             self.write(customer, &word).await;
             return;
         };
-        let (session, target, token) = (thread.session, thread.message.clone(), self.tokens[agent].clone());
-        let (after, queue) = (self.last(session).await, ["sales", "support"][self.below(2)]);
+        let session = thread.session;
+        let target = thread.message.clone();
+        let token = self.tokens[agent].clone();
+        let after = self.last(session).await;
+        let queue = ["sales", "support"][self.below(2)];
         let (act, body) = match choice {
             3 => ("pull", json!({})),
             4 => ("transfer", json!({"agent": other})),
@@ -148,9 +154,11 @@ impl World {
 
     /// Counts come first, because a page would delete outdated rows.
     async fn check(&mut self, agent: usize) {
-        let (staff, token) = (self.cluster.nodes[1].staff.clone(), self.tokens[agent].clone());
-        let (name, queue, mut rows) =
-            (AGENTS[agent], if agent == 1 { "sales" } else { "support" }, Vec::new());
+        let staff = self.cluster.nodes[1].staff.clone();
+        let token = self.tokens[agent].clone();
+        let name = AGENTS[agent];
+        let queue = if agent == 1 { "sales" } else { "support" };
+        let mut rows = Vec::new();
         for session in &self.sessions {
             let path = format!("/v1/inbox/{session}");
             rows.push(call(&staff, &path, &token, Value::Null).await);
@@ -215,7 +223,8 @@ async fn a_preview_is_short_and_outlasts_dormancy_but_not_an_erasure() {
     let rows = world.cluster.inbox_view(&token, "mine").await;
     let preview = json!({"text": format!("Where is my parcel? {}", "ü".repeat(100)), "from_customer": true});
     assert_eq!((&rows[0]["preview"], &rows[0]["subject"]), (&preview, &json!("My order")));
-    let (cluster, staff) = (&world.cluster, &world.cluster.nodes[0].staff);
+    let cluster = &world.cluster;
+    let staff = &world.cluster.nodes[0].staff;
     call(staff, &format!("/v1/records?through={session}"), &token, Value::Null).await;
 
     let body = json!({"text": "Please check", "mentions": ["a1"]});

@@ -21,7 +21,8 @@ async fn forwarded(shop: &Shop) -> (String, String) {
 async fn every_answer_to_a_forward_is_erased_with_its_source() {
     let shop = Shop::start("team").await;
     let (source, copy) = forwarded(&shop).await;
-    let (headers, mut answers) = (shop.reply_headers("Please look").await, Vec::new());
+    let headers = shop.reply_headers("Please look").await;
+    let mut answers = Vec::new();
     let senders = [("none", MAKER), ("fail", MAKER), ("pass", "colleague@example.org")];
     for (number, (dmarc, from)) in senders.into_iter().cycle().take(6).enumerate() {
         // The first three find the forward open.

@@ -50,7 +50,8 @@ fn assert_rejected(answer: &Answer, status: u16, code: &str) {
 #[tokio::test]
 async fn a_merge_moves_the_wait_and_the_later_email_to_the_target() {
     let shop = Shop::start("rated").await;
-    let (source, target) = (shop.email("pass", CLEO, "Lid").await, shop.email("pass", CLEO, "Pot").await);
+    let source = shop.email("pass", CLEO, "Lid").await;
+    let target = shop.email("pass", CLEO, "Pot").await;
     let before = shop.status(&source).await;
     assert_eq!(before["head"]["subject"], "Lid");
     let request = json!({"id": "m1", "after": before["seq"]});
@@ -76,9 +77,10 @@ async fn a_merge_moves_the_wait_and_the_later_email_to_the_target() {
 #[tokio::test]
 async fn an_invalid_merge_changes_neither_conversation() {
     let shop = Shop::start("team").await;
-    let (source, target) = (shop.email("pass", CLEO, "Lid").await, shop.email("pass", CLEO, "Pot").await);
-    let (closed, stranger) =
-        (shop.email("pass", CLEO, "Pan").await, shop.email("pass", "kim@example.org", "Cup").await);
+    let source = shop.email("pass", CLEO, "Lid").await;
+    let target = shop.email("pass", CLEO, "Pot").await;
+    let closed = shop.email("pass", CLEO, "Pan").await;
+    let stranger = shop.email("pass", "kim@example.org", "Cup").await;
     act(&shop.ann, &closed, "conclude", json!({})).await;
     let (chat, seq) = shop.chat("Cleo", "Hello").await;
     let forward = session_of(&shop.forward(&shop.ann, &chat.session, &[&seq], "Look").await);
@@ -104,7 +106,8 @@ async fn an_invalid_merge_changes_neither_conversation() {
 async fn another_address_needs_a_confirmation_and_never_gets_the_replies() {
     const WORK: &str = "cleo.work@example.org";
     let shop = Shop::start("team").await;
-    let (target, sue) = (shop.email("pass", CLEO, "Pot").await, Agent::sign_in(&shop.node, "sue").await);
+    let target = shop.email("pass", CLEO, "Pot").await;
+    let sue = Agent::sign_in(&shop.node, "sue").await;
     let contact = json!({"contact_id": shop.event(&target, "identified").await["contact_id"]});
     for (dmarc, from, subject) in [("none", CLEO, "Lid"), ("pass", WORK, "Pan")] {
         let source = shop.email(dmarc, from, subject).await;
@@ -113,7 +116,8 @@ async fn another_address_needs_a_confirmation_and_never_gets_the_replies() {
         shop.merge(&source, &target, json!({"confirm": [from, CLEO]})).await.good();
         act(&shop.ann, &target, "messages", json!({"text": "It ships today"})).await;
         assert!(shop.status(&target).await["waiting_since"].is_null());
-        let (headers, text) = (format!("Subject: Re: {subject}"), format!("Send the {subject} elsewhere"));
+        let headers = format!("Subject: Re: {subject}");
+        let text = format!("Send the {subject} elsewhere");
         assert_eq!(shop.receive_with(dmarc, from, &headers, &text).await, target);
         let events = shop.events(&target).await;
         assert!(events.iter().any(|it| it["type"] == "note" && it.to_string().contains(&text)));
@@ -125,7 +129,8 @@ async fn another_address_needs_a_confirmation_and_never_gets_the_replies() {
 #[tokio::test]
 async fn holds_exports_and_erasures_follow_a_merge() {
     let shop = Shop::start("team").await;
-    let (source, target) = (shop.email("pass", CLEO, "Lid").await, shop.email("pass", CLEO, "Pot").await);
+    let source = shop.email("pass", CLEO, "Lid").await;
+    let target = shop.email("pass", CLEO, "Pot").await;
     shop.email("pass", CLEO, "Pan").await;
     shop.merge(&source, &target, json!({})).await.good();
     shop.record_in(&source, "closed").await;

@@ -13,8 +13,10 @@ const MAKER: &str = "maker@example.org";
 #[tokio::test]
 async fn only_those_who_may_change_a_conversation_may_forward_from_it() {
     let shop = Shop::start("team").await;
-    let ((customer, seq), ann) = (shop.chat("Cleo", "The lid is broken").await, &shop.ann);
-    let (source, ben) = (&customer.session, Agent::sign_in(&shop.node, "ben").await);
+    let (customer, seq) = shop.chat("Cleo", "The lid is broken").await;
+    let ann = &shop.ann;
+    let source = &customer.session;
+    let ben = Agent::sign_in(&shop.node, "ben").await;
     let is_rejected = async |agent: &Agent| {
         agent.ask("GET", &format!("/v1/records/{source}/transcript")).send().await.good();
         let answer = shop.forward(agent, source, &[&seq], "Look").await;
@@ -94,7 +96,8 @@ async fn only_the_remark_of_a_forward_is_formatted() {
 #[tokio::test]
 async fn the_recipient_of_a_forward_is_not_asked_for_a_rating() {
     let shop = Shop::start("rated").await;
-    let ((customer, seq), ann) = (shop.chat("Cleo", "The lid is broken").await, &shop.ann);
+    let (customer, seq) = shop.chat("Cleo", "The lid is broken").await;
+    let ann = &shop.ann;
     let copy = session_of(&shop.forward(ann, &customer.session, &[&seq], "Look").await);
     let is_asked = async |session: &str| {
         act(ann, session, "messages", json!({"text": "That settles it"})).await;
@@ -109,7 +112,8 @@ async fn the_recipient_of_a_forward_is_not_asked_for_a_rating() {
 #[tokio::test]
 async fn a_redaction_reaches_the_forwards_and_the_answers_that_quote_it() {
     let shop = Shop::start("team").await;
-    let ((customer, seq), ann) = (shop.chat("Cleo", "My password\nis quokka").await, &shop.ann);
+    let (customer, seq) = shop.chat("Cleo", "My password\nis quokka").await;
+    let ann = &shop.ann;
     let file = customer.ask("POST", "/files?name=numbat.txt").text("Lids").send().await.good();
     let copy = session_of(&shop.forward(ann, &customer.session, &[&seq, &file["seq"]], "Look").await);
     let quote = shop.event(&copy, "message").await["seq"].clone();

@@ -56,7 +56,8 @@ async fn complete_and_reopen(agent: &Agent, session: &str, text: &str) -> String
 #[tokio::test]
 async fn a_new_email_opens_no_history_until_the_customer_writes_however_often_it_is_reopened() {
     let shop = Shop::start("team").await;
-    let (history, ann) = (History::of_cleo(&shop).await, &shop.ann);
+    let history = History::of_cleo(&shop).await;
+    let ann = &shop.ann;
     // The second subject joins the thread that the customer began.
     for subject in ["News", "Lid"] {
         let mut session = session_of(&shop.write(ann, CLEO, "Hello", json!({"subject": subject})).await);
@@ -80,7 +81,8 @@ async fn a_new_email_opens_no_history_until_the_customer_writes_however_often_it
 #[tokio::test]
 async fn a_reopening_by_a_supervisor_opens_nothing_to_the_agent_who_started_the_thread() {
     let shop = Shop::start("team").await;
-    let (history, ann) = (History::of_cleo(&shop).await, &shop.ann);
+    let history = History::of_cleo(&shop).await;
+    let ann = &shop.ann;
     let first = session_of(&shop.write(ann, CLEO, "Hello", json!({})).await);
     act(ann, &first, "conclude", json!({})).await;
     let session = reopen(&Agent::sign_in(&shop.node, "sue").await, &first, "Hello again").await;
@@ -92,7 +94,8 @@ async fn a_reopening_by_a_supervisor_opens_nothing_to_the_agent_who_started_the_
 #[tokio::test]
 async fn an_answer_from_another_address_does_not_confirm_a_typed_one() {
     let shop = Shop::start("team").await;
-    let (history, ann) = (History::of_cleo(&shop).await, &shop.ann);
+    let history = History::of_cleo(&shop).await;
+    let ann = &shop.ann;
     let first =
         session_of(&shop.write(ann, "own@example.org", "Hello", json!({"contact": {"email": CLEO}})).await);
     assert_eq!(shop.answer("own@example.org", "Hello", "It is me").await, first);
@@ -127,7 +130,8 @@ async fn identified_for(shop: &Shop, agent: &Agent, session: &str) -> Vec<Value>
 #[tokio::test]
 async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its_invitation() {
     let shop = Shop::start_with("team", "[tag.debtor]\n").await;
-    let (history, ann) = (History::of_cleo(&shop).await, &shop.ann);
+    let history = History::of_cleo(&shop).await;
+    let ann = &shop.ann;
     let contact = format!("/v1/contacts/{}", history.contact);
     let version = shop.get(&contact).await["version"].to_string();
     let tag = admin(&shop.node, "PATCH", &contact).header("If-Match", &version);
@@ -136,8 +140,8 @@ async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its
     let first = session_of(&created);
     let join = ask("POST", &format!("{}/v1/sessions/{first}/join", shop.node.public()));
     let joined = join.json(&json!({"invitation": created.json()["invitation"]})).send().await.good();
-    let (party, token) =
-        (joined["party"].as_u64().expect("a party"), joined["token"].as_str().expect("a token"));
+    let party = joined["party"].as_u64().expect("a party");
+    let token = joined["token"].as_str().expect("a token");
     let customer = Customer::known(&shop.node, &first, party, token);
     customer.send("one", "It is me").await.good();
     admin(&shop.node, "POST", &format!("/v1/sessions/{first}/close")).json(&json!({})).send().await.good();
@@ -156,7 +160,8 @@ async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its
 #[tokio::test]
 async fn a_message_to_a_phone_opens_neither_the_history_nor_the_list_of_its_thread() {
     let harness = Harness::builder(&[Kind::WhatsApp]).service_keys("inbox = true").start().await;
-    let (ann, ben) = (Agent::sign_in(&harness.node, "ann").await, Agent::sign_in(&harness.node, "ben").await);
+    let ann = Agent::sign_in(&harness.node, "ann").await;
+    let ben = Agent::sign_in(&harness.node, "ben").await;
     let phone = harness.phone(Kind::WhatsApp, 1);
     phone.text("Where is my parcel?").await;
     let session = harness.session(&phone).await;

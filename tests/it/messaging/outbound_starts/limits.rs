@@ -10,7 +10,8 @@ async fn the_error_for_a_limit_names_its_field_and_its_unit() {
     let mentions: Vec<String> = (0..17).map(|number| format!("a{number}")).collect();
     let accounts: String = mentions.iter().map(|name| account(name, "agent", "demo")).collect();
     let shop = Shop::start_with("team", &accounts).await;
-    let ((customer, seq), ann) = (shop.chat("Cleo", "The lid is broken").await, &shop.ann);
+    let (customer, seq) = shop.chat("Cleo", "The lid is broken").await;
+    let ann = &shop.ann;
     let names = |count: usize| (0..count).map(|number| format!("staff.a{number}"));
     let entries = |count| names(count).map(|name| (name, json!("x"))).collect::<Map<String, Value>>();
     let long_key = format!("staff.{}", "k".repeat(200));

@@ -83,7 +83,8 @@ impl Shop {
     }
 
     async fn start_with(service: &str, more: &str) -> Self {
-        let (smtp, mut urls) = (SmtpServer::start(Behavior::PlainOnly).await, BTreeMap::new());
+        let smtp = SmtpServer::start(Behavior::PlainOnly).await;
+        let mut urls = BTreeMap::new();
         crate::released::mail::start(&mut urls);
         let tables = format!(
             "{more}[privacy]\nteam_reading = true\n{TABLES}service = '{service}'\nimap = {}\n\

@@ -151,8 +151,8 @@ async fn other_units_and_roles_see_nothing(scene: &Scene) {
     assert_eq!(report(&key, "").await["total"]["metrics"]["started"], 4);
     assert_eq!(report(&key, "unit=demo").await["total"]["metrics"]["started"], 1);
 
-    let (admin, stranger) =
-        (Agent::sign_in(&scene.node, "tad").await, Agent::with_token(&scene.node, "wrong"));
+    let admin = Agent::sign_in(&scene.node, "tad").await;
+    let stranger = Agent::with_token(&scene.node, "wrong");
     for route in ["?", "/metrics?", "/conversations?metric=started&"] {
         let path = format!("/v1/statistics{route}{}", around_now());
         assert_eq!(error(&admin, &path).await, "403 not_allowed");

@@ -55,7 +55,8 @@ async fn start(zone: &str) -> Node {
     let center = center().replace("units = [\"demo\"]", "units = [\"demo\", \"claims\"]");
     let password = center.lines().find(|line| line.starts_with("password")).expect("a password");
     let staff = STAFF.map(|(name, role, unit)| {
-        let (nick, queues) = (name.to_uppercase(), if role == "agent" { "queues = ['claims']" } else { "" });
+        let nick = name.to_uppercase();
+        let queues = if role == "agent" { "queues = ['claims']" } else { "" };
         format!(
             "[agent.{name}]\nnick = '{nick}'\nunits = ['{unit}']\nroles = ['{role}']\n{queues}\n{password}\n"
         )
@@ -67,7 +68,8 @@ async fn start(zone: &str) -> Node {
 }
 
 async fn abandon(node: &Node, service: &str) -> String {
-    let (customer, key) = (Customer::create(node, service).await, Agent::with_token(node, KEY));
+    let customer = Customer::create(node, service).await;
+    let key = Agent::with_token(node, KEY);
     let events = format!("/v1/sessions/{}/events", customer.session);
     until("the queue", || async {
         get(&key, &events).await.to_string().contains("\"queued\"").then_some(())
@@ -92,7 +94,8 @@ impl Scene {
         abandon(&node, "support").await;
         let abandoned = abandon(&node, "claims").await;
 
-        let (tia, tom) = (Agent::sign_in(&node, "tia").await, Agent::sign_in(&node, "tom").await);
+        let tia = Agent::sign_in(&node, "tia").await;
+        let tom = Agent::sign_in(&node, "tom").await;
         let mut desk = tia.ready().await;
         let served_by_tia = Customer::create(&node, "claims").await.session;
         tia.accept(&mut desk, &served_by_tia).await;

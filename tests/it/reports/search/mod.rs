@@ -62,8 +62,8 @@ async fn a_node_without_a_usable_directory_starts_and_lists_records() {
     let node =
         Plan::new().center(&center).set("HOLDFAST_SEARCH__DIRECTORY", "/dev/null/search").start().await;
     let key = Agent::with_token(&node, KEY);
-    let (plain, tagged) =
-        (Customer::create(&node, "support").await, Customer::create(&node, "support").await);
+    let plain = Customer::create(&node, "support").await;
+    let tagged = Customer::create(&node, "support").await;
     post(&key, &format!("/v1/sessions/{}/tags", tagged.session), json!({"add": ["vip"]})).await;
     post(&key, &format!("/v1/sessions/{}/close", tagged.session), json!({})).await;
     until("the tagged record", || async {

@@ -82,14 +82,16 @@ async fn act(caller: &Agent, session: &str, name: &str, body: Value) -> Value {
 }
 
 async fn customer(harness: &Harness, service: &str, name: &str, text: &str) -> Customer {
-    let (contact, data) = (json!({"email": format!("{name}@example.com")}), json!({"customer.name": name}));
+    let contact = json!({"email": format!("{name}@example.com")});
+    let data = json!({"customer.name": name});
     let body = json!({"service": service, "nick": name, "contact": contact, "data": data, "text": text});
     Customer::create_with(&harness.node, &body).await
 }
 
 async fn whatsapp(harness: &Harness, key: &Agent) -> String {
     let phone = harness.phone(Kind::WhatsApp, 1);
-    let (typo, regret) = (phone.text("typoword").await, phone.text("unsentword").await);
+    let typo = phone.text("typoword").await;
+    let regret = phone.text("unsentword").await;
     phone.send(Action::Edit { message: typo, text: "editedword".into() }).await;
     phone.send(Action::Delete { message: regret }).await;
     let session = harness.session(&phone).await;

@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use holdfast_testkit::ports;
+use holdfast_testkit::step;
 
 use super::daemon::{self, Daemon, Home};
 use super::postgres::{Login, Postgres};
 use super::round::{Cost, Round, Sample, Workload, ensure_stored, percentiles};
 use super::xmpp::{self, DOMAIN, Pair, RECIPIENT, SENDER};
 use crate::machine::cpu;
-use crate::step;
 
 const SCHEMA: &str = "/usr/share/ejabberd/sql/pg.sql";
 /// Connections to PostgreSQL.
@@ -28,7 +28,8 @@ pub fn is_installed() -> bool {
 
 /// Runs one round on a new server with a new database. `settings` are for PostgreSQL.
 pub fn round(workload: Workload, settings: &[String]) -> anyhow::Result<Round> {
-    let (postgres, password) = (Postgres::start(workload.clients, settings)?, daemon::password()?);
+    let postgres = Postgres::start(workload.clients, settings)?;
+    let password = daemon::password()?;
     let database = &postgres.login;
     database.query(&std::fs::read_to_string(SCHEMA).context(SCHEMA)?)?;
     database.query(&format!(
@@ -72,7 +73,9 @@ fn start(address: SocketAddr, database: &Login) -> anyhow::Result<Daemon> {
 
 /// Only the two modules that the workload needs, and no traffic shaping.
 fn configuration(address: SocketAddr, database: &Login) -> String {
-    let (port, sql_port, password) = (address.port(), database.port, &database.password);
+    let port = address.port();
+    let sql_port = database.port;
+    let password = &database.password;
     format!(
         r#"hosts: [{DOMAIN}]
 loglevel: warning

@@ -21,7 +21,8 @@ pub fn rate(folder: &Path, time: Duration) -> anyhow::Result<f64> {
     file.sync_all()?;
     file.rewind()?;
     let rows = vec![b'x'; ROW * WRITERS];
-    let (began, mut groups) = (now(), 0_u32);
+    let began = now();
+    let mut groups = 0_u32;
     while began.elapsed() < time {
         if file.stream_position()? + rows.len() as u64 > FILE {
             file.seek(SeekFrom::Start(0))?;

@@ -43,7 +43,8 @@ pub fn is_installed() -> bool {
 /// Runs one round on a new server with additional settings, each `NAME=VALUE`.
 pub fn round(workload: Workload, settings: &[String]) -> anyhow::Result<Round> {
     let postgres = Postgres::start(workload.clients, settings)?;
-    let (home, login) = (postgres.daemon.home.path(), &postgres.login);
+    let home = postgres.daemon.home.path();
+    let login = &postgres.login;
     login.query(TABLE)?;
     std::fs::write(home.join("insert.sql"), INSERT)?;
     let warm_up = output(&mut postgres.pgbench(workload.warm_up()))?;

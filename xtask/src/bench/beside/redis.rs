@@ -4,12 +4,12 @@ use std::process::Command;
 
 use anyhow::{Context as _, bail};
 use holdfast_testkit::ports;
+use holdfast_testkit::step;
 
 use super::daemon::{self, Daemon, Home, output, output_while};
 use super::round::{Cost, Round, Sample, Workload, ensure_stored};
 use crate::bench::sends::after;
 use crate::machine::{self, cpu};
-use crate::step;
 
 /// Every write is synced before its reply. Snapshots and log rewrites, which would compete with it, are off.
 const SETTINGS: &str =
@@ -27,7 +27,8 @@ pub fn is_installed() -> bool {
 
 /// Runs one round on a new server.
 pub fn round(workload: Workload) -> anyhow::Result<Round> {
-    let (home, login) = (Home::create("redis", "KILL")?, Login::new()?);
+    let home = Home::create("redis", "KILL")?;
+    let login = Login::new()?;
     let settings = format!("{SETTINGS}port {}\nrequirepass {}\n", login.port, login.password);
     std::fs::write(home.path().join("redis.conf"), settings)?;
     let mut server = home.command("redis-server");

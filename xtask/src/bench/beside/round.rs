@@ -81,7 +81,8 @@ impl Cost {
     /// Samples a client that has just been started and sends for about `time`. Connecting, signing in and
     /// reading back are excluded.
     pub fn watch(time: Duration, sample: impl Fn() -> anyhow::Result<Sample>) -> anyhow::Result<Self> {
-        let (began, before) = (now(), sample()?.messages);
+        let began = now();
+        let before = sample()?.messages;
         let mut first = sample()?;
         while first.messages <= before {
             ensure!(began.elapsed() < START_TIMEOUT, "no message arrived within {START_TIMEOUT:?}");
@@ -98,7 +99,8 @@ impl Cost {
 
     /// The cost from the first sample to the last one after which messages still arrived.
     fn while_sending(samples: &[Sample]) -> Option<Self> {
-        let (first, end) = (samples.first()?, samples.last()?);
+        let first = samples.first()?;
+        let end = samples.last()?;
         let last = samples.iter().rfind(|sample| sample.messages < end.messages)?;
         (last.messages > first.messages).then(|| Self::between(*first, *last))
     }

@@ -63,7 +63,8 @@ pub fn run(pairs: &mut [Pair], workload: Workload) -> anyhow::Result<Sent> {
         }
         let mut all = Sent { latencies: Vec::new(), time: Duration::ZERO };
         for (sending, receiving) in threads {
-            let (sent, delivered) = (join(sending)?, join(receiving)?);
+            let sent = join(sending)?;
+            let delivered = join(receiving)?;
             let acknowledged = sent.latencies.len();
             ensure!(delivered == acknowledged, "{delivered} of {acknowledged} messages were delivered");
             all.latencies.extend(sent.latencies);
@@ -104,9 +105,11 @@ impl Connection {
     }
 
     fn send_until(&mut self, to: &str, workload: Workload, began: Instant) -> anyhow::Result<Sent> {
-        let (text, mut latencies) = (workload.text(), Vec::new());
+        let text = workload.text();
+        let mut latencies = Vec::new();
         while began.elapsed() < workload.time {
-            let (id, sent) = (latencies.len(), now());
+            let id = latencies.len();
+            let sent = now();
             let message = format!(
                 "<message to='{to}' type='chat' id='{id}'><body>{text}</body></message>\
                  <r xmlns='urn:xmpp:sm:3'/>"

@@ -193,10 +193,12 @@ impl Desks {
     #[expect(clippy::disallowed_methods, reason = "the threads end when the desks are dropped")]
     fn spawn(&self) {
         let (sender, receiver) = channel::<Job>();
-        let (shared, receiver) = (self.0.clone(), Arc::new(Mutex::new(receiver)));
+        let shared = self.0.clone();
+        let receiver = Arc::new(Mutex::new(receiver));
         std::thread::spawn(move || shared.serve_sockets(&sender));
         for _ in 0..HTTP_CONNECTIONS {
-            let (shared, receiver) = (self.0.clone(), receiver.clone());
+            let shared = self.0.clone();
+            let receiver = receiver.clone();
             std::thread::spawn(move || shared.run_jobs(&receiver));
         }
     }
@@ -328,8 +330,8 @@ impl Shared {
         ensure!(!frame.starts_with(b"{\"refused\""), "{}", String::from_utf8_lossy(frame));
         if frame.starts_with(b"{\"offer\"") {
             let frame: Value = serde_json::from_slice(frame)?;
-            let (session, reservation) =
-                (text(&frame["offer"]["session"])?, text(&frame["offer"]["reservation"])?);
+            let session = text(&frame["offer"]["session"])?;
+            let reservation = text(&frame["offer"]["reservation"])?;
             lock(&self.offers).insert(session, (number, reservation));
         }
         Ok(())
@@ -343,7 +345,7 @@ impl Shared {
             let node = lock(&self.desks[number]).turn % clients.len();
             match task {
                 Task::Connect => self.connect(number, self.staff[node]),
-                Task::Read(occasion) => self.run_read(&clients[node], (number, due), occasion),
+                Task::Read(occasion) => self.run_read(&clients[node], number, due, occasion),
             }
         }
     }
@@ -364,7 +366,7 @@ impl Shared {
         desk.attempts = 0;
     }
 
-    fn run_read(&self, client: &Client, (number, due): (usize, Instant), occasion: Occasion) {
+    fn run_read(&self, client: &Client, number: usize, due: Instant, occasion: Occasion) {
         let result = self.read(client, number, occasion).inspect_err(|error| self.fail(&error.to_string()));
         lock(&self.delays_ms).push(due.elapsed().as_secs_f64() * 1e3);
         let mut desk = lock(&self.desks[number]);

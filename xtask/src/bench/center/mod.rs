@@ -102,7 +102,8 @@ fn p99(mut values: Vec<f64>) -> f64 {
 
 /// The cores that the node uses during this time.
 fn cores(server: &Server, time: Duration) -> anyhow::Result<f64> {
-    let (began, before) = (now(), machine::cpu(server.pid())?);
+    let began = now();
+    let before = machine::cpu(server.pid())?;
     pause(time);
     Ok((machine::cpu(server.pid())? - before) / began.elapsed().as_secs_f64())
 }
@@ -113,7 +114,8 @@ fn repeat(
     (mut due, every, end): (Instant, Duration, Instant),
     mut step: impl FnMut(usize) -> anyhow::Result<()>,
 ) -> usize {
-    let (mut number, mut succeeded) = (0, 0);
+    let mut number = 0;
+    let mut succeeded = 0;
     while due.max(now()) < end {
         pause(due.saturating_duration_since(now()));
         succeeded += usize::from(step(number).inspect_err(|error| desks.fail(&error.to_string())).is_ok());
@@ -129,7 +131,7 @@ impl Run<'_> {
             format!("{}{} agents: {name}", if self.is_baseline { "baseline, " } else { "" }, self.agents);
         eprintln!("    {name}: {value:.2} {unit}");
         let bound = most.filter(|_| !self.is_baseline).map_or(Bound::None, Bound::Most);
-        self.report.bounded(name, value, (unit, bound));
+        self.report.bounded(name, value, unit, bound);
     }
 
     fn compare(&mut self, per_desk: [f64; 3], smallest: [f64; 3]) {
@@ -146,7 +148,8 @@ impl Run<'_> {
     /// Returns the quiet and busy cores per desk, and the bytes of memory that each adds.
     fn measure(&mut self, binary: &Path) -> anyhow::Result<[f64; 3]> {
         eprintln!("--- {} with {} agents", binary.display(), self.agents);
-        let (center, connections) = (configure(binary, self.agents)?, (self.agents + 500).to_string());
+        let center = configure(binary, self.agents)?;
+        let connections = (self.agents + 500).to_string();
         let settings = [
             ("HOLDFAST_CREATE__PER_NODE", "0"),
             ("HOLDFAST_LISTEN__PACE_BOARDS", "true"),
@@ -160,8 +163,10 @@ impl Run<'_> {
         let node = (&server, center.key.as_str());
         let (desks, parked) =
             Desks::start_after(&[server.staff], self.agents, |desks| self.prepare(node, desks))?;
-        let (quiet, busy) = (self.quiet(node, &desks)?, self.busy(node, &desks, &parked)?);
-        let (memory, figures) = (machine::anonymous_memory(server.pid())?, desks.figures());
+        let quiet = self.quiet(node, &desks)?;
+        let busy = self.busy(node, &desks, &parked)?;
+        let memory = machine::anonymous_memory(server.pid())?;
+        let figures = desks.figures();
         self.figure("memory without desks", empty / 1e6, "MB", None);
         self.figure("memory", memory / 1e6, "MB", None);
         self.figure("lost sockets", figures.reconnects as f64, "", Some(0.0));
@@ -205,7 +210,8 @@ impl Run<'_> {
         desks.take_delays();
         let before = desks.figures().bytes;
         let used = cores(server, self.phase)?;
-        let (bytes, delays) = ((desks.figures().bytes - before) as f64, desks.take_delays());
+        let bytes = (desks.figures().bytes - before) as f64;
+        let delays = desks.take_delays();
         let seconds = self.phase.as_secs_f64();
         self.figure(&format!("{name}, CPU"), used, "cores", Some(1.0));
         self.figure(&format!("{name}, sent to pages"), bytes / 1e6 / seconds, "MB/s", None);
@@ -233,10 +239,13 @@ impl Run<'_> {
         desks: &Desks,
         parked: &[Conversation],
     ) -> anyhow::Result<f64> {
-        let (agents, began, time) = (self.agents, now(), ROUND + self.phase);
+        let agents = self.agents;
+        let began = now();
+        let time = ROUND + self.phase;
         let threads = agents.div_ceil(AGENTS_PER_CHAT);
         let work = &|thread: usize| {
-            let (actor, mut sends) = (Actor::new(server, key, desks), Vec::new());
+            let actor = Actor::new(server, key, desks);
+            let mut sends = Vec::new();
             let pace = (began + ROUND.mul_f64(thread as f64 / threads as f64), ROUND, began + time);
             let chats = repeat(desks, pace, |round| {
                 let number = round * threads + thread;

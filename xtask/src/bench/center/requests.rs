@@ -59,7 +59,8 @@ impl Pages {
 
     /// The paths that an agent's page gets.
     pub fn paths(&self, occasion: Occasion, agent: &str) -> Vec<String> {
-        let (mine, waiting) = ("inbox?view=mine&limit=50", "inbox?view=waiting&limit=50");
+        let mine = "inbox?view=mine&limit=50";
+        let waiting = "inbox?view=waiting&limit=50";
         let below_v1 =
             |paths: &[&str]| -> Vec<String> { paths.iter().map(|path| format!("/v1/{path}")).collect() };
         let Self::Current(revision) = self else {

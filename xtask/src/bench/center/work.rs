@@ -80,13 +80,15 @@ impl<'a> Actor<'a> {
         let chat = self.enqueue(team_of)?;
         let (desk, reservation) =
             Wait::within(TIMEOUTS.connect).until("an offer", || Ok(self.desks.take_offer(&chat.session)))?;
-        let (token, body) = (self.desks.token(desk), json!({"session": chat.session}));
+        let token = self.desks.token(desk);
+        let body = json!({"session": chat.session});
         call(&self.staff, &format!("/v1/offers/{reservation}/accept"), token, Some(body))?;
         self.desks.trigger(desk, Occasion::LoadChanged);
         self.desks.trigger(desk, Occasion::OpenConversation);
         for is_reply in [true, false].into_iter().cycle().take(9) {
             pause(TYPING);
-            let (began, body) = (now(), json!({"text": MESSAGE}));
+            let began = now();
+            let body = json!({"text": MESSAGE});
             let sent = if is_reply {
                 self.as_staff(token, &chat, "messages", body)
             } else {
@@ -113,7 +115,8 @@ impl<'a> Actor<'a> {
 
     /// The conversations on all pages of the parked view.
     pub fn list_parked(&self) -> anyhow::Result<Vec<String>> {
-        let (mut sessions, mut next) = (Vec::new(), Some(String::new()));
+        let mut sessions = Vec::new();
+        let mut next = Some(String::new());
         while let Some(cursor) = next {
             let page = call(
                 &self.staff,

@@ -51,7 +51,8 @@ pub struct Client {
 impl Client {
     /// Signs the agent in at a node.
     pub fn sign_in(number: usize, node: NodeSlot) -> anyhow::Result<Self> {
-        let (public, staff) = (http::Client::new(node.public()), http::Client::new(node.staff()));
+        let public = http::Client::new(node.public());
+        let staff = http::Client::new(node.staff());
         let body = json!({"agent": format!("a{number}"), "password": PASSWORD, "device": "bench"});
         let token = text(&call(&staff, "/v1/sign-in", None, Some(body))?, "token")?.to_owned();
         Ok(Self { number, public, staff, token, conversations: 0 })
@@ -70,7 +71,8 @@ impl Client {
         let body = json!({"service": format!("s{}", self.number), "nick": "Kim", "contact": contact});
         let chat = call(&self.public, "/v1/sessions", None, Some(body))?;
         let session = text(&chat, "session")?;
-        let (customer, agent) = ((&self.public, text(&chat, "token")?), (&self.staff, self.token.as_str()));
+        let customer = (&self.public, text(&chat, "token")?);
+        let agent = (&self.staff, self.token.as_str());
         let path = |act: &str| format!("/v1/sessions/{session}/{act}");
         let mut steps =
             vec![(agent, format!("/v1/offers/{}/accept", self.offer(session)?), json!({"session": session}))];

@@ -8,16 +8,16 @@ use std::time::Duration;
 
 use anyhow::{anyhow, ensure};
 use holdfast_testkit::cassandra::{self, ClusterLayout, Compilers, Settings, Version};
+use holdfast_testkit::cluster::control::Guard;
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::Guard;
 use holdfast_testkit::http;
 use holdfast_testkit::wait::{Wait, now};
 
 use self::client::Client;
 use super::calls::call;
 use super::{existing_file, folder, holdfast};
-use crate::drill::stage;
+use crate::drill::testbed;
 use crate::load::center;
 use crate::machine::{self, cpu};
 use crate::report::{Bound, Report, median};
@@ -103,14 +103,14 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
             let value = median(&rounds.iter().map(|figures| figures[at]).collect::<Vec<_>>());
             let bound =
                 if what == "statements" && rates.is_empty() { Bound::Most(STATEMENTS) } else { Bound::None };
-            report.bounded(format!("{name}: {what} per conversation"), value, (unit, bound));
+            report.bounded(format!("{name}: {what} per conversation"), value, unit, bound);
         }
         let rate = median(&rounds.iter().map(|[nodes, store, ..]| 1e3 / (nodes + store)).collect::<Vec<_>>());
         report.headline(format!("{name}: conversations per CPU second"), rate, "1/s");
         rates.push(rate);
     }
     if let [ours, baseline] = rates[..] {
-        report.bounded("relative to the baseline", ours / baseline, ("ratio", Bound::Least(SPEEDUP)));
+        report.bounded("relative to the baseline", ours / baseline, "ratio", Bound::Least(SPEEDUP));
     }
     Ok(report)
 }
@@ -121,8 +121,10 @@ fn round(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Re
     let slots = nodes.cluster.0.plan.nodes.iter().cycle().take(args.clients).enumerate();
     let mut clients =
         slots.map(|(number, slot)| Client::sign_in(number, *slot)).collect::<Result<Vec<_>, _>>()?;
-    let (count, think) = (args.clients * args.each, Duration::from_millis(args.think));
-    let (before, began) = (nodes.counters(servers)?, now());
+    let count = args.clients * args.each;
+    let think = Duration::from_millis(args.think);
+    let before = nodes.counters(servers)?;
+    let began = now();
     std::thread::scope(|scope| {
         let mut threads = Vec::new();
         for client in &mut clients {
@@ -148,16 +150,20 @@ impl Nodes {
     fn start(args: &Args, binary: &Path, servers: &cassandra::Cluster) -> anyhow::Result<Self> {
         let store = Store::at(servers.contact_points(), args.servers, "conversations");
         store.prepare(binary, true)?;
-        let plan = stage::draw(folder().join("conversations"), (binary.to_owned(), store), 3)?;
-        let ((key, key_hash), file) = (key::generate(binary)?, folder().join("conversations.toml"));
+        let plan = testbed::draw(folder().join("conversations"), (binary.to_owned(), store), 3)?;
+        let (key, key_hash) = key::generate(binary)?;
+        let file = folder().join("conversations.toml");
         std::fs::write(&file, client::center(args.clients, &center::hash(binary)?, &key_hash)?)?;
-        Ok(Self { cluster: stage::settle(plan, &file)?.0, key })
+        Ok(Self { cluster: testbed::settle(plan, &file)?.0, key })
     }
 
     fn counters(&self, servers: &cassandra::Cluster) -> anyhow::Result<Figures> {
-        let (mut node_cpu, mut statements, mut requests, mut checks) = (0.0, 0.0, 0.0, 0.0);
+        let mut node_cpu = 0.0;
+        let mut statements = 0.0;
+        let mut requests = 0.0;
+        let mut checks = 0.0;
         for node in self.cluster.0.nodes() {
-            let metrics = node.look()?;
+            let metrics = node.snapshot()?;
             let sent =
                 |kind: &str| metrics.sum("holdfast_cassandra_requests_total", &format!("kind=\"{kind}\""));
             node_cpu += cpu(node.about().ok_or_else(|| anyhow!("a node has exited"))?.0)?;

@@ -27,7 +27,9 @@ pub fn render(conditions: &str, all: &[Series]) -> String {
     let fastest = all.iter().map(|series| series.rates()[2]).fold(1.0, f64::max);
     for (index, series) in all.iter().enumerate() {
         let [from, length, to] = series.rates().map(|rate| rate / fastest * LONGEST);
-        let (name, work, rate) = (series.system.name(), series.system.work(), thousands(series.rates()[1]));
+        let name = series.system.name();
+        let work = series.system.work();
+        let rate = thousands(series.rates()[1]);
         let color = if series.system == System::Holdfast { "#2f7fd1" } else { "#aab2bd" };
         // Writing to a `String` cannot fail.
         let _ = write!(

@@ -67,7 +67,7 @@ pub fn add_figures(report: &mut Report, all: &[Series]) {
             System::Holdfast | System::Redis | System::Ejabberd => Bound::None,
         };
         if let Some(ratio) = series.ratio(all, |round| round.rate) {
-            report.bounded(format!("rate relative to {name}"), ratio, ("ratio", rate_target));
+            report.bounded(format!("rate relative to {name}"), ratio, "ratio", rate_target);
         }
         if let Some(ratio) = series.ratio(all, |round| round.cost.server) {
             report.headline(format!("server CPU per message relative to {name}"), ratio, "ratio");

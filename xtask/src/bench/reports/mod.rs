@@ -109,7 +109,8 @@ impl Store {
         let baseline = idle.memory()?;
         idle.server.kill()?;
 
-        let (began, node) = (now(), self.start(true)?);
+        let began = now();
+        let node = self.start(true)?;
         let peak = node.wait_for_index(self.conversations)?;
         report.headline("indexing", began.elapsed().as_secs_f64(), "s");
         let peak = peak.max(node.wait_until_idle()?);
@@ -118,7 +119,8 @@ impl Store {
         report.bounded(
             "anonymous memory added by indexing",
             (peak - baseline) / 1e6,
-            ("MB", Bound::Most(256.0)),
+            "MB",
+            Bound::Most(256.0),
         );
         node.server.stop()
     }
@@ -155,7 +157,8 @@ impl Node {
             progress.print(|| format!("counted {} of {conversations}", counted()));
             pause(Duration::from_millis(500));
         }
-        let (elapsed, closed) = (progress.began.elapsed(), self.closed()?);
+        let elapsed = progress.began.elapsed();
+        let closed = self.closed()?;
         ensure!(closed == conversations, "the year's report has {closed} of {conversations} conversations");
         Ok(elapsed)
     }
@@ -167,7 +170,8 @@ impl Node {
 
     /// Waits until all conversations are found, and returns the most anonymous memory seen.
     fn wait_for_index(&self, conversations: u64) -> anyhow::Result<f64> {
-        let (mut progress, mut peak) = (Progress::start(), 0.0_f64);
+        let mut progress = Progress::start();
+        let mut peak = 0.0_f64;
         loop {
             peak = peak.max(self.watch_memory()?);
             let found = match self.get("/v1/records?data.system.sample=yes&limit=1") {
@@ -186,7 +190,8 @@ impl Node {
 
     /// Waits until the node uses less than a tenth of a core, and returns the most anonymous memory seen.
     fn wait_until_idle(&self) -> anyhow::Result<f64> {
-        let (began, mut peak) = (now(), 0.0_f64);
+        let began = now();
+        let mut peak = 0.0_f64;
         loop {
             if self.server.is_idle_during(|| self.watch_memory().map(|seen| peak = peak.max(seen)))? {
                 return Ok(peak);

@@ -86,7 +86,8 @@ fn percentile(times: &mut [f64], percent: usize) -> anyhow::Result<f64> {
 
 pub(super) fn searches(node: &Node, rounds: u32, report: &mut Report) -> anyhow::Result<()> {
     eprintln!("--- searching");
-    let (client, mut all) = (Client::new(node.server.staff), Vec::new());
+    let client = Client::new(node.server.staff);
+    let mut all = Vec::new();
     for (kind, queries) in SEARCHES {
         let mut times = Vec::new();
         for query in (0..rounds).flat_map(|_| queries) {
@@ -100,7 +101,7 @@ pub(super) fn searches(node: &Node, rounds: u32, report: &mut Report) -> anyhow:
         all.extend(times);
     }
     report.headline("search, median", median(&all), "ms");
-    report.bounded("search, p95", percentile(&mut all, 95)?, ("ms", Bound::Most(100.0)));
+    report.bounded("search, p95", percentile(&mut all, 95)?, "ms", Bound::Most(100.0));
     report.figure("search, maximum", percentile(&mut all, 100)?, "ms");
     Ok(())
 }
@@ -114,7 +115,7 @@ pub(super) fn reports(node: &Node, rounds: u32, report: &mut Report) -> anyhow::
         let mut times = times.collect::<anyhow::Result<Vec<f64>>>()?;
         report.figure(format!("a year's {name}, median"), median(&times), "ms");
         let slowest = percentile(&mut times, 100)?;
-        report.bounded(format!("a year's {name}, slowest"), slowest, ("ms", Bound::Most(500.0)));
+        report.bounded(format!("a year's {name}, slowest"), slowest, "ms", Bound::Most(500.0));
     }
     Ok(())
 }

@@ -24,7 +24,9 @@ pub struct Frame {
 impl Frame {
     /// The plot area, without the title, axes and legend.
     fn inner(self) -> Self {
-        let (left, top, bottom) = (66.0, 34.0, 40.0);
+        let left = 66.0;
+        let top = 34.0;
+        let bottom = 40.0;
         Self {
             x: self.x + left,
             y: self.y + top,
@@ -121,8 +123,10 @@ pub fn times(out: &mut String, lines: &[Line], frame: Frame) {
         let y = inner.y + height * at as f64;
         text(out, (frame.x + 10.0, y + height / 2.0 + 4.0), (11, DIM), &line.name);
         for (from, to) in spans(line, inner.time.1) {
-            let (from, to) = (inner.at((from, 0.0), 1.0).0, inner.at((to, 0.0), 1.0).0);
-            let (width, height) = (to - from, height * 0.8);
+            let from = inner.at((from, 0.0), 1.0).0;
+            let to = inner.at((to, 0.0), 1.0).0;
+            let width = to - from;
+            let height = height * 0.8;
             let _ = writeln!(
                 out,
                 "<rect x=\"{from:.1}\" y=\"{y:.1}\" width=\"{width:.1}\" height=\"{height:.1}\" fill=\"#73bf69\" fill-opacity=\"0.75\"/>"
@@ -186,7 +190,8 @@ fn time_axis(out: &mut String, inner: Frame) {
 }
 
 fn legend(out: &mut String, lines: &[Line], frame: Frame) {
-    let (mut x, y) = (frame.x + 12.0, frame.y + frame.height - 9.0);
+    let mut x = frame.x + 12.0;
+    let y = frame.y + frame.height - 9.0;
     for (line, color) in lines.iter().zip(COLORS.iter().cycle()) {
         let width = line.name.len() as f64 * 6.2 + 26.0;
         if x + width > frame.x + frame.width {

@@ -12,17 +12,17 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::{Cluster as Servers, ClusterLayout, Settings, Version};
+use holdfast_testkit::cluster::control::{Cluster, Guard};
 use holdfast_testkit::cluster::plan::Plan;
 use holdfast_testkit::cluster::ready;
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::{Cluster, Guard};
+use holdfast_testkit::step;
 use holdfast_testkit::wait::now;
 
 use crate::cluster::Program;
 use crate::drill::play::{People, Play};
 use crate::load::center;
 use crate::providers::Simulator;
-use crate::step;
 use prometheus::{PROMETHEUS, Prometheus};
 
 /// The last octet of the address of the Cassandra server that this command starts.
@@ -55,7 +55,8 @@ fn folder() -> PathBuf {
 /// Starts the cluster, runs the load, kills a node, runs the queries, and stops everything.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     ensure!(step::installed(PROMETHEUS), "prometheus is missing: apt-get install prometheus");
-    let (binary, folder) = (args.program.get()?, folder());
+    let binary = args.program.get()?;
+    let folder = folder();
     std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
     let (store, _servers) = store()?;
     store.prepare(&binary, true)?;
@@ -71,7 +72,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     converse(args, &cluster.0, &people, &folder, &simulator)?;
     prometheus.comes("holdfast:slo_budget:left30d")?;
     let to = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
-    let seen = seen::judge(&prometheus, (from, to))?;
+    let seen = seen::evaluate(&prometheus, (from, to))?;
     for board in seen.iter().filter(|_| args.pictures) {
         let file =
             step::root().join("docs/runbook/pictures").join(format!("dashboard-{}.svg", board.board.name));

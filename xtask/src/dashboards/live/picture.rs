@@ -17,7 +17,8 @@ const GRAPH: f64 = 220.0;
 
 /// Renders the dashboard for a time range.
 pub fn draw(seen: &Seen, time: (f64, f64)) -> String {
-    let (mut body, mut y) = (String::new(), HEADING);
+    let mut body = String::new();
+    let mut y = HEADING;
     let mut panels = seen.panels.iter();
     for row in seen.board.rows {
         text(&mut body, (GAP * 2.0, y + 20.0), (14, "#ccccdc"), row.title);

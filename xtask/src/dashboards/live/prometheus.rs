@@ -96,7 +96,9 @@ impl Prometheus {
 
     /// Runs a range query. Omits series that have no finite sample.
     pub fn range(&self, query: &str, (from, to, step): (f64, f64, u32)) -> anyhow::Result<Vec<Series>> {
-        let (from, to, step) = (from.to_string(), to.to_string(), step.to_string());
+        let from = from.to_string();
+        let to = to.to_string();
+        let step = step.to_string();
         let parameters = [("query", query), ("start", &from), ("end", &to), ("step", &step)];
         let mut found = self.ask("query_range", &parameters)?;
         let series = found.as_array_mut().map(std::mem::take).unwrap_or_default();
@@ -125,7 +127,8 @@ fn settings(targets: &[Target], scrape_seconds: u32) -> String {
     let one = |(name, address): &Target| {
         format!("      - {{targets: [\"{address}\"], labels: {{instance: {name}}}}}\n")
     };
-    let (rules, targets) = (super::super::rules(), targets.iter().map(one).collect::<String>());
+    let rules = super::super::rules();
+    let targets = targets.iter().map(one).collect::<String>();
     format!(
         "global: {{scrape_interval: {scrape_seconds}s, evaluation_interval: {1}s}}\n\
          rule_files: [\"{0}/alerts.yaml\", \"{0}/objectives.yaml\"]\n\

@@ -29,8 +29,9 @@ pub struct Seen {
 }
 
 /// Runs every panel's queries. Fails if one returns no data, unless its panel is marked as quiet.
-pub fn judge(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<Seen>> {
-    let (mut wrong, mut all) = (Vec::new(), Vec::new());
+pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<Seen>> {
+    let mut wrong = Vec::new();
+    let mut all = Vec::new();
     for board in boards::ALL {
         println!("{}", board.title);
         let mut panels = Vec::new();
@@ -66,7 +67,8 @@ fn query_panel(
     panel: &Panel,
     (from, to): (f64, f64),
 ) -> (Vec<Line>, Vec<String>) {
-    let (mut lines, mut findings) = (Vec::new(), Vec::new());
+    let mut lines = Vec::new();
+    let mut findings = Vec::new();
     let step = ((to - from) / POINTS).ceil().max(1.0) as u32;
     for (text, legend) in panel.queries {
         let text = query::chosen(&panel.expression(text, board.labels()), JOB, to - from);

@@ -9,9 +9,8 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::apt;
 use holdfast_testkit::cluster::plan::{NodeSlot, Plan};
+use holdfast_testkit::step::installed;
 use holdfast_testkit::wait::{now, pause};
-
-use crate::step::installed;
 
 const CONFIGURATION: &str = include_str!("haproxy.cfg");
 /// Debian's path.

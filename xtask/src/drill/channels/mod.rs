@@ -11,12 +11,12 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::time::Duration;
 
 use anyhow::Context as _;
-use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::{key, ready};
 use holdfast_testkit::wait::{now, pause};
 use serde_json::{Value, json};
 
-use super::{folder, stage};
+use super::{folder, testbed};
 use crate::cluster::Program;
 use crate::providers::Simulator;
 use crate::report::{Bound, Report};
@@ -78,15 +78,16 @@ pub struct Args {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
-    let (binary, home) = (args.program.get()?, folder().join("channels"));
+    let binary = args.program.get()?;
+    let home = folder().join("channels");
     let simulator = Simulator::start(&args.program.simulator()?, 0, args.seed)?;
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
     let length = Duration::from_secs(u64::from(args.minutes) * 60);
-    let (store, _cassandra) = stage::store(1, length)?;
+    let (store, _cassandra) = testbed::store(1, length)?;
     store.prepare(&binary, true)?;
     let file = home.join("center.toml");
     let key = write_center(&binary, &simulator, &file)?;
-    let (guard, _) = stage::settle(stage::draw(home.join("cluster"), (binary, store), NODES)?, &file)?;
+    let (guard, _) = testbed::settle(testbed::draw(home.join("cluster"), (binary, store), NODES)?, &file)?;
     let nodes = &guard.0.plan.nodes;
     simulator.connect(nodes.iter().map(|node| node.public()))?;
     let staff = Staff::new(nodes.iter().map(|node| node.staff()).collect(), key);
@@ -103,8 +104,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 
     let evidence = collect(&simulator, &staff, &channels, sent)?;
     let mut report = Report::new("channels");
-    report.bounded("nodes killed", f64::from(kills), ("kills", Bound::Least(1.0)));
-    verdict::judge(&evidence, &mut report);
+    report.bounded("nodes killed", f64::from(kills), "kills", Bound::Least(1.0));
+    verdict::evaluate(&evidence, &mut report);
     let faults = simulator.json("faults", None)?;
     let injected = items(&faults["faults"]).iter().filter_map(|fault| fault["occurred"].as_f64()).sum();
     report.headline("provider and consumer faults", injected, "faults");
@@ -144,8 +145,10 @@ fn kill_nodes(cluster: &Cluster, traffic: &Traffic<'_>, length: Duration) -> any
         if began.elapsed() >= length || traffic.is_stopped() {
             break;
         }
-        let (written, replies) = (traffic.written.load(Relaxed), traffic.replies.load(Relaxed));
-        let (elapsed, total) = (began.elapsed().as_secs(), length.as_secs());
+        let written = traffic.written.load(Relaxed);
+        let replies = traffic.replies.load(Relaxed);
+        let elapsed = began.elapsed().as_secs();
+        let total = length.as_secs();
         eprintln!("--- {elapsed} of {total} s, {written} messages in, {replies} out: kill node {number}");
         cluster.node(number)?.kill()?;
         kills += 1;
@@ -159,7 +162,8 @@ fn kill_nodes(cluster: &Cluster, traffic: &Traffic<'_>, length: Duration) -> any
 /// Waits until every conversation has stopped and the webhook consumer has been notified. Then collects the
 /// journals, and the messages that the phones and the consumer received.
 fn collect(simulator: &Simulator, staff: &Staff, channels: &[&str], sent: Sent) -> anyhow::Result<Evidence> {
-    let (began, sessions) = (now(), staff.sessions("")?);
+    let began = now();
+    let sessions = staff.sessions("")?;
     let consumer = loop {
         let requests = items(&simulator.json("consumer", None)?["requests"]).to_vec();
         let bodies = requests.iter().map(|request| &request["body"]["data"]);

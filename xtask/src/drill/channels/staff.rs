@@ -49,7 +49,8 @@ impl Staff {
 
     /// The same with this header in place of the key, and with the body as text.
     pub fn send(&self, path: &str, header: (&str, &str), body: Option<&Value>) -> anyhow::Result<Response> {
-        let (method, body) = (if body.is_some() { "POST" } else { "GET" }, body.map(Value::to_string));
+        let method = if body.is_some() { "POST" } else { "GET" };
+        let body = body.map(Value::to_string);
         self.call(method, path, &[header], body.as_deref())
     }
 
@@ -101,7 +102,8 @@ impl Staff {
 
     /// The conversations in this field of all pages of a list.
     pub fn listed(&self, path: &str, field: &str) -> anyhow::Result<Vec<String>> {
-        let (mut sessions, mut cursor) = (Vec::new(), String::new());
+        let mut sessions = Vec::new();
+        let mut cursor = String::new();
         loop {
             let page = self.get(&format!("{path}{cursor}"))?;
             sessions.extend(items(&page[field]).iter().map(|record| text(&record["session"]).to_owned()));

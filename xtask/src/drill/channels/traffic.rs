@@ -104,7 +104,9 @@ impl<'a> Traffic<'a> {
     /// Serves each conversation that appears in the records, until the customers are done.
     fn desk(&self) -> anyhow::Result<Vec<String>> {
         std::thread::scope(|scope| {
-            let (mut known, mut serving, mut replies) = (BTreeSet::new(), Vec::new(), Vec::new());
+            let mut known = BTreeSet::new();
+            let mut serving = Vec::new();
+            let mut replies = Vec::new();
             // The list may lag, so it is read a few more times at the end.
             let mut last_rounds = 5;
             while last_rounds > 0 {
@@ -127,7 +129,9 @@ impl<'a> Traffic<'a> {
 
     /// Replies to each message, then closes. Returns the acknowledged replies.
     fn serve(&self, session: &str) -> anyhow::Result<Vec<String>> {
-        let (mut replies, mut from, mut last_message) = (Vec::new(), 0, now());
+        let mut replies = Vec::new();
+        let mut from = 0;
+        let mut last_message = now();
         while replies.len() < PER_CONVERSATION && last_message.elapsed() < SILENCE {
             let page = self.staff.get(&format!("/v1/sessions/{session}/events?from={from}&wait=2"))?;
             from = page["next"].as_u64().context("a page of events has no `next`")?;

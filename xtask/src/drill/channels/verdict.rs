@@ -58,13 +58,13 @@ fn is_echo(event: &Value) -> bool {
 }
 
 /// Checks the messages of both directions.
-pub fn judge_messages(evidence: &Evidence, report: &mut Report) {
+pub fn check_messages(evidence: &Evidence, report: &mut Report) {
     inbound(evidence, report);
     outbound(evidence, report);
 }
 
-pub fn judge(evidence: &Evidence, report: &mut Report) {
-    judge_messages(evidence, report);
+pub fn evaluate(evidence: &Evidence, report: &mut Report) {
+    check_messages(evidence, report);
     consumer(evidence, report);
     late_events(evidence, report);
     // Duplicates and delayed replies use up WeChat's quota earlier than the session can know. Such a reply
@@ -77,7 +77,7 @@ fn expect_none(report: &mut Report, name: &str, violations: Vec<String>) {
     if !violations.is_empty() {
         report.note(format!("{name}: {}", violations[..violations.len().min(SHOWN)].join("; ")));
     }
-    report.bounded(name, violations.len() as f64, ("", Bound::Most(0.0)));
+    report.bounded(name, violations.len() as f64, "", Bound::Most(0.0));
 }
 
 fn inbound(evidence: &Evidence, report: &mut Report) {
@@ -98,7 +98,7 @@ fn inbound(evidence: &Evidence, report: &mut Report) {
     let reordered = evidence.sent.phones.iter().filter(|(_, words)| !is_ordered(words));
     let acknowledged = inbound.clone().filter(|(_, acknowledged)| *acknowledged).count();
     report.headline("conversations", evidence.journals.len() as f64, "chats");
-    report.bounded("inbound, acknowledged", acknowledged as f64, ("msgs", Bound::Least(1.0)));
+    report.bounded("inbound, acknowledged", acknowledged as f64, "msgs", Bound::Least(1.0));
     report.headline("inbound, given up by the provider", (inbound.count() - acknowledged) as f64, "msgs");
     expect_none(
         report,
@@ -148,7 +148,8 @@ fn replies<'a>(evidence: &Evidence, events: &'a [Value]) -> Vec<Reply<'a>> {
 }
 
 fn outbound(evidence: &Evidence, report: &mut Report) {
-    let (mut all, mut reordered) = (Vec::new(), Vec::new());
+    let mut all = Vec::new();
+    let mut reordered = Vec::new();
     for (session, events) in &evidence.journals {
         let replies = replies(evidence, events);
         let in_turn = replies.iter().filter(|reply| !reply.is_resent);
@@ -163,7 +164,7 @@ fn outbound(evidence: &Evidence, report: &mut Report) {
     let count = |matches: fn(&Reply<'_>) -> bool| select(matches).len() as f64;
     let delivered = 100.0 * count(|reply| !reply.arrivals.is_empty()) / all.len().max(1) as f64;
     report.headline("outbound", all.len() as f64, "msgs");
-    report.bounded("outbound, delivered", delivered, ("%", Bound::Least(DELIVERED_PERCENT)));
+    report.bounded("outbound, delivered", delivered, "%", Bound::Least(DELIVERED_PERCENT));
     report.headline("outbound, marked failed", count(|reply| reply.is_failed), "msgs");
     report.headline(
         "outbound, marked possibly duplicated",
@@ -185,7 +186,9 @@ fn outbound(evidence: &Evidence, report: &mut Report) {
 
 /// Checks that late receipts and echoes reached their conversations, and that staff can find every failure.
 fn late_events(evidence: &Evidence, report: &mut Report) {
-    let (mut late_failures, mut echoes, mut unlisted) = (0_u32, Vec::new(), Vec::new());
+    let mut late_failures = 0_u32;
+    let mut echoes = Vec::new();
+    let mut unlisted = Vec::new();
     for (session, events) in &evidence.journals {
         let late = events.iter().skip_while(|event| event["type"] != "stopped");
         late_failures += late.map(|event| u32::from(event["status"] == "failed")).sum::<u32>();
@@ -203,10 +206,12 @@ fn late_events(evidence: &Evidence, report: &mut Report) {
 }
 
 fn consumer(evidence: &Evidence, report: &mut Report) {
-    let (mut known, mut changed) = (BTreeMap::new(), Vec::new());
+    let mut known = BTreeMap::new();
+    let mut changed = Vec::new();
     let mut kept = BTreeMap::<&str, Vec<&Value>>::new();
     for request in &evidence.consumer {
-        let (id, body) = (text(&request["id"]), &request["body"]);
+        let id = text(&request["id"]);
+        let body = &request["body"];
         match known.insert(id, body) {
             None => kept.entry(text(&body["data"]["session"])).or_default().push(&body["data"]["event"]),
             Some(earlier) if earlier != body => changed.push(id.to_owned()),
@@ -262,9 +267,10 @@ mod tests {
     }
 
     fn passes(change: fn(&mut Evidence)) -> bool {
-        let (mut evidence, mut report) = (correct(), Report::new("test"));
+        let mut evidence = correct();
+        let mut report = Report::new("test");
         change(&mut evidence);
-        judge(&evidence, &mut report);
+        evaluate(&evidence, &mut report);
         !report.is_missed()
     }
 

@@ -10,8 +10,8 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::http::Response;
 use holdfast_testkit::wait::{Wait, now};
 use serde_json::{Value, json};
@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use super::channels::staff::Staff;
 use super::channels::text;
 use super::reports::{expect_none, restart, start, write_center};
-use super::{folder, stage};
+use super::{folder, testbed};
 use crate::cluster::Program;
 use crate::report::Report;
 use people::{BYSTANDER, HELD, People, VICTIM};
@@ -59,10 +59,12 @@ struct Drill<'a> {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
-    let (began, binary, home) = (now(), args.program.get()?, folder().join("erasure"));
+    let began = now();
+    let binary = args.program.get()?;
+    let home = folder().join("erasure");
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
     let (store, _cassandra) =
-        if args.embedded { (Store::embedded(), None) } else { stage::store(1, PATIENCE)? };
+        if args.embedded { (Store::embedded(), None) } else { testbed::store(1, PATIENCE)? };
     let file = home.join("center.toml");
     let key = write_center(&binary, &file)?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + people::CONFIGURATION)?;
@@ -105,8 +107,8 @@ pub(super) fn wait_until(mut check: impl FnMut() -> anyhow::Result<Option<String
 impl Drill<'_> {
     /// A POST that is retried with one idempotency key.
     fn change(&self, path: &str, body: &Value) -> anyhow::Result<Value> {
-        let (bearer, key) =
-            (format!("Bearer {}", self.key), format!("erasure-drill{}", path.replace('/', "-")));
+        let bearer = format!("Bearer {}", self.key);
+        let key = format!("erasure-drill{}", path.replace('/', "-"));
         let headers = [("authorization", bearer.as_str()), ("idempotency-key", key.as_str())];
         let answer = self.admin.call("POST", path, &headers, Some(&body.to_string()))?;
         ensure!(answer.status < 300, "POST {path}: {} {}", answer.status, answer.body);

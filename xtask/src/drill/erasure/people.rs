@@ -66,8 +66,9 @@ impl People {
         // The conversation under legal hold contains no identifier, so keeping it does not keep the other
         // canaries.
         let held = lane.complete(total, HELD, &json!({}))?;
-        let (email, word) = (identifiers(0), VICTIM[0]);
-        victim.push(lane.create(total + 1, ("queued", word), &email)?.0);
+        let email = identifiers(0);
+        let word = VICTIM[0];
+        victim.push(lane.create(total + 1, "queued", word, &email)?.0);
         let parked = lane.answer(total + 2, ("parked", word), &email)?.0;
         let seq = lane.agent.get(&format!("/v1/sessions/{parked}"))?["seq"].clone();
         act(&lane.agent, &parked, "park", &json!({"id": "park", "after": seq, "note": word}))?;
@@ -100,8 +101,8 @@ fn describe_contact(admin: &Staff, held: &str) -> anyhow::Result<String> {
         let [contact] = items(&found["contacts"]) else { anyhow::bail!("{query} finds {found}") };
         Ok(text(&contact["contact_id"]).to_owned())
     };
-    let (contact, other) =
-        (find(format!("email={word}@example.com"))?, find(format!("phone=%2B49{digits}"))?);
+    let contact = find(format!("email={word}@example.com"))?;
+    let other = find(format!("phone=%2B49{digits}"))?;
     admin.post(&format!("/v1/contacts/{other}/notes"), &json!({"id": "note", "text": word}))?;
     admin.post(&format!("/v1/contacts/{contact}/merge"), &json!({"id": "merge", "from": other}))?;
     admin.post(&format!("/v1/contacts/{contact}/notes"), &json!({"id": "second-note", "text": word}))?;
@@ -167,7 +168,8 @@ impl Lane {
     fn create(
         &self,
         number: u32,
-        (service, word): (&str, &str),
+        service: &str,
+        word: &str,
         contact: &Value,
     ) -> anyhow::Result<(String, Staff)> {
         let body = json!({
@@ -186,13 +188,13 @@ impl Lane {
         (service, word): (&str, &str),
         contact: &Value,
     ) -> anyhow::Result<(String, Staff)> {
-        let (session, customer) = self.create(number, (service, word), contact)?;
+        let (session, customer) = self.create(number, service, word, contact)?;
         accept(&self.agent, &session)?;
         act(&self.agent, &session, "messages", &json!({"id": "reply", "text": format!("Hello {word}")}))?;
         act(&self.agent, &session, "notes", &json!({"id": "note", "text": format!("Spoke to {word}")}))?;
         if number.is_multiple_of(10) || word == HELD {
-            let (path, bearer) =
-                (format!("/v1/sessions/{session}/files?id=file&name={word}.txt"), customer.bearer());
+            let path = format!("/v1/sessions/{session}/files?id=file&name={word}.txt");
+            let bearer = customer.bearer();
             let sent = customer.call(
                 "POST",
                 &path,

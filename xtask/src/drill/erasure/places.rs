@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::cql::Consistency;
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::http::get;
 use serde_json::Value;
 
@@ -34,7 +34,8 @@ pub fn names(places: &[Place]) -> Vec<String> {
 }
 
 pub(super) fn scan(drill: &Drill<'_>, canaries: &[&str]) -> anyhow::Result<Vec<Place>> {
-    let (store, mut places) = (&drill.cluster.plan.store, Vec::new());
+    let store = &drill.cluster.plan.store;
+    let mut places = Vec::new();
     let mut add = |name: String, hits: u64, is_expected: bool| places.push(Place { name, hits, is_expected });
     let is_embedded = *store == Store::embedded();
     if is_embedded {

@@ -26,8 +26,11 @@ pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow:
     let request = json!({"contact_id": people.contact, "reference": "case-2", "confirmed_count": count});
     let path = format!("/v1/admin/erasures/{}", text(&drill.change("/v1/admin/erasures", &request)?["id"]));
 
-    let (began, nodes) = (now(), drill.cluster.numbers());
-    let (mut kills, mut task_kills, mut erased) = (0_u32, 0_u32, json!(null));
+    let began = now();
+    let nodes = drill.cluster.numbers();
+    let mut kills = 0_u32;
+    let mut task_kills = 0_u32;
+    let mut erased = json!(null);
     let finished = loop {
         let progress = drill.admin.get(&path)?;
         if progress["status"] != "running" {
@@ -49,8 +52,8 @@ pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow:
         restart(drill.cluster, victim)?;
     };
     report.headline("erasure finished after", began.elapsed().as_secs_f64(), "s");
-    report.bounded("nodes killed during the erasure", f64::from(kills), ("kills", Bound::Least(2.0)));
-    report.bounded("maintenance task killed", f64::from(task_kills), ("kills", Bound::Least(1.0)));
+    report.bounded("nodes killed during the erasure", f64::from(kills), "kills", Bound::Least(2.0));
+    report.bounded("maintenance task killed", f64::from(task_kills), "kills", Bound::Least(1.0));
     let is_right =
         finished["status"] == "partial" && finished["erased"] == count - 1 && finished["held"] == 1;
     expect_none(report, "the request's counts", (!is_right).then(|| finished.to_string()).as_slice());
@@ -59,7 +62,8 @@ pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow:
 
 /// Releases the hold, and waits for the request's second certificate.
 pub fn release(drill: &Drill<'_>, hold: &str, erasure: &str) -> anyhow::Result<()> {
-    let (path, bearer) = (format!("/v1/admin/holds/{hold}"), drill.admin.bearer());
+    let path = format!("/v1/admin/holds/{hold}");
+    let bearer = drill.admin.bearer();
     let released = drill.admin.call("DELETE", &path, &[("authorization", &bearer)], None)?;
     ensure!(released.status == 204, "cannot release the hold: {} {}", released.status, released.body);
     wait_until(|| {

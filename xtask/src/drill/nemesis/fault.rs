@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::Cluster as Servers;
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::ready;
-use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::http::Client;
 use serde_json::json;
 
@@ -74,7 +74,7 @@ impl Fault {
 
 /// A fault that was injected.
 #[derive(Debug, Clone)]
-pub struct Struck {
+pub struct Injection {
     pub fault: Fault,
     /// The number of the node or the Cassandra server.
     pub victim: u8,
@@ -86,7 +86,7 @@ pub struct Struck {
     pub owners: Owners,
 }
 
-impl fmt::Display for Struck {
+impl fmt::Display for Injection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let lasted = (self.to - self.from) as f64 / 1e6;
         write!(f, "{} of {} for {lasted:.1} s", self.fault.name(), self.victim)
@@ -138,7 +138,7 @@ impl Scene<'_> {
     }
 
     /// Waits for the cluster to settle, injects the fault, and undoes it after a random time.
-    pub fn strike(&mut self, fault: Fault) -> anyhow::Result<Struck> {
+    pub fn inject(&mut self, fault: Fault) -> anyhow::Result<Injection> {
         self.settle()?;
         let asked = self.cluster.plan.nodes.first().context("a cluster has a node")?;
         let owners = Owners::fetch(asked.ops(), &self.key)?;
@@ -150,7 +150,7 @@ impl Scene<'_> {
         // Undo the fault even if the load run has failed.
         self.undo(fault, victim)?;
         waited?;
-        Ok(Struck { fault, victim, from, to: unix(), owners })
+        Ok(Injection { fault, victim, from, to: unix(), owners })
     }
 
     fn begin(&mut self, fault: Fault, victim: u8) -> anyhow::Result<()> {

@@ -7,8 +7,8 @@ use std::path::PathBuf;
 use anyhow::Context as _;
 use serde_json::{Value, json};
 
-use super::fault::{Fault, Struck};
-use super::matrix::{Matrix, Met};
+use super::fault::{Fault, Injection};
+use super::matrix::{Coverage, Matrix};
 use super::phases::Phase;
 
 pub struct Ledger(PathBuf);
@@ -20,11 +20,17 @@ impl Ledger {
     }
 
     /// Appends one fault.
-    pub fn keep(&self, (struck, seed): (&Struck, u64), met: &Met, is_ok: bool) -> anyhow::Result<()> {
-        let met: Value = met.iter().map(|(phase, count)| (phase.name().to_owned(), json!(count))).collect();
+    pub fn keep(
+        &self,
+        (injected, seed): (&Injection, u64),
+        coverage: &Coverage,
+        is_ok: bool,
+    ) -> anyhow::Result<()> {
+        let coverage: Value =
+            coverage.iter().map(|(phase, count)| (phase.name().to_owned(), json!(count))).collect();
         let line = json!({
-            "at_unix_ms": struck.from / 1_000, "lasted_ms": (struck.to - struck.from) / 1_000, "seed": seed,
-            "fault": struck.fault.name(), "victim": struck.victim, "met": met, "ok": is_ok,
+            "at_unix_ms": injected.from / 1_000, "lasted_ms": (injected.to - injected.from) / 1_000, "seed": seed,
+            "fault": injected.fault.name(), "victim": injected.victim, "met": coverage, "ok": is_ok,
         });
         let file = std::fs::File::options().create(true).append(true).open(&self.0);
         let mut file = file.with_context(|| format!("cannot write {}", self.0.display()))?;

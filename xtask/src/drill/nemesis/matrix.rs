@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::fault::{Fault, Struck};
+use super::fault::{Fault, Injection};
 use super::phases::{Phase, Talk};
 use crate::drill::scene::clock::micros;
 
@@ -12,33 +12,33 @@ use crate::drill::scene::clock::micros;
 const FRESH: std::time::Duration = std::time::Duration::from_secs(1);
 
 /// The number of conversations that were hit in each phase.
-pub type Met = BTreeMap<Phase, u64>;
+pub type Coverage = BTreeMap<Phase, u64>;
 
 /// Counts the conversations that a fault hit, by their phases during [`FRESH`]. A node fault hits the
 /// conversations that the node owns; a store fault hits all of them.
-pub fn met(struck: &Struck, talks: &[Talk]) -> Met {
-    let to = struck.to.min(struck.from + micros(FRESH));
+pub fn coverage(injected: &Injection, talks: &[Talk]) -> Coverage {
+    let to = injected.to.min(injected.from + micros(FRESH));
     let is_hit = |talk: &&Talk| {
-        struck.fault == Fault::StoreNode || struck.owners.owner(talk.shard) == Some(struck.victim)
+        injected.fault == Fault::StoreNode || injected.owners.owner(talk.shard) == Some(injected.victim)
     };
-    let mut met = Met::new();
+    let mut coverage = Coverage::new();
     for (phase, span) in talks.iter().filter(is_hit).flat_map(|talk| &talk.phases) {
-        if span.from <= to && span.to >= struck.from {
-            *met.entry(*phase).or_default() += 1;
+        if span.from <= to && span.to >= injected.from {
+            *coverage.entry(*phase).or_default() += 1;
         }
     }
-    met
+    coverage
 }
 
 /// The number of conversations that each kind of fault hit in each phase.
 #[derive(Debug, Default)]
-pub struct Matrix(BTreeMap<Fault, Met>);
+pub struct Matrix(BTreeMap<Fault, Coverage>);
 
 impl Matrix {
     /// Adds the hits of one fault.
-    pub fn add(&mut self, fault: Fault, met: &Met) {
+    pub fn add(&mut self, fault: Fault, coverage: &Coverage) {
         let row = self.0.entry(fault).or_default();
-        met.iter().for_each(|(phase, count)| *row.entry(*phase).or_default() += count);
+        coverage.iter().for_each(|(phase, count)| *row.entry(*phase).or_default() += count);
     }
 
     fn hits(&self, fault: Fault, phase: Phase) -> u64 {
@@ -50,7 +50,8 @@ impl fmt::Display for Matrix {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:<11}", "")?;
         Phase::ALL.iter().try_for_each(|phase| write!(f, "{:>12}", phase.name()))?;
-        let (mut fewest, mut all) = (u64::MAX, 0);
+        let mut fewest = u64::MAX;
+        let mut all = 0;
         for fault in Fault::all(true) {
             write!(f, "\n{:<11}", fault.name())?;
             for phase in Phase::ALL {
@@ -76,8 +77,10 @@ mod tests {
         let owners = Owners::parse(
             &json!({ "shards": [{ "shard": 0, "owner": "n2" }, { "shard": 1, "owner": "n1" }] }),
         );
-        let (from, to) = (10_000_000, 19_000_000);
-        let struck = |fault| Struck { fault, victim: 2, from, to, owners: owners.as_ref().unwrap().clone() };
+        let from = 10_000_000;
+        let to = 19_000_000;
+        let injected =
+            |fault| Injection { fault, victim: 2, from, to, owners: owners.as_ref().unwrap().clone() };
         let talk = |shard, phases: &[(Phase, u64, u64)]| Talk {
             shard,
             phases: phases.iter().map(|(phase, from, to)| (*phase, Span { from: *from, to: *to })).collect(),
@@ -87,10 +90,13 @@ mod tests {
             talk(0, &[(Phase::Closed, 10_900_000, 10_900_000), (Phase::WrapUp, 11_000_001, 12_000_000)]),
             talk(1, &[(Phase::Offered, 1, 10_000_000)]),
         ];
-        assert_eq!(met(&struck(Fault::Kill), &talks), Met::from([(Phase::Offered, 1), (Phase::Closed, 1)]));
-        assert_eq!(met(&struck(Fault::StoreNode), &talks)[&Phase::Offered], 2);
+        assert_eq!(
+            coverage(&injected(Fault::Kill), &talks),
+            Coverage::from([(Phase::Offered, 1), (Phase::Closed, 1)])
+        );
+        assert_eq!(coverage(&injected(Fault::StoreNode), &talks)[&Phase::Offered], 2);
         let mut matrix = Matrix::default();
-        (0..2).for_each(|_| matrix.add(Fault::Kill, &met(&struck(Fault::Kill), &talks)));
+        (0..2).for_each(|_| matrix.add(Fault::Kill, &coverage(&injected(Fault::Kill), &talks)));
         assert!(matrix.to_string().ends_with("minimum 0, total 4\n"), "{matrix}");
     }
 }

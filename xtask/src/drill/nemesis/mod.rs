@@ -6,13 +6,14 @@
 //! |---|---|
 //! | `fault` | Injects and undoes faults |
 //! | `people` | Short conversations that pass through every phase |
-//! | `voices` | Client threads for `sleepers` and `visitors` |
+//! | `clients` | Client threads for `sleepers` and `visitors` |
 //! | `sleepers` | Conversations that become dormant between messages |
 //! | `visitors` | Customers who leave soon after they arrive |
 //! | `phases` | When a conversation was in each phase |
 //! | `matrix` | How often each fault hit each phase |
 //! | `ledger` | The record of all faults of all runs |
 
+mod clients;
 mod fault;
 mod ledger;
 mod matrix;
@@ -20,24 +21,23 @@ mod people;
 mod phases;
 mod sleepers;
 mod visitors;
-mod voices;
 
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 use holdfast_testkit::wait::now;
 
-use self::fault::{Dice, Fault, Scene, Struck};
+use self::clients::{ClientResults, PublicEndpoints};
+use self::fault::{Dice, Fault, Injection, Scene};
 use self::ledger::Ledger;
 use self::matrix::Matrix;
-use self::voices::{PublicEndpoints, Told};
 use super::cut::Cuts;
 use super::scene::clock::unix;
-use super::stage::{draw, settle, store};
+use super::testbed::{draw, settle, store};
 use crate::cluster::Program;
-use crate::step;
 
 /// The time between the start of the load and the first fault.
 const WARM_UP: Duration = Duration::from_secs(15);
@@ -101,14 +101,14 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let visitors = visitors::begin(&endpoints, seed);
     let servers = servers.as_deref().cloned().filter(|_| args.cassandra > 1);
     let mut scene = Scene { cluster: &guard.0, cuts, servers, key, play, dice: Dice(seed) };
-    let (struck, broken) = inject_faults(&mut scene, args);
+    let (injected, broken) = inject_faults(&mut scene, args);
     let others = [("sleepers", sleepers.end()?), ("visitors", visitors.end()?)];
     let Scene { play, cuts, .. } = scene;
     let ended = play.end()?;
     if !ended.0 {
         explain(&guard.0.plan.binary, &history);
     }
-    report(&struck, seed, ended, &history, &others, args.verbose)?;
+    report(&injected, seed, ended, &history, &others, args.verbose)?;
     drop((guard, cuts));
     // The faults before an abort have still been recorded.
     broken.map_or(Ok(()), |error| Err(error.context("the run was aborted")))
@@ -116,11 +116,12 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 
 /// Injects faults in shuffled rounds, so that each kind is equally frequent. Returns them, and the error that
 /// aborted the run, if any.
-fn inject_faults(scene: &mut Scene<'_>, args: &Args) -> (Vec<Struck>, Option<anyhow::Error>) {
-    let mut struck = Vec::new();
+fn inject_faults(scene: &mut Scene<'_>, args: &Args) -> (Vec<Injection>, Option<anyhow::Error>) {
+    let mut injected = Vec::new();
     let mut all = || -> anyhow::Result<()> {
         scene.play.wait(WARM_UP)?;
-        let (began, time) = (now(), Duration::from_secs(args.minutes * 60));
+        let began = now();
+        let time = Duration::from_secs(args.minutes * 60);
         let mut faults = Vec::new();
         while began.elapsed() < time {
             let Some(fault) = faults.pop() else {
@@ -132,14 +133,14 @@ fn inject_faults(scene: &mut Scene<'_>, args: &Args) -> (Vec<Struck>, Option<any
                 continue;
             }
             let what =
-                scene.strike(fault).with_context(|| format!("fault {} of the run", struck.len() + 1))?;
+                scene.inject(fault).with_context(|| format!("fault {} of the run", injected.len() + 1))?;
             eprintln!("    {:>5.0} s: {what}", began.elapsed().as_secs_f64());
-            struck.push(what);
+            injected.push(what);
         }
         Ok(())
     };
     let broken = all().err();
-    (struck, broken)
+    (injected, broken)
 }
 
 /// Prints the lines of the history that show each violation.
@@ -157,11 +158,11 @@ fn explain(binary: &std::path::Path, history: &std::path::Path) {
 
 /// Records the faults in the ledger and prints the results. Fails if a guarantee was violated.
 fn report(
-    struck: &[Struck],
+    injected: &[Injection],
     seed: u64,
     (is_ok, verdict): (bool, String),
     history: &std::path::Path,
-    others: &[(&str, Told)],
+    others: &[(&str, ClientResults)],
     verbose: bool,
 ) -> anyhow::Result<()> {
     let mut talks = phases::read(history)?;
@@ -170,10 +171,10 @@ fn report(
     let is_ok = is_ok && findings.is_empty();
     let ledger = Ledger::at(folder().join("ledger.jsonl"));
     let mut matrix = Matrix::default();
-    for struck in struck {
-        let met = matrix::met(struck, &talks);
-        ledger.keep((struck, seed), &met, is_ok)?;
-        matrix.add(struck.fault, &met);
+    for injected in injected {
+        let coverage = matrix::coverage(injected, &talks);
+        ledger.keep((injected, seed), &coverage, is_ok)?;
+        matrix.add(injected.fault, &coverage);
     }
     if verbose {
         println!(
@@ -181,10 +182,10 @@ fn report(
             ledger.sum()?
         );
     }
-    println!("seed {seed}: {} faults injected", struck.len());
+    println!("seed {seed}: {} faults injected", injected.len());
     findings.iter().for_each(|finding| println!("{finding}"));
     for (who, outcome) in others {
-        println!("{who}: {} conversations, {} requests compared", outcome.talks.len(), outcome.said);
+        println!("{who}: {} conversations, {} requests compared", outcome.talks.len(), outcome.compared);
     }
     println!("{verdict}");
     ensure!(is_ok, "a guarantee was violated; to reproduce, run: cargo xtask nemesis --seed {seed}");

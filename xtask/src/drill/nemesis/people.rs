@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 use std::path::Path;
 
-use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::cluster::control::Cluster;
 use serde_json::json;
 
 use super::visitors;

@@ -105,7 +105,9 @@ fn phases(events: &[(UnixMicros, String)]) -> Vec<(Phase, Span)> {
 /// Reads the conversations whose transcripts staff have fetched.
 pub fn read(history: &Path) -> anyhow::Result<Vec<Talk>> {
     let file = std::fs::File::open(history).with_context(|| format!("cannot read {}", history.display()))?;
-    let (mut began, mut shards, mut staff) = (0, HashMap::new(), Vec::new());
+    let mut began = 0;
+    let mut shards = HashMap::new();
+    let mut staff = Vec::new();
     let mut events: HashMap<u64, Vec<(UnixMicros, String)>> = HashMap::new();
     for line in BufReader::with_capacity(1 << 20, file).lines() {
         let line = line?;

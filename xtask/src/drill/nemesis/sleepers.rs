@@ -9,9 +9,9 @@ use holdfast_testkit::cluster::plan::NodeSlot;
 use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
+use super::clients::{ClientResults, ClientThreads, PublicEndpoints};
 use super::fault::Dice;
 use super::phases::{Phase, Talk};
-use super::voices::{PublicEndpoints, Told, Voices};
 use crate::drill::observe::owners::shard;
 use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scene::clock::{micros, unix};
@@ -34,7 +34,7 @@ struct Sleeper {
 }
 
 /// Has an agent accept all the conversations, and starts the client threads.
-pub fn begin(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow::Result<Voices> {
+pub fn begin(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow::Result<ClientThreads> {
     let desk = Desk::talker(*nodes.first().context("a cluster has a node")?)?;
     let guests = desk.guests(SLEEPERS as u32)?;
     let now = unix();
@@ -46,7 +46,7 @@ pub fn begin(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow::Result<
     for (at, sleeper) in guests.into_iter().zip(0..).map(sleeper).enumerate() {
         shares[at % THREADS].push(sleeper);
     }
-    Ok(Voices::begin(shares.into_iter().zip(0..), endpoints, run_clients))
+    Ok(ClientThreads::begin(shares.into_iter().zip(0..), endpoints, run_clients))
 }
 
 /// Sends the messages of one thread's conversations until the run ends, and then checks the transcripts.
@@ -54,7 +54,7 @@ fn run_clients(
     (mut sleepers, seed): (Vec<Sleeper>, u64),
     endpoints: &PublicEndpoints,
     is_over: &AtomicBool,
-) -> Told {
+) -> ClientResults {
     let mut dice = Dice(seed);
     while !is_over.load(Ordering::Relaxed) {
         if let Some(due) = sleepers.iter_mut().find(|sleeper| sleeper.next <= unix()) {
@@ -63,9 +63,9 @@ fn run_clients(
         }
         pause(Duration::from_millis(20));
     }
-    let mut outcome = Told::default();
+    let mut outcome = ClientResults::default();
     for sleeper in sleepers {
-        outcome.said += sleeper.messages.len();
+        outcome.compared += sleeper.messages.len();
         outcome.findings.extend(sleeper.finding.clone());
         outcome.findings.extend(sleeper.differs(&sleeper.transcript(endpoints)));
         outcome.talks.extend(sleeper.talk());
@@ -80,7 +80,8 @@ impl Sleeper {
 
     fn send(&mut self, endpoints: &PublicEndpoints) {
         let id = format!("w{}", self.messages.len());
-        let (sent, path) = (unix(), format!("/v1/sessions/{}/messages", self.guest.session));
+        let sent = unix();
+        let path = format!("/v1/sessions/{}/messages", self.guest.session);
         let message = json!({ "id": id, "text": id });
         let answer = endpoints.ask(("POST", &path), (&[("authorization", &self.bearer())], Some(&message)));
         match answer.and_then(|answer| answer["seq"].as_u64()) {

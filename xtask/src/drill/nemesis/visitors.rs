@@ -9,9 +9,9 @@ use std::time::Duration;
 use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
+use super::clients::{ClientResults, ClientThreads, PublicEndpoints};
 use super::fault::Dice;
 use super::phases::{Phase, Talk};
-use super::voices::{PublicEndpoints, Told, Voices};
 use crate::drill::observe::owners::shard;
 use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scene::clock::{micros, unix};
@@ -35,8 +35,8 @@ pub fn center(text: &mut String) -> std::fmt::Result {
 }
 
 /// Starts the client threads.
-pub fn begin(endpoints: &PublicEndpoints, seed: u64) -> Voices {
-    Voices::begin((0..VISITORS).map(|number| (number, seed)), endpoints, run_client)
+pub fn begin(endpoints: &PublicEndpoints, seed: u64) -> ClientThreads {
+    ClientThreads::begin((0..VISITORS).map(|number| (number, seed)), endpoints, run_client)
 }
 
 /// A finished visit.
@@ -49,8 +49,13 @@ struct Visit {
 }
 
 /// Makes one visit after another until the run ends.
-fn run_client((number, seed): (u64, u64), endpoints: &PublicEndpoints, is_over: &AtomicBool) -> Told {
-    let (mut outcome, mut gone) = (Told::default(), VecDeque::new());
+fn run_client(
+    (number, seed): (u64, u64),
+    endpoints: &PublicEndpoints,
+    is_over: &AtomicBool,
+) -> ClientResults {
+    let mut outcome = ClientResults::default();
+    let mut gone = VecDeque::new();
     let mut dice = Dice(seed ^ (number << 32));
     for visit in 0_u64.. {
         if is_over.load(Ordering::Relaxed) {
@@ -75,7 +80,7 @@ fn make_visit(
     key: String,
     endpoints: &PublicEndpoints,
     dice: &mut Dice,
-    outcome: &mut Told,
+    outcome: &mut ClientResults,
 ) -> Result<Visit, String> {
     let comes = unix();
     let (session, token) =
@@ -83,7 +88,8 @@ fn make_visit(
     let is_in = unix();
     pause(Duration::from_millis(dice.between(STAY_MS)));
     let goes = unix();
-    let (path, bearer) = (format!("/v1/sessions/{session}/close"), format!("Bearer {token}"));
+    let path = format!("/v1/sessions/{session}/close");
+    let bearer = format!("Bearer {token}");
     let close = json!({ "id": "close" });
     let closed = endpoints.ask(("POST", &path), (&[("authorization", &bearer)], Some(&close)));
     closed.ok_or_else(|| format!("session {session}: no node accepted the leave request of {key}"))?;
@@ -109,19 +115,20 @@ fn create(key: &str, endpoints: &PublicEndpoints) -> Option<(String, String)> {
 impl Visit {
     /// Checks that the key still returns the same session, whose first message and close are each stored
     /// once.
-    fn compare(&self, endpoints: &PublicEndpoints, outcome: &mut Told) {
+    fn compare(&self, endpoints: &PublicEndpoints, outcome: &mut ClientResults) {
         let Self { key, session, token, .. } = self;
         let again = create(key, endpoints).map(|(again, _)| again);
         if again.as_ref() != Some(session) {
             outcome.findings.push(format!("session {session}: its key {key} finds {again:?}"));
         }
-        let (path, bearer) = (format!("/v1/sessions/{session}/transcript"), format!("Bearer {token}"));
+        let path = format!("/v1/sessions/{session}/transcript");
+        let bearer = format!("Bearer {token}");
         let transcript =
             endpoints.ask(("GET", &path), (&[("authorization", &bearer)], None)).unwrap_or_default();
         outcome
             .findings
             .extend(check_transcript(&transcript, key).map(|what| format!("session {session}: {what}")));
-        outcome.said += 2;
+        outcome.compared += 2;
     }
 }
 
@@ -131,7 +138,8 @@ fn check_transcript(transcript: &Value, key: &str) -> Option<String> {
         let events = transcript["events"].as_array().into_iter().flatten();
         events.filter(|event| event[field] == value).count()
     };
-    let (messages, ends) = (count("text", key), count("type", "closed"));
+    let messages = count("text", key);
+    let ends = count("type", "closed");
     let is_right = (messages, ends) == (1, 1);
     (!is_right).then(|| format!("its first message appears {messages} times and its end {ends} times"))
 }
@@ -142,7 +150,8 @@ mod tests {
 
     #[test]
     fn missing_and_duplicated_events_are_detected() {
-        let (messages, end) = (json!({ "type": "message", "text": "key" }), json!({ "type": "closed" }));
+        let messages = json!({ "type": "message", "text": "key" });
+        let end = json!({ "type": "closed" });
         let finds = |events: &[&Value]| check_transcript(&json!({ "events": events }), "key").is_some();
         assert!(!finds(&[&messages, &end]));
         for broken in

@@ -40,8 +40,10 @@ pub struct Sampler {
 impl Sampler {
     #[expect(clippy::disallowed_methods, reason = "joined on drop, and never run in a simulation")]
     pub fn start() -> Self {
-        let (samples, stopped) = (Arc::<Mutex<CpuPressure>>::default(), Arc::<AtomicBool>::default());
-        let (sink, stop) = (samples.clone(), stopped.clone());
+        let samples = Arc::<Mutex<CpuPressure>>::default();
+        let stopped = Arc::<AtomicBool>::default();
+        let sink = samples.clone();
+        let stop = stopped.clone();
         let thread = std::thread::spawn(move || {
             while let (false, Some(stalled)) = (stop.load(Ordering::Relaxed), stall_time()) {
                 sink.lock().unwrap_or_else(PoisonError::into_inner).0.push((unix(), stalled));

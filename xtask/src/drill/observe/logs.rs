@@ -1,7 +1,7 @@
 //! Reads eviction proposals and joins from the node logs.
 
 use anyhow::Context as _;
-use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::cluster::control::Cluster;
 use serde_json::Value;
 
 use super::window::UnixMicros;
@@ -55,9 +55,12 @@ fn entry(node: u8, line: &str) -> Option<Entry> {
 pub fn parse_timestamp(timestamp: &str) -> Option<UnixMicros> {
     let (date, time) = timestamp.strip_suffix('Z')?.split_once('T')?;
     let mut date = date.splitn(3, '-').map(|part| part.parse::<u64>().ok());
-    let (year, month, day) = (date.next()??, date.next()??, date.next()??);
+    let year = date.next()??;
+    let month = date.next()??;
+    let day = date.next()??;
     let mut time = time.splitn(3, ':');
-    let (hour, minute) = (time.next()?.parse::<u64>().ok()?, time.next()?.parse::<u64>().ok()?);
+    let hour = time.next()?.parse::<u64>().ok()?;
+    let minute = time.next()?.parse::<u64>().ok()?;
     let (second, fraction) = time.next()?.split_once('.')?;
     let micros: u64 = format!("{fraction:0<6}").get(..6)?.parse().ok()?;
     let seconds = ((days_since_epoch(year, month, day)? * 24 + hour) * 60 + minute) * 60

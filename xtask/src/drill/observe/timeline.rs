@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::Cluster as Servers;
-use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::cluster::control::Cluster;
 use serde_json::Value;
 
 use super::cpu_pressure::CpuPressure;

@@ -35,7 +35,8 @@ impl Remote<'_> {
     pub fn run(&self, name: &'static str, subcommand: &str, report: &mut Report) -> anyhow::Result<Finished> {
         eprintln!("--- {name}");
         let path = self.archive.with_file_name("command.log");
-        let (log, mut command) = (File::create(&path)?, Command::new(self.binary));
+        let log = File::create(&path)?;
+        let mut command = Command::new(self.binary);
         command.args(["records", subcommand]).arg(self.archive).stdout(log.try_clone()?).stderr(log);
         command.env("HOLDFAST_OPS_URL", format!("http://{}", self.ops)).env("HOLDFAST_KEY", self.key);
         let (began, mut child, mut peak) = (now(), command.spawn()?, 0.0_f64);
@@ -48,7 +49,7 @@ impl Remote<'_> {
             pause(Duration::from_millis(10));
         };
         report.headline(name, began.elapsed().as_secs_f64(), "s");
-        report.bounded(format!("{name}: peak memory"), peak / 1e6, ("MB", Bound::Most(MEMORY)));
+        report.bounded(format!("{name}: peak memory"), peak / 1e6, "MB", Bound::Most(MEMORY));
         let output = std::fs::read_to_string(path)?;
         output.lines().take(30).for_each(|line| eprintln!("    {line}"));
         Ok(Finished { name, code: status.code(), output })

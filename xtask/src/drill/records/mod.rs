@@ -17,7 +17,7 @@ use self::command::Remote;
 use super::channels::staff::Staff;
 use super::channels::text;
 use super::reports::expect_none;
-use super::{folder, stage};
+use super::{folder, testbed};
 use crate::bench::server::Server;
 use crate::cluster::Program;
 use crate::report::Report;
@@ -50,8 +50,12 @@ pub struct Args {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
-    let (began, binary, home) = (now(), args.program.get()?, folder().join("move"));
-    let (data, archive, file) = (home.join("embedded"), home.join("archive"), home.join("center.toml"));
+    let began = now();
+    let binary = args.program.get()?;
+    let home = folder().join("move");
+    let data = home.join("embedded");
+    let archive = home.join("archive");
+    let file = home.join("center.toml");
     for earlier in [&data, &archive].into_iter().filter(|earlier| earlier.exists()) {
         std::fs::remove_dir_all(earlier).context("cannot remove the previous run")?;
     }
@@ -68,10 +72,10 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         .lacks(0, &[&format!("Conversations: {}\n", args.conversations)]);
     server.kill()?;
 
-    let (store, _cassandra) = stage::store(1, Duration::from_secs((args.conversations / 200).into()))?;
+    let (store, _cassandra) = testbed::store(1, Duration::from_secs((args.conversations / 200).into()))?;
     store.prepare(&binary, true)?;
     let (guard, _) =
-        stage::settle(stage::draw(home.join("cluster"), (binary.clone(), store), args.nodes)?, &file)?;
+        testbed::settle(testbed::draw(home.join("cluster"), (binary.clone(), store), args.nodes)?, &file)?;
     let first = guard.0.plan.slot(1)?;
     failures.extend(import(&Remote { ops: first.ops(), ..source }, args.conversations, &mut report)?);
     expect_none(&mut report, "commands with an unexpected result", &failures);
@@ -87,11 +91,12 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 
 fn start_source(binary: &Path, data: &Path, conversations: u32) -> anyhow::Result<Server> {
     eprintln!("--- generate {conversations} conversations in the embedded store");
-    let (count, days) = (conversations.to_string(), (conversations / 550).clamp(2, 90).to_string());
+    let count = conversations.to_string();
+    let days = (conversations / 550).clamp(2, 90).to_string();
     let arguments =
         ["--sample-data", "--sample-conversations", &count, "--sample-days", &days, "--sample-end", END];
     let settings = [("HOLDFAST_SEARCH__INDEX", "false")];
-    Server::launch_binary((binary, data), &arguments.map(OsStr::new), &settings, PATIENCE, || {})
+    Server::launch_binary(binary, data, &arguments.map(OsStr::new), &settings, PATIENCE, || {})
 }
 
 /// Adds an admin's API key to the source's configuration, and saves that for the target.
@@ -111,7 +116,8 @@ fn add_key(binary: &Path, server: &Server, file: &Path) -> anyhow::Result<String
         ensure!(output.status.success(), "{arguments:?}: {}", String::from_utf8_lossy(&output.stderr));
         Ok(String::from_utf8(output.stdout)?)
     };
-    let (center, (key, hash)) = (holdfast(&["export".as_ref()])?, key::generate(binary)?);
+    let center = holdfast(&["export".as_ref()])?;
+    let (key, hash) = key::generate(binary)?;
     let roles = "roles = [\"supervisor\", \"admin\"]\nunits = [\"demo\"]";
     std::fs::write(file, format!("{center}\n[key.drill]\n{roles}\nkey_sha256 = \"{hash}\"\n"))?;
     holdfast(&["apply".as_ref(), file.as_os_str()])?;
@@ -121,12 +127,14 @@ fn add_key(binary: &Path, server: &Server, file: &Path) -> anyhow::Result<String
 /// Imports the archive with one damaged line, then repaired, then again. Returns what was not as expected.
 fn import(target: &Remote<'_>, conversations: u32, report: &mut Report) -> anyhow::Result<Vec<String>> {
     let month = last_month(target.archive)?;
-    let (file, mut original) = (File::options().read(true).write(true).open(&month)?, [0]);
+    let file = File::options().read(true).write(true).open(&month)?;
+    let mut original = [0];
     file.read_exact_at(&mut original, 100)?;
     file.write_all_at(&[original[0] ^ 1], 100)?;
     let damaged = target.run("import with a damaged line", "import", report)?;
     file.write_all_at(&original, 100)?;
-    let (name, others) = (month.file_name().unwrap_or_default().display(), conversations - 1);
+    let name = month.file_name().unwrap_or_default().display();
+    let others = conversations - 1;
     let mut failures = damaged.lacks(
         1,
         &[&format!("{name}, line 1: "), &format!("Conversations: {others} added\n"), "Problems: 1."],
@@ -169,7 +177,8 @@ fn backfilled_totals(staff: &Staff) -> anyhow::Result<Vec<Value>> {
 /// The totals that still differ when they have not changed for three minutes.
 fn differences(staff: &Staff, expected: &[Value]) -> anyhow::Result<Vec<String>> {
     eprintln!("--- wait for the statistics on Cassandra");
-    let (mut actual, mut changed) = (totals(staff)?, now());
+    let mut actual = totals(staff)?;
+    let mut changed = now();
     while actual != expected && changed.elapsed() < Duration::from_secs(180) {
         pause(Duration::from_secs(2));
         let latest = totals(staff)?;

@@ -7,19 +7,19 @@ use holdfast_pauses::chart::render;
 
 use crate::drill::observe::window::{Message, Span};
 use crate::drill::scene::round::Round;
-use crate::drill::stage::Played;
+use crate::drill::testbed::Results;
 
 pub use holdfast_pauses::chart::Mark;
 
 /// Writes the chart of one stage, with a mark for each round.
-pub fn write(file: &Path, played: &Played) -> anyhow::Result<()> {
-    let rounds = played.analyses.iter().map(|analysis| &analysis.round);
+pub fn write(file: &Path, results: &Results) -> anyhow::Result<()> {
+    let rounds = results.analyses.iter().map(|analysis| &analysis.round);
     let mark = |round: &Round| Mark {
         span: Span { from: round.fault.from, to: round.settled },
         label: format!("{} {}", round.scenario.name(), round.number),
     };
     let marks: Vec<_> = rounds.map(mark).collect();
-    save(file, &played.history.messages, &marks)
+    save(file, &results.history.messages, &marks)
 }
 
 /// Writes a chart and prints its path.

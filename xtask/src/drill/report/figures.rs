@@ -16,7 +16,8 @@ use crate::report::{Bound, Report};
 pub fn add_scenario(
     report: &mut Report,
     scenario: Scenario,
-    (rounds, servers): (&[RoundAnalysis], u8),
+    rounds: &[RoundAnalysis],
+    servers: u8,
 ) -> anyhow::Result<()> {
     let name = scenario.name();
     let impacts: Vec<&Impact> = rounds.iter().map(|analysis| &analysis.impact).collect();
@@ -35,13 +36,14 @@ pub fn add_scenario(
 /// Adds the evaluator's findings with their limits.
 pub fn add_findings(report: &mut Report, findings: Vec<Finding>) {
     for Finding { what, found, most, unit } in findings {
-        report.bounded(what, found, (unit, Bound::Most(most)));
+        report.bounded(what, found, unit, Bound::Most(most));
     }
 }
 
 /// Adds the pauses of each group, and the totals of failed requests and evictions.
 fn add_pauses(report: &mut Report, name: &str, impacts: &[&Impact]) {
-    let (baseline, all) = (pooled_baseline(impacts), pooled(impacts, Group::All));
+    let baseline = pooled_baseline(impacts);
+    let all = pooled(impacts, Group::All);
     report.figure(format!("{name}: baseline, p99 of {} conversations", baseline.count), baseline.p99, "ms");
     report.headline(format!("{name}: pause of all {} conversations, p99", all.count), all.p99, "ms");
     for group in [Group::All, Group::Affected, Group::OwnerFailed, Group::ClientNodeFailed, Group::Unaffected]
@@ -87,7 +89,7 @@ fn add_facts(report: &mut Report, name: &str, rounds: &[RoundAnalysis]) {
         }
     }
     for fact in worst.into_values() {
-        report.bounded(format!("{name}: {}", fact.name), fact.value, (fact.unit, fact.bound));
+        report.bounded(format!("{name}: {}", fact.name), fact.value, fact.unit, fact.bound);
     }
 }
 
@@ -139,7 +141,8 @@ mod tests {
         let fault = Span { from: 1_000_000, to: 2_000_000 };
         let round = Round::new((scenario, 1), vec![2], (baseline, baseline.to));
         let owners = Owners::parse(&owners).expect("a map");
-        let (map_changed, served) = (Some(1_020_000), Some(1_050_000));
+        let map_changed = Some(1_020_000);
+        let served = Some(1_050_000);
         // The clients of sessions 1 and 4 are connected to node 2.
         let homes = vec![2, 1, 3];
         Round { owners, homes, fault, map_changed, served, settled: 3_000_000, suspect_after: 500.0, ..round }
@@ -195,7 +198,7 @@ mod tests {
 
     fn is_missed(scenario: Scenario, pause: UnixMicros, servers: u8) -> bool {
         let mut report = Report::new("test");
-        add_scenario(&mut report, scenario, (&[analysis(scenario, pause)], servers)).unwrap();
+        add_scenario(&mut report, scenario, &[analysis(scenario, pause)], servers).unwrap();
         report.is_missed()
     }
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cluster::plan::Plan;
+use holdfast_testkit::step;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::Value;
 
@@ -15,7 +16,6 @@ use crate::drill::channels::staff::Staff;
 use crate::drill::channels::{items, text};
 use crate::load::center::PASSWORD;
 use crate::report::Report;
-use crate::step;
 
 /// The longest wait for the reports to catch up. It includes the feed's second reading.
 const CATCH_UP: Duration = Duration::from_secs(180);
@@ -40,7 +40,7 @@ impl Figures<'_> {
         format!("/v1/statistics?from={from}&to={to}&zone=UTC&of=service")
     }
 
-    pub fn judge(&self, report: &mut Report) -> anyhow::Result<()> {
+    pub fn evaluate(&self, report: &mut Report) -> anyhow::Result<()> {
         eprintln!("--- compare the reports with the drill's counts");
         let began = now();
         let json = self.wait_until_stable()?;
@@ -68,7 +68,8 @@ impl Figures<'_> {
 
     /// The scripts that compare the API with DuckDB's sums over the Parquet export, and with the report page.
     pub fn run_scripts(&self, report: &mut Report) {
-        let (url, days) = (format!("http://{}", self.plan.nodes[0].staff()), self.days());
+        let url = format!("http://{}", self.plan.nodes[0].staff());
+        let days = self.days();
         let mut duckdb = Command::new(step::root().join("tests/interop/reports/run.sh"));
         run(report, "DuckDB against the API", duckdb.args([&url, self.key]).args(days).arg("UTC"));
         let mut page = Command::new("node");
@@ -79,7 +80,8 @@ impl Figures<'_> {
     /// The report, once it has the expected counts and another pass has changed no figure, or else at the end
     /// of the wait. Agent time is not predicted, but must be final for the other comparisons.
     fn wait_until_stable(&self) -> anyhow::Result<Value> {
-        let (began, mut previous) = (now(), (Value::Null, Value::Null));
+        let began = now();
+        let mut previous = (Value::Null, Value::Null);
         loop {
             let json = self.staff.get(&self.path())?;
             let agents = self.staff.get(&self.path().replace("of=service", "of=agent"))?;
@@ -122,7 +124,8 @@ impl Figures<'_> {
 fn csv_differences(csv: &str, json: &Value) -> anyhow::Result<Vec<String>> {
     let mut lines = csv.lines().map(|line| line.split(',').collect::<Vec<_>>());
     let header = lines.next().context("the CSV report is empty")?;
-    let (lines, rows) = (lines.collect::<Vec<_>>(), items(&json["rows"]));
+    let lines = lines.collect::<Vec<_>>();
+    let rows = items(&json["rows"]);
     let mut found = Vec::new();
     if lines.len() != rows.len() {
         found.push(format!("{} lines for {} rows", lines.len(), rows.len()));

@@ -10,14 +10,14 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use holdfast_pauses::history::directory_shard;
+use holdfast_testkit::cluster::control::{Cluster, Guard};
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::{Cluster, Guard};
 use holdfast_testkit::cluster::{key, ready};
 use holdfast_testkit::wait::{now, pause};
 
 use super::channels::staff::Staff;
 use super::observe::owners::Owners;
-use super::{folder, stage};
+use super::{folder, testbed};
 use crate::cluster::Program;
 use crate::load::center;
 use crate::report::{Bound, Report};
@@ -61,11 +61,13 @@ pub struct Args {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
-    let (began, binary, home) = (now(), args.program.get()?, folder().join("reports"));
+    let began = now();
+    let binary = args.program.get()?;
+    let home = folder().join("reports");
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
     let length = Duration::from_secs(args.seconds);
     let (store, _cassandra) =
-        if args.embedded { (Store::embedded(), None) } else { stage::store(1, length)? };
+        if args.embedded { (Store::embedded(), None) } else { testbed::store(1, length)? };
     let file = home.join("center.toml");
     let key = write_center(&binary, &file)?;
     let guard = start(&home, (binary, store), &file)?;
@@ -77,7 +79,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     report.headline("conversations", f64::from(args.conversations), "conversations");
     let staff = Staff::new(cluster.plan.nodes.iter().map(|node| node.staff()).collect(), key.clone());
     let figures = Figures { plan: &cluster.plan, staff: &staff, key: &key, tally: &tally };
-    figures.judge(&mut report)?;
+    figures.evaluate(&mut report)?;
     if !args.skip_scripts {
         figures.run_scripts(&mut report);
     }
@@ -91,9 +93,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
 pub(super) fn start(home: &Path, (binary, store): (PathBuf, Store), file: &Path) -> anyhow::Result<Guard> {
     if store != Store::embedded() {
         store.prepare(&binary, true)?;
-        return Ok(stage::settle(stage::draw(home.join("cluster"), (binary, store), NODES)?, file)?.0);
+        return Ok(testbed::settle(testbed::draw(home.join("cluster"), (binary, store), NODES)?, file)?.0);
     }
-    let mut plan = stage::draw(home.join("cluster"), (binary, store), 1)?;
+    let mut plan = testbed::draw(home.join("cluster"), (binary, store), 1)?;
     plan.center = std::path::absolute(file)?;
     plan.keep()?;
     let guard = Guard(Cluster::of(plan, true));
@@ -103,7 +105,8 @@ pub(super) fn start(home: &Path, (binary, store): (PathBuf, Store), file: &Path)
 
 /// Returns the API key, which is a supervisor's and an admin's.
 pub(super) fn write_center(binary: &Path, file: &Path) -> anyhow::Result<String> {
-    let ((key, key_hash), password_hash) = (key::generate(binary)?, center::hash(binary)?);
+    let (key, key_hash) = key::generate(binary)?;
+    let password_hash = center::hash(binary)?;
     let center = format!(
         "[unit.drill]\ntitle = \"Drill\"\n\n\
          [key.drill]\nroles = [\"supervisor\", \"admin\"]\nunits = [\"drill\"]\nkey_sha256 = \"{key_hash}\"\n\n\
@@ -117,8 +120,11 @@ pub(super) fn write_center(binary: &Path, file: &Path) -> anyhow::Result<String>
 
 /// Kills nodes until the conversations are over. Every other kill, and the last, hits the maintenance task.
 fn kill_nodes(cluster: &Cluster, key: &str, traffic: &Traffic, report: &mut Report) -> anyhow::Result<()> {
-    let (began, nodes) = (now(), cluster.numbers());
-    let (mut kills, mut task_kills, mut is_last) = (0_u32, 0_u32, false);
+    let began = now();
+    let nodes = cluster.numbers();
+    let mut kills = 0_u32;
+    let mut task_kills = 0_u32;
+    let mut is_last = false;
     while !is_last {
         let calm = now();
         while calm.elapsed() < CALM && !traffic.is_over() {
@@ -137,7 +143,7 @@ fn kill_nodes(cluster: &Cluster, key: &str, traffic: &Traffic, report: &mut Repo
         restart(cluster, victim)?;
     }
     report.headline("nodes killed", f64::from(kills), "kills");
-    report.bounded("maintenance task killed", f64::from(task_kills), ("kills", Bound::Least(2.0)));
+    report.bounded("maintenance task killed", f64::from(task_kills), "kills", Bound::Least(2.0));
     Ok(())
 }
 
@@ -168,5 +174,5 @@ pub(super) fn expect_none(report: &mut Report, name: &str, found: &[String]) {
     if !found.is_empty() {
         report.note(format!("{name}: {}", found[..found.len().min(8)].join("; ")));
     }
-    report.bounded(name, found.len() as f64, ("differences", Bound::Most(0.0)));
+    report.bounded(name, found.len() as f64, "differences", Bound::Most(0.0));
 }

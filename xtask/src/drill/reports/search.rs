@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::node::Node;
 use holdfast_testkit::cluster::ready;
-use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::http::get;
 use holdfast_testkit::wait::{now, pause};
 
@@ -30,11 +30,13 @@ pub fn expect_complete(cluster: &Cluster, key: &str, total: u32, report: &mut Re
 
 pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report) -> anyhow::Result<()> {
     expect_complete(cluster, key, total, report);
-    let (victim, has_peers) = (cluster.nodes().last().context("no node")?, cluster.plan.nodes.len() > 1);
+    let victim = cluster.nodes().last().context("no node")?;
+    let has_peers = cluster.plan.nodes.len() > 1;
     eprintln!("--- delete the search index of node {}, and search while it is rebuilt", victim.slot.number);
     victim.kill()?;
     std::fs::remove_dir_all(victim.data().join("search")).context("cannot delete the search index")?;
-    let (before, began) = (rebuilds(victim)?, now());
+    let before = rebuilds(victim)?;
+    let began = now();
     if has_peers {
         cluster.start(victim.slot.number)?;
     } else {
@@ -44,7 +46,10 @@ pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report)
     while rebuilds(victim)? == before || (has_peers && searches == 0) {
         ensure!(began.elapsed() < PATIENCE, "the index was not rebuilt within {PATIENCE:?}");
         // A single node has no peer to ask, so it responds from its incomplete index.
-        for node in cluster.nodes().filter(|node| has_peers && node.look().is_ok_and(|look| look.is_ready)) {
+        for node in cluster
+            .nodes()
+            .filter(|node| has_peers && node.snapshot().is_ok_and(|snapshot| snapshot.is_ready))
+        {
             searches += 1;
             incomplete.extend(search(node, key, total).err());
         }
@@ -52,7 +57,7 @@ pub fn lose_index(cluster: &Cluster, key: &str, total: u32, report: &mut Report)
     }
     report.headline("index rebuilt after", began.elapsed().as_secs_f64(), "s");
     if has_peers {
-        report.bounded("searches during the rebuild", f64::from(searches), ("searches", Bound::Least(1.0)));
+        report.bounded("searches during the rebuild", f64::from(searches), "searches", Bound::Least(1.0));
         ready::at_work(cluster)?;
     }
     incomplete.extend(search_all(cluster, key, total));

@@ -178,7 +178,8 @@ impl<'a> Lane<'a> {
     fn sign_in(traffic: &'a Traffic, lane: u32) -> anyhow::Result<Self> {
         let body = json!({"agent": format!("agent-{lane}"), "password": PASSWORD, "device": "drill"});
         let signed_in = post_numbered(&traffic.staff, "/v1/sign-in", lane, &body)?;
-        let (name, agent) = (format!("lane-{lane}"), traffic.staff.with_key(text(&signed_in["token"])));
+        let name = format!("lane-{lane}");
+        let agent = traffic.staff.with_key(text(&signed_in["token"]));
         let mut lane = Self { traffic, number: lane, name, agent, tally: Tally::default(), left_open: None };
         lane.set_state("ready")?;
         if traffic.total.is_none() {
@@ -252,7 +253,8 @@ impl<'a> Lane<'a> {
     }
 
     fn create(&mut self, number: u32) -> anyhow::Result<Chat> {
-        let (email, question) = (email(number), format!("Where is {WORD} {number}?"));
+        let email = email(number);
+        let question = format!("Where is {WORD} {number}?");
         let body =
             json!({"service": self.name, "nick": "Customer", "contact": {"email": email}, "text": question});
         let created = post_numbered(&self.traffic.public, "/v1/sessions", number, &body)?;
@@ -283,7 +285,8 @@ impl<'a> Lane<'a> {
 
     /// The rest of a conversation that the agent has accepted.
     fn complete(&mut self, chat: Chat) -> anyhow::Result<()> {
-        let (number, customer) = (chat.number, &chat.customer);
+        let number = chat.number;
+        let customer = &chat.customer;
         for turn in 0..=number % 3 {
             chat.act(&self.agent, "messages", &json!({"id": format!("a{turn}"), "text": "Let me check."}))?;
             chat.act(customer, "messages", &json!({"id": format!("c{turn}"), "text": "Thank you."}))?;
@@ -332,7 +335,8 @@ fn email(number: u32) -> String {
 
 /// Accepts the session's offer, or a later one if it has expired.
 pub fn accept(agent: &Staff, session: &str) -> anyhow::Result<()> {
-    let (began, mut seq) = (now(), Value::from(0));
+    let began = now();
+    let mut seq = Value::from(0);
     loop {
         ensure!(began.elapsed() < OFFER_WITHIN, "{session} was not offered within {OFFER_WITHIN:?}");
         let status = agent.get(&format!("/v1/agents/me/events?from={seq}&wait=2"))?;

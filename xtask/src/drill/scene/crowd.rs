@@ -88,7 +88,9 @@ impl Scene {
         let survivors = self.cluster().plan.nodes.iter().filter(|slot| slot.number != victim);
         let survivors: Vec<_> = survivors.map(|slot| slot.ops()).collect();
         self.cluster().node(victim)?.kill()?;
-        let (from, mut all_read, mut was_reading) = (round.fault.from, 0, true);
+        let from = round.fault.from;
+        let mut all_read = 0;
+        let mut was_reading = true;
         while unix() < from + micros(round.scenario.window(self.window)) {
             self.play.wait(POLL_EVERY)?;
             let is_reading = !survivors.iter().copied().all(has_read_all);

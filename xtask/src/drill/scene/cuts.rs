@@ -37,8 +37,8 @@ impl Scene {
     /// Checks that the partitioned node acknowledges nothing for `time` after the failover.
     fn check_partitioned(&mut self, round: &mut Round, victim: u8, time: Duration) -> anyhow::Result<()> {
         let counted = |scene: &Self| -> anyhow::Result<f64> {
-            let look = scene.cluster().node(victim)?.look()?;
-            Ok(look.sum("holdfast_sends_acknowledged_total", ""))
+            let snapshot = scene.cluster().node(victim)?.snapshot()?;
+            Ok(snapshot.sum("holdfast_sends_acknowledged_total", ""))
         };
         let before = counted(self)?;
         self.play.wait(time)?;

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use anyhow::Context as _;
-use holdfast_testkit::cluster::look::Look;
 use holdfast_testkit::cluster::ready;
+use holdfast_testkit::cluster::snapshot::Snapshot;
 use holdfast_testkit::wait::{now, pause};
 
 use super::Scene;
@@ -60,7 +60,7 @@ impl Scene {
 
     fn stop(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let victim = *round.victims.first().context("no node to stop")?;
-        let before = self.cluster().node(victim)?.look()?;
+        let before = self.cluster().node(victim)?.snapshot()?;
         let began = now();
         self.cluster().node(victim)?.stop()?;
         self.watch(round)?;
@@ -78,12 +78,13 @@ impl Scene {
 
     /// How many sends a resumed node acknowledged before it learned of its eviction. This may include one
     /// that was in flight when the node was stopped.
-    fn acks_after_resume(&mut self, victim: u8, before: &Look) -> anyhow::Result<Option<f64>> {
-        let (began, mut acknowledged) = (now(), None);
+    fn acks_after_resume(&mut self, victim: u8, before: &Snapshot) -> anyhow::Result<Option<f64>> {
+        let began = now();
+        let mut acknowledged = None;
         while began.elapsed() < OBSERVE_FOR {
             self.play.alive()?;
-            let Ok(look) = self.cluster().node(victim)?.look() else { continue };
-            let grown = |name: &str| look.sum(name, "") - before.sum(name, "");
+            let Ok(snapshot) = self.cluster().node(victim)?.snapshot() else { continue };
+            let grown = |name: &str| snapshot.sum(name, "") - before.sum(name, "");
             if grown("holdfast_lives_ended_total") > 0.0 {
                 // The incarnation may have ended before the first scrape.
                 return Ok(acknowledged.or(Some(0.0)));
@@ -118,7 +119,10 @@ impl Scene {
     }
 
     fn term(&self) -> f64 {
-        self.looks().iter().map(|(_, look)| look.sum("holdfast_raft_term", "")).fold(0.0, f64::max)
+        self.snapshots()
+            .iter()
+            .map(|(_, snapshot)| snapshot.sum("holdfast_raft_term", ""))
+            .fold(0.0, f64::max)
     }
 
     fn add_remove(&mut self, round: &mut Round) -> anyhow::Result<()> {
@@ -134,12 +138,12 @@ impl Scene {
     fn busy(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         // A scrape resets the gauge of the longest gap.
-        let _ = self.looks();
+        let _ = self.snapshots();
         let hogs: Vec<Hog> = (0..cores).map(|_| Hog::start()).collect::<Result<_, _>>()?;
         self.let_pass(round)?;
         drop(hogs);
-        let gaps = self.looks();
-        let gaps = gaps.iter().map(|(_, look)| look.sum("holdfast_beat_gap_microseconds", "") / 1e3);
+        let gaps = self.snapshots();
+        let gaps = gaps.iter().map(|(_, snapshot)| snapshot.sum("holdfast_beat_gap_microseconds", "") / 1e3);
         round.fact("longest heartbeat gap", gaps.fold(0.0, f64::max), ("ms", Bound::None));
         Ok(())
     }

@@ -4,13 +4,13 @@
 use std::path::Path;
 use std::time::Duration;
 
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::ready;
-use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::wait::{now, pause};
 
 use super::clock::{micros, unix};
-use super::looks;
 use super::round::Round;
+use super::snapshots;
 use crate::drill::observe::window::Span;
 use crate::drill::play::{People, Play};
 use crate::drill::scenario::Scenario;
@@ -39,9 +39,9 @@ struct Snapshot {
 
 impl Snapshot {
     fn of(cluster: &Cluster) -> Self {
-        let looks = looks(cluster);
-        let sum = |name: &str| looks.iter().map(|(_, look)| look.sum(name, "")).sum();
-        let applied = looks.iter().map(|(_, look)| look.sum("holdfast_map_applied", ""));
+        let snapshots = snapshots(cluster);
+        let sum = |name: &str| snapshots.iter().map(|(_, snapshot)| snapshot.sum(name, "")).sum();
+        let applied = snapshots.iter().map(|(_, snapshot)| snapshot.sum("holdfast_map_applied", ""));
         let memory = cluster.nodes().filter_map(|node| Some(node.about()?.1 as f64));
         Self {
             entries: applied.fold(0.0, f64::max),
@@ -72,7 +72,8 @@ pub fn round(
     window: Duration,
 ) -> anyhow::Result<(Round, (bool, String))> {
     ready::wait(cluster)?;
-    let (from, before) = (unix(), Snapshot::of(cluster));
+    let from = unix();
+    let before = Snapshot::of(cluster);
     pause(window);
     let at = unix();
     let mut round = Round::new((Scenario::FullLoad, number), Vec::new(), (Span { from, to: at }, at));
@@ -82,7 +83,8 @@ pub fn round(
     play.wait(SETTLING)?;
     // Measure two intervals, because real growth shows in both.
     for half in ["full load", "full load, second interval"] {
-        let (began, before) = (now(), Snapshot::of(cluster));
+        let began = now();
+        let before = Snapshot::of(cluster);
         play.wait(window)?;
         add_facts(&mut round, half, &before, &Snapshot::of(cluster), began.elapsed().as_secs_f64());
     }

@@ -21,9 +21,9 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::Cluster as Servers;
-use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::cluster::control::{Cluster, Guard};
 use holdfast_testkit::cluster::ready::{self, SHARDS};
-use holdfast_testkit::cluster::whole::{Cluster, Guard};
+use holdfast_testkit::cluster::snapshot::Snapshot;
 use holdfast_testkit::wait::pause;
 
 use super::address::Address;
@@ -76,7 +76,8 @@ impl Scene {
     pub fn round(&mut self, scenario: Scenario, number: u32, side: &Side) -> anyhow::Result<Round> {
         ready::wait(self.cluster())?;
         let before = if scenario.is_slowdown() { self.play.second_connections()? } else { None };
-        let (plan, owners) = (self.cluster().plan.clone(), self.owners()?);
+        let plan = self.cluster().plan.clone();
+        let owners = self.owners()?;
         let (mut round, facts) = side.during(&plan, &owners, || self.inject(scenario, number))?;
         round.facts.extend(facts);
         if let Some(before) = before {
@@ -100,14 +101,15 @@ impl Scene {
         if quiet_from.is_some() {
             self.play.wait(probes.as_ref().map_or(self.window, crowd::Probes::lead))?;
         }
-        let looks = self.looks();
-        let victims = who::victims(scenario, number, &looks);
+        let snapshots = self.snapshots();
+        let victims = who::victims(scenario, number, &snapshots);
         let owners = self.owners()?;
         let at = unix();
         self.quiet = quiet_from.map(|from| Span { from, to: at }).or(self.quiet);
         let quiet = self.quiet.unwrap_or(Span { from: at, to: at });
         let mut round = Round::new((scenario, number), victims, (quiet, at));
-        let suspect_after = looks.iter().map(|(_, look)| look.sum("holdfast_suspect_after_milliseconds", ""));
+        let suspect_after =
+            snapshots.iter().map(|(_, snapshot)| snapshot.sum("holdfast_suspect_after_milliseconds", ""));
         round.suspect_after = suspect_after.fold(0.0, f64::max);
         round.owners = owners;
         round.homes = if scenario.is_edge() { round.victims.clone() } else { self.play.homes.clone() };
@@ -120,9 +122,9 @@ impl Scene {
         round.fault.to = round.fault.to.max(at + micros(scenario.window(self.window)));
         self.let_pass(&round)?;
         probes.iter().try_for_each(|probes| probes.add_timers(&mut round))?;
-        let after = self.looks();
-        round.phases = phases::phases(&looks, &after);
-        round.new_terms = phases::term(&after).saturating_sub(phases::term(&looks));
+        let after = self.snapshots();
+        round.phases = phases::phases(&snapshots, &after);
+        round.new_terms = phases::term(&after).saturating_sub(phases::term(&snapshots));
         Ok(round)
     }
 
@@ -137,8 +139,8 @@ impl Scene {
         self.play.wait(Duration::from_micros(end.saturating_sub(unix())))
     }
 
-    fn looks(&self) -> Vec<(u8, Look)> {
-        looks(self.cluster())
+    fn snapshots(&self) -> Vec<(u8, Snapshot)> {
+        snapshots(self.cluster())
     }
 
     /// Polls the surviving nodes until their ownership map has changed and they serve all shards, or the
@@ -152,11 +154,11 @@ impl Scene {
             self.play.alive()?;
             let mut owned = 0;
             for number in &survivors {
-                let Ok(look) = self.cluster().node(*number)?.look() else { continue };
-                if look.up() <= survivors.len() {
+                let Ok(snapshot) = self.cluster().node(*number)?.snapshot() else { continue };
+                if snapshot.up() <= survivors.len() {
                     round.map_changed.get_or_insert_with(unix);
                 }
-                owned += look.owned();
+                owned += snapshot.owned();
             }
             // Until the map changes, the victims' shards have no owner.
             if round.map_changed.is_some() && owned == SHARDS {
@@ -169,6 +171,6 @@ impl Scene {
 }
 
 /// Scrapes the metrics of each node that responds.
-pub fn looks(cluster: &Cluster) -> Vec<(u8, Look)> {
-    cluster.nodes().filter_map(|node| Some((node.slot.number, node.look().ok()?))).collect()
+pub fn snapshots(cluster: &Cluster) -> Vec<(u8, Snapshot)> {
+    cluster.nodes().filter_map(|node| Some((node.slot.number, node.snapshot().ok()?))).collect()
 }

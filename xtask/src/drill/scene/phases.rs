@@ -1,14 +1,14 @@
 //! Extracts takeover measurements from the nodes' metrics. Pure.
 
-use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::cluster::snapshot::Snapshot;
 
 /// The increase of each sum and count of `holdfast_takeover_seconds`, over all nodes. A lower value means
 /// that the node restarted and counted from zero.
-pub fn phases(before: &[(u8, Look)], after: &[(u8, Look)]) -> Vec<(String, f64)> {
+pub fn phases(before: &[(u8, Snapshot)], after: &[(u8, Snapshot)]) -> Vec<(String, f64)> {
     let mut grown = std::collections::BTreeMap::<String, f64>::new();
-    for (number, look) in after {
-        let old = before.iter().find(|(other, _)| other == number).map(|(_, look)| look);
-        for (line, value) in look
+    for (number, snapshot) in after {
+        let old = before.iter().find(|(other, _)| other == number).map(|(_, snapshot)| snapshot);
+        for (line, value) in snapshot
             .lines("holdfast_takeover_seconds")
             .filter(|(line, _)| !line.contains("_bucket") && !line.contains("drill="))
         {
@@ -20,6 +20,6 @@ pub fn phases(before: &[(u8, Look)], after: &[(u8, Look)]) -> Vec<(String, f64)>
 }
 
 /// The highest Raft term of any node.
-pub fn term(looks: &[(u8, Look)]) -> usize {
-    looks.iter().map(|(_, look)| look.count("holdfast_raft_term")).max().unwrap_or(0)
+pub fn term(snapshots: &[(u8, Snapshot)]) -> usize {
+    snapshots.iter().map(|(_, snapshot)| snapshot.count("holdfast_raft_term")).max().unwrap_or(0)
 }

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::clock::unix;
 use super::round::Round;
-use super::{Scene, looks};
+use super::{Scene, snapshots};
 use crate::drill::observe::owners::{Owners, shard};
 use crate::report::Bound;
 
@@ -47,8 +47,10 @@ impl Scene {
             round.victims.push(owner);
         }
         let (status, text) = canary.send(slot, "after")?;
-        let quarantined: f64 =
-            looks(self.cluster()).iter().map(|(_, look)| look.sum("holdfast_sessions_quarantined", "")).sum();
+        let quarantined: f64 = snapshots(self.cluster())
+            .iter()
+            .map(|(_, snapshot)| snapshot.sum("holdfast_sessions_quarantined", ""))
+            .sum();
         let is_rejected = status == 503 && text["code"] == "quarantined";
         round.fact(
             "sends rejected as quarantined",

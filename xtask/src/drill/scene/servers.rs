@@ -64,7 +64,7 @@ impl Scene {
     }
 
     fn ended_incarnations(&self) -> f64 {
-        self.looks().iter().map(|(_, look)| look.sum("holdfast_lives_ended_total", "")).sum()
+        self.snapshots().iter().map(|(_, snapshot)| snapshot.sum("holdfast_lives_ended_total", "")).sum()
     }
 
     /// Waits until the server has the writes that it missed, so that the next round starts with equal

@@ -25,7 +25,7 @@ impl Scene {
         self.rolling(round)?;
         // The next `helm upgrade` after a rollback runs this release's schema Job on the newer schema.
         self.cluster().plan.store.prepare(&self.cluster().plan.binary, false)?;
-        let total = |name| self.looks().iter().map(|(_, look)| look.sum(name, "")).sum();
+        let total = |name| self.snapshots().iter().map(|(_, snapshot)| snapshot.sum(name, "")).sum();
         let later: f64 = total("holdfast_events_later_total");
         let least = if self.next_pretends { 1.0 } else { 0.0 };
         round.fact("ignored events of the later release", later, ("", Bound::Least(least)));

@@ -1,16 +1,17 @@
 //! Chooses the victims of a round. Pure.
 
-use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::cluster::snapshot::Snapshot;
 
 use crate::drill::scenario::Scenario;
 
 /// The nodes that the fault hits. Where several qualify, the choice rotates with the round's number.
-pub fn victims(scenario: Scenario, number: u32, looks: &[(u8, Look)]) -> Vec<u8> {
+pub fn victims(scenario: Scenario, number: u32, snapshots: &[(u8, Snapshot)]) -> Vec<u8> {
     let nodes_by_role = |leads: bool| {
-        let found = looks.iter().filter(move |(_, look)| look.leads() == leads && look.owned() > 0);
+        let found =
+            snapshots.iter().filter(move |(_, snapshot)| snapshot.leads() == leads && snapshot.owned() > 0);
         found.map(|(number, _)| *number).collect::<Vec<u8>>()
     };
-    let all: Vec<u8> = looks.iter().map(|(number, _)| *number).collect();
+    let all: Vec<u8> = snapshots.iter().map(|(number, _)| *number).collect();
     let rotated = |mut of: Vec<u8>, count: usize| {
         if !of.is_empty() {
             let by = usize::try_from(number).unwrap_or(0) % of.len();
@@ -33,10 +34,10 @@ pub fn victims(scenario: Scenario, number: u32, looks: &[(u8, Look)]) -> Vec<u8>
         Scenario::Wiped => rotated(all.clone(), all.len()),
         // Of the three nodes, one serves the customers, one the staff, and one neither.
         Scenario::AddressOwner => {
-            fewest(looks, &|look| connections(look, "public") + connections(look, "staff"))
+            fewest(snapshots, &|snapshot| connections(snapshot, "public") + connections(snapshot, "staff"))
         }
         Scenario::AddressEdge | Scenario::AddressEdgeStop | Scenario::AddressEdgeCut => {
-            fewest(looks, &|look| -connections(look, "public"))
+            fewest(snapshots, &|snapshot| -connections(snapshot, "public"))
         }
         // These have no victim, or find it during the round, as `Poison` does with the canary's owner.
         Scenario::AddRemove
@@ -47,12 +48,12 @@ pub fn victims(scenario: Scenario, number: u32, looks: &[(u8, Look)]) -> Vec<u8>
     }
 }
 
-fn connections(look: &Look, listener: &str) -> f64 {
-    look.sum("holdfast_connections", &format!("\"{listener}\""))
+fn connections(snapshot: &Snapshot, listener: &str) -> f64 {
+    snapshot.sum("holdfast_connections", &format!("\"{listener}\""))
 }
 
 /// The node with the lowest value of `of`.
-fn fewest(looks: &[(u8, Look)], of: &dyn Fn(&Look) -> f64) -> Vec<u8> {
-    let least = looks.iter().min_by(|(_, one), (_, other)| of(one).total_cmp(&of(other)));
+fn fewest(snapshots: &[(u8, Snapshot)], of: &dyn Fn(&Snapshot) -> f64) -> Vec<u8> {
+    let least = snapshots.iter().min_by(|(_, one), (_, other)| of(one).total_cmp(&of(other)));
     least.map(|(number, _)| *number).into_iter().collect()
 }

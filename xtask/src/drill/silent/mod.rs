@@ -8,8 +8,8 @@ pub mod people;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::ready;
-use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::wait::pause;
 
 use super::observe::owners::{Owners, shard};
@@ -17,7 +17,7 @@ use super::observe::window::{Percentiles, Span};
 use super::scenario::Scenario;
 use super::scene::clock::{micros, unix};
 use super::scene::round::Round;
-use super::scene::{looks, phases, who};
+use super::scene::{phases, snapshots, who};
 use crate::report::Bound;
 use late::{LATE, Late};
 use people::{ALERT_MS, Desk};
@@ -38,7 +38,7 @@ const KILL_DELAY: Duration = Duration::from_millis(700);
 /// events.
 pub fn round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Round> {
     ready::wait(cluster)?;
-    let before = looks(cluster);
+    let before = snapshots(cluster);
     let victims = who::victims(Scenario::Silent, number, &before);
     let victim = *victims.first().context("no node to kill")?;
     let survivor = cluster.nodes().find(|node| node.slot.number != victim).context("another node")?.slot;
@@ -66,7 +66,7 @@ pub fn round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Round>
     cluster.start_all()?;
     ready::wait(cluster)?;
     (round.owners, round.settled) = (owners, unix());
-    round.phases = phases::phases(&before, &looks(cluster));
+    round.phases = phases::phases(&before, &snapshots(cluster));
     Ok(round)
 }
 

@@ -140,7 +140,9 @@ impl Desk {
     /// Customers whom an agent has accepted. Only a few wait at a time, so that no offer expires.
     pub fn guests(&self, count: u32) -> anyhow::Result<Vec<Guest>> {
         const WAITING: u32 = 8;
-        let (mut guests, mut began, mut taken) = (Vec::new(), now(), std::collections::BTreeSet::new());
+        let mut guests = Vec::new();
+        let mut began = now();
+        let mut taken = std::collections::BTreeSet::new();
         while taken.len() < count as usize {
             if taken.len() >= guests.len() {
                 let missing = count - guests.len() as u32;
@@ -151,7 +153,8 @@ impl Desk {
             let me = self.request(&self.staff, "GET", "/v1/agents/me", Some(&self.talker), None)?;
             for offer in me["offers"].as_array().context("no offers")? {
                 let text = |name: &str| offer[name].as_str().context("no such field");
-                let (session, reservation) = (text("session")?, text("reservation")?);
+                let session = text("session")?;
+                let reservation = text("reservation")?;
                 if !taken.insert(session.to_owned()) {
                     continue;
                 }

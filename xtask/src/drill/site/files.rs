@@ -31,9 +31,12 @@ impl Upload {
     pub fn send(node: SocketAddr, number: u32) -> anyhow::Result<Self> {
         let body = json!({"service": "files", "nick": "Customer"});
         let created = without_token(&[node], "/v1/sessions", FIRST_KEY + number, &body)?;
-        let (token, session) = (text(&created["token"]).to_owned(), text(&created["session"]));
-        let (customer, content) = (Staff::new(vec![node], token.clone()), session.repeat(2_000));
-        let (files, bearer) = (format!("/v1/sessions/{session}/files"), customer.bearer());
+        let token = text(&created["token"]).to_owned();
+        let session = text(&created["session"]);
+        let customer = Staff::new(vec![node], token.clone());
+        let content = session.repeat(2_000);
+        let files = format!("/v1/sessions/{session}/files");
+        let bearer = customer.bearer();
         let path = format!("{files}?id=file&name=file.txt");
         let sent = customer.call("POST", &path, &[("authorization", &bearer)], Some(&content))?;
         ensure!(sent.status < 300, "cannot upload a file: {} {}", sent.status, sent.body);

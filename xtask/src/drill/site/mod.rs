@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::{self, Cluster as Servers, CommitLog, Settings, Version, nft};
+use holdfast_testkit::cluster::control::{Cluster, Guard};
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::{Cluster, Guard};
 use holdfast_testkit::sites::LAYOUT;
 
 use super::observe::cpu_pressure::Sampler;
@@ -20,7 +20,7 @@ use super::observe::timeline::Timeline;
 use super::observe::window::{Percentiles, fault_pauses};
 use super::play::{self, Play};
 use super::scene::side::Side;
-use super::stage;
+use super::testbed;
 use crate::cluster::Program;
 use crate::load::center;
 use crate::machine;
@@ -108,8 +108,9 @@ fn run_inside(args: &Args, binary: &Path, round_trip: u32) -> anyhow::Result<Rep
     eprintln!("--- start a Cassandra server in each site");
     let settings = Settings { commitlog: CommitLog::Group, ..Settings::of(3, Version::V5_0) };
     let servers = &Servers::ours(LAYOUT, settings)?;
-    let (guard, key) = start_nodes((binary, &folder), servers, side, round_trip)?;
-    let (cluster, history) = (&guard.0, folder.join("history.jsonl"));
+    let (guard, key) = start_nodes(binary, &folder, servers, side, round_trip)?;
+    let cluster = &guard.0;
+    let history = folder.join("history.jsonl");
     let play = start_load(cluster, &history)?;
     let sampler = Sampler::start();
     let mut drill = Drill { args, network, servers, cluster, key, side, play, report, rounds: Vec::new() };
@@ -122,9 +123,10 @@ fn run_inside(args: &Args, binary: &Path, round_trip: u32) -> anyhow::Result<Rep
     let (is_ok, verdict) = play.end()?;
     report.note(verdict);
     for (name, holds) in [("all rounds completed", outcome.is_ok()), ("load verdict is ok", is_ok)] {
-        report.bounded(name, f64::from(u8::from(holds)), ("", Bound::Least(1.0)));
+        report.bounded(name, f64::from(u8::from(holds)), "", Bound::Least(1.0));
     }
-    let (history, timeline) = (History::read(&history)?, Timeline::read(cluster, Some(servers))?);
+    let history = History::read(&history)?;
+    let timeline = Timeline::read(cluster, Some(servers))?;
     for round in &rounds {
         evaluate(&mut report, round, &history, round_trip);
         if let Some(text) = timeline.explain((&round.name, round.span, round.new_terms), &history, &pressure)
@@ -137,14 +139,15 @@ fn run_inside(args: &Args, binary: &Path, round_trip: u32) -> anyhow::Result<Rep
 }
 
 fn start_nodes(
-    (binary, folder): (&Path, &Path),
+    binary: &Path,
+    folder: &Path,
     servers: &Servers,
     side: &Side,
     round_trip: u32,
 ) -> anyhow::Result<(Guard, String)> {
     let store = Store::at(servers.contact_points(), 3, "site");
     store.prepare(binary, false)?;
-    let mut plan = stage::draw(folder.join("cluster"), (binary.to_owned(), store), 3)?;
+    let mut plan = testbed::draw(folder.join("cluster"), (binary.to_owned(), store), 3)?;
     plan.nodes.iter_mut().for_each(|slot| slot.site = Some(slot.number));
     plan.tls = true;
     plan.variables = vec![
@@ -154,7 +157,7 @@ fn start_nodes(
     let file = folder.join("center.toml");
     center::write(binary, &file, (SESSIONS, AGENTS))?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + &side.configuration + files::CONFIGURATION)?;
-    stage::settle(plan, &file)
+    testbed::settle(plan, &file)
 }
 
 fn start_load(cluster: &Cluster, history: &Path) -> anyhow::Result<Play> {
@@ -179,15 +182,15 @@ fn evaluate(report: &mut Report, round: &Round, history: &History, round_trip: u
             let sends = history.messages.iter().filter(|message| message.overlaps(*span));
             let median = Percentiles::of(sends.map(|message| message.pause())).p50;
             let limit = Bound::Most(f64::from(3 * round_trip + 25));
-            report.bounded(format!("{name}: median send"), median, ("ms", limit));
+            report.bounded(format!("{name}: median send"), median, "ms", limit);
         }
         Scenario::Lose => pause = Bound::Most(PAUSE_MS),
         Scenario::Rolling => {
             let failed = history.failures.iter().filter(|failure| span.contains(failure.at)).count();
-            report.bounded(format!("{name}: failed"), failed as f64, ("requests", Bound::Most(0.0)));
+            report.bounded(format!("{name}: failed"), failed as f64, "requests", Bound::Most(0.0));
         }
         Scenario::Isolate | Scenario::Cut | Scenario::OneWay => {}
     }
     let pauses = Percentiles::of(fault_pauses(&history.messages, *span).into_values());
-    report.bounded(format!("{name}: pause p99"), pauses.p99, ("ms", pause));
+    report.bounded(format!("{name}: pause p99"), pauses.p99, "ms", pause);
 }

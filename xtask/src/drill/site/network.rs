@@ -106,7 +106,8 @@ fn drop_on(site: u8, devices: &str) -> anyhow::Result<()> {
 }
 
 fn create_site(site: u8) -> anyhow::Result<()> {
-    let (name, address) = (sites::name(site), LAYOUT.ip(site));
+    let name = sites::name(site);
+    let address = LAYOUT.ip(site);
     let outside = format!(
         "ip netns add {name}
         ip link set wan{site} netns {name}

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::Cluster as Servers;
-use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::ready;
-use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::cluster::snapshot::Snapshot;
 use holdfast_testkit::wait::{Wait, now};
 use holdfast_testkit::{http, sites};
 use serde_json::Value;
@@ -21,7 +21,7 @@ use crate::drill::observe::window::Span;
 use crate::drill::play::Play;
 use crate::drill::scene::clock::unix;
 use crate::drill::scene::side::Side;
-use crate::drill::scene::{looks, phases};
+use crate::drill::scene::{phases, snapshots};
 use crate::report::{Bound, Report};
 
 /// How long a site stays lost or isolated: enough for Cassandra to mark its server as down.
@@ -69,8 +69,10 @@ pub struct Drill<'a> {
 impl Drill<'_> {
     pub fn run(&mut self, scenario: Scenario) -> anyhow::Result<()> {
         ready::wait(self.cluster)?;
-        let (leader, _) =
-            looks(self.cluster).into_iter().find(|(_, look)| look.leads()).context("no leader")?;
+        let (leader, _) = snapshots(self.cluster)
+            .into_iter()
+            .find(|(_, snapshot)| snapshot.leads())
+            .context("no leader")?;
         let [second, third] = others(leader);
         match scenario {
             Scenario::Quiet => self.quiet(leader),
@@ -93,13 +95,15 @@ impl Drill<'_> {
         name: &str,
         fault: impl FnOnce(&mut Self) -> anyhow::Result<()>,
     ) -> anyhow::Result<()> {
-        let (cluster, side) = (self.cluster, self.side);
+        let cluster = self.cluster;
+        let side = self.side;
         ready::wait(cluster)?;
         eprintln!("--- {name}");
         let owners = Owners::fetch(cluster.plan.slot(1)?.ops(), &self.key)?;
         let ((), facts) = side.during(&cluster.plan, &owners, || {
             self.play.call_home()?;
-            let (term, from) = (self.term(), unix());
+            let term = self.term();
+            let from = unix();
             let outcome = fault(self).with_context(|| name.to_owned());
             let span = Span { from, to: unix() };
             self.network.heal()?;
@@ -108,17 +112,17 @@ impl Drill<'_> {
             outcome
         })?;
         for fact in facts {
-            self.report.bounded(format!("{name}: {}", fact.name), fact.value, ("", fact.bound));
+            self.report.bounded(format!("{name}: {}", fact.name), fact.value, "", fact.bound);
         }
         Ok(())
     }
 
     fn term(&self) -> usize {
-        phases::term(&looks(self.cluster))
+        phases::term(&snapshots(self.cluster))
     }
 
-    fn look(&self, site: u8) -> anyhow::Result<Look> {
-        self.cluster.node(site)?.look()
+    fn snapshot(&self, site: u8) -> anyhow::Result<Snapshot> {
+        self.cluster.node(site)?.snapshot()
     }
 
     fn wait(&mut self, seconds: u64) -> anyhow::Result<()> {
@@ -132,16 +136,17 @@ impl Drill<'_> {
         let term = self.term();
         self.round(Scenario::Quiet, "quiet", |drill| drill.wait(drill.args.quiet))?;
         let new_terms = self.term().saturating_sub(term) as f64;
-        self.report.bounded("quiet: new Raft terms", new_terms, ("terms", Bound::Most(0.0)));
-        let micros = self.look(1)?.sum("holdfast_zone_round_trip_microseconds", &sites::name(2));
+        self.report.bounded("quiet: new Raft terms", new_terms, "terms", Bound::Most(0.0));
+        let micros = self.snapshot(1)?.sum("holdfast_zone_round_trip_microseconds", &sites::name(2));
         self.report.headline("quiet: measured round trip", micros / 1e3, "ms");
         Ok(())
     }
 
     fn lose(&mut self, site: u8) -> anyhow::Result<()> {
-        let (cluster, name) = (self.cluster, format!("lose site {site}"));
-        let (here, elsewhere) =
-            (cluster.plan.slot(site)?.public(), cluster.plan.slot(others(site)[0])?.public());
+        let cluster = self.cluster;
+        let name = format!("lose site {site}");
+        let here = cluster.plan.slot(site)?.public();
+        let elsewhere = cluster.plan.slot(others(site)[0])?.public();
         let number = 2 * u32::try_from(self.rounds.len())?;
         let before = Upload::send(here, number)?;
         self.round(Scenario::Lose, &name, |drill| {
@@ -159,34 +164,37 @@ impl Drill<'_> {
         let repair = ["repair", "--full", cluster.plan.store.keyspace()].map(str::to_owned);
         ensure!(self.servers.server(site).nodetool(&repair)? == 0, "the repair failed");
         ready::wait(cluster)?;
-        let look = self.look(site)?;
-        let voters = look.lines("holdfast_zone_voters").filter(|(_, count)| *count == 1.0).count();
+        let snapshot = self.snapshot(site)?;
+        let voters = snapshot.lines("holdfast_zone_voters").filter(|(_, count)| *count == 1.0).count();
         self.report.bounded(
             format!("{name}: one voter afterwards"),
             voters as f64,
-            ("sites", Bound::Least(3.0)),
+            "sites",
+            Bound::Least(3.0),
         );
         during.verify(here)
     }
 
     fn isolate(&mut self, site: u8) -> anyhow::Result<()> {
-        let acknowledged = |look: &Look| look.sum("holdfast_sends_acknowledged_total", "");
+        let acknowledged = |snapshot: &Snapshot| snapshot.sum("holdfast_sends_acknowledged_total", "");
         self.network.isolate(site)?;
         let began = now();
         // A fence check that completed just before the cut may still be on its way to the node.
         self.play.wait(Duration::from_millis(250))?;
-        let before = acknowledged(&self.look(site)?);
+        let before = acknowledged(&self.snapshot(site)?);
         let unready = Wait::within(Duration::from_secs(OUTAGE_SECONDS))
-            .until("the site to be unready", || Ok((!self.look(site)?.is_ready).then(|| began.elapsed())))?;
+            .until("the site to be unready", || {
+                Ok((!self.snapshot(site)?.is_ready).then(|| began.elapsed()))
+            })?;
         self.wait(OUTAGE_SECONDS)?;
-        let look = self.look(site)?;
-        ensure!(!look.is_ready, "the isolated site became ready again");
+        let snapshot = self.snapshot(site)?;
+        ensure!(!snapshot.is_ready, "the isolated site became ready again");
         for (name, value, unit, most) in [
             ("unready after", unready.as_secs_f64(), "s", REACTION_SECONDS as f64),
-            ("acknowledged by the site", acknowledged(&look) - before, "sends", 0.0),
-            ("left open at the site", look.sum("holdfast_sockets", ""), "sockets", 0.0),
+            ("acknowledged by the site", acknowledged(&snapshot) - before, "sends", 0.0),
+            ("left open at the site", snapshot.sum("holdfast_sockets", ""), "sockets", 0.0),
         ] {
-            self.report.bounded(format!("isolate: {name}"), value, (unit, Bound::Most(most)));
+            self.report.bounded(format!("isolate: {name}"), value, unit, Bound::Most(most));
         }
         Ok(())
     }
@@ -199,7 +207,7 @@ impl Drill<'_> {
         })?;
         ready::at_work(self.cluster)?;
         let evictions = self.evicted()?.difference(&before).count() as f64;
-        self.report.bounded(format!("{name}: evictions"), evictions, ("nodes", Bound::Most(2.0)));
+        self.report.bounded(format!("{name}: evictions"), evictions, "nodes", Bound::Most(2.0));
         Ok(())
     }
 

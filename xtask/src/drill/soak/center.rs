@@ -3,9 +3,9 @@
 use std::fmt::Write as _;
 
 use anyhow::{anyhow, ensure};
+use holdfast_testkit::cluster::control::{Cluster, Guard};
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::plan::Plan;
-use holdfast_testkit::cluster::whole::{Cluster, Guard};
 use holdfast_testkit::process::State;
 use serde_json::{Value, json};
 
@@ -61,7 +61,8 @@ queue = "front"
 
 /// Starts the cluster, whose first node generates the history.
 pub fn preload(mut plan: Plan, schedule: &Schedule) -> anyhow::Result<Guard> {
-    let (conversations, days) = (schedule.preload, schedule.history_days());
+    let conversations = schedule.preload;
+    let days = schedule.history_days();
     eprintln!("--- preload {conversations} conversations; logs: {}/n*/node.log", plan.folder.display());
     let options = format!("--sample-data --sample-conversations {conversations} --sample-days {days}");
     plan.sample = options.split(' ').map(str::to_owned).collect();
@@ -70,7 +71,7 @@ pub fn preload(mut plan: Plan, schedule: &Schedule) -> anyhow::Result<Guard> {
     let first = guard.0.node(1)?;
     BULK.poll("the preload", || {
         ensure!(first.state() != State::Gone, "node 1 exited: {}", first.last_words());
-        Ok(first.look().and_then(|metrics| {
+        Ok(first.snapshot().and_then(|metrics| {
             let rows = metrics.count("holdfast_cassandra_rows_total");
             metrics.is_ready.then_some(()).ok_or_else(|| anyhow!("{rows} rows written"))
         }))
@@ -86,7 +87,8 @@ pub fn configure(
     schedule: &Schedule,
     tables: &str,
 ) -> anyhow::Result<[String; 2]> {
-    let (binary, file) = (&cluster.plan.binary, cluster.plan.folder.with_file_name("center.toml"));
+    let binary = &cluster.plan.binary;
+    let file = cluster.plan.folder.with_file_name("center.toml");
     let admin =
         post_once(staff, "/v1/sign-in", "admin", &json!({"agent": "sue", "password": "holdfast-demo"}))?;
     let token = text(&admin["token"]);
@@ -96,7 +98,9 @@ pub fn configure(
             .join("\n");
     center += &routing(schedule.desks, &load::hash(binary)?)?;
     let mut add_key = |name: &str, roles: &[&str], units: &[&str]| {
-        let ((key, hash), roles, units) = (key::generate(binary)?, json!(roles), json!(units));
+        let (key, hash) = key::generate(binary)?;
+        let roles = json!(roles);
+        let units = json!(units);
         writeln!(center, "[key.{name}]\nroles = {roles}\nunits = {units}\nkey_sha256 = \"{hash}\"")?;
         anyhow::Ok(key)
     };
@@ -109,8 +113,9 @@ pub fn configure(
     holdfast(cluster, token, &["apply", &file.to_string_lossy()])?;
     wait_for_key(cluster, &keys[0])?;
 
-    let (admin, keep, history) =
-        (staff.with_key(token), format!("{KEEP_DAYS}d"), format!("{}d", schedule.history_days()));
+    let admin = staff.with_key(token);
+    let keep = format!("{KEEP_DAYS}d");
+    let history = format!("{}d", schedule.history_days());
     let privacy = json!({
         "retention_delay": "0s", "audit_keep": keep, "contacts_keep": history, "agent_days_keep": history,
     });
@@ -150,7 +155,8 @@ fn routing(desks: u32, password_hash: &str) -> anyhow::Result<String> {
 }
 
 fn edit(admin: &Staff, edits: &[Value]) -> anyhow::Result<()> {
-    let (version, bearer) = (admin.get("/v1/admin/config")?["version"].to_string(), admin.bearer());
+    let version = admin.get("/v1/admin/config")?["version"].to_string();
+    let bearer = admin.bearer();
     let key = format!("soak-configuration-{version:0>8}");
     let headers = [("authorization", &*bearer), ("if-match", &version), ("idempotency-key", &key)];
     let body = json!({"edits": edits}).to_string();

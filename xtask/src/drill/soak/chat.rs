@@ -82,7 +82,8 @@ impl Chat {
     }
 
     fn post_form(&self, soak: &Soak, path: &str, form: &str) -> anyhow::Result<Value> {
-        let (path, key) = (format!("/genesys/2/chat/web{path}"), format!("soak-{:->27}", self.id()));
+        let path = format!("/genesys/2/chat/web{path}");
+        let key = format!("soak-{:->27}", self.id());
         let headers = [("content-type", "application/x-www-form-urlencoded"), ("idempotency-key", &key)];
         STEP.until("a GMS response", || {
             let body: Value =
@@ -190,7 +191,8 @@ impl Chat {
             Customer::WhatsApp(phone) => received_words(&soak.simulator, phone)?.join(" "),
             Customer::Email(address) => soak.mail.received(address)?.concat(),
             Customer::Thread(address) => {
-                let (emails, reply) = (soak.mail.received(address)?, format!("out:{}:", self.number));
+                let emails = soak.mail.received(address)?;
+                let reply = format!("out:{}:", self.number);
                 let own = emails.iter().filter(|email| email.contains(&reply) || email.contains(INTERNAL));
                 // The HTML part repeats the text.
                 own.filter_map(|email| email.split("text/html").next()).collect()

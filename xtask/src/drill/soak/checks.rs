@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::wait::Wait;
 
 use super::chat::{Chat, ERASED, INTERNAL, canary};
@@ -29,7 +29,7 @@ pub fn wait_for_history(cluster: &Cluster, supervisor: &Staff) -> anyhow::Result
     })?;
     cluster.nodes().try_for_each(|node| {
         BULK.until(&format!("the search index of {}", node.slot.name()), || {
-            Ok((STEP.retry("metrics", || node.look())?.count("holdfast_search_rebuilding") == 0)
+            Ok((STEP.retry("metrics", || node.snapshot())?.count("holdfast_search_rebuilding") == 0)
                 .then_some(()))
         })
     })
@@ -70,7 +70,8 @@ fn recent(soak: &Soak) -> Vec<Chat> {
 
 /// The list must have exactly the conversations that wait for one of these sequels.
 fn list(soak: &Soak, path: &str, sequels: &[Sequel]) -> anyhow::Result<()> {
-    let (mut listed, mut wrong) = (soak.supervisor.listed(path, "entries")?, Vec::new());
+    let mut listed = soak.supervisor.listed(path, "entries")?;
+    let mut wrong = Vec::new();
     for (_, chat) in lock(&soak.ledger).pending.iter().filter(|(sequel, _)| sequels.contains(sequel)) {
         match listed.iter().position(|session| *session == chat.session) {
             Some(position) => drop(listed.remove(position)),
@@ -89,7 +90,8 @@ fn totals(soak: &Soak) -> anyhow::Result<()> {
         expected.retain(|metric, _| !metric.ends_with("_messages") && *metric != "inbox_replies");
     }
     let metrics = expected.keys().copied().collect::<Vec<_>>().join(",");
-    let (from, to) = (soak.clock.date(1)?, soak.clock.date(soak.clock.day())?);
+    let from = soak.clock.date(1)?;
+    let to = soak.clock.date(soak.clock.day())?;
     let report =
         soak.supervisor.get(&format!("/v1/statistics?from={from}&to={to}&zone=UTC&metrics={metrics}"))?;
     let found = &report["total"]["metrics"];
@@ -168,7 +170,8 @@ pub fn at_end(soak: &Soak) -> anyhow::Result<()> {
     eprintln!("--- check the indexes, the store, the statistics and the logs");
     soak.check("no erased text in index segments", none(&unpurged_segments(&soak.cluster.0)?));
     soak.check("holdfast store verify", soak.holdfast(&["store", "verify"]));
-    let (from, to) = (soak.clock.date(1)?, soak.clock.date(soak.clock.day())?);
+    let from = soak.clock.date(1)?;
+    let to = soak.clock.date(soak.clock.day())?;
     soak.check(
         "holdfast statistics check",
         soak.holdfast(&["statistics", "check", "--from", &from, "--to", &to]),
@@ -183,10 +186,12 @@ pub fn at_end(soak: &Soak) -> anyhow::Result<()> {
 }
 
 fn preloaded_total(soak: &Soak) -> anyhow::Result<()> {
-    let (from, to) = (soak.clock.date(-i64::from(soak.schedule.history_days()) - 1)?, soak.clock.date(0)?);
+    let from = soak.clock.date(-i64::from(soak.schedule.history_days()) - 1)?;
+    let to = soak.clock.date(0)?;
     let report =
         soak.outsider.get(&format!("/v1/statistics?from={from}&to={to}&zone=UTC&metrics=started"))?;
-    let (found, expected) = (&report["total"]["metrics"]["started"], soak.schedule.preload);
+    let found = &report["total"]["metrics"]["started"];
+    let expected = soak.schedule.preload;
     ensure!(*found == expected, "{found} conversations started, not {expected}");
     Ok(())
 }

@@ -31,7 +31,8 @@ pub fn round_trips(soak: &Soak) -> anyhow::Result<()> {
     let manager = soak.supervisor.with_key(lock(&soak.ledger).rotated_key.as_deref().unwrap_or_default());
     let ended = lock(&soak.ledger).ended.get(&day).cloned().unwrap_or_default();
     let archived = ended.iter().find(|chat| chat.canary != ERASED).context("no conversation ended today")?;
-    let (from, to) = (soak.clock.date(i64::from(day) - 364)?, soak.clock.date(day)?);
+    let from = soak.clock.date(i64::from(day) - 364)?;
+    let to = soak.clock.date(day)?;
     for (measure, client, path) in [
         (Measure::HistoryPage, &manager, "/v1/records".to_owned()),
         (Measure::Transcript, &soak.supervisor, archived.transcript_path()),
@@ -43,7 +44,8 @@ pub fn round_trips(soak: &Soak) -> anyhow::Result<()> {
     ] {
         let limit = if let Bound::Most(limit) = measure.limit() { limit } else { f64::MAX };
         let earlier = lock(&soak.measures).series.get(&measure).cloned().unwrap_or_default();
-        let (expected, mut fewest) = (earlier.into_values().fold(limit, f64::min), f64::MAX);
+        let expected = earlier.into_values().fold(limit, f64::min);
+        let mut fewest = f64::MAX;
         for probe in 1..=PROBES_MAX {
             fewest = fewest.min(soak.servers.link.round_trips(|| client.get(&path))? as f64);
             if probe >= PROBES && fewest <= expected {
@@ -62,19 +64,21 @@ pub fn statements(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     let before = Usage::read(soak)?;
     pause(MINUTE);
     let after = Usage::read(soak)?;
-    let (idle, paxos) = (after.statements - before.statements, after.paxos - before.paxos);
+    let idle = after.statements - before.statements;
+    let paxos = after.paxos - before.paxos;
     ensure!(idle > 0.0 && paxos > 0.0, "the statements of the idle minute were not counted");
     let all = idle + after.fence_checks - before.fence_checks;
-    report.bounded("idle minute", all, ("stmts", Bound::Most(1_700.0)));
-    report.bounded("idle minute, with Paxos", paxos, ("stmts", Bound::Most(30.0)));
+    report.bounded("idle minute", all, "stmts", Bound::Most(1_700.0));
+    report.bounded("idle minute, with Paxos", paxos, "stmts", Bound::Most(30.0));
     let each = Desks::during(soak, 1, |desks| {
-        let (began, before) = (now(), Usage::read(soak)?);
+        let began = now();
+        let before = Usage::read(soak)?;
         let jobs = (0..CONVERSATIONS).map(|_| Job::Start(TEN_MESSAGES)).collect();
         run_jobs(soak, desks, jobs, Duration::ZERO, || Ok(()))?;
         checks::background_work(soak);
         let added = Usage::read(soak)?.statements - before.statements;
         Ok((added - idle * began.elapsed().div_duration_f64(MINUTE)) / f64::from(CONVERSATIONS))
     })?;
-    report.bounded("ten-message conversation", each, ("stmts", Bound::Most(120.0)));
+    report.bounded("ten-message conversation", each, "stmts", Bound::Most(120.0));
     Ok(())
 }

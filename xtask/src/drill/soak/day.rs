@@ -47,7 +47,8 @@ pub fn run_all(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
 }
 
 fn run_day(soak: &Soak, day: u32, report: &mut Report) -> anyhow::Result<()> {
-    let (schedule, began) = (&soak.schedule, now());
+    let schedule = &soak.schedule;
+    let began = now();
     eprintln!("=== day {day} of {}: {}, {} shift", schedule.days, soak.clock.date(day)?, clock::shift(day));
     let before = measures::Usage::read(soak)?;
     shift(soak, day)?;
@@ -80,7 +81,8 @@ fn run_day(soak: &Soak, day: u32, report: &mut Report) -> anyhow::Result<()> {
 
 /// Steps the clock to the next day, and runs `work` while the nodes follow.
 fn night(soak: &Soak, work: impl FnOnce() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    let (began, day) = (now(), soak.clock.day() + 1);
+    let began = now();
+    let day = soak.clock.day() + 1;
     soak.clock.set(day)?;
     work()?;
     pause(clock::FOLLOWED_AFTER.saturating_sub(began.elapsed()));
@@ -100,7 +102,8 @@ fn sequels(soak: &Soak) -> impl Iterator<Item = Job> {
 
 /// The day's conversations, with a configuration change and the day's fault in their midst.
 fn shift(soak: &Soak, day: u32) -> anyhow::Result<()> {
-    let (schedule, mut sequels) = (&soak.schedule, sequels(soak));
+    let schedule = &soak.schedule;
+    let mut sequels = sequels(soak);
     let mut jobs = vec![Job::Start(TO_ERASE), Job::Start(BOUNCE)];
     for kind in MIX.into_iter().cycle().take(schedule.conversations as usize) {
         jobs.extend(sequels.next().into_iter().chain([Job::Start(kind)]));
@@ -134,8 +137,11 @@ pub fn run_jobs(
     length: Duration,
     disturb: impl FnOnce() -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    let (began, spacing, has_failed) = (now(), length / jobs.len().max(1) as u32, AtomicBool::new(false));
-    let (jobs, scripts) = (Mutex::new((0_u32..).zip(jobs)), Scripts { soak, desks });
+    let began = now();
+    let spacing = length / jobs.len().max(1) as u32;
+    let has_failed = AtomicBool::new(false);
+    let jobs = Mutex::new((0_u32..).zip(jobs));
+    let scripts = Scripts { soak, desks };
     let next = || lock(&jobs).next().filter(|_| !has_failed.load(Relaxed));
     let work = || {
         while let Some((position, job)) = next() {

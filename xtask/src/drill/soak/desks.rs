@@ -62,9 +62,12 @@ impl Desks {
     }
 
     fn serve(&self, soak: &Soak, desk: usize) -> anyhow::Result<()> {
-        let (agent, id) = (&self.agents[desk], lock(&soak.ledger).next_number());
+        let agent = &self.agents[desk];
+        let id = lock(&soak.ledger).next_number();
         agent.post("/v1/agents/me/state", &json!({"id": format!("ready-{id}"), "state": "ready"}))?;
-        let (mut seq, mut polled, mut seen) = (Value::from(0), None::<Instant>, BTreeSet::new());
+        let mut seq = Value::from(0);
+        let mut polled = None::<Instant>;
+        let mut seen = BTreeSet::new();
         while !self.is_over.load(Relaxed) {
             if polled.is_none_or(|polled| polled.elapsed() >= LISTS_EVERY) {
                 polled = Some(now());
@@ -73,7 +76,8 @@ impl Desks {
             let state = agent.get(&format!("/v1/agents/me/events?from={seq}&wait=2"))?;
             seq = state["seq"].clone();
             for offer in items(&state["offers"]) {
-                let (session, reservation) = (text(&offer["session"]), text(&offer["reservation"]));
+                let session = text(&offer["session"]);
+                let reservation = text(&offer["reservation"]);
                 if seen.insert(reservation.to_owned()) {
                     self.accept(desk, session, reservation)?;
                 }
@@ -83,7 +87,8 @@ impl Desks {
     }
 
     fn accept(&self, desk: usize, session: &str, reservation: &str) -> anyhow::Result<()> {
-        let (agent, body) = (&self.agents[desk], json!({"id": reservation, "session": session}));
+        let agent = &self.agents[desk];
+        let body = json!({"id": reservation, "session": session});
         let (status, body) = agent.request(&format!("/v1/offers/{reservation}/accept"), Some(&body))?;
         if body["code"] != "offer_over" {
             ensure!(status < 300, "cannot accept {session}: {status} {body}");

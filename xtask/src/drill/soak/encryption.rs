@@ -5,10 +5,10 @@ use std::process::Command;
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::cql::Consistency;
+use holdfast_testkit::step;
 
 use super::output;
 use super::servers::Servers;
-use crate::step;
 
 const SCRIPTS: &str = "tests/interop/encryption";
 /// The partition `encryption`, which has the copies of the data key.

@@ -26,7 +26,8 @@ const NO_BACKUP: &str = "HoldfastBackupMissing";
 
 /// Injects the faults of a day's shift. Node 1 is spared, so that a leak has weeks to show.
 pub fn inject(soak: &Soak, day: u32) -> anyhow::Result<()> {
-    let (schedule, cluster) = (&soak.schedule, &soak.cluster.0);
+    let schedule = &soak.schedule;
+    let cluster = &soak.cluster.0;
     if schedule.outage().next() == Some(day) {
         eprintln!("--- kill Cassandra server {FAILING}");
         lock(&soak.measures).outage_began = real_time();
@@ -44,7 +45,7 @@ pub fn inject(soak: &Soak, day: u32) -> anyhow::Result<()> {
             std::fs::remove_dir_all(node.data())?;
         }
         STEP.retry("the eviction", || {
-            (cluster.node(1)?.look()?.up() == 2).then_some(()).context("three nodes are up")
+            (cluster.node(1)?.snapshot()?.up() == 2).then_some(()).context("three nodes are up")
         })?;
         cluster.start(node.slot.number)?;
         ready::wait(cluster).map(drop)
@@ -128,7 +129,7 @@ pub fn end_outage(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     let days = (real_time() - began) as f64 / soak.schedule.day.as_secs_f64();
     let is_long = soak.schedule.outage().len() > GRACE_DAYS as usize;
     let bound = if is_long { Bound::Least(GRACE_DAYS.into()) } else { Bound::None };
-    report.bounded("outage of a Cassandra server", days, ("days", bound));
+    report.bounded("outage of a Cassandra server", days, "days", bound);
     eprintln!("--- purge expired tombstones, and restart Cassandra server {FAILING}");
     soak.servers.on_each(&["compact"])?;
     soak.servers.cluster.restart(&[FAILING])?;
@@ -144,8 +145,10 @@ pub fn end_outage(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
 /// Follows `docs/runbook/backup.md`. The restore must lose a chat that began after the backup, but keep an
 /// erasure and a key rotation of that time.
 pub fn back_up_and_restore(soak: &Soak) -> anyhow::Result<()> {
-    let (cluster, day) = (&soak.cluster.0, soak.clock.day());
-    let (name, date) = (format!("backup-{day}"), soak.clock.date(day)?);
+    let cluster = &soak.cluster.0;
+    let day = soak.clock.day();
+    let name = format!("backup-{day}");
+    let date = soak.clock.date(day)?;
     eprintln!("--- back up");
     // The backup's own file `started` has Cassandra's time, which is not simulated.
     let started = clock::format(soak.clock.now(), "+%FT%TZ")?;

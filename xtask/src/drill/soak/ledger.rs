@@ -47,7 +47,7 @@ impl Ledger {
             let failures = runs.iter().flatten();
             failures.clone().take(SHOWN).for_each(|failure| report.note(format!("{name}: {failure:.600}")));
             let name = format!("{name} ({} checked)", runs.len());
-            report.bounded(name, failures.count() as f64, ("failed", Bound::Most(0.0)));
+            report.bounded(name, failures.count() as f64, "failed", Bound::Most(0.0));
         }
     }
 }

@@ -4,10 +4,10 @@ use std::io::{BufRead as _, BufReader, Lines};
 use std::process::{Child, ChildStdout, Command, Stdio};
 
 use anyhow::Context as _;
+use holdfast_testkit::step;
 use serde_json::Value;
 
 use super::Soak;
-use crate::step;
 
 /// Node.js with a global `WebSocket`.
 pub fn node() -> Command {

@@ -56,7 +56,8 @@ impl Link {
     /// machine can only raise the result.
     pub fn round_trips<T>(&self, operation: impl FnOnce() -> anyhow::Result<T>) -> anyhow::Result<u64> {
         self.is_ticking.store(true, Relaxed);
-        let (first, result) = (unix() / TICK, operation());
+        let first = unix() / TICK;
+        let result = operation();
         self.is_ticking.store(false, Relaxed);
         result.map(|_| (unix() / TICK).saturating_sub(first))
     }
@@ -83,7 +84,8 @@ impl Link {
         client: &TcpStream,
         queue: &mpsc::SyncSender<(Instant, Vec<u8>)>,
     ) -> anyhow::Result<()> {
-        let (mut client, mut header) = (BufReader::with_capacity(BATCH_BYTES, client), [0; HEADER_BYTES]);
+        let mut client = BufReader::with_capacity(BATCH_BYTES, client);
+        let mut header = [0; HEADER_BYTES];
         let mut batch = Vec::new();
         loop {
             client.read_exact(&mut header)?;

@@ -9,11 +9,11 @@ use std::sync::Mutex;
 use std::time::{Duration, UNIX_EPOCH};
 
 use anyhow::Context as _;
+use holdfast_testkit::step;
 use serde_json::Value;
 
 use super::{clock, lock};
 use crate::drill::channels::text;
-use crate::step;
 
 pub struct Mail {
     /// The channels' tables for `center.toml`.
@@ -36,7 +36,8 @@ impl Mail {
         BufReader::new(process.stdout.take().context("no output")?).read_line(&mut line)?;
         let started: Value = serde_json::from_str(&line)
             .context("the mail servers did not start (packages postfix and dovecot-imapd)")?;
-        let (table, root) = (text(&started["table"]).to_owned(), text(&started["root"]).into());
+        let table = text(&started["table"]).to_owned();
+        let root = text(&started["root"]).into();
         Ok(Self { table, process, root, received: Mutex::default() })
     }
 
@@ -54,8 +55,10 @@ impl Mail {
         body: &str,
         time: u64,
     ) -> anyhow::Result<()> {
-        let (draft, inbox) = (self.root.join(id), self.root.join(format!("mail/{mailbox}/new")));
-        let (domain, date) = (from.rsplit('@').next().unwrap_or_default(), clock::format(time, "-R")?);
+        let draft = self.root.join(id);
+        let inbox = self.root.join(format!("mail/{mailbox}/new"));
+        let domain = from.rsplit('@').next().unwrap_or_default();
+        let date = clock::format(time, "-R")?;
         let mut file = File::create(&draft)?;
         write!(
             file,
@@ -71,7 +74,8 @@ impl Mail {
     /// The headers of a conversation's next email. An answer has another subject, so only the id of our last
     /// email leads to its thread.
     pub fn thread_headers(&self, address: &str, number: u32) -> anyhow::Result<String> {
-        let (received, reply) = (self.received(address)?, format!("out:{number}:"));
+        let received = self.received(address)?;
+        let reply = format!("out:{number}:");
         let Some(last) = received.iter().rfind(|email| email.contains(&reply)) else {
             return Ok(format!("Subject: Order {number}"));
         };

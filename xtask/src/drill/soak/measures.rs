@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::sync::atomic::Ordering::Relaxed;
 
 use anyhow::Context as _;
-use holdfast_testkit::cluster::look::Look;
+use holdfast_testkit::cluster::snapshot::Snapshot;
 
 use super::servers::FAILING;
 use super::trends::{Measure, Series};
@@ -26,7 +26,7 @@ const MIB: f64 = KIB * KIB;
 pub struct Measures {
     pub series: Series,
     /// The last metrics of every process that has been a node, so that counters survive restarts.
-    metrics: BTreeMap<u32, Look>,
+    metrics: BTreeMap<u32, Snapshot>,
     peak_memory: f64,
     pub term_and_evictions: (usize, usize),
     /// The periods of the faults, in real Unix seconds.
@@ -39,11 +39,11 @@ pub fn record(soak: &Soak, day: u32, measure: Measure, value: f64) {
 }
 
 /// Reads the metrics of all nodes, which must be running.
-pub fn scrape(soak: &Soak) -> anyhow::Result<Vec<Look>> {
+pub fn scrape(soak: &Soak) -> anyhow::Result<Vec<Snapshot>> {
     let mut all = Vec::new();
     for node in soak.cluster.0.nodes() {
         let (pid, _) = node.about().with_context(|| format!("a node has exited: {}", node.last_words()))?;
-        let (metrics, mut measures) = (STEP.retry("metrics", || node.look())?, lock(&soak.measures));
+        let (metrics, mut measures) = (STEP.retry("metrics", || node.snapshot())?, lock(&soak.measures));
         measures.peak_memory = measures.peak_memory.max(machine::peak_memory(pid)?);
         if measures.metrics.insert(pid, metrics.clone()).is_none() {
             clock::unlink_shared_memory(pid);
@@ -93,12 +93,15 @@ fn cpu_without_jit(pid: u32) -> anyhow::Result<f64> {
 
 /// Records the cost of a shift, and the resources of the node that uses most.
 pub fn record_day(soak: &Soak, before: &Usage) -> anyhow::Result<()> {
-    let (day, after) = (soak.clock.day(), Usage::read(soak)?);
+    let day = soak.clock.day();
+    let after = Usage::read(soak)?;
     let conversations = (after.conversations - before.conversations) as f64;
     let cpu: f64 = after.cpu.iter().map(|(pid, cpu)| cpu - before.cpu.get(pid).unwrap_or(&0.0)).sum();
     record(soak, day, Measure::Statements, (after.statements - before.statements) / conversations);
     record(soak, day, Measure::StoreCpu, cpu * 1e3 / conversations / after.cpu.len() as f64);
-    let (mut memory, mut descriptors, mut raft) = (0.0_f64, 0, 0.0_f64);
+    let mut memory = 0.0_f64;
+    let mut descriptors = 0;
+    let mut raft = 0.0_f64;
     for node in soak.cluster.0.nodes() {
         let (pid, _) = node.about().context("a node has exited")?;
         memory = memory.max(machine::anonymous_memory(pid)?);
@@ -127,9 +130,9 @@ fn size(files: &[PathBuf]) -> f64 {
 pub fn report_totals(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     let failed = total(soak, "holdfast_cassandra_requests_total", "kind=\"read\",outcome=\"failure\"");
     let rejected = failed.max(total(soak, "holdfast_cassandra_halved_total", ""));
-    report.bounded("reads that Cassandra rejected", rejected, ("reads", Bound::Most(0.0)));
+    report.bounded("reads that Cassandra rejected", rejected, "reads", Bound::Most(0.0));
     let peak = lock(&soak.measures).peak_memory / MIB;
-    report.bounded("peak memory of a node", peak, ("MiB", Bound::Most(MEMORY_LIMIT)));
+    report.bounded("peak memory of a node", peak, "MiB", Bound::Most(MEMORY_LIMIT));
     let retried = [soak.public.errors(), soak.supervisor.errors()].concat();
     report.headline("error responses and timeouts that clients retried", retried.len() as f64, "errors");
     Ok(std::fs::write(soak.home.join("retried.log"), retried.join("\n"))?)

@@ -29,17 +29,18 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::is_root;
-use holdfast_testkit::cluster::whole::{Cluster, Guard};
+use holdfast_testkit::cluster::control::{Cluster, Guard};
+use holdfast_testkit::step;
 use holdfast_testkit::wait::{Wait, now};
 use serde_json::Value;
 
 use super::scene::side::bot::Bot;
-use super::{Staff, folder, stage};
+use super::{Staff, folder, testbed};
 use crate::cluster::Program;
 use crate::dashboards::live::prometheus::{PROMETHEUS, Prometheus};
+use crate::machine;
 use crate::providers::Simulator;
 use crate::report::{Bound, Report};
-use crate::{machine, step};
 use clock::Clock;
 use encryption::Encryption;
 use ledger::Ledger;
@@ -118,7 +119,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     output(library::node().args(["-e", "WebSocket"]))
         .context("the soak test needs Node.js 20.10 or later")?;
     let programs = (args.program.get()?, args.program.simulator()?);
-    let (began, mut report) = (now(), Report::new("soak"));
+    let began = now();
+    let mut report = Report::new("soak");
     machine::note_load(&mut report)?;
     let soak = Soak::start(Schedule::of(args), programs)?;
     report.note(soak.schedule.to_string());
@@ -127,7 +129,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if let Err(error) = &result {
         report.note(format!("ABORTED: {error:#}"));
     }
-    report.bounded("the run completed", f64::from(u8::from(result.is_ok())), ("", Bound::Least(1.0)));
+    report.bounded("the run completed", f64::from(u8::from(result.is_ok())), "", Bound::Least(1.0));
     lock(&soak.ledger).report(&mut report);
     measures::report_totals(&soak, &mut report)?;
     trends::report(&soak.schedule, &lock(&soak.measures).series, &mut report);
@@ -150,13 +152,15 @@ impl Soak {
         let decisions = home.join("decisions");
         std::fs::create_dir_all(&decisions).context("cannot write to the build directory")?;
         let encryption = Encryption::prepare(&home)?;
-        let (clock, mail, bot) = (Clock::start(&home)?, Mail::start(&binary)?, Bot::start()?);
+        let clock = Clock::start(&home)?;
+        let mail = Mail::start(&binary)?;
+        let bot = Bot::start()?;
         let simulator = Simulator::start_with(&simulator, 0, 1, &clock.variables)?;
         clock::unlink_shared_memory(simulator.pid());
         let servers = Servers::start(&schedule, &home)?;
         servers.create_schema(&binary, schedule.day)?;
 
-        let mut plan = stage::draw(home.join("cluster"), (binary, servers.store.clone()), 3)?;
+        let mut plan = testbed::draw(home.join("cluster"), (binary, servers.store.clone()), 3)?;
         plan.variables.clone_from(&clock.variables);
         plan.variables.push(("HOLDFAST_DECISION_LOG__URL", decisions.display().to_string()));
         plan.variables.push(("HOLDFAST_ENCRYPTION__KEY_FILE", encryption.key_file.display().to_string()));
@@ -172,7 +176,8 @@ impl Soak {
         let tables = [messaging, whatsapp, mail.table.clone(), bot.configuration()].join("\n");
         let staff = Staff::new(staff, String::new());
         let [key, outsider] = center::configure(&cluster.0, &staff, &schedule, &tables)?;
-        let (supervisor, outsider) = (staff.with_key(&key), staff.with_key(&outsider));
+        let supervisor = staff.with_key(&key);
+        let outsider = staff.with_key(&outsider);
         cluster.0.plan.key = Some(key);
         checks::wait_for_history(&cluster.0, &outsider)?;
         Ok(Self {
@@ -215,7 +220,8 @@ impl Soak {
 
 /// Runs `holdfast` with the nodes' settings and clock.
 fn holdfast(cluster: &Cluster, key: &str, arguments: &[&str]) -> anyhow::Result<String> {
-    let (plan, mut command) = (&cluster.plan, Command::new(&cluster.plan.binary));
+    let plan = &cluster.plan;
+    let mut command = Command::new(&cluster.plan.binary);
     command.args(arguments).envs(plan.store.variables()).envs(plan.variables.iter().cloned());
     command.env("HOLDFAST_OPS_URL", format!("http://{}", plan.slot(1)?.ops())).env("HOLDFAST_KEY", key);
     output(command.current_dir(&plan.folder))
@@ -232,7 +238,8 @@ fn output(command: &mut Command) -> anyhow::Result<String> {
 
 /// A POST whose retries share an idempotency key, which `name` makes unique.
 fn post_once(client: &Staff, path: &str, name: &str, body: &Value) -> anyhow::Result<Value> {
-    let (bearer, key) = (client.bearer(), format!("soak-{name:->27}"));
+    let bearer = client.bearer();
+    let key = format!("soak-{name:->27}");
     let mut headers = vec![("idempotency-key", key.as_str())];
     headers.extend(client.has_key().then_some(("authorization", bearer.as_str())));
     let response = client.call("POST", path, &headers, Some(&body.to_string()))?;
@@ -243,7 +250,8 @@ fn post_once(client: &Staff, path: &str, name: &str, body: &Value) -> anyhow::Re
 /// Does the work for every item, on several threads.
 fn concurrently<T: Sync>(items: &[T], work: impl Fn(&T) -> anyhow::Result<()> + Sync) -> anyhow::Result<()> {
     const THREADS: usize = 12;
-    let (work, parts) = (&work, items.chunks(items.len().div_ceil(THREADS).max(1)));
+    let work = &work;
+    let parts = items.chunks(items.len().div_ceil(THREADS).max(1));
     std::thread::scope(|scope| {
         let threads: Vec<_> = parts.map(|part| scope.spawn(move || part.iter().try_for_each(work))).collect();
         threads.into_iter().try_for_each(|thread| thread.join().ok().context("a thread panicked")?)

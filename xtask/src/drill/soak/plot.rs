@@ -16,16 +16,19 @@ const WIDTH: f64 = 600.0;
 const HEIGHT: f64 = 200.0;
 
 pub fn write(home: &Path, days: u32, series: &Series) -> anyhow::Result<()> {
-    let (width, height) = (WIDTH * COLUMNS as f64, HEIGHT * series.len().div_ceil(COLUMNS) as f64);
+    let width = WIDTH * COLUMNS as f64;
+    let height = HEIGHT * series.len().div_ceil(COLUMNS) as f64;
     let mut svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" \
          font-family=\"sans-serif\">\n<rect width=\"100%\" height=\"100%\" fill=\"#111217\"/>\n"
     );
     // The axis has a label at each quarter.
-    let (time, mut all) = ((0.0, days.next_multiple_of(4).into()), Vec::new());
+    let time = (0.0, days.next_multiple_of(4).into());
+    let mut all = Vec::new();
     for (position, (measure, values)) in series.iter().enumerate() {
         let (name, unit) = measure.name_and_unit();
-        let (x, y) = (WIDTH * (position % COLUMNS) as f64, HEIGHT * (position / COLUMNS) as f64);
+        let x = WIDTH * (position % COLUMNS) as f64;
+        let y = HEIGHT * (position / COLUMNS) as f64;
         let frame = Frame { x, y, width: WIDTH, height: HEIGHT, time, time_unit: "days" };
         let points = values.iter().map(|(day, value)| (f64::from(*day), *value)).collect();
         text(&mut svg, (x + 10.0, y + 20.0), (13, "#ffffff"), name);

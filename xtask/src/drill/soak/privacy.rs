@@ -87,7 +87,9 @@ pub fn scan_sstables(soak: &Soak) -> anyhow::Result<()> {
     let words: Vec<_> = expired.iter().map(String::as_str).chain([ERASED, &kept]).collect();
     soak.servers.on_each(&["disableautocompaction"])?;
     soak.servers.in_parallel(|server| {
-        let (files, mut has_kept, mut wrong) = (soak.servers.sstables(server, "")?, false, Vec::new());
+        let files = soak.servers.sstables(server, "")?;
+        let mut has_kept = false;
+        let mut wrong = Vec::new();
         eprintln!("--- search {} SSTables of server {server} for erased text", files.len());
         for file in files {
             let found = soak.encryption.find(&soak.servers, &file, &words)?;

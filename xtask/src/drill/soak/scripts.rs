@@ -220,7 +220,8 @@ impl Scripts<'_> {
     /// The customer writes. An agent finds the message in the inbox, writes a note, and replies.
     fn ask_in_inbox(&self, chat: &mut Chat) -> anyhow::Result<&Staff> {
         chat.write(self.soak)?;
-        let (agent, word) = (self.any_agent(chat), chat.words.last().cloned().unwrap_or_default());
+        let agent = self.any_agent(chat);
+        let word = chat.words.last().cloned().unwrap_or_default();
         chat.session = STEP.every(500).retry("an entry in the inbox", || {
             let page = agent.get("/v1/inbox?view=open&limit=50")?;
             let entry =
@@ -292,7 +293,8 @@ impl Scripts<'_> {
                 Ok((text(&contact["contact_id"]).to_owned(), session.clone()))
             })
         };
-        let ((contact, first), (other, second)) = (visit()?, visit()?);
+        let (contact, first) = visit()?;
+        let (other, second) = visit()?;
         supervisor.post(&format!("/v1/contacts/{contact}/merge"), &json!({"id": other, "from": other}))?;
         STEP.retry("the merged history", || {
             let history = supervisor.get(&format!("/v1/contacts/{contact}/history"))?.to_string();

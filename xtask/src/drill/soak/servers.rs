@@ -11,13 +11,13 @@ use holdfast_testkit::cassandra::cql::Consistency;
 use holdfast_testkit::cassandra::{self, Cluster, ClusterLayout, Compilers, Settings, Version};
 use holdfast_testkit::cluster::store::Store;
 use holdfast_testkit::process::State;
+use holdfast_testkit::step;
 
 use super::clock::DAY;
 use super::link::Link;
 use super::schedule::{FULL_PRELOAD, Schedule};
 use super::{concurrently, output};
 use crate::drill::erasure::places::files_under;
-use crate::step;
 
 const LAYOUT: ClusterLayout = ClusterLayout { first: 231 };
 /// The server that fails.
@@ -58,13 +58,16 @@ impl Servers {
             ..Settings::of(schedule.servers, Version::V5_0)
         };
         let (java, _) = cassandra::ensure(settings.version)?;
-        let (cluster, link) = (Cluster::ours(LAYOUT, settings)?, Arc::<Link>::default());
+        let cluster = Cluster::ours(LAYOUT, settings)?;
+        let link = Arc::<Link>::default();
         let mut points = Vec::new();
         let mut script = NODETOOL.to_owned();
         for server in cluster.nodes() {
             points.push(Arc::clone(&link).listen(LAYOUT.cql(server))?.to_string());
             let arguments = std::path::absolute(LAYOUT.node(server).join("nodetool.args"))?;
-            let (java, arguments, port) = (java.display(), arguments.display(), LAYOUT.jmx(server).port());
+            let java = java.display();
+            let arguments = arguments.display();
+            let port = LAYOUT.jmx(server).port();
             writeln!(script, "{server}) exec '{java}' \"$classes\" '@{arguments}' -p {port} \"$@\" ;;")?;
         }
         std::fs::write(home.join("nodetool"), script + "esac\nexit 2\n")?;
@@ -80,7 +83,8 @@ impl Servers {
     /// Replaces the keyspace with an empty one, whose grace periods count in days of this length.
     pub fn create_schema(&self, binary: &Path, day: Duration) -> anyhow::Result<()> {
         self.store.prepare(binary, true)?;
-        let (mut client, keyspace) = (self.store.connect()?, self.store.keyspace());
+        let mut client = self.store.connect()?;
+        let keyspace = self.store.keyspace();
         let tables = "SELECT table_name, gc_grace_seconds FROM system_schema.tables";
         for row in client.run(&format!("{tables} WHERE keyspace_name = '{keyspace}'"), Consistency::One)? {
             let grace = (row[1].parse::<u64>()? * day.as_secs()).div_ceil(DAY);
@@ -88,7 +92,7 @@ impl Servers {
             client.run(&alter, Consistency::One)?;
         }
         // Waits for schema agreement.
-        self.cluster.mend()
+        self.cluster.clear_faults()
     }
 
     pub fn running(&self) -> impl Iterator<Item = u8> {
@@ -154,7 +158,8 @@ impl Servers {
     /// The data files of the tables whose folder starts with `prefix`.
     pub fn sstables(&self, server: u8, prefix: &str) -> anyhow::Result<Vec<PathBuf>> {
         let keyspace = data(server)?.join(self.store.keyspace());
-        let (mut files, start) = (files_under(&keyspace)?, format!("{}/{prefix}", keyspace.display()));
+        let mut files = files_under(&keyspace)?;
+        let start = format!("{}/{prefix}", keyspace.display());
         files.retain(|file| {
             file.to_str().is_some_and(|file| file.starts_with(&start) && file.ends_with("-Data.db"))
         });

@@ -69,8 +69,9 @@ pub fn report(schedule: &Schedule, series: &Series, report: &mut Report) {
         report.note(format!("SKIPPED the limits on growth, which need {DAYS_FOR_GROWTH} days"));
     }
     for (measure, values) in series {
-        let ((name, unit), highest) = (measure.name_and_unit(), values.values().copied().fold(0.0, f64::max));
-        report.bounded(format!("{name}: highest day"), highest, (unit, measure.limit()));
+        let (name, unit) = measure.name_and_unit();
+        let highest = values.values().copied().fold(0.0, f64::max);
+        report.bounded(format!("{name}: highest day"), highest, unit, measure.limit());
         let Some((week, percent)) = measure.growth().filter(|_| checks_growth) else { continue };
         // A fault distorts a day's costs, but not the size of a table.
         let counts = |day: u32| *measure == Measure::QueueTables || schedule.is_calm(day);
@@ -83,9 +84,10 @@ pub fn report(schedule: &Schedule, series: &Series, report: &mut Report) {
                     .collect::<Vec<_>>(),
             )
         };
-        let (early, last) = (typical(week * 7 - 6..=week * 7), typical(schedule.days - 6..=schedule.days));
+        let early = typical(week * 7 - 6..=week * 7);
+        let last = typical(schedule.days - 6..=schedule.days);
         let growth = (last / early - 1.0) * 100.0;
-        report.bounded(format!("{name}: growth since week {week}"), growth, ("%", Bound::Most(percent)));
+        report.bounded(format!("{name}: growth since week {week}"), growth, "%", Bound::Most(percent));
     }
 }
 

@@ -63,12 +63,12 @@ impl Backlog {
 
     /// Leaves two more conversations in each place.
     pub fn grow(&mut self) -> anyhow::Result<()> {
-        let (agent, body) =
-            (self.sign_in()?, json!({"service": "backlog", "nick": "Kim", "text": MESSAGES[0]}));
+        let agent = self.sign_in()?;
+        let body = json!({"service": "backlog", "nick": "Kim", "text": MESSAGES[0]});
         for (workbin, returns) in WORKBINS.into_iter().flat_map(|it| [(it, false), (it, true)]) {
             let created = self.post(&self.public, "/v1/sessions", &body)?;
-            let (session, customer) =
-                (text(&created["session"]).to_owned(), self.public.with_key(text(&created["token"])));
+            let session = text(&created["session"]).to_owned();
+            let customer = self.public.with_key(text(&created["token"]));
             let chat = Chat { session, customer, is_parked: workbin.is_some(), returns };
             if chat.is_parked {
                 chat.take(&agent, "take")?;
@@ -104,7 +104,8 @@ impl Backlog {
         agent.get("/v1/agents/me/events")?;
         let view = |name: &str| agent.listed(&format!("/v1/inbox?view={name}&limit=50"), "entries");
         // A conversation moves from its queue to the team inbox when its customer is away.
-        let (parked, waiting) = (view("parked")?, [view("waiting")?, view("open")?].concat());
+        let parked = view("parked")?;
+        let waiting = [view("waiting")?, view("open")?].concat();
         let wrong = self.chats.iter().filter_map(|chat| {
             let found = (parked.contains(&chat.session), waiting.contains(&chat.session));
             (found != (chat.is_parked, !chat.is_parked))

@@ -10,9 +10,9 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::wait::now;
 
 use super::channels::staff::Staff;
@@ -26,8 +26,8 @@ use super::reports::figures::Figures;
 use super::reports::traffic::{self, Record, Tally, Traffic};
 use super::reports::{expect_none, search};
 use super::scene::clock::{micros, unix};
-use super::scene::{looks, phases};
-use super::{folder, stage};
+use super::scene::{phases, snapshots};
+use super::{folder, testbed};
 use crate::cluster::Program;
 use crate::load::center;
 use crate::report::{Bound, Report};
@@ -75,19 +75,23 @@ pub struct Args {
 
 impl Args {
     fn people(&self) -> People {
-        let (sessions, rate, transport) = (self.sessions, self.rate, "mixed".to_owned());
+        let sessions = self.sessions;
+        let rate = self.rate;
+        let transport = "mixed".to_owned();
         People { sessions, rate, transport, agents: LOAD_AGENTS, crowd: 0, talkers: None, full_rate: rate }
     }
 }
 
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     ensure!(args.from.is_file(), "{} is not an executable", args.from.display());
-    let (previous, current) = (std::path::absolute(&args.from)?, args.program.get()?);
-    let (began, home) = (now(), folder().join("upgrade"));
+    let previous = std::path::absolute(&args.from)?;
+    let current = args.program.get()?;
+    let began = now();
+    let home = folder().join("upgrade");
     std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
     let (store, cassandra) = match Store::named("upgrade") {
         Some(store) => (store, None),
-        None => stage::store(1, Duration::ZERO)?,
+        None => testbed::store(1, Duration::ZERO)?,
     };
     let file = home.join("center.toml");
     let key = write_center(&previous, &file, args.sessions)?;
@@ -115,7 +119,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     tally.add(traffic.run_during(|| drill.follow_runbook(&traffic))?);
 
     let Drill { mut operator, play, mut records, mut report, history: old, restarts, kills, .. } = drill;
-    let (pressure, load) = (sampler.stop(), judge_load(play, &load_history, &kills, &mut report)?);
+    let pressure = sampler.stop();
+    let load = check_load(play, &load_history, &kills, &mut report)?;
     let timeline = Timeline::read(operator.cluster(), cassandra.as_deref())?;
     for (name, span, new_terms) in &restarts {
         if let Some(text) = timeline.explain((name, *span, *new_terms), &load, &pressure) {
@@ -127,11 +132,11 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     report.headline("scripted conversations", all.len() as f64, "conversations");
     records.check("at the end", (&all, Release::Current), &mut report)?;
     records.check_contacts(&all, &mut report)?;
-    judge_reports(operator.cluster(), (&key, &tally), &mut report)?;
+    check_reports(operator.cluster(), &key, &tally, &mut report)?;
     records.check_agents(&all, &tally, &mut report)?;
     expect_none(&mut report, "failed reads", &records.errors());
     search::expect_complete(operator.cluster(), &key, u32::try_from(all.len())?, &mut report);
-    judge_nodes(&operator, &kills, &mut report)?;
+    check_nodes(&operator, &kills, &mut report)?;
     if !args.short {
         expect_none(
             &mut report,
@@ -220,8 +225,9 @@ impl Drill {
     }
 
     fn replace(&mut self, number: u8, release: Release) -> anyhow::Result<()> {
-        let term = |operator: &Operator| phases::term(&looks(operator.cluster()));
-        let (before, from) = (term(&self.operator), unix());
+        let term = |operator: &Operator| phases::term(&snapshots(operator.cluster()));
+        let before = term(&self.operator);
+        let from = unix();
         self.operator.replace(number, release)?;
         let name = format!("restart {} (n{number})", self.restarts.len() + 1);
         self.restarts.push((name, Span { from, to: unix() }, term(&self.operator).saturating_sub(before)));
@@ -239,10 +245,12 @@ impl Drill {
         let (number, its_release) = self.operator.leader()?;
         ensure!(its_release == release, "node {number} leads, but does not run the {release:?} release");
         eprintln!("--- node {number}: kill the leader, which runs the {release:?} release");
-        let term = |operator: &Operator| phases::term(&looks(operator.cluster()));
-        let (before, from) = (term(&self.operator), unix());
+        let term = |operator: &Operator| phases::term(&snapshots(operator.cluster()));
+        let before = term(&self.operator);
+        let from = unix();
         self.operator.kill(number)?;
-        let (node, span) = (format!("n{number}"), Span { from, to: unix() });
+        let node = format!("n{number}");
+        let span = Span { from, to: unix() };
         let new_terms = term(&self.operator).saturating_sub(before);
         self.report
             .note(format!("killed the leader {node} of the {release:?} release: {new_terms} new Raft terms"));
@@ -261,10 +269,10 @@ impl Drill {
     }
 }
 
-fn judge_load(play: Play, history: &Path, kills: &[Kill], report: &mut Report) -> anyhow::Result<History> {
+fn check_load(play: Play, history: &Path, kills: &[Kill], report: &mut Report) -> anyhow::Result<History> {
     let (is_ok, verdict) = play.end()?;
     report.note(verdict);
-    report.bounded("load verdict is ok", f64::from(u8::from(is_ok)), ("", Bound::Least(1.0)));
+    report.bounded("load verdict is ok", f64::from(u8::from(is_ok)), "", Bound::Least(1.0));
     let history = History::read(history)?;
     report.headline("messages of the load", history.messages.len() as f64, "messages");
     // A killed node cannot answer the requests that it has just received. Clients retry them.
@@ -282,13 +290,13 @@ fn judge_load(play: Play, history: &Path, kills: &[Kill], report: &mut Report) -
     Ok(history)
 }
 
-fn judge_reports(cluster: &Cluster, (key, tally): (&str, &Tally), report: &mut Report) -> anyhow::Result<()> {
+fn check_reports(cluster: &Cluster, key: &str, tally: &Tally, report: &mut Report) -> anyhow::Result<()> {
     let plan = &cluster.plan;
     let staff = Staff::new(plan.nodes.iter().map(|node| node.staff()).collect(), key.to_owned());
-    Figures { plan, staff: &staff, key, tally }.judge(report)
+    Figures { plan, staff: &staff, key, tally }.evaluate(report)
 }
 
-fn judge_nodes(operator: &Operator, kills: &[Kill], report: &mut Report) -> anyhow::Result<()> {
+fn check_nodes(operator: &Operator, kills: &[Kill], report: &mut Report) -> anyhow::Result<()> {
     expect_none(report, "quarantined journals", &operator.quarantined()?);
     let evictions: Vec<_> = logs::read(operator.cluster())?
         .into_iter()

@@ -5,14 +5,14 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::node::Node;
 use holdfast_testkit::cluster::ready;
-use holdfast_testkit::cluster::whole::Cluster;
 use holdfast_testkit::process::State;
 use holdfast_testkit::wait::{Wait, now, pause};
 
 use super::NODES;
-use crate::drill::scene::looks;
+use crate::drill::scene::snapshots;
 
 /// The sections that raise the storage level to the newest one, which the previous release does not support.
 const RAISE_LEVEL: &str = "\n[contacts]\n\n[reports]\nzone = \"UTC\"\n\n[storage]\nlevel = 6\n";
@@ -98,20 +98,21 @@ impl Operator {
 
     /// The Raft leader's number and release.
     pub fn leader(&self) -> anyhow::Result<(u8, Release)> {
-        let leader = looks(&self.cluster).into_iter().find(|(_, look)| look.leads());
+        let leader = snapshots(&self.cluster).into_iter().find(|(_, snapshot)| snapshot.leads());
         let (number, _) = leader.context("the cluster has no leader")?;
         Ok((number, self.releases[usize::from(number - 1)]))
     }
 
     /// Kills a node, waits until the others have a leader and all shards, and starts the node again.
     pub fn kill(&mut self, number: u8) -> anyhow::Result<()> {
-        let (node, release) = (self.cluster.node(number)?, self.releases[usize::from(number - 1)]);
+        let node = self.cluster.node(number)?;
+        let release = self.releases[usize::from(number - 1)];
         self.quarantined.extend(quarantined(node)?);
         node.kill()?;
         FAILOVER.until(&format!("the other nodes to take over from node {number}"), || {
-            let others = looks(&self.cluster);
-            let owned: usize = others.iter().map(|(_, look)| look.owned()).sum();
-            Ok((owned == ready::SHARDS && others.iter().any(|(_, look)| look.leads())).then_some(()))
+            let others = snapshots(&self.cluster);
+            let owned: usize = others.iter().map(|(_, snapshot)| snapshot.owned()).sum();
+            Ok((owned == ready::SHARDS && others.iter().any(|(_, snapshot)| snapshot.leads())).then_some(()))
         })?;
         self.start(number, release)
     }
@@ -173,11 +174,13 @@ impl Operator {
         self.cluster.node(NODES)?.end()?;
         self.cluster.plan.binary = self.previous.clone();
         self.cluster.start(NODES)?;
-        let (node, began) = (self.cluster.node(NODES)?, now());
+        let node = self.cluster.node(NODES)?;
+        let began = now();
         while node.state() != State::Gone && began.elapsed() < EXIT_WITHIN {
             pause(Duration::from_millis(100));
         }
-        let (has_exited, output) = (node.state() == State::Gone, node.last_words());
+        let has_exited = node.state() == State::Gone;
+        let output = node.last_words();
         node.kill()?;
         self.cluster.plan.binary = self.current.clone();
         self.cluster.start(NODES)?;
@@ -187,6 +190,6 @@ impl Operator {
 }
 
 fn quarantined(node: Node<'_>) -> anyhow::Result<Option<String>> {
-    let count = node.look()?.count("holdfast_sessions_quarantined");
+    let count = node.snapshot()?.count("holdfast_sessions_quarantined");
     Ok((count > 0).then(|| format!("{} has {count}", node.slot.name())))
 }

@@ -130,7 +130,8 @@ impl Records {
 
     /// The conversations of a contact, sorted by id.
     fn history(&self, contact: &str) -> anyhow::Result<Vec<String>> {
-        let (mut sessions, mut cursor) = (Vec::new(), String::new());
+        let mut sessions = Vec::new();
+        let mut cursor = String::new();
         loop {
             let page = self.staff.get(&format!("/v1/contacts/{contact}/history?limit=100{cursor}"))?;
             let entries = items(&page["entries"]).iter();
@@ -153,7 +154,8 @@ impl Records {
         for (agent, sessions) in agents {
             let row = items(&figures["rows"]).iter().find(|row| row["id"] == agent);
             let metrics = row.map_or(&Value::Null, |row| &row["metrics"]);
-            let (handled, time) = (&metrics["handled"], &metrics["signed_in_time"]);
+            let handled = &metrics["handled"];
+            let time = &metrics["signed_in_time"];
             if *handled != sessions.len() || time.as_f64() <= Some(0.0) {
                 wrong.push(format!("{agent} handled {handled} of {} in {time}", sessions.len()));
             }
@@ -194,7 +196,8 @@ fn in_parallel<T: Sync, R: Send>(
 
 /// Repeats a check until it finds no difference, and returns the last differences.
 pub fn eventually(mut check: impl FnMut() -> anyhow::Result<Vec<String>>) -> anyhow::Result<Vec<String>> {
-    let (began, mut shown) = (now(), now());
+    let began = now();
+    let mut shown = now();
     loop {
         let differences = check()?;
         if differences.is_empty() || began.elapsed() > CATCH_UP {

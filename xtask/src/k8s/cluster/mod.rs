@@ -16,10 +16,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::step;
 use holdfast_testkit::wait::now;
 
 use super::{image, tools};
-use crate::step;
 use crate::test::chart;
 use machine::Machine;
 use node::Node;
@@ -104,7 +104,8 @@ pub fn up(count: u8) -> anyhow::Result<()> {
 
 /// The shell commands that set `KUBECONFIG` and `PATH` for the cluster.
 pub fn shell() -> String {
-    let (bin, helm) = (folder().join("bin"), folder().join("helm"));
+    let bin = folder().join("bin");
+    let helm = folder().join("helm");
     let path = format!("{}:{}:\"$PATH\"", bin.display(), helm.display());
     format!("export KUBECONFIG={}\nexport PATH={path}", kubeconfig().display())
 }
@@ -121,7 +122,8 @@ fn prepare(count: u8, tools: &Path) -> anyhow::Result<()> {
             .with_context(|| format!("cannot create {}", folder().display()))?;
     }
     std::os::unix::fs::symlink(tools, folder().join("bin"))?;
-    let (helms, helm) = (chart::tools()?, folder().join("helm"));
+    let helms = chart::tools()?;
+    let helm = folder().join("helm");
     fs::create_dir(&helm)?;
     for (name, program) in [("helm", "helm4"), ("helm3", "helm3"), ("helm4", "helm4")] {
         std::os::unix::fs::symlink(helms.join(program), helm.join(name))?;

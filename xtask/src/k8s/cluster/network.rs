@@ -32,7 +32,8 @@ fn plan(nodes: u8) -> Vec<String> {
 /// The commands that connect a machine to the bridge. The bridge's end of the link is named after the
 /// machine.
 fn machine(name: &str, address: &str) -> [String; 7] {
-    let (control, own) = (namespace("control"), namespace(name));
+    let control = namespace("control");
+    let own = namespace(name);
     [
         format!("netns add {own}"),
         format!("link add {name} netns {control} type veth peer name eth0 netns {own}"),

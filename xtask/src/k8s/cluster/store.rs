@@ -2,9 +2,10 @@
 
 use std::process::Stdio;
 
+use holdfast_testkit::step;
+
 use super::{load, place, ready};
 use crate::k8s::image::Image;
-use crate::step;
 
 const MANIFEST: &str = include_str!("../machine/cassandra.yaml");
 

@@ -108,7 +108,8 @@ impl Archive {
             "history": [{"created": created}],
         });
         let about = about.to_string().into_bytes();
-        let (config, layer_file) = (format!("{}.json", hash(&about)), format!("{layer_hash}/layer.tar"));
+        let config = format!("{}.json", hash(&about));
+        let layer_file = format!("{layer_hash}/layer.tar");
         let manifest =
             json!([{"Config": config, "RepoTags": [self.name], "Layers": [layer_file]}]).to_string();
         std::fs::create_dir_all(file.parent().unwrap_or(file))?;

@@ -6,11 +6,11 @@ use std::process::Command;
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::{self, Version};
+use holdfast_testkit::step;
 use serde_json::json;
 
 use super::archive::{self, Archive, Entry};
 use super::{linked, place};
-use crate::step;
 
 /// Must match the image name in the manifest.
 const NAME: &str = "localhost/cassandra:5.0";

@@ -66,7 +66,8 @@ impl Elf {
             _ => return None,
         };
         let table = bytes.get(usize::try_from(u64::from_le_bytes(field(bytes, 32)?)).ok()?..)?;
-        let (entry_size, entries) = (short(54)?, short(56)?);
+        let entry_size = short(54)?;
+        let entries = short(56)?;
         let types = (0..entries).map(|index| field(table, index * entry_size).map(u32::from_le_bytes));
         let types: Vec<u32> = types.collect::<Option<_>>()?;
         Some(Self { architecture, is_static: !types.contains(&PT_INTERP) })

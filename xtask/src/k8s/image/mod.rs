@@ -11,9 +11,9 @@ mod sbom;
 
 use std::path::{Path, PathBuf};
 
+use holdfast_testkit::step;
 use serde_json::json;
 
-use crate::step;
 use archive::{Archive, Entry};
 
 /// The image to build.

@@ -4,11 +4,12 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use holdfast_testkit::step;
+
 use super::archive::Entry;
 use super::linked;
 use super::program::PROGRAM;
 use crate::cluster::Program;
-use crate::step;
 
 /// Makes a debug build and strips it, because the debug information is ten times the size of the rest.
 pub fn binary(next: bool) -> anyhow::Result<PathBuf> {

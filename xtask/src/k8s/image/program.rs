@@ -4,12 +4,12 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 use serde_json::{Value, json};
 
 use super::archive::{self, Archive, Entry};
 use super::elf::{Architecture, Elf};
 use super::{place, plain, sbom};
-use crate::step;
 
 /// Options for building Holdfast's image.
 #[derive(Debug, Clone, Default, clap::Args)]
@@ -201,7 +201,8 @@ mod tests {
 
     #[test]
     fn an_image_requires_root_certificates() {
-        let (missing, no_pem) = (step::root().join("missing.pem"), step::root().join("LICENSE"));
+        let missing = step::root().join("missing.pem");
+        let no_pem = step::root().join("LICENSE");
         let error = root_certificates(&[&missing, &no_pem]).unwrap_err();
         assert!(error.to_string().contains("install ca-certificates"), "{error}");
     }

@@ -72,7 +72,8 @@ fn url(package: &Value) -> String {
 }
 
 fn component(package: &Value, hashes: &BTreeMap<(String, String), String>) -> Value {
-    let (name, version) = (text(&package["name"]), text(&package["version"]));
+    let name = text(&package["name"]);
+    let version = text(&package["version"]);
     let mut component = json!({
         "type": "library",
         "bom-ref": url(package),

@@ -8,13 +8,13 @@ use std::process::{Child, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 use holdfast_testkit::wait::{now, pause};
 use serde_json::Value;
 
 use super::step::Step;
 use crate::drill::observe::window::Span;
 use crate::k8s::{cluster, tools};
-use crate::step;
 
 /// The monitoring runbook. Its second YAML example is the configuration under test.
 const GUIDE: &str = include_str!("../../../../docs/runbook/monitoring.md");
@@ -60,8 +60,9 @@ impl Watch {
             return Ok(None);
         }
         let program = tools::ensure(&["prometheus".to_owned()], false)?.join("prometheus");
-        let (config, data, log) =
-            (folder.join("prometheus.yml"), folder.join("prometheus"), folder.join("prometheus.log"));
+        let config = folder.join("prometheus.yml");
+        let data = folder.join("prometheus");
+        let log = folder.join("prometheus.log");
         if data.exists() {
             std::fs::remove_dir_all(&data)
                 .context("cannot remove the data of the previous Prometheus run")?;
@@ -194,7 +195,8 @@ mod tests {
         let wrong = |fired: &[&str], step, elections| {
             wrong(&fired.iter().map(|name| (*name).to_owned()).collect(), step, elections, 0.0)
         };
-        let (store, repeat) = ("HoldfastStoreAway", "HoldfastElectionsRepeat");
+        let store = "HoldfastStoreAway";
+        let repeat = "HoldfastElectionsRepeat";
         assert_eq!(wrong(&[store], Step::Freeze, 9.0), [store]);
         let stale = "HoldfastRevocationsStale";
         assert_eq!(wrong(&[stale], Step::HangStore, 0.0), ["no HoldfastStoreAway"]);

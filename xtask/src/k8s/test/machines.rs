@@ -4,13 +4,13 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
 use super::pods::{self, Pod};
 use super::step::{NODES, delete};
 use crate::drill::play::Play;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
-use crate::step;
 
 /// How long a machine stays unavailable, which is longer than Kubernetes needs to notice.
 const OUTAGE: Duration = Duration::from_secs(20);

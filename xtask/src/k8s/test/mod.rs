@@ -2,13 +2,13 @@
 //! continuous load. `holdfast load` checks that no message is lost.
 
 mod alerts;
+mod impact;
 mod machines;
 mod pods;
 pub mod product;
 mod release;
 mod sites;
 mod step;
-mod told;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -27,9 +27,9 @@ use crate::load::center;
 use crate::machine;
 use crate::report::{Bound, Report};
 use alerts::Watch;
+use impact::Done;
 use release::Release;
 use step::Step;
-use told::Done;
 
 /// The number of Kubernetes nodes.
 const MACHINES: u8 = 3;
@@ -111,7 +111,7 @@ impl Args {
 
 /// Exits with 1 if a limit was missed.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let was_running = super::is_there();
+    let was_running = super::is_running();
     let result = test(args);
     if !args.keep && !was_running {
         cluster::down()?;
@@ -123,7 +123,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 fn folder() -> anyhow::Result<PathBuf> {
-    let folder = std::path::absolute(crate::step::target().join("k8s"))?;
+    let folder = std::path::absolute(holdfast_testkit::step::target().join("k8s"))?;
     std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
     Ok(folder)
 }
@@ -134,7 +134,8 @@ fn test(args: &Args) -> anyhow::Result<Report> {
     // binary.
     let images = next.into_iter().chain([this.clone()]).map(|release| Image::Holdfast(release).make());
     let images = images.collect::<anyhow::Result<Vec<_>>>()?;
-    let (binary, folder) = (program::binary(&this)?, folder()?);
+    let binary = program::binary(&this)?;
+    let folder = folder()?;
     let mut report = Report::new("k8s");
     machine::note_load(&mut report)?;
     cluster::up(MACHINES)?;
@@ -154,12 +155,12 @@ fn test(args: &Args) -> anyhow::Result<Report> {
     report.figure("helm install", took.as_secs_f64(), "s");
     chat(&binary, &folder)?;
     let first = began.elapsed().as_secs_f64();
-    report.bounded("from helm install to the first conversation", first, ("s", Bound::Most(FIRST_CHAT)));
+    report.bounded("from helm install to the first conversation", first, "s", Bound::Most(FIRST_CHAT));
     // The nodes started simultaneously on empty volumes, and must have bootstrapped only one cluster.
     release.is_one_cluster()?;
     report.figure("helm test", release.test()?.as_secs_f64(), "s");
     let done = run_steps(args, &release, &binary, &folder, agents, &mut report)?;
-    told::add_steps(&mut report, &done, &folder, !args.debug)?;
+    impact::add_steps(&mut report, &done, &folder, !args.debug)?;
     let checked = release.check_product(args.sessions);
     record(&mut report, "search, reports, console, channel and erasure", checked.map(drop));
     if !args.keep {
@@ -171,7 +172,7 @@ fn test(args: &Args) -> anyhow::Result<Report> {
 
 /// Records a failure as a missed limit, so that the run goes on and keeps its other results.
 fn record(report: &mut Report, what: &str, result: anyhow::Result<()>) {
-    report.bounded(format!("{what}: failures"), f64::from(u8::from(result.is_err())), ("", Bound::Most(0.0)));
+    report.bounded(format!("{what}: failures"), f64::from(u8::from(result.is_err())), "", Bound::Most(0.0));
     if let Err(error) = result {
         report.note(format!("{what} FAILED: {error:#}"));
     }
@@ -195,9 +196,9 @@ fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
 fn chat(binary: &Path, folder: &Path) -> anyhow::Result<()> {
     let mut load = load_command(binary, &[String::new()])?;
     load.args(["--sessions", "1", "--conversations", "1", "--pace", "fast", "--agents-count", "1"]);
-    load.arg("--corpus").arg(crate::step::root().join("tests/it/crash/corpus.jsonl"));
+    load.arg("--corpus").arg(holdfast_testkit::step::root().join("tests/it/crash/corpus.jsonl"));
     load.arg("--history").arg(folder.join("first.jsonl")).stdin(Stdio::null()).stdout(Stdio::null());
-    crate::step::run("the first conversation", &mut load).map(drop)
+    holdfast_testkit::step::run("the first conversation", &mut load).map(drop)
 }
 
 /// Runs the steps under load.
@@ -236,7 +237,7 @@ fn run_steps(
     }
     let (is_ok, verdict) = play.end()?;
     report.note(verdict);
-    report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), ("", Bound::Least(1.0)));
+    report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), "", Bound::Least(1.0));
     ensure!(!done.is_empty(), "no step succeeded");
     Ok(done)
 }

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use holdfast_testkit::cluster::look::Look;
 use holdfast_testkit::cluster::ready::SHARDS;
+use holdfast_testkit::cluster::snapshot::Snapshot;
 use holdfast_testkit::wait::{Wait, now};
 use serde_json::Value;
 
@@ -72,15 +72,16 @@ impl Pod {
 
     /// The number of connections to its public listener.
     pub fn customers(&self) -> usize {
-        self.look().map_or(0, |look| look.sum("holdfast_connections", "\"public\"").max(0.0) as usize)
+        self.snapshot()
+            .map_or(0, |snapshot| snapshot.sum("holdfast_connections", "\"public\"").max(0.0) as usize)
     }
 
     /// Scrapes its metrics through the API server's proxy.
-    pub fn look(&self) -> anyhow::Result<Look> {
+    pub fn snapshot(&self) -> anyhow::Result<Snapshot> {
         let path = format!("/api/v1/namespaces/{NAMESPACE}/pods/{}:7082/proxy/metrics", self.name);
         let page =
             read(&path, &[], SCRAPE_TIMEOUT).with_context(|| format!("{} does not respond", self.name))?;
-        Ok(Look::of(&page, self.is_ready))
+        Ok(Snapshot::of(&page, self.is_ready))
     }
 }
 
@@ -88,7 +89,8 @@ impl Pod {
 pub fn settle(count: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
     let what = format!("{count} nodes are ready and own every shard, and {EDGES} edges are ready");
     until((&what, PATIENCE), alive, || {
-        let (nodes, edges) = (nodes()?, edges()?);
+        let nodes = nodes()?;
+        let edges = edges()?;
         for (pods, count) in [(&nodes, count), (&edges, EDGES)] {
             let ready = pods.iter().filter(|pod| pod.is_ready).count();
             ensure!(ready == count && pods.len() == count, "{ready} of {} pods are ready", pods.len());
@@ -100,9 +102,9 @@ pub fn settle(count: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> an
 /// Waits until no Service routes to the machine.
 pub fn left(machine: Node, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
     until(("no Service routes to it", REMOVAL_LIMIT), alive, || {
-        let there =
+        let ready_pod =
             nodes()?.into_iter().chain(edges()?).find(|pod| pod.is_ready && pod.node == Some(machine));
-        ensure!(there.is_none(), "{} is ready", there.map_or_else(String::new, |pod| pod.name));
+        ensure!(ready_pod.is_none(), "{} is ready", ready_pod.map_or_else(String::new, |pod| pod.name));
         Ok(())
     })
 }
@@ -129,7 +131,7 @@ pub fn taken_over(gone: &Pod, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> 
 }
 
 pub fn owned(nodes: &[Pod]) -> anyhow::Result<()> {
-    let owned: usize = nodes.iter().filter_map(|pod| Some(pod.look().ok()?.owned())).sum();
+    let owned: usize = nodes.iter().filter_map(|pod| Some(pod.snapshot().ok()?.owned())).sum();
     ensure!(owned == SHARDS, "{owned} of {SHARDS} shards are owned");
     Ok(())
 }

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cluster::{key, tls};
+use holdfast_testkit::step;
 use serde_json::json;
 
 use super::product;
@@ -15,7 +16,6 @@ use crate::k8s::cluster::place::{OUTSIDE, kubeconfig};
 use crate::k8s::cluster::ready::kubectl;
 use crate::k8s::cluster::{self, store::Store};
 use crate::load::center;
-use crate::step;
 use crate::test::drill::canaries;
 
 pub const NAMESPACE: &str = "chat";
@@ -47,7 +47,8 @@ impl Release {
     /// Creates what an installation needs: the namespace, Cassandra, the Secrets and the values. `people` is
     /// the number of sessions and of agents.
     pub fn prepare(binary: &Path, folder: &Path, (helm, people): (u8, (u32, u32))) -> anyhow::Result<Self> {
-        let (folder, binary) = (folder.to_owned(), binary.to_owned());
+        let folder = folder.to_owned();
+        let binary = binary.to_owned();
         let release = Self { folder, helm: cluster::helm(helm), binary };
         ensure!(release.helm.is_file(), "unsupported Helm version {helm}: use 3 or 4");
         let strict = "pod-security.kubernetes.io/enforce=restricted";
@@ -91,7 +92,8 @@ impl Release {
         let channel = self.folder.join("channel-secret");
         std::fs::write(&channel, product::CHANNEL_SECRET)?;
         secret("holdfast-secrets", &[(product::SECRET_NAME, &channel)])?;
-        let (key, password) = (self.folder.join("key"), self.folder.join("password"));
+        let key = self.folder.join("key");
+        let password = self.folder.join("password");
         std::fs::write(&key, key::write(binary, center, &file)?)?;
         std::fs::write(&password, center::PASSWORD)?;
         secret("holdfast-center", &[("center.toml", &file)])?;

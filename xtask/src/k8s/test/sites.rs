@@ -47,7 +47,7 @@ pub fn test(
     let span = Span { from, to: unix() };
     let (is_ok, verdict) = play.end()?;
     report.note(verdict);
-    report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), ("", Bound::Least(1.0)));
+    report.bounded("the verdict of the load is ok", f64::from(u8::from(is_ok)), "", Bound::Least(1.0));
     let pauses = fault_pauses(&History::read(&history)?.messages, span);
     report.headline("p99 pause", Percentiles::of(pauses.into_values()).p99, "ms");
     SITES.iter().try_for_each(|(site, _)| release.has_first_generation(&format!("{site}-ops")))?;
@@ -99,10 +99,11 @@ fn wait_for_one_cluster(alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow
         let nodes = nodes()?;
         ensure!(nodes.len() == count, "there are {} nodes", nodes.len());
         for pod in &nodes {
-            let (look, name) = (pod.look()?, &pod.name);
-            ensure!(look.is_ready, "{name} is not ready");
-            ensure!(look.owned() >= SHARDS / count / 2, "{name} owns {} shards", look.owned());
-            let voters: Vec<_> = look.lines("holdfast_zone_voters").map(|(_, voters)| voters).collect();
+            let snapshot = pod.snapshot()?;
+            let name = &pod.name;
+            ensure!(snapshot.is_ready, "{name} is not ready");
+            ensure!(snapshot.owned() >= SHARDS / count / 2, "{name} owns {} shards", snapshot.owned());
+            let voters: Vec<_> = snapshot.lines("holdfast_zone_voters").map(|(_, voters)| voters).collect();
             ensure!(voters == [1.0; 3], "{name} counts these voters by site: {voters:?}");
         }
         pods::owned(&nodes)

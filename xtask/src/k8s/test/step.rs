@@ -5,6 +5,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
 use super::machines::{drain, outage};
 use super::pods::{self, Pod};
@@ -12,7 +13,6 @@ use super::release::{NAME, NAMESPACE, REPORTS, Release};
 use crate::drill::play::Play;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
-use crate::step;
 
 /// The number of nodes in the release, except during the scaling steps.
 pub const NODES: usize = 3;
@@ -123,8 +123,8 @@ impl Step {
 /// Checks that this release has read events of the later one. Otherwise the rollback tested nothing.
 fn check_later_events() -> anyhow::Result<()> {
     let pods = pods::nodes()?;
-    let looks = pods.iter().map(Pod::look).collect::<anyhow::Result<Vec<_>>>()?;
-    let later: f64 = looks.iter().map(|look| look.sum("holdfast_events_later_total", "")).sum();
+    let snapshots = pods.iter().map(Pod::snapshot).collect::<anyhow::Result<Vec<_>>>()?;
+    let later: f64 = snapshots.iter().map(|snapshot| snapshot.sum("holdfast_events_later_total", "")).sum();
     eprintln!("    {later} events of the later release were ignored");
     ensure!(later >= 1.0, "no event of the later release was read");
     Ok(())
@@ -133,7 +133,8 @@ fn check_later_events() -> anyhow::Result<()> {
 /// Starts the chart's drill and backup manually. Both Jobs must succeed, and the report must outlast its pod.
 fn drills(play: &mut Play) -> anyhow::Result<()> {
     let in_namespace = |arguments: &[&str]| kubectl(&[&["--namespace", NAMESPACE], arguments].concat());
-    let (from, job) = (format!("--from=cronjob/{NAME}-drill"), "job/drill-1");
+    let from = format!("--from=cronjob/{NAME}-drill");
+    let job = "job/drill-1";
     step::run("start the drills", &mut in_namespace(&["create", "job", &from, "drill-1"]))?;
     // The logs cannot be followed before the container has started.
     let ready = ["wait", "--for=jsonpath={.status.ready}=1", "--timeout=60s", job];
@@ -174,7 +175,7 @@ fn lose_volume(release: &Release, pod: usize) -> anyhow::Result<()> {
 
 fn leader() -> anyhow::Result<Pod> {
     let mut nodes = pods::nodes()?.into_iter();
-    nodes.find(|pod| pod.look().is_ok_and(|look| look.leads())).context("there is no Raft leader")
+    nodes.find(|pod| pod.snapshot().is_ok_and(|snapshot| snapshot.leads())).context("there is no Raft leader")
 }
 
 fn busiest(pods: Vec<Pod>) -> anyhow::Result<Pod> {

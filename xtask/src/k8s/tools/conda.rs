@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Context as _;
+use holdfast_testkit::step;
 
 use super::{Tool, pins};
-use crate::step;
 
 const MICROMAMBA: &str = "micromamba";
 
@@ -43,7 +43,7 @@ pub(super) fn file(tool: &Tool) -> anyhow::Result<Option<PathBuf>> {
 
 /// Whether a program can be fetched.
 pub(super) fn has(tool: &Tool) -> bool {
-    module(tool).is_some() && is_there()
+    module(tool).is_some() && is_installed()
 }
 
 /// Downloads all programs of a module into a temporary directory and renames it, so that a partial download
@@ -63,7 +63,7 @@ pub(super) fn fetch(tool: &Tool) -> anyhow::Result<()> {
 }
 
 /// Whether micromamba is installed.
-pub fn is_there() -> bool {
+pub fn is_installed() -> bool {
     step::installed(MICROMAMBA)
 }
 

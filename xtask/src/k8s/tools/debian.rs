@@ -5,8 +5,7 @@ use std::path::Path;
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::apt;
-
-use crate::step;
+use holdfast_testkit::step;
 
 /// A program and the Debian package that has it.
 const PROGRAMS: [(&str, &str); 9] = [

@@ -8,10 +8,10 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
+use holdfast_testkit::step;
 use holdfast_testkit::wait::now;
 
 use super::{Tool, pins};
-use crate::step;
 
 /// The number of output lines that are shown for a failed build.
 const ERROR_LINES: usize = 40;
@@ -103,7 +103,8 @@ pub fn build(tool: Tool, file: &Path, which: &str) -> anyhow::Result<()> {
 /// Runs a build and shows its progress. `go build -v` prints one line for each package.
 fn watch(go: &mut Command, name: &str) -> anyhow::Result<()> {
     let mut child = go.stdin(Stdio::null()).stderr(Stdio::piped()).spawn().context("go cannot be run")?;
-    let (began, mut shown) = (now(), now());
+    let began = now();
+    let mut shown = now();
     let (mut fetched, mut compiled) = (0, 0);
     let mut last = VecDeque::new();
     let is_terminal = std::io::stderr().is_terminal();

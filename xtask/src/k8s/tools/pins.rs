@@ -5,8 +5,7 @@ use std::path::PathBuf;
 
 use anyhow::Context as _;
 use aws_lc_rs::digest::{Context, SHA256};
-
-use crate::step;
+use holdfast_testkit::step;
 
 /// The directory with a module's `go.mod` and `go.sum`, and with `main.go` if the program is ours.
 pub fn module(name: &str) -> PathBuf {

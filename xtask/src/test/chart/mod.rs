@@ -7,7 +7,7 @@ mod tools;
 
 use std::time::Duration;
 
-use crate::step;
+use holdfast_testkit::step;
 
 /// The variable that tells `tests/chart` where the tools are.
 const VARIABLE: &str = "HOLDFAST_CHART_TOOLS";

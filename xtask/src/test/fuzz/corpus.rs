@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
 use super::folder;
-use crate::step;
 
 /// The most bytes of committed inputs per target, which keeps the repository small.
 const COMMITTED_BYTES: usize = 16 * 1024;

@@ -8,8 +8,7 @@ use std::process::{Command, Stdio};
 use std::sync::Mutex;
 
 use anyhow::{Context as _, bail, ensure};
-
-use crate::step;
+use holdfast_testkit::step;
 
 /// The memory limit of one fuzzer, and the timeout of one input in seconds.
 const BOUNDS: [&str; 2] = ["-rss_limit_mb=2048", "-timeout=5"];

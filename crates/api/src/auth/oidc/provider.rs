@@ -143,7 +143,8 @@ impl Providers {
             return Err(TestFailure::new(Stage::Response, "the provider lists no supported signing key"));
         }
         let text = |text: &str| text.to_owned();
-        let (code, redirect) = (text("holdfast-test"), text("https://holdfast.invalid/"));
+        let code = text("holdfast-test");
+        let redirect = text("https://holdfast.invalid/");
         let back = Return { code, verifier: "0".repeat(43), nonce: String::new(), redirect };
         match self.tokens(way, &discovery, &back).await {
             Ok(_) => Err(TestFailure::new(

@@ -75,7 +75,7 @@ pub fn target(shared: &ApiState, channel: &str, message: &Value) -> Option<Strin
             upstream::owns_key(shared, key(message)).then_some(old)
         }
         (Some(service), _) if operations::service(&center, service, false).is_some() => {
-            upstream::of(&center, Some(service)).filter(|old| upstream::begins_there(shared, old))
+            upstream::of(&center, Some(service)).filter(|old| upstream::starts_upstream(shared, old))
         }
         // Services and channels that this server does not know may exist on the upstream server.
         _ if !channel.starts_with("/meta/") => Some(first),
@@ -107,7 +107,8 @@ pub async fn forward(
 /// its `gms_user` header, without any publish.
 pub fn open_for_user(shared: &Arc<ApiState>, client: &Arc<Client>) {
     let Some(url) = upstream::of(&shared.center(), None).map(|old| old.url.clone()) else { return };
-    let (own, client) = (Arc::clone(shared), Arc::clone(client));
+    let own = Arc::clone(shared);
+    let client = Arc::clone(client);
     // After a failure, the first message that needs the session tries again and reports the error.
     shared.runtime.spawn(Box::pin(async move { drop(session(&own, &client, &url, None).await) }));
 }
@@ -116,7 +117,8 @@ pub fn open_for_user(shared: &Arc<ApiState>, client: &Arc<Client>) {
 pub async fn disconnect(shared: &ApiState, client: &Arc<Client>, message: &Value) {
     let sessions = std::mem::take(&mut *client.upstream.0.lock().await);
     for session in sessions.into_values() {
-        let (client, message) = (Arc::clone(client), message.clone());
+        let client = Arc::clone(client);
+        let message = message.clone();
         // If this fails, the session expires there.
         shared.runtime.spawn(Box::pin(async move { drop(session.exchange(&client, message).await) }));
     }
@@ -138,7 +140,9 @@ async fn session(
         session.exchange(client, json!({"channel": "/meta/subscribe", "subscription": channel})).await?;
     }
     sessions.insert(url.to_owned(), Arc::clone(&session));
-    let (own, client, polled) = (Arc::clone(shared), Arc::clone(client), Arc::clone(&session));
+    let own = Arc::clone(shared);
+    let client = Arc::clone(client);
+    let polled = Arc::clone(&session);
     shared.runtime.spawn(Box::pin(async move {
         tokio::select! {
             () = polled.poll(&own, &client) => {}

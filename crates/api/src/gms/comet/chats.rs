@@ -154,7 +154,8 @@ fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, from: u64, at_once: b
     let Some(stop) = line.client.begin_chat(chat.session) else {
         return line.send(&chat.answer(from).refused(&Code::TooMany.into()));
     };
-    let (shared, line) = (Arc::clone(shared), line.clone());
+    let shared = Arc::clone(shared);
+    let line = line.clone();
     let runtime = Arc::clone(&shared.runtime);
     runtime.spawn(Box::pin(async move {
         let session = chat.session;

@@ -377,7 +377,8 @@ mod tests {
 
     #[tokio::test]
     async fn unacknowledged_messages_are_resent() {
-        let (clients, runtime) = (Clients::default(), Real::start());
+        let clients = Clients::default();
+        let runtime = Real::start();
         let client = clients.begin(&*runtime, true, None).unwrap();
         client.say("one".into());
         let (messages, first) = client.take();

@@ -78,7 +78,7 @@ pub async fn answer(
         messages = protocol::messages(&envelope.text)?;
     }
     let cookie = begins.then(|| envelope::identify_browser(&mut parts.headers, shared.runtime.random()));
-    let answers = hear(shared, messages, Caller { address, headers: old.map(|_| &parts.headers) }).await;
+    let answers = dispatch(shared, messages, Caller { address, headers: old.map(|_| &parts.headers) }).await;
     let mut response = envelope::seal(&answers, envelope.callback, cookie.flatten());
     if protocol::is_unavailable(shared) {
         // A new connection lets the load balancer choose another node.
@@ -98,11 +98,11 @@ async fn upgrade(
 }
 
 /// The replies to the messages of a request. If one of them is a poll, waits for news.
-async fn hear(shared: &Arc<ApiState>, messages: Messages, caller: Caller<'_>) -> Vec<String> {
+async fn dispatch(shared: &Arc<ApiState>, messages: Messages, caller: Caller<'_>) -> Vec<String> {
     let mut answers: Vec<String> = Vec::new();
     let mut poll = None;
     for message in &messages.list {
-        match protocol::hear(shared, message, caller).await {
+        match protocol::dispatch(shared, message, caller).await {
             Reply::Now(answer) => answers.push(answer.to_string()),
             Reply::Poll(asked) => poll = Some(asked),
         }

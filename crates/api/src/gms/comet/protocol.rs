@@ -111,7 +111,7 @@ pub fn begins(messages: &[Value]) -> bool {
 }
 
 /// Handles one message.
-pub async fn hear(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -> Reply {
+pub async fn dispatch(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -> Reply {
     let channel = message["channel"].as_str().unwrap_or_default();
     let mut answer = reply_to(channel, &message["id"]);
     if channel == "/meta/handshake" {

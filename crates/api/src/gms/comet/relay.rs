@@ -38,7 +38,8 @@ pub(super) struct Request {
 impl Request {
     /// `None` unless another node of the cluster holds the session.
     pub(super) fn of(shared: &ApiState, messages: &[Value], address: Option<IpAddr>) -> Option<Self> {
-        let (relay, sender) = (shared.comet.relay()?, protocol::sender(messages)?);
+        let relay = shared.comet.relay()?;
+        let sender = protocol::sender(messages)?;
         if sender.starts_with(&prefix_of(relay.me())) || protocol::begins(messages) {
             return None;
         }
@@ -62,7 +63,7 @@ pub async fn answer_relayed(shared: &Arc<ApiState>, request: &[u8]) -> Option<By
     let memory = protocol::reserve(request).ok()?;
     let (list, address): (Vec<Value>, Option<IpAddr>) = serde_json::from_slice(request).ok()?;
     let messages = Messages { list, _memory: memory };
-    serde_json::to_vec(&super::hear(shared, messages, Caller { address, headers: None }).await)
+    serde_json::to_vec(&super::dispatch(shared, messages, Caller { address, headers: None }).await)
         .ok()
         .map(Bytes::from)
 }

@@ -29,7 +29,8 @@ struct Socket {
 /// Serves a socket until it closes.
 pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAddr>) {
     let jitter = shared.runtime.random();
-    let (mut state, caller) = (Socket::default(), Caller { address, headers: None });
+    let mut state = Socket::default();
+    let caller = Caller { address, headers: None };
     let first_poll_by = shared.runtime.monotonic() + SILENT_AFTER * 1_000_000;
     let end = loop {
         let mut frames = Vec::new();
@@ -106,7 +107,7 @@ impl Socket {
     ) -> Result<(), Problem> {
         let messages = protocol::messages(text.as_bytes())?;
         for message in &messages.list {
-            self.handle_reply(shared, protocol::hear(shared, message, caller).await, frames);
+            self.handle_reply(shared, protocol::dispatch(shared, message, caller).await, frames);
         }
         Ok(())
     }

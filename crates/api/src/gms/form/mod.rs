@@ -52,7 +52,8 @@ impl Form {
 
     /// Parses a multipart form to its end, skipping the content of files.
     pub async fn read_multipart(boundary: &str, body: Body) -> Result<Self, Problem> {
-        let (mut parser, mut file) = (multipart::Parser::new(boundary, body), None);
+        let mut parser = multipart::Parser::new(boundary, body);
+        let mut file = None;
         while let Some(part) = parser.next_file().await? {
             let name = part.name().to_owned();
             let bytes = Some(parser.skip(part).await?);

@@ -78,8 +78,10 @@ impl Play<'_> {
         });
         let request = consult.or_else(|| Some((self.session.queue()?, Purpose::Offer)));
         let (queue, purpose) = request.ok_or("the customer is not in a queue")?;
-        let (queue, terms) = (queue.to_owned(), Terms::new(1, purpose));
-        let (reservation, deadline) = (self.new_reservation(), self.now.plus(OFFER_TIMEOUT));
+        let queue = queue.to_owned();
+        let terms = Terms::new(1, purpose);
+        let reservation = self.new_reservation();
+        let deadline = self.now.plus(OFFER_TIMEOUT);
         let reserved = FromAgent::Reserved { reservation, agent: agent.clone(), queue, deadline, terms };
         self.input(&Input::Agent(reserved)).map(|()| reservation)
     }
@@ -107,7 +109,8 @@ impl Play<'_> {
         if !text.contains('=') {
             return Ok(self.colleague(text).map_or_else(|| Target::Queue(text.to_owned()), Target::Agent));
         }
-        let (mut step, mut returns) = (String::new(), true);
+        let mut step = String::new();
+        let mut returns = true;
         for (key, value) in pairs(text)? {
             match (key.as_str(), value.parse()) {
                 ("step", _) => step = value,

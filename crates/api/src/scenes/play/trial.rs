@@ -175,7 +175,8 @@ struct Trial<'a> {
 impl Trial<'_> {
     fn possible(&self) -> Vec<FlowTrialActionKind> {
         use FlowTrialActionKind as Kind;
-        let (session, open) = (&self.play.session, self.play.open());
+        let session = &self.play.session;
+        let open = self.play.open();
         let is_calling = matches!(open, Some(OutboundId::Step(_)));
         let all = [
             (Kind::Say, session.phase() == Phase::Online || session.asks(self.play.center)),
@@ -221,7 +222,8 @@ impl Trial<'_> {
 
     /// The agent closes the chat and concludes it.
     fn end(&mut self) -> Result<(), String> {
-        let (play, agent) = (&mut self.play, AgentId(AGENT.to_owned()));
+        let play = &mut self.play;
+        let agent = AgentId(AGENT.to_owned());
         if play.session.phase() == Phase::Online {
             play.agent(agent.clone(), "closes", "")?;
         }

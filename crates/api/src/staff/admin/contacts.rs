@@ -26,7 +26,8 @@ async fn search_all_contacts(
     caller: Staff,
     params: Params,
 ) -> Result<Json<ContactList>, Problem> {
-    let (center, reader) = (shared.center(), router.contacts());
+    let center = shared.center();
+    let reader = router.contacts();
     require_level(&center)?;
     let named = match params.text("q").and_then(ContactId::parse) {
         Some(id) => reader.contact(id).await.map_err(unavailable)?,

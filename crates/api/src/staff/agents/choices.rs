@@ -180,7 +180,9 @@ async fn list(
     params: Result<Params, Problem>,
 ) -> Response {
     // Earlier releases accept any query.
-    let (center, units, params) = (shared.center(), caller.units(), params.unwrap_or_default());
+    let center = shared.center();
+    let units = caller.units();
+    let params = params.unwrap_or_default();
     if params.text("agents") != Some("none") {
         let index = roster.availability(&shared).await;
         let agents =

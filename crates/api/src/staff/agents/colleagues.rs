@@ -129,7 +129,8 @@ impl Entries {
             let title = |queue: &String| center.queues.get(queue)?.title.clone();
             texts.extend(agent.queues.iter().map(|queue| title(queue).unwrap_or_else(|| queue.clone())));
             texts.extend(agent.skills.iter().map(|(skill, level)| format!("{skill} {level}")));
-            let (names, text) = ([searchable(&agent.nick), searchable(&id.0)], searchable(&texts.join(" ")));
+            let names = [searchable(&agent.nick), searchable(&id.0)];
+            let text = searchable(&texts.join(" "));
             entries.push(Entry { id: id.clone(), units: agent.units.clone(), names, text });
         }
         entries.sort_by(|one, other| one.names.cmp(&other.names));
@@ -180,7 +181,8 @@ async fn list_colleagues(
     let has_availability = params.choice("availability", &FLAG)? == Some(true);
     let index = roster.availability(&shared).await;
     let entries = Entries::current(&shared).await?;
-    let (center, found) = (&*entries.0, entries.find(caller.units(), &params));
+    let center = &*entries.0;
+    let found = entries.find(caller.units(), &params);
     let is_last = |&(id, is_exact): &(&AgentId, bool)| {
         has_availability && !is_exact && index.status(id).0 == AgentRowState::SignedOut
     };
@@ -191,7 +193,8 @@ async fn list_colleagues(
         let workbin = Some(caller.may_open_personal(id, agent));
         Some(AgentChoice { workbin, ..AgentChoice::new(id, agent, &index) })
     });
-    let (own, next) = (caller.rights().account(), skipped.saturating_add(limit));
+    let own = caller.rights().account();
+    let next = skipped.saturating_add(limit);
     let queues = center.queues.iter().filter(|(_, queue)| caller.units().contains(&queue.unit));
     let available = queues.map(|(queue, _)| (queue.clone(), index.available(queue, own)));
     let page = ColleaguePage {

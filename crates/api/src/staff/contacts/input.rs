@@ -106,11 +106,12 @@ impl<'a> Sanitizer<'a> {
     }
 
     pub(super) fn edit(&self, body: EditContact) -> Result<Edit, Problem> {
-        let (policy, removed) = (Policy::new(self.center, None), body.remove_identifiers.unwrap_or_default());
+        let policy = Policy::new(self.center, None);
+        let removed = body.remove_identifiers.unwrap_or_default();
         bounded("remove_identifiers", removed.len(), limits::IDENTIFIERS)?;
         let removed = removed.iter().map(|input| policy.parse_removal(input.kind.into(), &input.value));
-        let (add_tags, remove_tags) =
-            (body.add_tags.unwrap_or_default(), body.remove_tags.unwrap_or_default());
+        let add_tags = body.add_tags.unwrap_or_default();
+        let remove_tags = body.remove_tags.unwrap_or_default();
         bounded("add_tags", add_tags.len(), limits::TAGS)?;
         bounded("remove_tags", remove_tags.len(), limits::TAGS)?;
         Ok(Edit {
@@ -150,9 +151,10 @@ impl<'a> Sanitizer<'a> {
     pub(super) fn item(&self, body: &AddItem, unit: &str) -> Result<NewItem, Problem> {
         let invalid = || Problem::malformed("at", "`at` must be a time such as 2026-11-24T13:00:00Z.");
         let at = body.at.as_deref().map(|text| time::parse(text).ok_or_else(invalid));
-        let (kind, title) = (line(&body.kind), line(&body.title));
-        let (text, url) =
-            (lines(body.text.as_deref().unwrap_or_default()), body.url.as_deref().map(str::trim));
+        let kind = line(&body.kind);
+        let title = line(&body.title);
+        let text = lines(body.text.as_deref().unwrap_or_default());
+        let url = body.url.as_deref().map(str::trim);
         let texts = [kind.trim(), title.trim(), text.trim(), url.unwrap_or_default()];
         maskable("text", texts.iter().map(|text| text.len()).sum(), limits::ITEM_BYTES)?;
         Ok(NewItem {

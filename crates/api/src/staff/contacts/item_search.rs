@@ -81,11 +81,13 @@ async fn search(user: &ContactUser, params: &Params) -> Result<Results<FoundItem
     let detail = "`cursor` must be the value that the previous page returned.";
     let invalid = || Problem::field(Code::MalformedQuery, "cursor", detail);
     let after = params.text("cursor").map(|text| Hit::from_cursor(text).ok_or_else(invalid)).transpose()?;
-    let (query, (from, to)) = (text_query(&user.center, params)?, period(params)?);
+    let query = text_query(&user.center, params)?;
+    let (from, to) = period(params)?;
     require_order(from, to)?;
     let limit = params.number("limit")?.unwrap_or(PAGE.1).clamp(1, PAGE.0);
 
-    let (from, to) = (from.map(|from| from.0), to.map(|to| to.0));
+    let from = from.map(|from| from.0);
+    let to = to.map(|to| to.0);
     let bounded = is_bounded(params)?;
     let request = Request { query: query.clone(), from, to, after, limit, bounded, ..Request::default() };
     let search = user.item_search(params, request).await?;

@@ -29,7 +29,8 @@ async fn merge_contacts(
     params: Params,
     Body(body): Body<MergeContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let (id, from) = (key.id(&user.shared, body.id.as_deref())?, contact_id("from", &body.from)?);
+    let id = key.id(&user.shared, body.id.as_deref())?;
+    let from = contact_id("from", &body.from)?;
     let outcome = async {
         let [target, source] = user.editable_pair([contact, from], &params).await?;
         let values = Sanitizer::new(&user.center, &target.units).attributes("values", body.values)?;
@@ -52,7 +53,8 @@ async fn split_contact(
     params: Params,
     Body(body): Body<SplitContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let (id, member) = (key.id(&user.shared, body.id.as_deref())?, contact_id("member", &body.member)?);
+    let id = key.id(&user.shared, body.id.as_deref())?;
+    let member = contact_id("member", &body.member)?;
     let outcome = async {
         let [target, _] = user.editable_pair([contact, member], &params).await?;
         user.change(id, Change::Split { contact: target.id, member }).await

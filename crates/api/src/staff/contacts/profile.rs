@@ -125,10 +125,11 @@ async fn create_contact(
     key: Key,
     Body(body): Body<CreateContact>,
 ) -> Result<Json<ContactWritten>, Problem> {
-    let (id, unit) = (key.id(&user.shared, body.id.as_deref())?, user.unit(body.unit.as_deref())?);
+    let id = key.id(&user.shared, body.id.as_deref())?;
+    let unit = user.unit(body.unit.as_deref())?;
     let input = Sanitizer::new(&user.center, std::slice::from_ref(&unit));
-    let (identifiers, attributes) =
-        (input.required_identifiers(&body.identifiers)?, input.attributes("attributes", body.attributes)?);
+    let identifiers = input.required_identifiers(&body.identifiers)?;
+    let attributes = input.attributes("attributes", body.attributes)?;
     let written = user.change(id, Change::FindOrCreate { identifiers, attributes, unit }).await?;
     user.audited("contact_create", written.contact, Ok(Json(written.into())))
 }

@@ -82,7 +82,8 @@ async fn list_crm_links(
     caller.require_contact_features()?;
     let mut conversation = caller.conversation(session).await?;
     conversation.link().await?;
-    let (center, summary) = (shared.center(), conversation.summary());
+    let center = shared.center();
+    let summary = conversation.summary();
     let context = link_context(summary, conversation.contact().await?);
     let configured = center.crm_links.iter().filter(|(_, link)| link.is_for(&summary.head.unit));
     let links = configured.filter_map(|(name, link)| {

@@ -100,7 +100,8 @@ async fn show_follow_up(
     caller: Caller,
     Session(session): Session,
 ) -> Result<Response, Problem> {
-    let (listed, center) = (caller.listed(session).await?, shared.center());
+    let listed = caller.listed(session).await?;
+    let center = shared.center();
     let head = &listed.summary().head;
     let Some(entry) = item(head) else { return Ok(resolved(head)) };
     let end = listed.thread_end().await?;
@@ -119,7 +120,8 @@ async fn show_reach(
     caller: Caller,
     Session(session): Session,
 ) -> Result<Response, Problem> {
-    let (closed, center) = (caller.reopenable(session).await?, shared.center());
+    let closed = caller.reopenable(session).await?;
+    let center = shared.center();
     let end = closed.thread_end().await?;
     let reach = reach::of(&center, &caller, &closed, &end, shared.runtime.now()).await?;
     Ok(Json(reach).into_response())

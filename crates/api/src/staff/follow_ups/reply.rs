@@ -73,7 +73,8 @@ async fn reply_to_follow_up(
     key: Key,
     Body(body): Body<FollowUpReply>,
 ) -> Result<Response, Problem> {
-    let (listed, center) = (caller.listed(session).await?, shared.center());
+    let listed = caller.listed(session).await?;
+    let center = shared.center();
     let request = prepare(&shared, &caller, listed.summary(), &key, body)?;
     if request.silent_tags.is_some() {
         return Err(Problem::malformed("text", "A reply needs `text` or `template`."));
@@ -103,7 +104,8 @@ async fn reopen_record(
     key: Key,
     Body(body): Body<FollowUpReply>,
 ) -> Result<Response, Problem> {
-    let (closed, center) = (caller.reopenable(session).await?, shared.center());
+    let closed = caller.reopenable(session).await?;
+    let center = shared.center();
     let mut request = prepare(&shared, &caller, closed.summary(), &key, body)?;
     if request.silent_tags.is_some() && center.level < CORRECTIONS_LEVEL {
         return Err(Code::LevelTooLow.into());
@@ -131,7 +133,8 @@ fn prepare<'a>(
         let detail = "A reply is assigned to its sender, so an API key cannot send one.";
         return Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
     }
-    let (who, id) = (caller.acting(Permission::Write)?, key.id(shared, None)?);
+    let who = caller.acting(Permission::Write)?;
+    let id = key.id(shared, None)?;
     let silent_tags = (body.text.is_none() && body.template.is_none()).then(|| summary.head.tags.clone());
     let start = first_message(&shared.center(), caller, summary, body)?;
     let waiting_since = summary.head.open_follow_up().map(|entry| entry.since);

@@ -55,7 +55,8 @@ fn loses_service_or_channel(unit: &str, old: &Center, new: &Center) -> bool {
 
 /// What `new` changes for listed conversations. It reads one page per unit that loses a service or a channel.
 pub(in crate::staff) async fn config_warnings(router: &dyn StaffRouter, new: &Center) -> Vec<Finding> {
-    let (old, mut warnings) = (router.center(), Vec::new());
+    let old = router.center();
+    let mut warnings = Vec::new();
     for unit in old.units.keys() {
         if old.level < FOLLOW_UP_LEVEL || !loses_service_or_channel(unit, &old, new) {
             continue;

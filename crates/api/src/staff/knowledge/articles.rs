@@ -108,7 +108,8 @@ enum ArticleSearchState {
 async fn list_articles(shared: SharedState, caller: Caller) -> Result<Json<ArticleList>, Problem> {
     let editor = caller.article_editor()?;
     let catalog = editor.knowledge.latest().await.map_err(problem)?;
-    let (center, pass) = (shared.center(), editor.knowledge.pass());
+    let center = shared.center();
+    let pass = editor.knowledge.pass();
     let last_failure = || {
         let name = center.knowledge.as_ref()?.embeddings.as_ref()?;
         let health = editor.knowledge.outbound.health().snapshot().remove(&Kind::Model)?.remove(name)?;
@@ -131,7 +132,8 @@ async fn list_articles(shared: SharedState, caller: Caller) -> Result<Json<Artic
     };
     let articles = catalog.articles().filter(|article| editor.may_read(article)).map(entry).collect();
     let units = editor.units.clone().unwrap_or_else(|| center.units.keys().cloned().collect());
-    let (version, may_share) = (catalog.version, editor.units.is_none());
+    let version = catalog.version;
+    let may_share = editor.units.is_none();
     Ok(Json(ArticleList { version, articles, units, may_share, search, search_error }))
 }
 
@@ -163,7 +165,8 @@ async fn get_article(
     Path(id): Path<String>,
     params: Params,
 ) -> Result<Json<ArticleContent>, Problem> {
-    let (editor, version) = (caller.article_editor()?, params.number::<u64>("version")?);
+    let editor = caller.article_editor()?;
+    let version = params.number::<u64>("version")?;
     let catalog = catalog(&editor, version).await?;
     let Article { id: _, title, text, language, url, units, questions, internal } =
         readable(&editor, &catalog, &id)?.clone();
@@ -177,7 +180,8 @@ async fn get_article(
     responses((status = 200, content((inline(Binary) = "application/x-ndjson")), headers(("ETag" = String))),
         (status = 404, description = "not_found")))]
 async fn export_articles(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
-    let (editor, version) = (caller.article_editor()?, params.number::<u64>("version")?);
+    let editor = caller.article_editor()?;
+    let version = params.number::<u64>("version")?;
     let turn = EXPORTS.admit(&*shared.runtime).await?;
     let catalog = catalog(&editor, version).await?;
     let headers = [
@@ -227,8 +231,10 @@ struct ArticleVersion {
 #[utoipa::path(get, path = "/v1/knowledge/versions", tag = "knowledge", params(("before" = Option<u64>, Query)),
     responses((status = 200, body = ArticleVersions), (status = 403, description = "not_allowed")))]
 async fn list_article_versions(caller: Caller, params: Params) -> Result<Json<ArticleVersions>, Problem> {
-    let (editor, before) = (caller.article_editor()?, params.number::<u64>("before")?.unwrap_or(u64::MAX));
-    let (next, mut versions) = (catalog(&editor, None).await?.version + 1, Vec::new());
+    let editor = caller.article_editor()?;
+    let before = params.number::<u64>("before")?.unwrap_or(u64::MAX);
+    let next = catalog(&editor, None).await?.version + 1;
+    let mut versions = Vec::new();
     for version in (1..before.min(next)).rev().take(VERSIONS_PAGE) {
         let manifest = editor.knowledge.manifest(version).await.map_err(problem)?;
         versions.push(ArticleVersion { version, at: Moment(Time(manifest.time)), author: manifest.author });

@@ -63,7 +63,8 @@ impl FromRequestParts<Arc<ApiState>> for Assisted {
     async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
         let caller = Caller::from_request_parts(parts, shared).await?;
         let Session(session) = Session::from_request_parts(parts, shared).await?;
-        let (conversation, center) = (caller.conversation(session).await?, shared.center());
+        let conversation = caller.conversation(session).await?;
+        let center = shared.center();
         caller.rights().require(Permission::UseAssist)?;
         let unit = &conversation.summary().head.unit;
         let reads_internal = caller.rights().covers(Permission::ReadInternal, unit, false);
@@ -74,7 +75,8 @@ impl FromRequestParts<Arc<ApiState>> for Assisted {
             let wait = until.wait_time_from(DefaultClock::default().now());
             return Err(Problem::retry_after(Code::TooFast, wait.as_millis() as u64));
         }
-        let (masks, model) = (ModelMasks::of(&center, service), service.assist_model.clone());
+        let masks = ModelMasks::of(&center, service);
+        let model = service.assist_model.clone();
         let knowledge = shared.knowledge.get().ok_or(Code::Closing)?.clone();
         Ok(Self { conversation, knowledge, center, masks, model, reads_internal })
     }
@@ -243,8 +245,8 @@ async fn summarize_conversation(
     assisted: Assisted,
     Body(body): Body<AssistSummaryOptions>,
 ) -> Result<Json<AssistSummary>, Problem> {
-    let (client, language) =
-        (assisted.client(Feature::Summary)?, language(body.language.as_deref().unwrap_or("en"))?);
+    let client = assisted.client(Feature::Summary)?;
+    let language = language(body.language.as_deref().unwrap_or("en"))?;
     let transcript = assisted.transcript(&client).await?;
     let mut text = transcript.summarize(&client, &language).await.map_err(problem)?;
     text.truncate(text.floor_char_boundary(TEXT_BYTES / 4));

@@ -140,7 +140,8 @@ enum Removal {
 
 impl Edit {
     async fn apply(self, articles: Vec<Article>, removal: Removal) -> Result<ArticleChanges, Problem> {
-        let (base, editor) = (self.base.clone(), self.editor.clone());
+        let base = self.base.clone();
+        let editor = self.editor.clone();
         let removes = move |article: &Article| match &removal {
             Removal::Nothing => false,
             Removal::One(id) => article.id == *id,
@@ -205,8 +206,10 @@ impl Edit {
     }
 
     fn check(&self, change: Change<'_>, masked: &BTreeSet<String>) -> Result<ArticleChange, Problem> {
-        let ([old, new], center) = (change.sides(), self.shared.center());
-        let (id, title) = (new.id.clone(), new.title.clone());
+        let [old, new] = change.sides();
+        let center = self.shared.center();
+        let id = new.id.clone();
+        let title = new.title.clone();
         if !self.editor.may_change(old) || !self.editor.may_change(new) {
             let why = format!("the article `{id}` does not belong only to your units; ask an admin");
             return Err(unchanged(Code::NotAllowed, "units", &why));
@@ -381,7 +384,8 @@ async fn import_articles(
     LargeBody(body): LargeBody<ArticleImport, IMPORT_BYTES>,
 ) -> Result<Json<ArticleChanges>, Problem> {
     let permit = IMPORTS.try_acquire().map_err(|_| Code::Busy)?;
-    let (removal, overwrites) = (body.removal(&edit.shared.center()), body.overwrite);
+    let removal = body.removal(&edit.shared.center());
+    let overwrites = body.overwrite;
     let (read, _permit) = edit.shared.blocking(move || (body.read(), permit)).await?;
     let (Imported { mut articles, skipped }, warnings, prune_limit) = read.map_err(|error| match error {
         ImportError::BaseUrl => unchanged(Code::Malformed, "base_url", &error),

@@ -39,7 +39,8 @@ pub async fn linked_conversations(
     (key, value): (&str, &Given),
     units: &[String],
 ) -> Result<BTreeSet<(Time, SessionId)>, Problem> {
-    let (mut found, policy) = (BTreeSet::new(), Policy::new(center, None));
+    let mut found = BTreeSet::new();
+    let policy = Policy::new(center, None);
     let Some(kind) = IdentifierKind::of_attribute(key) else { return Ok(found) };
     let mut identifiers = typed_identifiers(center, Some(kind), value);
     // Earlier releases joined strangers under a placeholder.

@@ -62,7 +62,8 @@ impl Position {
     /// Where a request continues, which must not be before the feed's `start`. As in other lists, an invalid
     /// cursor is ignored.
     fn requested(params: &Params, start: Time, now: Time) -> Result<Self, Problem> {
-        let (since, until) = (params.time(NAME)?.unwrap_or(now), now.plus(1));
+        let since = params.time(NAME)?.unwrap_or(now);
+        let until = now.plus(1);
         let resumed = params.text("cursor").map(Self::parse);
         if matches!(resumed, Some(None)) {
             params.ignore("cursor");
@@ -88,7 +89,8 @@ impl Position {
 
     /// The cursor of the next page; `None` at the end.
     fn cursor(&self) -> Option<String> {
-        let (until, at) = (self.until.0.to_be_bytes(), self.at.0.to_be_bytes());
+        let until = self.until.0.to_be_bytes();
+        let at = self.at.0.to_be_bytes();
         let bytes = [&until[..], &at[..], &self.passed.to_be_bytes()[..]].concat();
         (self.at < self.until).then(|| URL_SAFE_NO_PAD.encode(bytes))
     }
@@ -106,8 +108,10 @@ impl Position {
         units: &[String],
         limit: usize,
     ) -> Result<Vec<(SessionId, Change)>, Problem> {
-        let (mut scan, mut found) = (FeedScan::new(self.at, self.until), Found::default());
-        let (first, mut repeated) = (self.at, self.passed);
+        let mut scan = FeedScan::new(self.at, self.until);
+        let mut found = Found::default();
+        let first = self.at;
+        let mut repeated = self.passed;
         for _ in 0..READS {
             for change in scan.next(rows, ROWS_PER_READ).await.map_err(unavailable)? {
                 let at = change.at;
@@ -221,7 +225,8 @@ async fn feed_start(router: &dyn StaffRouter, now: Time) -> Result<Time, Problem
 
 /// The stored heads. Messages alone do not rewrite a head, so each takes its change's seq if that is higher.
 async fn heads(router: &dyn StaffRouter, changed: &[(SessionId, Change)]) -> Result<RecordPage, Problem> {
-    let (reader, mut page) = (router.contacts(), RecordPage::default());
+    let reader = router.contacts();
+    let mut page = RecordPage::default();
     for chunk in changed.chunks(CONCURRENT_READS) {
         let mut reads = Vec::with_capacity(chunk.len());
         for (id, _) in chunk {

@@ -123,8 +123,9 @@ async fn change(
     let text = edit(&base.text, name, &old, wording).ok_or(Code::Internal)?;
     let new = read_change("responses", &text, &latest.1).map_err(|findings| {
         // The caller sent no file, so omit the file name and line.
-        let (message, prefix) = (findings.join("\n"), format!("response.{name}: "));
+        let message = findings.join("\n");
+        let prefix = format!("response.{name}: ");
         malformed(message.split_once(&prefix).map_or(message.as_str(), |(_, why)| why).to_owned())
     })?;
-    apply(shared, roster, caller, &base, (text, &new)).await
+    apply(shared, roster, caller, &base, text, &new).await
 }

@@ -112,7 +112,8 @@ async fn change(
     let base = base(&roster, &headers).await?;
     let body = crate::http::buffer::read(body, limits::RESPONSES_BYTES).await?;
     let mut text = encoding::text(&body).map_err(|why| malformed(why.to_string()))?;
-    let (latest, units) = (shared.responses.of(&base), caller.units());
+    let latest = shared.responses.of(&base);
+    let units = caller.units();
     let invalid = |findings: Vec<String>| malformed(findings.join("\n"));
     let mut new = read_change("responses", &text, &latest.1).map_err(invalid)?;
     let visible = latest.1.values().filter(|response| may_read(&caller, response)).count();
@@ -121,7 +122,7 @@ async fn change(
         text = with_hidden(&text, &base.text, &latest.1, units).ok_or(Code::Internal)?;
         new = read_stored(&text).map_err(invalid)?;
     }
-    let mut applied = apply(&shared, &roster, &caller, &base, (text, &new)).await?;
+    let mut applied = apply(&shared, &roster, &caller, &base, text, &new).await?;
     if warning.is_some() {
         tracing::warn!(
             version = applied.version,
@@ -159,7 +160,8 @@ async fn apply(
     roster: &Roster,
     caller: &Caller,
     base: &Document,
-    (text, new): (String, &Responses),
+    text: String,
+    new: &Responses,
 ) -> Result<Json<NewVersion>, Problem> {
     if !edits_all(caller) {
         check_ownership(caller.units(), &shared.responses.of(base).1, new)?;
@@ -203,7 +205,8 @@ async fn send_file(
         return Err(Code::NoFile.into());
     }
     let body = Body::from_stream(store.read(stored.copy(), (0, stored.bytes)));
-    let (id, length) = (key.id(&shared, params.text("id"))?, Some(stored.bytes));
+    let id = key.id(&shared, params.text("id"))?;
+    let length = Some(stored.bytes);
     let after = params.number("after")?;
     let file = NewFile { who, session, id: id.clone(), after, name, audience: Audience::All, length };
     let receipt = files::upload_as_asked(&shared, file, &params, body).await?;

@@ -114,7 +114,9 @@ impl Indexes {
             probes.push(self.probe(node));
         }
         let forwarded = PeerRequest::Search(Box::new(search.clone()));
-        let (mut attempts, mut rebuilding, mut error) = (0, None, Code::SearchUnavailable);
+        let mut attempts = 0;
+        let mut rebuilding = None;
+        let mut error = Code::SearchUnavailable;
         while attempts < ATTEMPTS_MAX
             && let Some((node, status)) = probes.next().await
         {

@@ -58,7 +58,8 @@ where
     let _turn = shared.indexes.admit(&*shared.runtime).await?;
     let mut search = search.into_inner();
     let mut results = Results { entries: Vec::new(), cursor: None, coverage: Coverage::default() };
-    let (limit, mut dropped) = (search.request.limit, 0);
+    let limit = search.request.limit;
+    let mut dropped = 0;
     for _ in 0..ROUNDS_MAX {
         let found = shared.indexes.find(&search).await?;
         for hits in found.page.hits.chunks(CONCURRENT_CHECKS) {

@@ -44,7 +44,8 @@ async fn session_channel(
     let flags = conversation.address_flags().await?;
     let traits = shared.channels.get().and_then(|channels| channels.traits(name, &state.facts));
     let is_agent = is_human(&center, caller.actor());
-    let (window, now) = (channel.reply_window(), shared.runtime.now());
+    let window = channel.reply_window();
+    let now = shared.runtime.now();
     let address = ChannelAddress::new(channel.kind(), &state.address);
     let response = SessionChannel {
         channel: name,

@@ -25,7 +25,8 @@ pub(in crate::staff) struct EmailThread {
 pub(super) async fn prepare(
     caller: &Caller,
     center: &Center,
-    (name, channel): (&str, &Channel),
+    name: &str,
+    channel: &Channel,
     address: &mut String,
     body: &mut StaffCreate,
 ) -> Result<EmailThread, Problem> {

@@ -70,7 +70,8 @@ async fn create(
         return Err(no_service());
     }
     let session = key.session(&shared, name, &ids::Caller::Staff(&caller.name()))?;
-    let (contact, data) = (body.contact.unwrap_or_default(), body.data.unwrap_or_default());
+    let contact = body.contact.unwrap_or_default();
+    let data = body.data.unwrap_or_default();
     let legacy_id = key.create(&(&body.nick, &contact, &data));
     let nick = body.nick.map(|nick| line(&nick).into_owned());
     let id = key.create(&(&nick, normalized(&contact), normalized(&data)));
@@ -100,7 +101,8 @@ fn invited(
 ) -> Response {
     let (repeated, masked) = receipt.map_or((false, 0), |receipt| (receipt.repeated, receipt.masked));
     let (invitation, expires) = nick.map(|nick| shared.invitation(session, nick)).unzip();
-    let (session, expires_at) = (session.to_string(), expires.map(Moment));
+    let session = session.to_string();
+    let expires_at = expires.map(Moment);
     (StatusCode::CREATED, Json(Invited { session, invitation, expires_at, repeated, masked })).into_response()
 }
 

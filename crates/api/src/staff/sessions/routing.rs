@@ -39,7 +39,8 @@ async fn routing(
     }
     let conversation = caller.conversation(session).await?;
     let events = offer_events(&shared, &conversation.reader().who, session).await?;
-    let (report, rights) = (conversation.wait_report().await?, caller.rights());
+    let report = conversation.wait_report().await?;
+    let rights = caller.rights();
     let names = if rights.unit_wide(Permission::SeeAgents) {
         VisibleNames::All
     } else {
@@ -50,7 +51,8 @@ async fn routing(
 
 /// The last events that begin or end an offer.
 async fn offer_events(shared: &ApiState, who: &Principal, session: SessionId) -> Result<Vec<Event>, Problem> {
-    let (mut events, mut from) = (VecDeque::new(), Seq(0));
+    let mut events = VecDeque::new();
+    let mut from = Seq(0);
     loop {
         let page = shared.sessions().page(who.clone(), session, from, PAGE_EVENTS).await?;
         let relevant = page.events.iter().filter(|event| {

@@ -55,7 +55,7 @@ pub(super) async fn on_channel(
     let name = required("channel", body.channel.clone())?;
     let (channel, unit) = find_channel(&center, &who, &name)?;
     let mut address = address(&center, channel, &required("to", body.to.clone())?)?;
-    let thread = compose::prepare(&caller, &center, (&name, channel), &mut address, &mut body).await?;
+    let thread = compose::prepare(&caller, &center, &name, channel, &mut address, &mut body).await?;
     let start = parse(body, channel, unit, &who)?;
     let request = Request {
         shared,
@@ -90,7 +90,8 @@ fn find_channel<'a>(
 
 /// The address as the provider expects it. A phone number may be typed in any common form.
 fn address(center: &Center, channel: &Channel, typed: &str) -> Result<String, Problem> {
-    let (kind, typed) = (channel.kind(), typed.trim());
+    let kind = channel.kind();
+    let typed = typed.trim();
     if ChannelAddress::new(kind, typed).is_none() {
         return Err(Problem::malformed("to", "`to` must be 1 to 320 bytes without control characters."));
     }

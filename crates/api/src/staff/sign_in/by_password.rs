@@ -49,7 +49,7 @@ pub(super) async fn verify<'a>(
     let device = device(shared, who.device)?;
     let (attempt, hash) = verify_password(shared, who, password)
         .await
-        .inspect_err(|_| record_sign_in(shared, origin, account, ("password", &device), false))?;
+        .inspect_err(|_| record_sign_in(shared, origin, account, "password", &device, false))?;
     Ok((Verified { agent: AgentId(name), device, mark: password_mark(&hash) }, attempt))
 }
 
@@ -99,7 +99,8 @@ impl Verified {
         // This must come first, so that a second factor that is added after the read below revokes this
         // sign-in.
         let until = sign_in_end(shared, roster, &self.agent, &self.device).await?;
-        let (cipher, now) = (SecretCipher::new(shared, &self.agent), shared.runtime.now());
+        let cipher = SecretCipher::new(shared, &self.agent);
+        let now = shared.runtime.now();
         let check = |row: &mut AccountSecurity| {
             second_factor::consume(row, &cipher, code, now).map(|()| row.secret.is_some())
         };
@@ -112,7 +113,7 @@ impl Verified {
 
     pub(super) fn record(&self, shared: &ApiState, origin: &Origin, with_code: bool, allowed: bool) {
         let method = if with_code { "password+code" } else { "password" };
-        record_sign_in(shared, origin, Some(&self.agent), (method, &self.device), allowed);
+        record_sign_in(shared, origin, Some(&self.agent), method, &self.device, allowed);
     }
 
     /// Signs the device in. The caller has checked the second factor.

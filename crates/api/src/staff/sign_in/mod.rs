@@ -91,7 +91,7 @@ async fn sign_in_with_provider(
     let device = device(shared, body.device.as_deref())?;
     let found = providers::complete_sign_in(shared, roster, body, &device).await;
     let account = found.as_ref().ok().map(|(agent, _)| agent);
-    record_sign_in(shared, origin, account, ("sso", &device), found.is_ok());
+    record_sign_in(shared, origin, account, "sso", &device, found.is_ok());
     let (agent, renewal) = found?;
     roster.sign_in(shared, &agent, &device).await?;
     Ok(Json(issue_token(shared, &agent, &device, renewal)?).into_response())
@@ -103,7 +103,8 @@ fn record_sign_in(
     shared: &ApiState,
     origin: &Origin,
     account: Option<&AgentId>,
-    (method, device): (&str, &str),
+    method: &str,
+    device: &str,
     allowed: bool,
 ) {
     let event = match account {
@@ -126,7 +127,8 @@ pub fn issue_token(
     device: &str,
     renewal: Renewal,
 ) -> Result<SignedIn, Problem> {
-    let (center, now) = (shared.center(), shared.runtime.now());
+    let center = shared.center();
+    let now = shared.runtime.now();
     let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known));
     let known = known.ok_or(Code::TokenExpired)?;
     let expires = renewal.expires(now);

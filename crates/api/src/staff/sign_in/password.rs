@@ -71,7 +71,8 @@ async fn change_password(
     caller: Caller,
     Body(body): Body<PasswordChange>,
 ) -> Result<Json<SignedIn>, Problem> {
-    let ((agent, device), center) = (caller.agent()?, shared.center());
+    let (agent, device) = caller.agent()?;
+    let center = shared.center();
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
     let known =
         center.agents.get(agent).filter(|known| center.takes_password(known)).ok_or(Code::NoPassword)?;

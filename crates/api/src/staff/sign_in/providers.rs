@@ -67,7 +67,8 @@ struct Provider<'a> {
 #[utoipa::path(get, path = "/v1/sign-in", tag = "agents", security(()), operation_id = "ways",
     responses((status = 200, body = SignInMethods)))]
 async fn methods(shared: SharedState) -> Response {
-    let (center, shared) = (shared.center(), &shared);
+    let center = shared.center();
+    let shared = &shared;
     let mut pending = Vec::new();
     for (name, provider) in &center.sign_in {
         pending.push(async move {

@@ -152,7 +152,8 @@ async fn enable_second_factor(
     // The attempt stays counted, because each one stores audit entries.
     let (verified, _) = by_password::verify(&shared, &origin, Credentials { name, password, device }).await?;
     require_level(&shared.center())?;
-    let (agent, now) = (&verified.agent, shared.runtime.now());
+    let agent = &verified.agent;
+    let now = shared.runtime.now();
     let step = rules::time_step(&secret, &code, now)
         .ok_or_else(|| Problem { field: Some("code".into()), ..Code::WrongCode.into() })?;
     let recovery_codes = rules::new_recovery_codes(&*shared.runtime);
@@ -275,7 +276,8 @@ async fn reset_second_factor(
     caller: Caller,
     Path(name): Path<String>,
 ) -> Result<StatusCode, Problem> {
-    let (center, now) = (shared.center(), shared.runtime.now());
+    let center = shared.center();
+    let now = shared.runtime.now();
     let (agent, _) = find_agent(&center, &name)?;
     require_level(&center)?;
     let reset = async {

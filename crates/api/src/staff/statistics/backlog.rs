@@ -94,7 +94,8 @@ pub struct Tally<'a> {
 impl<'a> Tally<'a> {
     /// An empty tally, whose ages count up to `now`.
     pub fn new(selection: &'a Selection, now: Time) -> Self {
-        let (total, rows) = (BacklogFigures::default(), BTreeMap::new());
+        let total = BacklogFigures::default();
+        let rows = BTreeMap::new();
         Self { selection, now, total, rows, ages: [0; AGE_CLASSES.len()], is_partial: false }
     }
 

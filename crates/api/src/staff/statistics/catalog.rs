@@ -64,7 +64,8 @@ impl MetricInfo {
 #[utoipa::path(get, path = "/v1/statistics/metrics", tag = "statistics",
     responses((status = 200, body = MetricCatalog)))]
 async fn list_metrics(shared: SharedState, caller: Caller) -> Result<Response, Problem> {
-    let (center, reports) = (shared.center(), caller.reports()?);
+    let center = shared.center();
+    let reports = caller.reports()?;
     require_level(&center)?;
     let sample = reports.is_sample().await?;
     let catalog = MetricCatalog {

@@ -88,7 +88,8 @@ async fn list_conversations(
     caller: Caller,
     params: Params,
 ) -> Result<Response, Problem> {
-    let (center, reports) = (shared.center(), caller.reports()?);
+    let center = shared.center();
+    let reports = caller.reports()?;
     let selection = params::selection(&params)?;
     require_level(&center)?;
     let query = DrillDown {
@@ -146,7 +147,8 @@ fn list<'a>(
 
 fn subject(params: &Params) -> Result<Subject, Problem> {
     let missing = || malformed("metric", "`metric` is required: a name such as `abandoned`".into());
-    let (name, part) = (params.text("metric").map(fold).ok_or_else(missing)?, params.text("part"));
+    let name = params.text("metric").map(fold).ok_or_else(missing)?;
+    let part = params.text("part");
     let (subject, has_conversations) = match (Metric::named(&name), Breakdown::named(&name)) {
         (Some(_), _) if part.is_some() => {
             return Err(malformed("part", format!("`part` requires a breakdown, but `{name}` is a metric")));

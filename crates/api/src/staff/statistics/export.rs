@@ -37,13 +37,16 @@ async fn export(shared: SharedState, caller: Caller, params: Params) -> Result<R
     let units = units.inspect_err(|_| shared.audit_access(&caller.event(AUDITED), false))?;
     let center = shared.center();
     require_level(&center)?;
-    let (dataset, period) = (dataset(&params)?, params::period(&center, &params)?);
+    let dataset = dataset(&params)?;
+    let period = params::period(&center, &params)?;
     let csv = params::csv_format(&params)?;
     let format = params.choice("format", &[("csv", csv), ("parquet", Format::Parquet)])?.unwrap_or(csv);
 
     let permit = EXPORTS.admit(&*shared.runtime).await?;
-    let (zone, listed) = (period.zone(), units.iter().map(String::as_str).collect::<Vec<_>>().join(","));
-    let (from, to) = (zone.format(period.start()), zone.format(period.end()));
+    let zone = period.zone();
+    let listed = units.iter().map(String::as_str).collect::<Vec<_>>().join(",");
+    let from = zone.format(period.start());
+    let to = zone.format(period.end());
     let event = caller.event(AUDITED).object(dataset.name()).detail(format!("{from}/{to} {listed}"));
     let name = format!("{}-{}", dataset.name(), zone.date(period.start()));
     let writer = TableWriter::new(dataset.columns(), format).map_err(|error| problem(error.into()))?;

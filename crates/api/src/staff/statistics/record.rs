@@ -154,7 +154,8 @@ pub async fn compute(
     let state = &scan.state;
     let reader =
         state.reader_in(&source.center(), &who.by, Rights::at_least(who).may(Permission::ReadRestricted))?;
-    let (created, current) = (source.center_version(state.config()).await.map_err(problem)?, source.center());
+    let created = source.center_version(state.config()).await.map_err(problem)?;
+    let current = source.center();
     let versions = Versions { created: created.as_ref().unwrap_or(&current), current: &current };
     let figures =
         holdfast_statistics::streamed::breakdown(&scan, |event| reader.may_see(event), versions).await;

@@ -122,7 +122,8 @@ impl Serialize for Metrics<'_> {
         let Self(columns, vector) = self;
         let mut map = serializer.serialize_map(Some(columns.metrics.len()))?;
         for metric in &columns.metrics {
-            let (name, figure) = (metric.description.name, metric.evaluate(vector, columns.options));
+            let name = metric.description.name;
+            let figure = metric.evaluate(vector, columns.options);
             match figure.denominator {
                 Some(_) => map.serialize_entry(name, &figure.value())?,
                 None => map.serialize_entry(name, &figure.numerator)?,
@@ -169,10 +170,12 @@ impl Serialize for Breakdowns<'_> {
     responses((status = 200, content((Report = "application/json"), (String = "text/csv"),
         (Binary = "application/vnd.apache.parquet")))))]
 async fn report(shared: SharedState, caller: Caller, params: Params) -> Result<Response, Problem> {
-    let (center, reports) = (shared.center(), caller.reports()?);
+    let center = shared.center();
+    let reports = caller.reports()?;
     let selection = params::selection(&params)?;
     require_level(&center)?;
-    let (period, step) = (params::period(&center, &params)?, params.choice("step", &Step::NAMES)?);
+    let period = params::period(&center, &params)?;
+    let step = params.choice("step", &Step::NAMES)?;
     let columns = columns(&params)?;
     let formats =
         [("json", None), ("csv", Some(params::csv_format(&params)?)), ("parquet", Some(Format::Parquet))];
@@ -231,7 +234,8 @@ impl Output {
     }
 
     fn json(&self) -> Report<'_> {
-        let (period, total) = (&self.report.period, &self.report.total);
+        let period = &self.report.period;
+        let total = &self.report.total;
         Report {
             zone: period.zone().name(),
             from: period.zone().format(period.start()),
@@ -249,7 +253,9 @@ impl Output {
     }
 
     fn row<'a>(&'a self, row: &'a query::ReportRow) -> ReportRow<'a> {
-        let (id, of, zone) = (row.id.as_deref(), self.report.of, self.report.period.zone());
+        let id = row.id.as_deref();
+        let of = self.report.of;
+        let zone = self.report.period.zone();
         let queue = id.filter(|_| of == Some(Dimension::Queue)).and_then(|id| self.center.queues.get(id));
         let threshold = self.columns.options.threshold.map(Threshold::millis);
         let (span, time_of_week) = match row.interval {
@@ -257,7 +263,8 @@ impl Output {
             Interval::Span { start, end } => (Some((zone.format(start), zone.format(end))), None),
             Interval::WeekdayHour { weekday, hour } => (None, Some((weekday, hour))),
         };
-        let ((start, end), (weekday, hour)) = (span.unzip(), time_of_week.unzip());
+        let (start, end) = span.unzip();
+        let (weekday, hour) = time_of_week.unzip();
         ReportRow {
             id,
             name: of.zip(id).and_then(|(of, id)| display_name(&self.center, of, id)),

@@ -73,7 +73,9 @@ fn refresh(shared: &Arc<ApiState>, router: &dyn StaffRouter, period: Period) -> 
     }
     *due = u64::MAX;
     drop(due);
-    let (state, rows, center) = (Arc::clone(shared), router.journals().rows(), router.center());
+    let state = Arc::clone(shared);
+    let rows = router.journals().rows();
+    let center = router.center();
     shared.runtime.spawn(Box::pin(async move {
         let cache = &state.reporting.today;
         match read(&*rows, &center, period).await {

@@ -76,7 +76,8 @@ async fn list_unanswered_questions(
         let any_of = Vec::from_iter(names(&params, parameter)?);
         filters.extend((!any_of.is_empty()).then(|| Filter { any_of, ..key.is("") }));
     }
-    let (from, to) = (Some(period.start().start_millis()), Some(period.end().start_millis()));
+    let from = Some(period.start().start_millis());
+    let to = Some(period.end().start_millis());
     let records = caller.records(&params, &RecordQuery::default(), ListUse::Search).await?.within(&units);
     let search =
         records.search(Request { filters, from, to, limit: QUESTIONS_MAX, ..Request::default() }).await?;
@@ -112,7 +113,8 @@ async fn read(scan: &Scan) -> Result<Vec<UnansweredQuestion>, SourceError> {
     });
     collecting.await?;
     lookups.retain(|_, lookup| lookup.outcome.is_unanswered());
-    let (amendments, mut questions) = (scan.amendments().await?, Vec::new());
+    let amendments = scan.amendments().await?;
+    let mut questions = Vec::new();
     let reading = scan.for_each(|event| {
         if let Some(lookup) = lookups.get(&event.seq).filter(|_| event.audience == Audience::All)
             && let Some(event) = amendments.apply(event).filter(|_| questions.len() < QUESTIONS_MAX)

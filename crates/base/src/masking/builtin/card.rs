@@ -15,8 +15,10 @@ const PRINTED: [&[usize]; 5] = [&[4, 6, 5], &[4, 6, 4], &[4, 5, 6], &[4, 3, 3, 3
 
 /// The ranges of all card numbers in the text.
 pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
-    let (mut found, mut digits) = (Vec::new(), Vec::new());
-    let (mut first, mut follows_card) = (0, false);
+    let mut found = Vec::new();
+    let mut digits = Vec::new();
+    let mut first = 0;
+    let mut follows_card = false;
     while first < scan.pieces.len() {
         let last = best(scan, first, follows_card, &mut digits);
         found.extend(last.map(|last| scan.place(first, last)));
@@ -90,11 +92,13 @@ impl Candidate<'_> {
     }
 
     fn is_printed_card(&self) -> bool {
-        let (scan, first) = (self.scan, self.first);
+        let scan = self.scan;
+        let first = self.first;
         let is_marked = self.gaps().any(|at| scan.gap(at) == Gap::Mark);
         // Two phone numbers (`2612 3456 / 9123 4567`) or two decimals (`4111.1111 1111.1111`).
         let is_pair = self.has_form(&[4, 4, 4, 4]) && {
-            let (outer, middle) = (scan.before(first + 1), scan.before(first + 2));
+            let outer = scan.before(first + 1);
+            let middle = scan.before(first + 2);
             outer != middle && scan.gap(first + 2) != Gap::Line && (outer == "." || middle.contains('/'))
         };
         let continues = self.left_groups() > 0 || self.right_groups() > 0;
@@ -120,7 +124,8 @@ impl Candidate<'_> {
     fn is_list(&self) -> bool {
         let scan = self.scan;
         let ascends = |at: usize| {
-            let (previous, own) = (scan.digits(at - 1), scan.digits(at));
+            let previous = scan.digits(at - 1);
+            let own = scan.digits(at);
             previous < own && previous[..1] == own[..1]
         };
         self.label() == Label::Reference || scan.before(self.last).contains('+') || self.gaps().all(ascends)
@@ -130,7 +135,9 @@ impl Candidate<'_> {
     /// year or an amount, and several before the card may be a phone number. A run that starts with 9, or
     /// that continues further, is a tracking number.
     fn is_card_among_groups(&self) -> bool {
-        let (left, right, label) = (self.left_groups(), self.right_groups(), self.label());
+        let left = self.left_groups();
+        let right = self.right_groups();
+        let label = self.label();
         let is_usps = self.scan.digits(self.first - left).starts_with('9');
         let ends_run = self.scan.digits(self.last + 1).is_empty() || self.has_expiry();
         let is_likely = match (left, self.network) {
@@ -143,7 +150,8 @@ impl Candidate<'_> {
 
     /// Pairs, single digits, a missing or misplaced space, or a line that was wrapped.
     fn is_irregular_card(&self) -> bool {
-        let (scan, first) = (self.scan, self.first);
+        let scan = self.scan;
+        let first = self.first;
         if self.network < Network::Regional || !self.stands_alone() || self.has_another_form() {
             return false;
         }
@@ -167,7 +175,8 @@ impl Candidate<'_> {
 
     /// Whether the grouping is that of an amount, a phone number, a marketplace order or two dates.
     fn has_another_form(&self) -> bool {
-        let (scan, first) = (self.scan, self.first);
+        let scan = self.scan;
+        let first = self.first;
         let size = |at: usize| scan.digits(at).len();
         let is_amount = size(first) <= 3 && self.gaps().all(|at| size(at) == 3);
         let is_phone =
@@ -191,7 +200,8 @@ impl Candidate<'_> {
 
     /// Whether the last piece is the month of an expiry date, or an amount or a time, after the number.
     fn swallows_expiry(&self) -> bool {
-        let (own, next) = (self.scan.before(self.last), self.scan.before(self.last + 1));
+        let own = self.scan.before(self.last);
+        let next = self.scan.before(self.last + 1);
         let goes_on =
             matches!(next, "/" | "." | "," | ":" | "-") && !self.scan.digits(self.last + 1).is_empty();
         self.scan.digits(self.last).len() <= 2 && goes_on && own != next
@@ -204,7 +214,8 @@ impl Candidate<'_> {
 
     /// Whether `12/28`, `12/2028`, `exp` or `cvv` follows.
     fn has_expiry(&self) -> bool {
-        let (scan, next) = (self.scan, self.last + 1);
+        let scan = self.scan;
+        let next = self.last + 1;
         let is_word = ["exp", "expires", "expiry", "cvv", "cvc"]
             .iter()
             .any(|word| scan.piece(next).eq_ignore_ascii_case(word));
@@ -218,7 +229,8 @@ impl Candidate<'_> {
 
     /// How many groups of four continue the grouping on the left, up to two.
     fn left_groups(&self) -> usize {
-        let (scan, separator) = (self.scan, self.scan.before(self.first + 1));
+        let scan = self.scan;
+        let separator = self.scan.before(self.first + 1);
         let is_group = |at: &usize| {
             let is_year = matches!(scan.before(*at), "/" | ".") && scan.before(*at) != separator;
             scan.digits(*at).len() == 4 && scan.before(at + 1) == separator && !is_year
@@ -229,7 +241,8 @@ impl Candidate<'_> {
     /// How many groups continue the grouping on the right, up to two. An expiry date, a security code and a
     /// second card do not count.
     fn right_groups(&self) -> usize {
-        let (scan, next) = (self.scan, self.last + 1);
+        let scan = self.scan;
+        let next = self.last + 1;
         let continues = |at: usize| scan.before(at) == scan.before(self.last) && !scan.digits(at).is_empty();
         let size = |at: usize| if continues(at) { scan.digits(at).len() } else { 0 };
         let is_expiry =
@@ -246,7 +259,8 @@ impl Candidate<'_> {
 
     /// Whether no other digits belong to the same run, apart from an expiry date or a security code.
     fn stands_alone(&self) -> bool {
-        let (scan, next) = (self.scan, self.last + 1);
+        let scan = self.scan;
+        let next = self.last + 1;
         let is_linked =
             |at: usize| scan.gap(at) == Gap::Separator || scan.before(at) == scan.before(self.last);
         let left = self.first > 0 && !scan.digits(self.first - 1).is_empty() && is_linked(self.first);
@@ -273,7 +287,8 @@ impl Candidate<'_> {
 
     /// Whether the digits are part of a hash or another code that mixes digits and letters.
     fn is_in_code(&self) -> bool {
-        let (scan, next) = (self.scan, self.last + 1);
+        let scan = self.scan;
+        let next = self.last + 1;
         let is_mixed = |letters: usize, beyond: usize| {
             let letters = scan.piece(letters);
             scan.gap(beyond) == Gap::Joined

@@ -22,7 +22,8 @@ const OTHER_COUNTRIES: [(usize, &str); 8] = [
 
 /// The ranges of all IBANs in the text.
 pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
-    let (mut found, mut characters) = (Vec::new(), String::new());
+    let mut found = Vec::new();
+    let mut characters = String::new();
     let mut first = 0;
     while first < scan.pieces.len() {
         let hit = starting_at(scan, first, &mut characters);
@@ -34,7 +35,8 @@ pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
 
 /// The offset and the last piece of the IBAN that starts in a piece.
 fn starting_at(scan: Scan<'_>, first: usize, characters: &mut String) -> Option<(usize, usize)> {
-    let (piece, word) = (&scan.pieces[first], scan.piece(first));
+    let piece = &scan.pieces[first];
+    let word = scan.piece(first);
     // The country code may be attached to a word: `IBANDE89`.
     let country = &word[word.len().saturating_sub(2)..];
     if piece.is_digits

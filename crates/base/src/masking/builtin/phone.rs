@@ -16,7 +16,8 @@ const INTERNATIONAL_DIGITS: usize = 15;
 pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
     let words = words(scan);
     let mut found = Vec::new();
-    let (mut at, mut follows_phone) = (0, false);
+    let mut at = 0;
+    let mut follows_phone = false;
     while at < words.len() {
         let is_inside = !follows_phone && at > 0 && continues_grouping(scan, &words[at - 1], &words[at]);
         let taken = if is_inside { None } else { number(scan, &words[at..]) };
@@ -29,7 +30,8 @@ pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
 /// Runs of digit pieces without whitespace between them, except those that are clearly something else.
 fn words(scan: Scan<'_>) -> Vec<Range<usize>> {
     let is_linked = |at: usize| {
-        let (left, right) = (scan.digits(at - 1), scan.digits(at));
+        let left = scan.digits(at - 1);
+        let right = scan.digits(at);
         !right.is_empty()
             && match scan.before(at) {
                 "-" | "." | ":" | "_" => true,
@@ -39,7 +41,8 @@ fn words(scan: Scan<'_>) -> Vec<Range<usize>> {
                 _ => false,
             }
     };
-    let (mut words, mut first) = (Vec::new(), 0);
+    let mut words = Vec::new();
+    let mut first = 0;
     while first < scan.pieces.len() {
         if scan.digits(first).is_empty() {
             first += 1;
@@ -96,7 +99,8 @@ fn is_date_or_time(scan: Scan<'_>, word: &Range<usize>) -> bool {
 
 /// `0.1234567`, `+52.520008` or `1,234,567.00`, but not `+49.301234567`.
 fn is_decimal(scan: Scan<'_>, word: &Range<usize>) -> bool {
-    let (whole, fraction) = (scan.digits(word.start), scan.digits(word.start + 1));
+    let whole = scan.digits(word.start);
+    let fraction = scan.digits(word.start + 1);
     let is_short = !whole.starts_with('0') && fraction.len() <= FEWEST_DIGITS;
     (word.start + 1..word.end).any(|at| scan.before(at) == ",")
         || (word.len() == 2 && scan.before(word.start + 1) == "." && (whole == "0" || is_short))
@@ -120,7 +124,9 @@ fn is_code(scan: Scan<'_>, word: &Range<usize>) -> bool {
 fn continues_grouping(scan: Scan<'_>, before: &Range<usize>, word: &Range<usize>) -> bool {
     let size = |at: usize| scan.digits(at).len();
     let is_adjacent = before.end == word.start && before.len() == 1 && scan.before(word.start) == " ";
-    let (left, own, next) = (size(before.start), size(word.start), size(word.start + 1));
+    let left = size(before.start);
+    let own = size(word.start);
+    let next = size(word.start + 1);
     is_adjacent
         && ((left == 4 && own == 4 && next <= 4)
             || (left <= 3 && own == 3 && next == 3 && size(word.start + 2) <= 3))
@@ -136,7 +142,9 @@ fn number(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
         _ if plus => INTERNATIONAL_DIGITS,
         _ => NATIONAL_DIGITS,
     };
-    let (mut digits, mut best, mut label) = (0, None, None);
+    let mut digits = 0;
+    let mut best = None;
+    let mut label = None;
     for (at, word) in words.iter().enumerate() {
         if at > 0 && (words[at - 1].end != word.start || scan.gap(word.start) != Gap::Separator) {
             break;
@@ -160,7 +168,8 @@ fn number(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
 }
 
 fn is_national(scan: Scan<'_>, number: Range<usize>, label: Label) -> bool {
-    let (start, pieces) = (scan.digits(number.start), &scan.pieces[number.clone()]);
+    let start = scan.digits(number.start);
+    let pieces = &scan.pieces[number.clone()];
     let is = |form: &[usize]| has_form(pieces, form);
     let is_date = is(&[2, 2, 4]) && matches!(scan.value(number.end - 1), Some(1900..=2099));
     let is_zip = is(&[5, 4]) && scan.before(number.start + 1) == "-";

@@ -168,10 +168,14 @@ impl Random {
 
 #[test]
 fn precision_and_recall_on_generated_text() {
-    let (mut random, stored, for_bots) = (Random(42), masks(&DEFAULT), masks(&["email", "phone"]));
-    let (mut found, mut positives) = (0, 0);
+    let mut random = Random(42);
+    let stored = masks(&DEFAULT);
+    let for_bots = masks(&["email", "phone"]);
+    let mut found = 0;
+    let mut positives = 0;
     for _ in 0..SAMPLES * 20 {
-        let (card, iban) = (random.card(), random.iban());
+        let card = random.card();
+        let iban = random.iban();
         for (number, hidden) in [(&card, card.len() - CARD_VISIBLE_DIGITS), (&iban, iban.len())] {
             let text = random.typed(number);
             let shown = stored.hide(&text).text;
@@ -185,9 +189,12 @@ fn precision_and_recall_on_generated_text() {
     let mut changed = |masks: &Masks, form: &str| {
         (0..SAMPLES).filter(|_| !masks.hide(&random.fill(form)).hits.is_empty()).count()
     };
-    let (mut wrong, mut avoidable, mut eaten) = (0, 0, 0);
+    let mut wrong = 0;
+    let mut avoidable = 0;
+    let mut eaten = 0;
     for (at, form) in OTHERS.iter().chain(&PHONES).enumerate() {
-        let (as_card, as_phone) = (changed(&stored, form), changed(&for_bots, form));
+        let as_card = changed(&stored, form);
+        let as_phone = changed(&for_bots, form);
         println!("{form}: of {SAMPLES}, {as_card} masked as a card and {as_phone} as a phone number");
         let is_ambiguous = (OTHERS.len() - AMBIGUOUS..OTHERS.len()).contains(&at);
         wrong += as_card;

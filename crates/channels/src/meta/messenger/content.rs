@@ -97,7 +97,8 @@ fn media(url: &Value, kind: MediaKind) -> Option<MediaRef> {
 /// A shared link, post or reel: a file if Meta serves its media, and otherwise its title and link.
 fn shared(value: &Value, kind: MediaKind, written: &str) -> Attachment {
     let field = |key: &str| value["payload"].get(key).filter(|it| it.is_string()).unwrap_or(&value[key]);
-    let (title, url) = (field("title").text(), field("url"));
+    let title = field("title").text();
+    let url = field("url");
     let host = url::Url::parse(url.text()).ok().and_then(|url| url.host_str().map(str::to_owned));
     if host.is_some_and(|host| MEDIA_HOSTS.iter().any(|known| host.ends_with(known.trim_start_matches('*'))))
     {

@@ -37,7 +37,8 @@ fn read_item(account: &str, item: &Value) -> Result<Vec<InboundEvent>, Ignored> 
     let id = |party: &Value| {
         party["id"].string().or_else(|| Some(format!("{USER_REF}{}", party["user_ref"].string()?)))
     };
-    let (sender, recipient) = (id(&item["sender"]), id(&item["recipient"]));
+    let sender = id(&item["sender"]);
+    let recipient = id(&item["recipient"]);
     let from_business = item["message"]["is_echo"] == true || sender.as_deref() == Some(account);
     let customer = recipient.filter(|recipient| from_business && recipient != account).or(sender);
 
@@ -58,7 +59,9 @@ fn read_item(account: &str, item: &Value) -> Result<Vec<InboundEvent>, Ignored> 
 fn entry_point(item: &Value) -> Option<Box<EntryPoint>> {
     let story = &item["message"]["reply_to"]["story"];
     if story.is_object() {
-        let (kind, id, url) = (Some("story".to_owned()), story["id"].string(), story["url"].string());
+        let kind = Some("story".to_owned());
+        let id = story["id"].string();
+        let url = story["url"].string();
         return EntryPoint { kind, id, url, ..EntryPoint::default() }.if_any();
     }
     let places = [&item["message"], &item["postback"], item];

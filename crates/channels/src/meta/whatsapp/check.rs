@@ -13,7 +13,8 @@ const PAGES_MAX: usize = 24;
 
 impl WhatsApp {
     pub(super) fn check(&self, responses: &[Response]) -> Result<Step, Reason> {
-        let (number, account) = (&self.phone_number_id, &self.business_account_id);
+        let number = &self.phone_number_id;
+        let account = &self.business_account_id;
         let get = |path: String| Ok(Step::Request(self.get(&path)));
         let Some((first, rest)) = responses.split_first() else {
             return get(format!("{number}?fields=display_phone_number,verified_name"));
@@ -29,7 +30,8 @@ impl WhatsApp {
                          &limit={PAGE_TEMPLATES}{cursor}"
                     ));
                 }
-                let (name, number) = (found["verified_name"].text(), found["display_phone_number"].text());
+                let name = found["verified_name"].text();
+                let number = found["display_phone_number"].text();
                 let token = Finding::passed(format!("The token has access to {name} ({number})."));
                 let (listed, templates) = approved_templates(pages);
                 let findings = vec![token, secret_finding(secret), subscription(apps), listed];
@@ -115,7 +117,8 @@ fn usable_template(template: &Value) -> Option<ApprovedTemplate> {
 /// The body with numbers in place of named placeholders, and their names.
 fn numbered(body: &str) -> Option<(String, Vec<String>)> {
     let mut pieces = body.split("{{");
-    let (mut text, mut names) = (pieces.next()?.to_owned(), Vec::<String>::new());
+    let mut text = pieces.next()?.to_owned();
+    let mut names = Vec::<String>::new();
     for piece in pieces {
         let (name, rest) = piece.split_once("}}")?;
         let name = name.trim();

@@ -248,7 +248,8 @@ fn system(change: &Change<'_>, item: &Value, sender: Vec<Address>) -> Result<Inb
 }
 
 fn id_update(change: &Change<'_>, item: &Value) -> Result<InboundEvent, Ignored> {
-    let (user, parent) = (&item["user_id"], &item["parent_user_id"]);
+    let user = &item["user_id"];
+    let parent = &item["parent_user_id"];
     let current = addresses(&user["current"], &item["wa_id"], &parent["current"]);
     let previous = addresses(&user["previous"], &Value::Null, &parent["previous"]);
     let id = derived_id(user["current"].text(), "user_id_update", item);

@@ -35,7 +35,8 @@ fn signature_vectors_pass_and_fail_with_any_bit_flipped() {
             adapter.parse_webhook(&context(), &request).is_ok()
         };
         for (body, signature) in VECTORS {
-            let (body, signature) = (body.as_bytes(), from_hex(signature).unwrap());
+            let body = body.as_bytes();
+            let signature = from_hex(signature).unwrap();
             assert!(accepts(&signature, body));
             assert!(with_each_bit_flipped(&signature).iter().all(|signature| !accepts(signature, body)));
             assert!(with_each_bit_flipped(body).iter().all(|body| !accepts(&signature, body)));

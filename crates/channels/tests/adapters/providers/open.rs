@@ -28,7 +28,8 @@ pub fn adapter() -> Open {
 
 pub fn signed(body: impl AsRef<[u8]>) -> RawRequest {
     let tag = base64(hmac_sha256(KEY, &[format!("w1.{NOW}.").as_bytes(), body.as_ref()].concat()));
-    let (timestamp, signature) = (NOW.to_string(), format!("v2,AAAA v1,AAAA v1,{tag}"));
+    let timestamp = NOW.to_string();
+    let signature = format!("v2,AAAA v1,AAAA v1,{tag}");
     post(
         "",
         &[("webhook-id", "w1"), ("webhook-timestamp", &timestamp), ("webhook-signature", &signature)],

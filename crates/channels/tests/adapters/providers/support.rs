@@ -19,7 +19,8 @@ pub fn cx() -> Context {
 }
 
 pub fn at(seconds: u64) -> Context {
-    let (now, webhook_url) = (Time::from_seconds(seconds), WEBHOOK.to_owned());
+    let now = Time::from_seconds(seconds);
+    let webhook_url = WEBHOOK.to_owned();
     Context { now, webhook_url, token: Some("ACCESS".into()), random: [7; 32] }
 }
 

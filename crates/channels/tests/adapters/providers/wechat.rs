@@ -37,7 +37,8 @@ pub fn enveloped(query: &str, encrypted: &str) -> RawRequest {
 
 /// A request with a valid signature for any ciphertext.
 pub fn signed(ciphertext: &[u8]) -> RawRequest {
-    let (encrypted, timestamp) = (base64(ciphertext), NOW.to_string());
+    let encrypted = base64(ciphertext);
+    let timestamp = NOW.to_string();
     let mut parts = ["wx-token", &timestamp, "n", &encrypted];
     parts.sort_unstable();
     let signature =
@@ -51,8 +52,8 @@ pub fn encrypted(document: impl AsRef<[u8]>) -> RawRequest {
         [&[9; 16][..], &(document.len() as u32).to_be_bytes(), document, APP_ID.as_bytes()].concat();
     let padding = 32 - bytes.len() % 32;
     bytes.resize(bytes.len() + padding, padding as u8);
-    let (key, iv): ([u8; 32], [u8; 16]) =
-        (std::array::from_fn(|n| n as u8), std::array::from_fn(|n| n as u8));
+    let key: [u8; 32] = std::array::from_fn(|n| n as u8);
+    let iv: [u8; 16] = std::array::from_fn(|n| n as u8);
     let key = UnboundCipherKey::new(&AES_256, &key).and_then(EncryptingKey::cbc).expect("a key");
     key.less_safe_encrypt(&mut bytes, EncryptionContext::Iv128(iv.into())).expect("whole blocks");
     signed(&bytes)

@@ -60,7 +60,8 @@ fn incoming(data: &Value) -> InboundEvent {
 fn the_vectors_verify_and_a_flipped_bit_does_not() {
     let answer = adapter().parse_webhook(&cx(), &get("crc_token=crc-token-1")).unwrap().response.json();
     assert_eq!(answer, json!({"response_token": "sha256=aJ/TfRGygcFc7Yofl6IC07Ywjqb8THuaNEI/WohhbMw="}));
-    let (body, signature) = (r#"{"for_user_id":"1"}"#, "sha256=Hlco0COzwYOsSzVcCoqAGpNZdK3BYQku/gWz9SSGVjA=");
+    let body = r#"{"for_user_id":"1"}"#;
+    let signature = "sha256=Hlco0COzwYOsSzVcCoqAGpNZdK3BYQku/gWz9SSGVjA=";
     let rotating = X { consumer_secrets: vec!["new".into(), "consumer-secret".into()], ..adapter() };
     let accepts = |body: &str, signature: &str| {
         rotating.parse_webhook(&cx(), &post("", &[(HEADER, signature)], body)).is_ok()

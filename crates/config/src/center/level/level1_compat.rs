@@ -79,7 +79,8 @@ pub fn applied(stored: &str) -> String {
 
 /// The part of a configuration that the first release reads; `None` if that is all of it.
 fn for_first(center: &Center) -> Option<String> {
-    let (mut text, mut omitted) = (String::new(), false);
+    let mut text = String::new();
+    let mut omitted = false;
     for entry in entries(center).values() {
         if !is_known(entry.section) {
             omitted = true;

@@ -40,7 +40,8 @@ impl Findings {
     /// Ends the current file, and returns its text with all values in canonical form.
     pub fn finish_file(&mut self, text: &str) -> String {
         self.template_budget = Budget::default();
-        let (mut canonical, mut copied) = (String::with_capacity(text.len()), 0);
+        let mut canonical = String::with_capacity(text.len());
+        let mut copied = 0;
         for (start, (end, value)) in std::mem::take(&mut self.replacements) {
             canonical.push_str(text.get(copied..start).unwrap_or_default());
             canonical.push_str(&value);

@@ -63,7 +63,8 @@ pub(super) fn join(path: &str, name: &str) -> String {
 impl<'a> Input<'a> {
     /// The top-level table of a file.
     pub fn root(findings: &'a mut Findings, file: &'a File<'a>, value: &'a DeValue<'a>) -> Self {
-        let (path, position) = (Cow::Borrowed(""), Position::Key);
+        let path = Cow::Borrowed("");
+        let position = Position::Key;
         Self { findings, value, name: "", key: "", scope: "", path, span: 0..0, position, file }
     }
 

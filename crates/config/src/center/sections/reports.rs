@@ -35,7 +35,8 @@ impl Survey {
         if !(2..=SURVEY_SCORES_MAX).contains(&self.scores.len()) {
             table.at("scores").error(format!("must list 2 to {SURVEY_SCORES_MAX} answers, worst first"));
         } else if !self.scores.contains(&self.satisfied_from) {
-            let (scores, written) = (self.scores.join(", "), &self.satisfied_from);
+            let scores = self.scores.join(", ");
+            let written = &self.satisfied_from;
             table
                 .at("satisfied_from")
                 .error(format!("must be one of the scores ({scores}), not `{written}`"));

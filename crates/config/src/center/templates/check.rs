@@ -87,7 +87,8 @@ fn check(program: &Program<'_>, variables: Variables, budget: &mut Budget) -> Re
     let used = program.variables();
     let is_known = |name: &str| variables.names().chain(BUILT_IN).any(|known| known == name);
     if let Some(name) = used.iter().find(|name| !is_known(name)) {
-        let (hint, all) = (hint(name, variables.names()), variables.names().collect::<Vec<_>>().join(", "));
+        let hint = hint(name, variables.names());
+        let all = variables.names().collect::<Vec<_>>().join(", ");
         return Err(TemplateError::UnknownName(format!(
             "unknown variable `{name}`{hint} (available: {all})"
         )));

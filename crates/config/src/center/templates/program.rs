@@ -113,7 +113,8 @@ impl<'source> Program<'source> {
 
     /// The variables that it reads and never sets.
     pub(super) fn variables(&self) -> BTreeSet<&'source str> {
-        let (mut read, mut set) = (BTreeSet::new(), BTreeSet::new());
+        let mut read = BTreeSet::new();
+        let mut set = BTreeSet::new();
         for instruction in &self.instructions {
             match instruction {
                 Instruction::Lookup(name) | Instruction::CallFunction(name, _) => read.insert(*name),
@@ -130,9 +131,12 @@ impl<'source> Program<'source> {
         context: &Context,
         budget: &mut Budget,
     ) -> Result<Output, TemplateError> {
-        let (fuel, mut environment) = (budget.available(), environment.clone());
+        let fuel = budget.available();
+        let mut environment = environment.clone();
         environment.set_fuel(Some(fuel));
-        let (instructions, blocks, mut text) = (self.guarded(), BTreeMap::new(), String::new());
+        let instructions = self.guarded();
+        let blocks = BTreeMap::new();
+        let mut text = String::new();
         let root = Value::from_object(context.0.clone());
         let mut output = machinery::make_string_output(&mut text);
         let result = guards::contain(|| {
@@ -153,7 +157,8 @@ impl<'source> Program<'source> {
     /// The instructions with the checks inserted and the jumps adjusted.
     fn guarded(&self) -> Instructions<'source> {
         let mut guarded = Instructions::new(NAME, self.source);
-        let (mut starts, mut length) = (Vec::with_capacity(self.instructions.len() + 1), 0);
+        let mut starts = Vec::with_capacity(self.instructions.len() + 1);
+        let mut length = 0;
         for instruction in &self.instructions {
             starts.push(length);
             let mut checked = with_check(instruction.clone());

@@ -50,7 +50,8 @@ fn deep(depth: usize) -> Vec<String> {
 fn deep_templates_are_rejected_before_they_are_parsed() {
     for depth in [201, 3_000, 7_200, 100_000] {
         deep(depth).iter().for_each(|template| assert_exceeds_a_limit(template));
-        let (open, close) = ("(".repeat(depth), ")".repeat(depth));
+        let open = "(".repeat(depth);
+        let close = ")".repeat(depth);
         assert_exceeds_a_limit(&format!("{{{{ {open}1{close} }}}}"));
         assert_exceeds_a_limit(&format!("{{% for {open}a{close} in [] %}}{{% endfor %}}"));
         let condition = format!("{}1", "-".repeat(depth));
@@ -208,7 +209,8 @@ fn a_panic_of_the_engine_is_an_ordinary_failure() {
     ] {
         let hidden = format!("{{% if nick != 'x' %}}{template}{{% endif %}}");
         assert_eq!(check(&hidden), Ok(()), "{template}");
-        let (text, url) = (context().render(&hidden), context().render_url(&hidden));
+        let text = context().render(&hidden);
+        let url = context().render_url(&hidden);
         for result in [check(template), text.map(drop), url.map(drop)] {
             let error = result.expect_err(template).to_string();
             assert!(error.starts_with("template failed") && error.contains(message), "{template}: {error}");

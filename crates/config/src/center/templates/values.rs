@@ -46,7 +46,8 @@ pub(super) fn apply_multiplying(
     if let ("format", Some(format)) = (filter, arguments.first().and_then(Value::as_str)) {
         super::guards::check_format(format)?;
     }
-    let (mut input, mut others) = (0, 0);
+    let mut input = 0;
+    let mut others = 0;
     for (at, argument) in arguments.iter().enumerate() {
         measure(argument, 0, if at == 0 { &mut input } else { &mut others })?;
     }

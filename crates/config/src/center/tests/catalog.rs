@@ -97,7 +97,8 @@ struct Survey {
 fn read_extended(keys: &str) -> (Root, Findings) {
     let text = format!("[service.s]\n{keys}");
     let value = toml::de::DeValue::Table(toml::de::DeTable::parse(&text).unwrap().into_inner());
-    let (mut findings, file) = (Findings::new(Origin::New), File::new("c.toml", &text));
+    let mut findings = Findings::new(Origin::New);
+    let file = File::new("c.toml", &text);
     let root = Table::read(&mut Input::root(&mut findings, &file, &value), "a table", Root::from_table);
     (root.unwrap(), findings)
 }

@@ -63,7 +63,8 @@ fn channels_are_read_with_their_providers_defaults_and_survive_an_export() {
     let center = good(&[BASE, WHATSAPP, OTHERS].concat());
     assert_eq!(good(&export(&center)), center);
     assert_eq!(center.public_url(), Some("https://chat.example.com"));
-    let (whatsapp, wechat) = (&center.channels["wa"], &center.channels["wechat"]);
+    let whatsapp = &center.channels["wa"];
+    let wechat = &center.channels["wechat"];
     assert_eq!((whatsapp.kind(), whatsapp.is_paid(), wechat.is_paid()), (ChannelKind::Whatsapp, true, false));
     assert_eq!(whatsapp.token_expiry().unwrap().0, 1_803_859_200_000);
     let two_days = 48 * 3_600_000;

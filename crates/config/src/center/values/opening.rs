@@ -167,8 +167,8 @@ fn time(text: &str) -> Result<(Time, &str), String> {
     let am_pm =
         rest.strip_prefix("am").map(|rest| (0, rest)).or(rest.strip_prefix("pm").map(|rest| (12, rest)));
     let has_two_digits = hour.len() == 2;
-    let (mut hour, minute) =
-        (hour.parse::<u16>().map_err(|_| wrong())?, minute.parse::<u16>().map_err(|_| wrong())?);
+    let mut hour = hour.parse::<u16>().map_err(|_| wrong())?;
+    let minute = minute.parse::<u16>().map_err(|_| wrong())?;
     if let Some((more, after)) = am_pm {
         if !(1..=12).contains(&hour) {
             return Err(wrong());

@@ -76,7 +76,7 @@ pub(super) trait Side {
     /// Ends the assignment, or the offer if `assigned` is false.
     fn finish(&mut self, assigned: bool, now: Time);
     fn clock(&mut self, now: Time);
-    fn hear(&mut self, message: &FromAgent, now: Time) -> ReservationReply;
+    fn receive(&mut self, message: &FromAgent, now: Time) -> ReservationReply;
     /// The current reservation, and whether it is assigned.
     fn current(&self) -> Option<(u128, bool)>;
     fn outbox(&self) -> Vec<(u128, ReservationCommand)>;
@@ -150,7 +150,7 @@ impl Side for Stub {
         }
     }
 
-    fn hear(&mut self, message: &FromAgent, now: Time) -> ReservationReply {
+    fn receive(&mut self, message: &FromAgent, now: Time) -> ReservationReply {
         let id = message.reservation().expect("no alert is sent").0;
         let known = self.uses.get(&id).copied();
         match (message, known) {
@@ -351,7 +351,7 @@ impl<S: Side> World<S> {
     fn deliver(&mut self, message: Message) {
         match message {
             Message::ToSession(session, message) => {
-                let answer = self.sessions[session].hear(&message, self.play.now);
+                let answer = self.sessions[session].receive(&message, self.play.now);
                 let reservation = message.reservation().expect("no alert is sent");
                 self.net.push(Message::ToAgent(AgentInput::Told { reservation, answer }, session));
             }

@@ -8,7 +8,7 @@ fn a_reservation_goes_from_reserved_to_free() {
     assert_eq!(play.wants(), "announce free 1 idle since 0");
     assert_eq!(play.reserve(1, 1), "Reserved(1) -> reserved");
     assert_eq!(play.wants(), "tell reserved 1, announce free 0 idle since 0");
-    assert_eq!(play.told(1, ReservationReply::Held), "Offered(1)");
+    assert_eq!(play.replied(1, ReservationReply::Held), "Offered(1)");
     assert_eq!(play.wants(), "announce free 0 idle since 0");
     assert_eq!(play.errand(1, ReservationCommand::Engage), "Engaged(1) -> done Engage");
     play.at(9);
@@ -21,7 +21,7 @@ fn the_idle_time_restarts_at_an_assignment_and_while_an_offer_is_open() {
     let mut play = Play::ready(2);
     play.at(5);
     play.reserve(1, 1);
-    play.told(1, ReservationReply::Held);
+    play.replied(1, ReservationReply::Held);
     assert_eq!(play.wants(), "announce free 1 idle since 5");
     play.errand(1, ReservationCommand::Release);
     assert_eq!(play.wants(), "announce free 2 idle since 0");
@@ -37,7 +37,7 @@ fn capacity_is_never_reserved_twice() {
     play.reserve(1, 1);
     play.reserve(2, 2);
     assert_eq!(play.reserve(3, 3), "refused: AtCapacity");
-    play.told(1, ReservationReply::Denied);
+    play.replied(1, ReservationReply::Denied);
     assert_eq!(play.reserve(3, 3), "Reserved(3) -> reserved");
 }
 
@@ -87,9 +87,9 @@ fn a_lower_capacity_keeps_existing_reservations_and_blocks_new_ones() {
 fn outdated_replies_and_commands_change_nothing() {
     let mut play = Play::ready(2);
     play.reserve(1, 1);
-    play.told(1, ReservationReply::Held);
+    play.replied(1, ReservationReply::Held);
     play.errand(1, ReservationCommand::Engage);
-    assert_eq!(play.told(1, ReservationReply::Denied), "", "an old denial does not end a chat");
+    assert_eq!(play.replied(1, ReservationReply::Denied), "", "an old denial does not end a chat");
     assert_eq!(play.errand(1, ReservationCommand::Engage), "-> done Engage");
     play.errand(1, ReservationCommand::Release);
     assert_eq!(
@@ -110,13 +110,13 @@ fn outdated_replies_and_commands_change_nothing() {
 fn a_denied_reservation_can_be_engaged_only_if_capacity_is_free() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
-    play.told(1, ReservationReply::Denied);
+    play.replied(1, ReservationReply::Denied);
     assert_eq!(play.errand(1, ReservationCommand::Engage), "Engaged(1) -> done Engage");
     assert_eq!(play.day.free(), 0);
     play.errand(1, ReservationCommand::Release);
 
     play.reserve(2, 2);
-    play.told(2, ReservationReply::Denied);
+    play.replied(2, ReservationReply::Denied);
     play.reserve(3, 3);
     assert_eq!(
         play.errand(2, ReservationCommand::Engage),
@@ -133,7 +133,7 @@ fn a_denied_reservation_can_be_engaged_only_if_capacity_is_free() {
 fn an_overdue_reservation_is_freed_only_after_its_session_denied_it() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
-    play.told(1, ReservationReply::Held);
+    play.replied(1, ReservationReply::Held);
     assert_eq!(play.next_wake_second(), Some(35), "30 s for the offer and 5 s for clock skew");
     play.at(34);
     play.presence.seen("desk", play.now);
@@ -141,9 +141,9 @@ fn an_overdue_reservation_is_freed_only_after_its_session_denied_it() {
     play.at(35);
     assert_eq!(play.wants(), "ask holds 1, announce free 0 idle since 0");
     assert_eq!(play.clock(), "", "a timer does not free it");
-    assert_eq!(play.told(1, ReservationReply::Held), "");
+    assert_eq!(play.replied(1, ReservationReply::Held), "");
     assert_eq!(play.wants(), "ask holds 1, announce free 0 idle since 0");
-    assert_eq!(play.told(1, ReservationReply::Denied), "Released(1, Denied)");
+    assert_eq!(play.replied(1, ReservationReply::Denied), "Released(1, Denied)");
     assert_eq!(play.wants(), "announce free 1 idle since 0");
 }
 
@@ -151,7 +151,7 @@ fn an_overdue_reservation_is_freed_only_after_its_session_denied_it() {
 fn an_engaged_reservation_is_freed_when_its_session_is_lost() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
-    play.told(1, ReservationReply::Held);
+    play.replied(1, ReservationReply::Held);
     play.errand(1, ReservationCommand::Engage);
     play.presence.connected("desk", play.now);
     play.at(34);
@@ -163,11 +163,11 @@ fn an_engaged_reservation_is_freed_when_its_session_is_lost() {
     assert_eq!(play.next_wake_second(), Some(35));
     play.at(35);
     assert_eq!(play.wants(), "rarely ask holds 1, announce free 0 idle since 0");
-    assert_eq!(play.told(1, ReservationReply::Held), "", "it is still in use");
-    assert_eq!(play.told(1, ReservationReply::Denied), "", "an answer to an older question");
-    assert_eq!(play.told(1, ReservationReply::NotHeld), "Released(1, Denied)");
+    assert_eq!(play.replied(1, ReservationReply::Held), "", "it is still in use");
+    assert_eq!(play.replied(1, ReservationReply::Denied), "", "an answer to an older question");
+    assert_eq!(play.replied(1, ReservationReply::NotHeld), "Released(1, Denied)");
     assert_eq!(play.day.free(), 1);
-    assert_eq!(play.told(1, ReservationReply::NotHeld), "", "the same answer again");
+    assert_eq!(play.replied(1, ReservationReply::NotHeld), "", "the same answer again");
 }
 
 #[test]

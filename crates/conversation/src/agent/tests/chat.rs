@@ -97,7 +97,8 @@ fn center() -> Center {
 
 impl Side for Chat {
     fn new(index: u8, _: bool) -> Self {
-        let (session, now) = (Session::new(SessionId([index; 16])), Time(1_000_000));
+        let session = Session::new(SessionId([index; 16]));
+        let now = Time(1_000_000);
         let presence = Presence::opened(now);
         let mut chat = Self { session, presence, center: center(), asked: 0, current: None };
         let birth = SessionInit {
@@ -157,7 +158,7 @@ impl Side for Chat {
         }
     }
 
-    fn hear(&mut self, message: &FromAgent, now: Time) -> ReservationReply {
+    fn receive(&mut self, message: &FromAgent, now: Time) -> ReservationReply {
         self.decide(&Input::Agent(message.clone()), now).expect("every question of a journal has an answer")
     }
 

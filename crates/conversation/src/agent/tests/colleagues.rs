@@ -136,9 +136,11 @@ impl World {
         let Err(Refusal::NeedsCapacity(demand)) = self.preview(&Input::Request(request.clone())) else {
             return self.deliver(Message::Request(request));
         };
-        let (session, queue) = (self.session.session.id(), demand.queue);
+        let session = self.session.session.id();
+        let queue = demand.queue;
         let pull = Pull { session, request: id, queue, weight: demand.weight, allowance: 0 };
-        let (id, journal) = (pull.reservation(&demand.agent), &mut self.journals[index(&demand.agent)]);
+        let id = pull.reservation(&demand.agent);
+        let journal = &mut self.journals[index(&demand.agent)];
         journal.ask(AgentAct::Pull(pull));
         if let Some(known) = journal.day.held().get(&id) {
             let act = request.act.with_capacity(Some(PullReservation { id, deadline: known.held.deadline }));
@@ -151,7 +153,8 @@ impl World {
             Message::Request(request) if self.session.events.iter().any(|event| request.is_of(event)) => {}
             Message::Request(request) => self.session.input(&Input::Request(request)),
             Message::ToSession(agent, message) => {
-                let (reservation, input) = (message.reservation().unwrap(), Input::Agent(message));
+                let reservation = message.reservation().unwrap();
+                let input = Input::Agent(message);
                 let answer = self.preview(&input).unwrap().told.unwrap();
                 self.session.input(&input);
                 self.net.push(Message::ToAgent(agent, AgentInput::Told { reservation, answer }));

@@ -87,7 +87,7 @@ impl Play {
                 let _ = write!(text, "-> done {errand:?}");
             }
             AgentReceipt::Answer(other) => {
-                let _ = write!(text, "-> {}", told(&other));
+                let _ = write!(text, "-> {}", describe(&other));
             }
         }
         text.trim_end().to_owned()
@@ -113,7 +113,8 @@ impl Play {
     }
 
     fn propose(&mut self, reservation: u128, session: u8, terms: Terms) -> String {
-        let (session, deadline) = (SessionId([session; 16]), self.now.plus(30_000));
+        let session = SessionId([session; 16]);
+        let deadline = self.now.plus(30_000);
         self.put(&AgentInput::Reserve {
             reservation: ReservationId(reservation),
             session,
@@ -123,7 +124,7 @@ impl Play {
         })
     }
 
-    fn told(&mut self, reservation: u128, answer: ReservationReply) -> String {
+    fn replied(&mut self, reservation: u128, answer: ReservationReply) -> String {
         self.put(&AgentInput::Told { reservation: ReservationId(reservation), answer })
     }
 
@@ -148,8 +149,8 @@ impl Play {
                     format!("announce free {free} idle since {}", idle_since.since(Time(1_000_000)) / 1_000)
                 }
                 AgentEffect::Gone => "gone".into(),
-                AgentEffect::Tell { message, .. } => told(&message),
-                AgentEffect::Check { message, .. } => format!("rarely {}", told(&message)),
+                AgentEffect::Tell { message, .. } => describe(&message),
+                AgentEffect::Check { message, .. } => format!("rarely {}", describe(&message)),
                 AgentEffect::SealDay => "seal".into(),
             }
         });
@@ -182,7 +183,7 @@ fn show(what: &AgentEventKind) -> String {
     }
 }
 
-fn told(message: &FromAgent) -> String {
+fn describe(message: &FromAgent) -> String {
     match message {
         FromAgent::Reserved { reservation, .. } => format!("tell reserved {}", reservation.0),
         FromAgent::GaveUp { reservation, .. } => format!("tell gave up {}", reservation.0),

@@ -12,7 +12,8 @@ fn play(missed_max: u32, cooldown: u64) -> Play {
 }
 
 fn time_out(play: &mut Play, reservation: u128) -> String {
-    let (reservation, errand) = (ReservationId(reservation), ReservationCommand::Release);
+    let reservation = ReservationId(reservation);
+    let errand = ReservationCommand::Release;
     play.put(&AgentInput::Errand { reservation, errand, missed: true })
 }
 

@@ -67,12 +67,12 @@ fn a_sign_out_gives_up_offers_and_chats_but_only_their_sessions_release_them() {
     for id in 1..=3 {
         play.reserve(id, u8::try_from(id).unwrap());
     }
-    play.told(2, ReservationReply::Held);
+    play.replied(2, ReservationReply::Held);
     play.errand(3, ReservationCommand::Engage);
     assert_eq!(play.sign_out("desk"), "SignedOut(desk)");
     assert_eq!(play.wants(), "tell gave up 1, tell gave up 2, tell left 3, gone");
-    assert_eq!(play.told(1, ReservationReply::Noted), "", "a release will follow");
-    assert_eq!(play.told(1, ReservationReply::Denied), "Released(1, Denied)");
+    assert_eq!(play.replied(1, ReservationReply::Noted), "", "a release will follow");
+    assert_eq!(play.replied(1, ReservationReply::Denied), "Released(1, Denied)");
     assert_eq!(play.errand(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
     assert_eq!(play.wants(), "tell left 3, gone");
     assert_eq!(
@@ -106,7 +106,7 @@ fn losing_a_queue_gives_up_its_offers_but_keeps_its_chats() {
     play.reserve(1, 1);
     play.errand(1, ReservationCommand::Engage);
     play.reserve(2, 2);
-    play.told(2, ReservationReply::Held);
+    play.replied(2, ReservationReply::Held);
     let queues = vec!["other".into()];
     play.ask(AgentAct::SignIn { device: "desk".into(), capacity: 3, queues });
     assert_eq!(play.wants(), "tell gave up 2, announce free 1 idle since 0");

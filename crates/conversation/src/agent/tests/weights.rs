@@ -9,14 +9,16 @@ use crate::agent::event::{Held, Pull, Stage, WorkbinAlert};
 
 impl Play {
     fn invite(&mut self, reservation: u128, session: u8, weight: u32) -> String {
-        let (reservation, deadline) = (ReservationId(reservation), self.now.plus(30_000));
+        let reservation = ReservationId(reservation);
+        let deadline = self.now.plus(30_000);
         let invitation = Invitation { reservation, queue: "other".into(), deadline, weight, consult: Seq(7) };
         self.put(&AgentInput::Invite { session: SessionId([session; 16]), invitation })
     }
 
     /// The reservation's id, or the rejection.
     fn pull(&mut self, request: &str, session: u8, weight: u32, allowance: u32) -> Result<u128, String> {
-        let (session, request) = (SessionId([session; 16]), MessageId(request.into()));
+        let session = SessionId([session; 16]);
+        let request = MessageId(request.into());
         let pull = Pull { session, request, queue: "other".into(), weight, allowance };
         let id = pull.reservation(self.day.agent()).0;
         let result = self.ask(AgentAct::Pull(pull));
@@ -88,7 +90,7 @@ fn a_pull_is_idempotent_and_only_the_overdue_check_frees_it() {
     assert_eq!(play.wants(), "announce free 0 idle since 0");
     play.at(15);
     assert!(play.wants().starts_with(&format!("ask holds {id}")));
-    play.told(id, ReservationReply::NotHeld);
+    play.replied(id, ReservationReply::NotHeld);
     assert_eq!(play.pull("p", 1, 1, 0), Err("refused: Over".into()));
     assert!(play.pull("q", 2, 1, 0).is_ok());
     play.sign_out("desk");
@@ -132,7 +134,7 @@ fn external_work_displaces_the_offers_that_no_longer_fit_and_expires() {
     for id in 1..=3 {
         play.at(id.into());
         play.offer(id.into(), id, 1);
-        play.told(id.into(), ReservationReply::Held);
+        play.replied(id.into(), ReservationReply::Held);
     }
     play.errand(3, ReservationCommand::Engage);
     assert_eq!(play.busy("call", Some(1), 10), "BusySet(call, 1)");
@@ -237,7 +239,7 @@ fn run(play: &mut Play, known: &mut Vec<u128>, step: &Step) {
         Step::Pull(session, weight, extra) => {
             play.pull(&id.to_string(), *session, *weight, *extra).err().unwrap_or_default()
         }
-        Step::Told(at, reply) => play.told(earlier(at), *reply),
+        Step::Told(at, reply) => play.replied(earlier(at), *reply),
         Step::Errand(at, command) => play.errand(earlier(at), *command),
         Step::Busy(work, weight) => play.busy(&work.to_string(), Some(*weight), 30),
         Step::EndBusy(work) => play.ask(AgentAct::EndBusy { work: work.to_string() }),

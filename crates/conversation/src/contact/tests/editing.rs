@@ -21,10 +21,8 @@ fn rejected_field<T>(result: Result<T, ContactError>) -> &'static str {
 
 #[test]
 fn a_split_restores_both_contacts() {
-    let (one, two) = (
-        with(1, &[("city", "Bonn"), ("plan", "gold")]),
-        with(2, &[("city", "Rome"), ("plan", "free"), ("pet", "cat")]),
-    );
+    let one = with(1, &[("city", "Bonn"), ("plan", "gold")]);
+    let two = with(2, &[("city", "Rome"), ("plan", "free"), ("pet", "cat")]);
     let mut rows = Rows::of(&[one.clone(), two.clone()]);
     rows.merge(1, 2, &[("city", "Rome")]);
     let merged = rows.read(1);
@@ -68,7 +66,8 @@ fn a_member_takes_its_own_members_along() {
 fn invalid_merges_and_splits_are_rejected() {
     let mut rows = Rows::of(&(0..18).map(|number| with(number, &[])).collect::<Vec<_>>());
     (1..=16).for_each(|number| rows.merge(0, number, &[]));
-    let (full, other) = (rows.read(0), rows.read(17));
+    let full = rows.read(0);
+    let other = rows.read(17);
     assert_eq!(merge(&other, &other, &map(&[]), REQUEST), Err(ContactError::SameContact));
     assert_eq!(rejected_field(merge(&full, &other, &map(&[]), REQUEST)), "members");
     assert_eq!(rejected_field(merge(&other, &full, &map(&[]), REQUEST)), "members");

@@ -12,7 +12,8 @@ fn selected(identifiers: &[Identifier], candidates: &[Contact]) -> Option<(Conta
 
 #[test]
 fn the_strongest_identifier_with_candidates_decides() {
-    let (mail, number) = (email("ann@example.com"), phone("+49301234567"));
+    let mail = email("ann@example.com");
+    let number = phone("+49301234567");
     let candidates = [contact(1, std::slice::from_ref(&number)), contact(2, std::slice::from_ref(&mail))];
     assert_eq!(selected(&[mail, number.clone()], &candidates), Some((id(2), false)));
     assert_eq!(selected(&[email("new@example.com"), number], &candidates), Some((id(1), false)));
@@ -53,7 +54,8 @@ fn a_typed_email_never_leads_to_a_verified_link() {
 
 #[test]
 fn a_conversation_links_to_the_member_that_matched() {
-    let (first, second) = (email("a@example.com"), email("b@example.com"));
+    let first = email("a@example.com");
+    let second = email("b@example.com");
     let mut rows = Rows::of(&[contact(1, &[first]), contact(2, std::slice::from_ref(&second))]);
     rows.merge(1, 2, &[]);
     let mut merged = rows.read(1);

@@ -113,7 +113,8 @@ impl Session {
             self.files.pop_front();
         }
         let is_customers = matches!(event.by, Actor::Party(party) if !self.is_of_staff(party));
-        let (by, audience) = (event.by.clone(), event.audience);
+        let by = event.by.clone();
+        let audience = event.audience;
         self.files.push_back(SharedFile { seq: event.seq, by, audience, bytes, is_customers });
     }
 

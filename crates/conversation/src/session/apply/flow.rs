@@ -21,7 +21,9 @@ impl Session {
                 if entered.prefer.is_some() {
                     self.line.prefer.clone_from(&entered.prefer);
                 }
-                let (flow, seq, request) = (entered.flow.clone(), event.seq, entered.request.clone());
+                let flow = entered.flow.clone();
+                let seq = event.seq;
+                let request = entered.request.clone();
                 let bot = entered.bot.clone().map(|name| BotState {
                     name,
                     party: PartyId(self.next_party),

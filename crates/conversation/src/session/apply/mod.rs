@@ -23,7 +23,8 @@ impl Session {
         self.apply_center(event);
         self.apply_messaging(event);
         self.apply_corrections(event);
-        let (before, had_reply) = (self.inbox_facts(), self.waits.replied_at().is_some());
+        let before = self.inbox_facts();
+        let had_reply = self.waits.replied_at().is_some();
         self.apply_follow_up(event);
         self.apply_deadlines(event, had_reply);
         self.apply_inbox(event, before);

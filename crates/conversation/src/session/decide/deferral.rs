@@ -25,8 +25,10 @@ impl Session {
         if !self.may_defer(rules) {
             return None;
         }
-        let (step, world) = (self.custom_step(rules), self.world(rules));
-        let (is_new, is_async) = (self.line.place.is_none(), rules.service.asynchronous.enabled);
+        let step = self.custom_step(rules);
+        let world = self.world(rules);
+        let is_new = self.line.place.is_none();
+        let is_async = rules.service.asynchronous.enabled;
         let is_served_late = !is_new
             && !is_async
             && rules.service.at_closing == AtClosing::Serve
@@ -213,7 +215,8 @@ impl DecisionBuilder<'_> {
 
     /// The closed text for a conversation that waits: it promises a reply.
     pub(super) fn closed_text(&mut self) -> String {
-        let (service, center) = (self.rules.service, self.rules.center);
+        let service = self.rules.service;
+        let center = self.rules.center;
         let is_customized =
             service.is_customized(ServiceText::Closed) && !service.texts.closed.text([]).trim().is_empty();
         let text =

@@ -186,7 +186,8 @@ impl Session {
     /// Extends the decision on a customer's message with its effect as an answer.
     fn with_answer(&self, decision: Decision, rules: &DecisionContext<'_>, now: Time) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
-        let (mut answer, mut file) = (None, None);
+        let mut answer = None;
+        let mut file = None;
         for Draft { by, audience, what, .. } in decision.drafts {
             if let EventKind::Message { text, .. } = &what {
                 answer = Some(text.clone());
@@ -296,9 +297,9 @@ impl Session {
                 builder.dismiss(caller, (disposition.as_deref(), note.as_deref()), *is_spam)?;
             }
             Act::Disposition { code } => builder.disposition(caller, code)?,
-            Act::Answer { seq, result, keep } => builder.on_step_response(caller, (*seq, result), keep)?,
+            Act::Answer { seq, result, keep } => builder.on_step_response(caller, *seq, result, keep)?,
             Act::Turn { party, seq, acts, done } => {
-                builder.on_bot_turn(caller, (*party, *seq), acts, done.as_deref())?;
+                builder.on_bot_turn(caller, *party, *seq, acts, done.as_deref())?;
             }
             Act::RemoveFile { file } => builder.remove_file(caller, *file)?,
             Act::Identified(link) => builder.identified(caller, link)?,
@@ -452,7 +453,8 @@ impl<'a> Caller<'a> {
 
 impl<'a> DecisionBuilder<'a> {
     fn new(state: &'a Session, rules: &'a DecisionContext<'a>, now: Time) -> Self {
-        let (drafts, template_failures) = (Vec::new(), Vec::new());
+        let drafts = Vec::new();
+        let template_failures = Vec::new();
         Self {
             state: Cow::Borrowed(state),
             rules,

@@ -311,7 +311,8 @@ impl DecisionBuilder<'_> {
             Due::Away(party, handed) => self.mark_away(party, handed),
             Due::Back(party) => self.party_event(party, EventKind::Back(party)),
             Due::Absent(party) => {
-                let (reason, then) = (LeaveReason::Absent, AfterLeave::Keep);
+                let reason = LeaveReason::Absent;
+                let then = AfterLeave::Keep;
                 self.party_event(party, EventKind::Left { party, reason, then });
             }
             Due::OfferLapse => self.withdraw(OfferEnd::TimedOut),

@@ -15,7 +15,8 @@ impl Session {
     /// call this only to send the request.
     #[must_use]
     pub fn identify_request(&self, center: &Center) -> Identify {
-        let (birth, mut attributes) = (self.birth.as_deref(), self.identifying_attributes());
+        let birth = self.birth.as_deref();
+        let mut attributes = self.identifying_attributes();
         if !matches!(self.customer_nick(), "" | DEFAULT_NICK) {
             attributes.entry(NAME_ATTRIBUTE.to_owned()).or_insert_with(|| self.customer_nick().to_owned());
         }

@@ -203,7 +203,9 @@ impl Session {
         let part = |key: &str| own.request.get(key).cloned().unwrap_or_default();
         if own.request.contains_key(MAIL) {
             let by = rules.center.mail.clone()?;
-            let (to, subject, text) = (part(MAIL), part("subject"), part("text"));
+            let to = part(MAIL);
+            let subject = part("subject");
+            let text = part("text");
             let email = Email { by, to, subject, text, transcript: Vec::new() };
             return Some((OutboundRequest::Email(Box::new(email)), within));
         }

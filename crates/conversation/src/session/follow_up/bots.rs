@@ -142,7 +142,8 @@ impl Session {
             EventKind::Disposition { code } => code == SOLVED && self.author(&event.by) == Author::BotAgent,
             _ => false,
         };
-        let (is_built_in, bot) = (self.has_lookup(), &mut self.follow_up.exchange.bot);
+        let is_built_in = self.has_lookup();
+        let bot = &mut self.follow_up.exchange.bot;
         // Dialogflow and Lex also end with this result after a fallback or a mere greeting.
         let is_plausible =
             !bot.has_missed && (bot.answer >= Some(BotAnswer::Given) || bot.response.is_some());

@@ -107,7 +107,8 @@ impl Session {
     /// Tracks a message of a bot or an API key, after the dialog has judged it.
     pub(super) fn track_program_reply(&mut self, event: &Event, reply: BotReply) {
         let exchange = &self.follow_up.exchange;
-        let (judged, has_only_greeted) = (exchange.bot.answer, exchange.has_only_greeted);
+        let judged = exchange.bot.answer;
+        let has_only_greeted = exchange.has_only_greeted;
         if judged.is_some()
             && exchange.has_asked
             && !self.waits.remembers_request()
@@ -212,7 +213,8 @@ impl Session {
         if self.waits.is_tracked || self.follow_up.customer.is_none() {
             return;
         }
-        let (exchange, deadlines) = (&self.follow_up.exchange, &self.deadlines);
+        let exchange = &self.follow_up.exchange;
+        let deadlines = &self.deadlines;
         let inbox = self.inbox.current.as_deref();
         let in_inbox = inbox.and_then(|inbox| inbox.wait).filter(|wait| wait.is_customers);
         let otherwise = if self.follow_up.first_reply.is_some() { self.last_talk } else { self.born_at };

@@ -83,7 +83,8 @@ impl Session {
     }
 
     fn track_failure(&mut self, target: TargetId, message: Seq, now: Time) {
-        let (kind, state) = (self.kind_of(target), &mut self.follow_up);
+        let kind = self.kind_of(target);
+        let state = &mut self.follow_up;
         match kind {
             Some(TargetKind::Channel) if !state.automatic.contains(&message) => {
                 remember(&mut state.failed, message);

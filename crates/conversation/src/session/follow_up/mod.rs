@@ -253,7 +253,8 @@ impl Session {
             self.follow_up.verdict =
                 Some(if is_unanswered { ClosedAs::Unanswered } else { ClosedAs::Answered });
         }
-        let (reason, since) = (self.follow_up_reason(), self.listed_since());
+        let reason = self.follow_up_reason();
+        let since = self.listed_since();
         match (reason, self.follow_up.entry.as_deref_mut().filter(|entry| entry.is_open)) {
             (Some(reason), Some(entry)) => {
                 entry.reason = reason;
@@ -465,7 +466,8 @@ impl Session {
             if step == survey::COMMENT {
                 state.survey_end = Some((event.at, event.seq));
             }
-            let (pending, is_single) = (state.exchange.pending.take(), state.exchange.is_single);
+            let pending = state.exchange.pending.take();
+            let is_single = state.exchange.is_single;
             if pending >= Some(Wording::Statement)
                 && (is_complaint || UNANSWERED_RESULTS.contains(&result.as_str()))
                 || pending == Some(Wording::Question) && (!is_single || result == ANSWERED)

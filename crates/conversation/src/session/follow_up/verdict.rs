@@ -52,7 +52,8 @@ impl Session {
 
     /// Whether the customer relies on a person's later reply, so that a bot's answer needs their confirmation.
     pub(in crate::session) fn is_reply_promised(&self, rules: &DecisionContext<'_>) -> bool {
-        let (service, features) = (rules.service, rules.features());
+        let service = rules.service;
+        let features = rules.features();
         // Outside opening hours the widget's form makes the promise, before the conversation exists.
         let is_closed = || {
             let hours = rules.center.hours_of(service).filter(|_| self.first_reply().is_none());

@@ -41,7 +41,8 @@ impl Planned {
         let is_internal = field.contains('.') && !field.starts_with("data.customer.");
         let audience =
             if is_internal && event.audience == Audience::All { Audience::Staff } else { event.audience };
-        let (state, field) = (state.fields_holding(field, text), Some(field.to_owned()));
+        let state = state.fields_holding(field, text);
+        let field = Some(field.to_owned());
         Self { redaction: MessageRedacted { seq: event.seq, ranges, field, state }, audience }
     }
 }
@@ -69,8 +70,11 @@ impl<'a> CopyFinder<'a> {
     /// `state` is the conversation's latest.
     #[must_use]
     pub fn new(state: &'a Session, originals: &'a [Planned]) -> Self {
-        let (programs, secrets, fields) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
-        let (copies, inheritable) = (Vec::new(), Vec::new());
+        let programs = BTreeSet::new();
+        let secrets = BTreeSet::new();
+        let fields = BTreeSet::new();
+        let copies = Vec::new();
+        let inheritable = Vec::new();
         Self {
             state,
             originals,
@@ -141,7 +145,8 @@ impl<'a> CopyFinder<'a> {
     }
 
     fn read_original(&mut self, event: &Event) {
-        let (originals, mut others) = (self.originals, Vec::new());
+        let originals = self.originals;
+        let mut others = Vec::new();
         for (name, text) in event.what.text_fields() {
             match originals.iter().find(|original| original.redaction.field_name() == name) {
                 Some(original) => {
@@ -175,7 +180,8 @@ impl<'a> CopyFinder<'a> {
     }
 
     fn search_userdata(&mut self, event: &Event) {
-        let (answer, originals) = (self.answer.take(), self.originals);
+        let answer = self.answer.take();
+        let originals = self.originals;
         for (name, value) in event.what.text_fields() {
             // This also finds the answer of a message that was redacted without its copies.
             let is_saved = answer.as_ref().is_some_and(|(text, _)| may_hide(text, &value));

@@ -35,7 +35,8 @@ pub(crate) fn apply<'a>(request: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActR
     if masks.is_empty() {
         return (Cow::Borrowed(request), MaskReport::default());
     }
-    let (mut masked, mut masker) = (request.clone(), Masker { masks, report: MaskReport::default() });
+    let mut masked = request.clone();
+    let mut masker = Masker { masks, report: MaskReport::default() };
     masked.act.texts_mut(|field, text| masker.visit(field, text));
     (Cow::Owned(masked), masker.report)
 }

@@ -37,7 +37,8 @@ fn served(files: Option<Files>) -> Play {
 fn only_the_customers_files_count_against_the_quota() {
     let mut play =
         served(Some(Files { count: 2, largest: 100, together: 150, keep: None, ..Files::default() }));
-    let (ann, eve) = (play.by("customer"), play.by("eve"));
+    let ann = play.by("customer");
+    let eve = play.by("eve");
     play.ask(ann.clone(), photo(1, 100));
     play.ask(eve.clone(), photo(2, 100));
     assert_eq!(play.session.files_sent(), FilesSent { count: 1, bytes: 100 });
@@ -85,7 +86,8 @@ fn a_customer_may_have_to_wait_for_an_agent() {
 #[test]
 fn the_sender_or_staff_can_delete_a_file_which_frees_its_quota() {
     let mut play = served(None);
-    let (ann, eve) = (play.by("customer"), play.by("eve"));
+    let ann = play.by("customer");
+    let eve = play.by("eve");
     play.ask(ann.clone(), photo(1, 100));
     let first = play.session.seq();
     play.ask(eve.clone(), photo(2, 100));

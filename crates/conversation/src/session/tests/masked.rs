@@ -55,13 +55,16 @@ fn acts() -> Vec<(&'static str, Act)> {
 }
 
 #[track_caller]
-fn expect_clean(events: &[Event], said: &str) {
+fn expect_clean(events: &[Event], output: &str) {
     for event in events {
         let mut bytes = Vec::new();
         encode_event(event, &mut bytes);
         let stored = String::from_utf8_lossy(&bytes).replace(' ', "");
         for number in [CARD, "DE89370400440532013000"] {
-            assert!(!stored.contains(number) && !said.replace(' ', "").contains(number), "{event:?} {said}");
+            assert!(
+                !stored.contains(number) && !output.replace(' ', "").contains(number),
+                "{event:?} {output}"
+            );
         }
     }
 }
@@ -70,27 +73,29 @@ fn expect_clean(events: &[Event], said: &str) {
 fn no_act_stores_or_previews_an_unmasked_number() {
     let mut play = play(Start::Served);
     for (who, act) in acts() {
-        let (before, printed) = (play.events.len(), format!("{act:?}"));
+        let before = play.events.len();
+        let printed = format!("{act:?}");
         assert!(!printed.contains("1111") && !printed.contains("DE89"), "{printed}");
         let shown = !matches!(act, Act::Typing { .. });
         play.ask(play.by(who), act);
-        assert_eq!(play.events.len() > before, shown, "{printed} {}", play.said);
+        assert_eq!(play.events.len() > before, shown, "{printed} {}", play.output);
         if let Some(first) = play.events.get(before) {
             let note = play.events[before..].iter().map(|event| event.masked).sum::<u32>();
             assert!(note > 0 && (first.masked > 0 || printed.starts_with("Conclude")), "{printed}");
         }
     }
-    assert!(play.said.contains("it is *"), "{}", play.said);
-    expect_clean(&play.events, &play.said);
+    assert!(play.output.contains("it is *"), "{}", play.output);
+    expect_clean(&play.events, &play.output);
 }
 
 #[test]
 fn the_creation_of_a_conversation_is_masked() {
     let mut play = play(Start::Unborn);
     let birth = SessionInit { contact: data("a"), data: data("customer.a"), ..birth() };
-    let (customer, text) = (Some(sentence(CARD)), Some(format!("{CARD} or {IBAN}")));
+    let customer = Some(sentence(CARD));
+    let text = Some(format!("{CARD} or {IBAN}"));
     play.ask(play.by("customer"), Act::Create { birth: Box::new(birth), customer, text });
-    expect_clean(&play.events, &play.said);
+    expect_clean(&play.events, &play.output);
     let masked = |is: fn(&EventKind) -> bool| {
         play.events.iter().find(|event| is(&event.what)).map(|event| event.masked)
     };
@@ -110,7 +115,7 @@ fn keys_are_masked_stay_distinct_and_can_be_removed() {
     assert_eq!(stored(&play, "customer.************1111~2").as_deref(), Some("b"));
     play.ask(play.by("customer"), Act::Data { set: BTreeMap::new(), remove: vec![keys[1].into()] });
     assert_eq!(stored(&play, "customer.************1111"), None);
-    expect_clean(&play.events, &play.said);
+    expect_clean(&play.events, &play.output);
 }
 
 /// The pattern shortens its matches, so each of these acts would fit if it were masked first.

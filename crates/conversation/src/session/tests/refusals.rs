@@ -187,7 +187,7 @@ fn input_exactly_at_the_limits_is_accepted() {
         play.ask(play.by("eve"), data(&format!("staff.k{at:03}"), "x".repeat(600)));
         play.pass(play.now.plus(50));
     }
-    assert_eq!((play.said.as_str(), play.session.data().len()), ("", limits::DATA_KEYS));
+    assert_eq!((play.output.as_str(), play.session.data().len()), ("", limits::DATA_KEYS));
     assert_eq!(refused(&play, play.by("eve"), data("staff.more", "")), too_large("data", limits::DATA_KEYS));
     let big = data("staff.k000", "x".repeat(10_000));
     assert_eq!(refused(&play, play.by("eve"), big), too_large("data", limits::DATA_BYTES));
@@ -201,7 +201,7 @@ fn the_number_of_parties_is_limited() {
     for _ in 2..limits::PARTIES {
         play.script("+1s crm invites");
     }
-    assert_eq!(play.said, "");
+    assert_eq!(play.output, "");
     let one_more = join(Role::Customer, None, Audience::All);
     assert_eq!(refused(&play, play.by("crm"), one_more), too_large("parties", limits::PARTIES));
 }

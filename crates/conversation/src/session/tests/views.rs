@@ -32,7 +32,7 @@ fn a_coach_is_seen_by_staff_only() {
     sees(&play, "eve", staff);
     sees(&play, "sam", staff);
     assert_eq!(
-        play.said,
+        play.output,
         "0:13 refused: this role may not do that\n0:15 refused: there is no such party in this session\n"
     );
 }
@@ -61,7 +61,7 @@ fn a_silent_supervisor_is_seen_by_supervisors_only() {
          0:40 - back 3 [Supervisors]
          0:41 3 left 3 Own [Supervisors]",
     );
-    assert_eq!(play.said, "0:13 refused: there is no such party in this session\n");
+    assert_eq!(play.output, "0:13 refused: there is no such party in this session\n");
 }
 
 #[test]

@@ -31,7 +31,8 @@ pub struct WaitHistory<T> {
 impl<T: Copy> WaitHistory<T> {
     /// Call it after each event, with that event's author. `service` tells which form fields hold a question.
     pub fn observe(&mut self, session: &Session, service: Option<&Service>, author: T) {
-        let (waits, is_open) = (&session.waits, session.phase == Phase::Online);
+        let waits = &session.waits;
+        let is_open = session.phase == Phase::Online;
         self.are_requests_final |= !is_open;
         self.observe_requests(session, service);
         for turn in waits.turns.iter().filter(|turn| turn.kind == TurnKind::Answer) {

@@ -155,7 +155,8 @@ fn sample(what: AgentEventKind) -> AgentEvent {
 
 /// Events that require storage level 3.
 fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
-    let (reservation, session) = (ReservationId(0xfeed_beef), SessionId([9; 16]));
+    let reservation = ReservationId(0xfeed_beef);
+    let session = SessionId([9; 16]);
     let details = ExternalWork { weight: 2, until: Time(77) };
     let reserved = |terms| AgentEventKind::Reserved {
         reservation,
@@ -285,7 +286,8 @@ fn level_3_day() -> AgentDay {
 
 #[test]
 fn every_kind_of_event_matches_its_golden_line() {
-    let (samples, unknown) = (samples(), AgentEventKind::Unknown(UnknownEvent(Vec::new())));
+    let samples = samples();
+    let unknown = AgentEventKind::Unknown(UnknownEvent(Vec::new()));
     assert_covers::<Store, _>(samples.iter().map(|(_, event)| &event.what).chain([&unknown]));
     assert_golden("agent_event_v1.hex", &samples, bytes, |row| decode_agent_event(Seq(3), row));
 }

@@ -12,7 +12,8 @@ const RESERVATION: ReservationId = ReservationId(0xfeed_beef);
 
 /// Event kinds from earlier releases that have gained fields or values at level 3.
 fn extended() -> Vec<(&'static str, EventKind)> {
-    let (reservation, queue) = (RESERVATION, || "support".to_owned());
+    let reservation = RESERVATION;
+    let queue = || "support".to_owned();
     let skills = || [("contracts".to_owned(), 3)].into();
     let prefer = Some(Preference { agent: eve(), duration: 120_000 });
     let tiers = vec![Tier { after: 45_000, queue: queue(), skills: skills() }];
@@ -58,11 +59,15 @@ fn extended() -> Vec<(&'static str, EventKind)> {
 }
 
 fn consults() -> Vec<(&'static str, EventKind)> {
-    let (consult, reservation, deadline) = (Seq(5), RESERVATION, Time(99));
-    let (target, mode, note) =
-        (ConsultTarget::Agent(eve()), ConsultMode::Conference, Some("called back".into()));
+    let consult = Seq(5);
+    let reservation = RESERVATION;
+    let deadline = Time(99);
+    let target = ConsultTarget::Agent(eve());
+    let mode = ConsultMode::Conference;
+    let note = Some("called back".into());
     let named = ConsultRequested { target, mode, note, weight: 2, priority: 0, deadline };
-    let (target, mode) = (ConsultTarget::Queue("billing".into()), ConsultMode::Consult);
+    let target = ConsultTarget::Queue("billing".into());
+    let mode = ConsultMode::Consult;
     let queued = ConsultRequested { target, mode, note: None, weight: 0, priority: 5, deadline };
     let offered = ConsultOffered { consult, reservation, agent: eve(), deadline };
     let declined = ConsultOfferEnded { consult, reservation, why: OfferEnd::Declined };

@@ -27,7 +27,9 @@ fn extended() -> Vec<(&'static str, EventKind)> {
         meta: meta.map(Box::new),
     };
     let skipped = MessageMeta { skip: Some(DeliveryReason::ReplyWindowClosed), ..MessageMeta::default() };
-    let (file, name, mime) = ("f1".into(), "a.pdf".into(), "application/pdf".into());
+    let file = "f1".into();
+    let name = "a.pdf".into();
+    let mime = "application/pdf".into();
     let of_file = Some(Box::new(MessageMeta { attachment: Some(Seq(6)), ..meta() }));
     vec![
         ("created-on-channel", EventKind::Created(birth())),
@@ -46,7 +48,8 @@ fn extended() -> Vec<(&'static str, EventKind)> {
 fn deliveries() -> Vec<(&'static str, EventKind)> {
     let added = |target| EventKind::DeliveryTargetAdded(Box::new(DeliveryTargetAdded { id: TARGET, target }));
     let webhook = DeliveryTarget::new(TargetKind::Webhook, "crm", "");
-    let (reason, code) = (Some(DeliveryReason::Unreachable), || Some("131026".to_owned()));
+    let reason = Some(DeliveryReason::Unreachable);
+    let code = || Some("131026".to_owned());
     let failed = DeliveryRecorded {
         reason,
         code: code(),

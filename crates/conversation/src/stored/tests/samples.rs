@@ -41,7 +41,8 @@ fn supervisor() -> Party {
 /// The events of the golden checkpoint, in order.
 fn samples() -> Vec<(&'static str, Event)> {
     let map = |key: &str, value: &str| [(key.to_owned(), value.to_owned())].into();
-    let (reservation, agent) = (ReservationId(0xfeed_beef), AgentId("eve".into()));
+    let reservation = ReservationId(0xfeed_beef);
+    let agent = AgentId("eve".into());
     let birth = SessionInit {
         service: "chat".into(),
         unit: "main".into(),
@@ -122,7 +123,9 @@ fn authors_and_audiences() -> Vec<(&'static str, Event)> {
 /// The join event of an invited customer, whose `holder` field is set.
 fn invited() -> (&'static str, Event) {
     let holder = Some(MessageId("join-1".into()));
-    let (id, role, audience) = (PartyId(1), Role::Customer, Audience::All);
+    let id = PartyId(1);
+    let role = Role::Customer;
+    let audience = Audience::All;
     let party = Party { id, role, nick: "Kim".into(), agent: None, audience, holder };
     ("joined-by-invitation", sample(EventKind::Joined(party)))
 }
@@ -251,7 +254,8 @@ fn all_samples() -> Vec<(String, Event)> {
 
 #[test]
 fn every_kind_of_event_and_notice_matches_its_golden_line() {
-    let (samples, unknown) = (all_samples(), EventKind::Unknown(UnknownEvent(Vec::new())));
+    let samples = all_samples();
+    let unknown = EventKind::Unknown(UnknownEvent(Vec::new()));
     let kinds = || samples.iter().map(|(_, event)| &event.what);
     assert_covers::<Store, _>(kinds().chain([&unknown]));
     let notices =
@@ -281,7 +285,8 @@ fn a_checkpoint_keeps_the_open_question() {
 
 /// A state that sets every optional field that `full_session` leaves empty.
 fn session_with_optional_fields() -> Session {
-    let (mut session, agent) = (full_session(), AgentId("eve".into()));
+    let mut session = full_session();
+    let agent = AgentId("eve".into());
     let bot =
         BotState { name: "faq".into(), party: PartyId(5), turns: [Seq(8), Seq(9)].into(), since: Time(11) };
     let own = CustomStep {
@@ -303,9 +308,12 @@ fn session_with_optional_fields() -> Session {
     let (choices, fields) = (vec![("y".into(), "Yes".into())], vec![("mail".into(), true)]);
     session.question = Some(Box::new(Question { seq: Seq(19), choices, multiple: true, fields }));
     session.present[0].away = Some(Time(20));
-    let (id, role, audience) = (PartyId(6), Role::Agent, Audience::Only(PartyId(4)));
+    let id = PartyId(6);
+    let role = Role::Agent;
+    let audience = Audience::Only(PartyId(4));
     session.past.push_back(Past { id, role, agent: Some(agent.clone()), audience, until: Some(Seq(21)) });
-    let (reservation, errand) = (ReservationId(22), ReservationCommand::Engage);
+    let reservation = ReservationId(22);
+    let errand = ReservationCommand::Engage;
     session.line.outbox.push(Entry {
         reservation,
         agent: agent.clone(),
@@ -323,7 +331,8 @@ fn session_with_files() -> Session {
     let id = FileId { key: 9, sha256: [3; 32], scanned: true }.to_string();
     let mut session = full_session();
     for (seq, audience) in [(101, Audience::All), (102, Audience::Only(PartyId(9)))] {
-        let (name, mime) = ("a.pdf".into(), "application/pdf".into());
+        let name = "a.pdf".into();
+        let mime = "application/pdf".into();
         let what =
             EventKind::Notice(Notice::File { file: id.clone(), name, bytes: 1_234_567, mime, meta: None });
         session.apply(&Event { seq: Seq(seq), audience, ..sample(what) });

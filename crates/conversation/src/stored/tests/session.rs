@@ -150,7 +150,8 @@ fn line() -> impl Strategy<Value = EventKind> {
         option::of(text()),
     );
     let entered = entered.prop_map(|(flow, idle, prefer, request, bot)| {
-        let (idle_alert_after, idle_close_after) = (idle, idle.filter(|idle| idle % 2 == 0));
+        let idle_alert_after = idle;
+        let idle_close_after = idle.filter(|idle| idle % 2 == 0);
         let entered = Entered { flow, idle_alert_after, idle_close_after, prefer, request, bot };
         StepState::Entered(Box::new(entered))
     });

@@ -83,7 +83,8 @@ struct State {
 impl State {
     /// What a quorum read may see: all stored writes, and any of the other sent ones.
     fn views(&self) -> impl Iterator<Item = Writes> {
-        let (sent, stored) = (self.sent.0, self.stored.0);
+        let sent = self.sent.0;
+        let stored = self.stored.0;
         (stored..=sent).filter(move |view| view & stored == stored && view & !sent == 0).map(Writes)
     }
 }

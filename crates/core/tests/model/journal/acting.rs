@@ -156,7 +156,8 @@ impl Journal {
         let events = if self.kind(msg) == Kind::Double { 2 } else { 1 };
         for at in 0..events {
             let slot = usize::from(e) * SLOTS + self.own_rows(s, e);
-            let (seq, last_final) = (s.of(e).list.len + 1, s.of(e).published);
+            let seq = s.of(e).list.len + 1;
+            let last_final = s.of(e).published;
             s.rows[slot] = Row { seq, msg, more: events - 1 - at, last_final };
             s.sent |= 1 << slot;
             s.owner(e).list.push(slot as u8);

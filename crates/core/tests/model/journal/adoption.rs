@@ -84,7 +84,8 @@ impl Journal {
     }
 
     fn open(&self, s: &mut State, e: u8, list: List, (watermark, taken): (u8, bool)) {
-        let (from, last) = (Seq(u64::from(watermark)), Seq(u64::from(list.len)));
+        let from = Seq(u64::from(watermark));
+        let last = Seq(u64::from(list.len));
         let published = small(Window::open(from, last, taken).published());
         if self.life && !taken {
             s.listed[0][usize::from(e)] = s.listed[0][usize::from(e)].max(1);

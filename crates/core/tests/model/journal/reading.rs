@@ -108,7 +108,8 @@ impl Journal {
             owner.first = on;
             return;
         }
-        let (first, seen) = (std::mem::replace(&mut owner.first, NONE), owner.seen & table);
+        let first = std::mem::replace(&mut owner.first, NONE);
+        let seen = owner.seen & table;
         let ended = owner.step == 4;
         if self.repair {
             s.on[usize::from(first)] |= seen;

@@ -89,7 +89,8 @@ impl Traceable for Journal {
         };
         lines.push(line);
         for e in 0..self.owners {
-            let (old, new) = (before.of(e), after.of(e));
+            let old = before.of(e);
+            let new = after.of(e);
             if old.phase == Phase::Waiting && new.phase != Phase::Waiting {
                 lines.push(format!(
                     "E{e} {:?} adopts {} final {}",

@@ -68,7 +68,8 @@ impl List {
             }
             return;
         }
-        let (mut must, mut may) = (0_u32, 0_u32);
+        let mut must = 0_u32;
+        let mut may = 0_u32;
         for (of, at, _) in s.all(Kind::List).filter(|(of, at, _)| place(*of, *at) >= owner.mark) {
             let deleted = s.deleted[usize::from(of)] & (1 << at) != 0;
             let sure = owner.sure[usize::from(of)] & (1 << at) != 0;

@@ -69,7 +69,8 @@ impl Model for Session {
     type Action = Step;
 
     fn init_states(&self) -> Vec<State> {
-        let (journal, list) = (self.journal.init_states().remove(0), self.list.init_states().remove(0));
+        let journal = self.journal.init_states().remove(0);
+        let list = self.list.init_states().remove(0);
         vec![State { journal, list }]
     }
 

@@ -10,7 +10,7 @@ use holdfast_ownership::{Command, Reason, Shard};
 use crate::breaks::{Break, Breaks};
 use crate::cluster::Cluster;
 use crate::net::Node;
-use crate::store::weather::FaultRates;
+use crate::store::fault_rates::FaultRates;
 use crate::world::{Rng, World};
 
 /// The largest injected clock offset, in milliseconds. Without this fault, a node's clock is up to three
@@ -23,7 +23,7 @@ const PATIENCE: u32 = 30_000;
 #[derive(Clone)]
 pub struct Faults {
     pub world: World,
-    pub chance: Rng,
+    pub rng: Rng,
     pub cluster: Cluster,
     pub breaks: Breaks,
     pub names: Vec<String>,
@@ -35,15 +35,15 @@ pub struct Faults {
 impl Faults {
     /// Injects random faults until `over` is set.
     pub async fn inject_faults(self) {
-        self.weather(FaultRates::ROUGH);
-        self.cluster.log().weather((30, 60));
-        self.cluster.net().weather((5, 3_000));
+        self.fault_rates(FaultRates::ROUGH);
+        self.cluster.log().fault_rates((30, 60));
+        self.cluster.net().fault_rates((5, 3_000));
         loop {
             self.pause((500, 6_000)).await;
             if self.is_over() {
                 return;
             }
-            match self.chance.below(15) {
+            match self.rng.below(15) {
                 0..=2 => self.kill(),
                 3 => self.depose(),
                 4 => self.drain(),
@@ -66,7 +66,7 @@ impl Faults {
         loop {
             self.pause((200, 400)).await;
             for name in self.cluster.remove_exited() {
-                self.restart_later(name, (200, 2_000));
+                self.restart_later(name, 200, 2_000);
             }
         }
     }
@@ -76,24 +76,24 @@ impl Faults {
     }
 
     async fn pause(&self, (from, to): (u64, u64)) {
-        self.world.sleep(Duration::from_millis(self.chance.between(from, to))).await;
+        self.world.sleep(Duration::from_millis(self.rng.between(from, to))).await;
     }
 
-    fn weather(&self, weather: FaultRates) {
-        self.cluster.store().weather(FaultRates { repairs: self.repairs, ..weather });
+    fn fault_rates(&self, fault_rates: FaultRates) {
+        self.cluster.store().fault_rates(FaultRates { repairs: self.repairs, ..fault_rates });
     }
 
     fn victim(&self) -> Option<Node> {
-        self.chance.pick(&self.cluster.nodes().living()).cloned()
+        self.rng.pick(&self.cluster.nodes().living()).cloned()
     }
 
     /// Runs a fault in the background, concurrently with later ones.
     fn beside<F: Future<Output = ()> + Send + 'static>(&self, what: impl FnOnce(Self) -> F) {
-        let mine = Self { chance: self.chance.fork(), ..self.clone() };
+        let mine = Self { rng: self.rng.fork(), ..self.clone() };
         self.cluster.spawn(what(mine));
     }
 
-    fn restart_later(&self, name: String, (from, to): (u64, u64)) {
+    fn restart_later(&self, name: String, from: u64, to: u64) {
         self.beside(|faults| async move {
             faults.pause((from, to)).await;
             faults.cluster.start(&name).await;
@@ -104,13 +104,13 @@ impl Faults {
     fn kill(&self) {
         let Some(node) = self.victim() else { return };
         self.cluster.kill(&node.name);
-        if self.chance.happens(800) {
-            self.noticed(node.name.clone(), (10, 1_500));
+        if self.rng.happens(800) {
+            self.noticed(node.name.clone(), 10, 1_500);
         }
-        self.restart_later(node.name, (100, 9_000));
+        self.restart_later(node.name, 100, 9_000);
     }
 
-    fn noticed(&self, name: String, (from, to): (u64, u64)) {
+    fn noticed(&self, name: String, from: u64, to: u64) {
         let life = self.cluster.log().life(&name);
         self.beside(|faults| async move {
             faults.pause((from, to)).await;
@@ -142,7 +142,7 @@ impl Faults {
         let Some(node) = self.victim() else { return };
         self.beside(|faults| async move {
             faults.cluster.drain(&node.name).await;
-            faults.restart_later(node.name, (100, 2_000));
+            faults.restart_later(node.name, 100, 2_000);
         });
     }
 
@@ -152,7 +152,7 @@ impl Faults {
         self.world.note(&format!("{} is cut off", node.name));
         self.ways(&node.name, true);
         node.seat.cut(true);
-        self.noticed(node.name.clone(), (200, 1_500));
+        self.noticed(node.name.clone(), 200, 1_500);
         self.beside(|faults| async move {
             faults.pause((500, 8_000)).await;
             node.seat.cut(false);
@@ -169,10 +169,11 @@ impl Faults {
 
     /// Cuts one direction of a link.
     fn one_way(&self) {
-        let (Some(from), Some(to)) = (self.chance.pick(&self.names), self.chance.pick(&self.names)) else {
+        let (Some(from), Some(to)) = (self.rng.pick(&self.names), self.rng.pick(&self.names)) else {
             return;
         };
-        let (from, to) = (from.clone(), to.clone());
+        let from = from.clone();
+        let to = to.clone();
         self.cluster.net().cut(&from, &to, true);
         self.beside(|faults| async move {
             faults.pause((500, 6_000)).await;
@@ -185,8 +186,8 @@ impl Faults {
         let Some(node) = self.victim() else { return };
         self.world.note(&format!("{} receives no responses from the store", node.name));
         node.port.cut(true);
-        if self.chance.happens(500) {
-            self.noticed(node.name.clone(), (100, 1_500));
+        if self.rng.happens(500) {
+            self.noticed(node.name.clone(), 100, 1_500);
         }
         self.beside(|faults| async move {
             faults.pause((200, 6_000)).await;
@@ -196,9 +197,9 @@ impl Faults {
 
     /// Makes the store unavailable, occasionally for longer than a session stays dormant.
     fn silence(&self) {
-        let long = self.chance.happens(60);
+        let long = self.rng.happens(60);
         if long {
-            self.cluster.met().see("the store was silent for more than a minute");
+            self.cluster.coverage().see("the store was silent for more than a minute");
         }
         self.world.note("the store is silent");
         self.cluster.silence(true);
@@ -211,18 +212,18 @@ impl Faults {
     /// Steps a node's clock forward or back, and usually corrects it later.
     fn set_clock(&self) {
         let Some(node) = self.victim() else { return };
-        let ahead = self.chance.below(SET);
+        let ahead = self.rng.below(SET);
         self.world.note(&format!("the clock of {} is set to {ahead} ms", node.name));
-        self.cluster.met().see("a clock was set");
+        self.cluster.coverage().see("a clock was set");
         node.process.set_clock(ahead);
         self.beside(|faults| async move {
             faults.pause((500, 20_000)).await;
-            node.process.set_clock(faults.chance.below(3_000));
+            node.process.set_clock(faults.rng.below(3_000));
         });
     }
 
     fn replica(&self) {
-        let at = self.chance.index(crate::store::REPLICAS);
+        let at = self.rng.index(crate::store::REPLICAS);
         if !self.cluster.store().down(at, true) {
             return;
         }
@@ -233,17 +234,17 @@ impl Faults {
     }
 
     fn storm(&self) {
-        self.weather(FaultRates::STORM);
+        self.fault_rates(FaultRates::STORM);
         self.beside(|faults| async move {
             faults.pause((300, 4_000)).await;
             if !faults.is_over() {
-                faults.weather(FaultRates::ROUGH);
+                faults.fault_rates(FaultRates::ROUGH);
             }
         });
     }
 
     fn leader(&self) {
-        self.cluster.log().lose_leader(Duration::from_millis(self.chance.between(200, 4_000)));
+        self.cluster.log().lose_leader(Duration::from_millis(self.rng.between(200, 4_000)));
     }
 
     /// Waits until a session is becoming dormant, then evicts all nodes and cuts them off from the store. The
@@ -275,18 +276,18 @@ impl Faults {
     /// Evicts a random node, and sometimes kills it too.
     fn depose_somebody(&self) {
         let Some(node) = self.victim() else { return };
-        if self.chance.happens(300) && self.cluster.nodes().living().len() > 1 {
+        if self.rng.happens(300) && self.cluster.nodes().living().len() > 1 {
             self.cluster.kill(&node.name);
-            self.restart_later(node.name.clone(), (500, 4_000));
+            self.restart_later(node.name.clone(), 500, 4_000);
         }
         self.cluster.depose(&node.name, Reason::Silent);
     }
 
     /// Evicts several owners in a row, each before its takeover is complete.
     fn quick_takeovers(&self) {
-        self.weather(FaultRates::STORM);
+        self.fault_rates(FaultRates::STORM);
         self.beside(|faults| async move {
-            for _ in 0..faults.chance.between(2, 5) {
+            for _ in 0..faults.rng.between(2, 5) {
                 if faults.is_over() {
                     return;
                 }
@@ -294,7 +295,7 @@ impl Faults {
                 faults.pause((5, 700)).await;
             }
             if !faults.is_over() {
-                faults.weather(FaultRates::ROUGH);
+                faults.fault_rates(FaultRates::ROUGH);
             }
         });
     }

@@ -18,8 +18,8 @@ use holdfast_ownership::{Addresses, Command, Join, NodeName, Nonce, Reason};
 use parking_lot::Mutex;
 
 use crate::breaks::Breaks;
+use crate::coverage::Coverage;
 use crate::log::{Log, LogClient};
-use crate::met::Coverage;
 use crate::net::{Net, Node, Nodes, PeerLinks};
 use crate::store::Store;
 use crate::store::port::Port;
@@ -35,12 +35,12 @@ pub struct Cluster(Arc<Inner>);
 
 struct Inner {
     world: World,
-    chance: Rng,
+    rng: Rng,
     store: Store,
     log: Log,
     net: Net,
     nodes: Nodes,
-    met: Coverage,
+    coverage: Coverage,
     secret: [u8; 32],
     groups: AtomicU64,
     running: Mutex<BTreeMap<String, Many>>,
@@ -50,20 +50,20 @@ struct Inner {
 
 impl Cluster {
     /// Bootstraps a cluster without nodes.
-    pub async fn found(world: &World, (chance, breaks): (&Rng, Breaks), met: &Coverage) -> Self {
-        let store = Store::new(world, (chance, breaks), met);
+    pub async fn found(world: &World, (rng, breaks): (&Rng, Breaks), coverage: &Coverage) -> Self {
+        let store = Store::new(world, (rng, breaks), coverage);
         let born = generation::generation(&*Port::new(&store).rows(), SHARDS, [7; 32])
             .await
             .expect("taking the first generation should succeed");
-        let log = Log::found(world, (chance, met), (born.generation, SHARDS));
+        let log = Log::found(world, (rng, coverage), (born.generation, SHARDS));
         let inner = Inner {
             world: world.clone(),
-            chance: chance.fork(),
+            rng: rng.fork(),
             store,
             log,
-            net: Net::new(world, chance),
+            net: Net::new(world, rng),
             nodes: Nodes::default(),
-            met: met.clone(),
+            coverage: coverage.clone(),
             secret: born.secret,
             groups: AtomicU64::new(1),
             running: Mutex::default(),
@@ -76,8 +76,8 @@ impl Cluster {
         &self.0.store
     }
 
-    pub fn met(&self) -> &Coverage {
-        &self.0.met
+    pub fn coverage(&self) -> &Coverage {
+        &self.0.coverage
     }
 
     /// Starts or ends an outage of the store.
@@ -109,16 +109,21 @@ impl Cluster {
     async fn begin(&self, name: &str) {
         let inner = &self.0;
         let group = Group(inner.groups.fetch_add(1, Ordering::Relaxed));
-        let process = Process::new(&inner.world, group, (inner.chance.below(3_000), inner.chance.fork()));
-        let (seat, port) = (LogClient::take(&inner.log), Port::new(&inner.store));
+        let process = Process::new(&inner.world, group, (inner.rng.below(3_000), inner.rng.fork()));
+        let seat = LogClient::take(&inner.log);
+        let port = Port::new(&inner.store);
         inner.world.note(&format!("{name} starts"));
         loop {
-            let (membership, ports) = (self.membership(name), self.ports(name, (&process, &seat)));
-            let (runtime, rows): (Arc<dyn Runtime>, _) = (process.clone(), port.rows());
+            let membership = self.membership(name);
+            let ports = self.ports(name, &process, &seat);
+            let runtime: Arc<dyn Runtime> = process.clone();
+            let rows = port.rows();
             let started = process.within(start_many((runtime, rows), ports, membership)).await;
             match started {
                 Some(Ok(many)) => {
-                    let (serve, router, name) = (many.serve.clone(), many.router.clone(), name.to_owned());
+                    let serve = many.serve.clone();
+                    let router = many.router.clone();
+                    let name = name.to_owned();
                     inner.running.lock().insert(name.clone(), many);
                     inner.nodes.put(Node { name, process, serve, router, seat, port });
                     return;
@@ -147,7 +152,7 @@ impl Cluster {
         }
     }
 
-    fn ports(&self, name: &str, (process, seat): (&Arc<Process>, &Arc<LogClient>)) -> Ports {
+    fn ports(&self, name: &str, process: &Arc<Process>, seat: &Arc<LogClient>) -> Ports {
         let peers = PeerLinks::new(&self.0.net, &self.0.nodes, name);
         let outside = Arc::new(NoOutbound);
         Ports {
@@ -168,7 +173,7 @@ impl Cluster {
     pub fn kill(&self, name: &str) {
         if let Some(node) = self.0.nodes.remove(name) {
             self.0.world.note(&format!("{name} is killed"));
-            self.0.met.see("an owner was killed");
+            self.0.coverage.see("an owner was killed");
             self.clean_up(&node);
         }
     }
@@ -196,7 +201,7 @@ impl Cluster {
     pub fn depose(&self, name: &str, reason: Reason) {
         if let Some(incarnation) = self.0.log.life(name) {
             if self.0.nodes.get(name).is_some_and(|node| !node.process.is_dead()) {
-                self.0.met.see("a running owner was evicted");
+                self.0.coverage.see("a running owner was evicted");
             }
             // The result is ignored, because the incarnation may already have ended.
             let _ = self.0.log.apply(&Command::Depose { incarnation, reason });
@@ -208,7 +213,7 @@ impl Cluster {
         let Some(node) = self.0.nodes.get(name) else { return };
         let Some(many) = self.0.running.lock().remove(name) else { return };
         self.0.world.note(&format!("{name} drains"));
-        self.0.met.see("a node was drained");
+        self.0.coverage.see("a node was drained");
         node.process.within(many.stop(Duration::from_secs(20))).await;
         // It may have been killed and restarted meanwhile.
         let same = self.0.nodes.get(name).is_some_and(|now| Arc::ptr_eq(&now.process, &node.process));
@@ -221,7 +226,7 @@ impl Cluster {
     /// Ends all faults.
     pub fn calm(&self) {
         self.0.store.heal();
-        self.0.log.weather((0, 0));
+        self.0.log.fault_rates((0, 0));
         self.0.net.heal();
         for node in self.0.nodes.all() {
             node.seat.cut(false);

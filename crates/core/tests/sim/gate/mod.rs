@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 use self::playing::{Wanted, played, run_seeds, told};
 use crate::breaks::{Break, Breaks};
-use crate::met::WANTED;
+use crate::coverage::WANTED;
 use crate::run::Outcome;
 
 /// The default number of seeds: a few in CI's debug build, otherwise enough to cover every wanted situation.
@@ -30,7 +30,8 @@ fn setting(name: &str) -> Option<u64> {
 
 /// The outcomes of the selected seeds, computed once for all tests.
 static PLAYED: LazyLock<BTreeMap<u64, Outcome>> = LazyLock::new(|| {
-    let (from, seeds) = (setting("HOLDFAST_SIM_FROM"), setting("HOLDFAST_SIM_SEEDS"));
+    let from = setting("HOLDFAST_SIM_FROM");
+    let seeds = setting("HOLDFAST_SIM_SEEDS");
     let minutes = setting("HOLDFAST_SIM_MINUTES");
     let wanted = Wanted { from: from.unwrap_or(1), seeds: seeds.unwrap_or(SEEDS), minutes, first: false };
     run_seeds("whole clusters", &wanted, Breaks::default())
@@ -48,11 +49,11 @@ fn every_seed_keeps_every_promise() {
         of(|o| o.hash.1),
         of(|o| o.seconds)
     );
-    let met =
-        |what: &'static str| outcomes.values().filter_map(move |outcome| outcome.met.get(what)).copied();
+    let coverage =
+        |what: &'static str| outcomes.values().filter_map(move |outcome| outcome.coverage.get(what)).copied();
     println!("    times  in seeds");
     for what in WANTED {
-        println!("{:>9} {:>9}  {what}", met(what).sum::<u64>(), met(what).count());
+        println!("{:>9} {:>9}  {what}", coverage(what).sum::<u64>(), coverage(what).count());
     }
     let failed: Vec<String> = outcomes.values().filter(|o| !o.failures.is_empty()).map(told).collect();
     assert!(failed.is_empty(), "{} of {} seeds failed:\n{}", failed.len(), outcomes.len(), failed.join("\n"));
@@ -63,7 +64,7 @@ fn every_seed_keeps_every_promise() {
             "seed {seed}: {inputs} inputs, {changes} changes of owner"
         );
     }
-    let missed: Vec<_> = WANTED.into_iter().filter(|&what| met(what).count() == 0).collect();
+    let missed: Vec<_> = WANTED.into_iter().filter(|&what| coverage(what).count() == 0).collect();
     let is_proof = missed.is_empty() || outcomes.len() < ENOUGH;
     assert!(is_proof, "no seed covered these required situations: {}", missed.join(", "));
 }
@@ -71,7 +72,8 @@ fn every_seed_keeps_every_promise() {
 #[test]
 fn a_seed_is_reproducible_event_by_event() {
     let first = PLAYED.values().take(usize::try_from(TWICE).unwrap_or(1));
-    let (from, seeds) = (PLAYED.keys().next().copied().unwrap_or(1), TWICE.min(PLAYED.len() as u64));
+    let from = PLAYED.keys().next().copied().unwrap_or(1);
+    let seeds = TWICE.min(PLAYED.len() as u64);
     let wanted = Wanted { from, seeds, minutes: None, first: false };
     let again = run_seeds("determinism check", &wanted, Breaks::default());
     for outcome in first {
@@ -85,8 +87,8 @@ fn one_seed_can_be_looked_at() {
     let Some(seed) = setting("HOLDFAST_SIM_SEED") else { return };
     let outcome = played(seed, Breaks(chosen()));
     outcome.notes.iter().for_each(|note| println!("{note}"));
-    let Outcome { met, inputs, changes, hash, seconds, .. } = &outcome;
-    met.iter().for_each(|(what, times)| println!("{times:>9}  {what}"));
+    let Outcome { coverage, inputs, changes, hash, seconds, .. } = &outcome;
+    coverage.iter().for_each(|(what, times)| println!("{times:>9}  {what}"));
     println!("{inputs} inputs, {changes} changes, {seconds} s, {} polls, hash {:x}", hash.1, hash.0);
     assert!(outcome.failures.is_empty(), "{}", told(&outcome));
 }

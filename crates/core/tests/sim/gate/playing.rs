@@ -34,7 +34,8 @@ struct Progress<'a> {
 
 /// Runs the seeds, and returns their outcomes.
 pub fn run_seeds(name: &str, wanted: &Wanted, breaks: Breaks) -> BTreeMap<u64, Outcome> {
-    let (next, outcomes) = (AtomicU64::new(0), Mutex::new(BTreeMap::new()));
+    let next = AtomicU64::new(0);
+    let outcomes = Mutex::new(BTreeMap::new());
     let progress = Progress::new(name, wanted);
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
@@ -60,7 +61,7 @@ pub fn played(seed: u64, breaks: Breaks) -> Outcome {
         seed,
         hash: (0, 0),
         failures: vec!["something panicked, see above".into()],
-        met: BTreeMap::new(),
+        coverage: BTreeMap::new(),
         inputs: 0,
         changes: 0,
         notes: Vec::new(),
@@ -77,7 +78,8 @@ pub fn told(outcome: &Outcome) -> String {
 impl<'a> Progress<'a> {
     #[expect(clippy::disallowed_methods, reason = "progress reports use real time, outside the simulation")]
     fn new(name: &'a str, wanted: &'a Wanted) -> Self {
-        let (played, failed) = (AtomicU64::new(0), AtomicU64::new(0));
+        let played = AtomicU64::new(0);
+        let failed = AtomicU64::new(0);
         Self { name, wanted, began: Instant::now(), told: Mutex::default(), played, failed }
     }
 

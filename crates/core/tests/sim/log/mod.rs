@@ -13,7 +13,7 @@ use holdfast_ownership::{Answer, Command, Incarnation, Map, NodeName, Refusal, S
 use parking_lot::Mutex;
 
 pub use self::seat::LogClient;
-use crate::met::Coverage;
+use crate::coverage::Coverage;
 use crate::world::{Gate, Rng, World};
 
 /// A shared handle to the log.
@@ -22,8 +22,8 @@ pub struct Log(Arc<Inner>);
 
 struct Inner {
     world: World,
-    chance: Rng,
-    met: Coverage,
+    rng: Rng,
+    coverage: Coverage,
     state: Mutex<State>,
 }
 
@@ -51,7 +51,11 @@ struct Seen {
 
 impl Log {
     /// A log that is bootstrapped with this generation.
-    pub fn found(world: &World, (chance, met): (&Rng, &Coverage), (generation, shards): (u32, u16)) -> Self {
+    pub fn found(
+        world: &World,
+        (rng, coverage): (&Rng, &Coverage),
+        (generation, shards): (u32, u16),
+    ) -> Self {
         let mut map = Map::default();
         let founded = apply(&mut map, &Command::Found { generation, shards }, 1);
         assert_eq!(founded, Ok(Answer::Done), "bootstrapping a new map should succeed");
@@ -65,8 +69,10 @@ impl Log {
             changes: 0,
             since: BTreeMap::new(),
         };
-        let (world, chance, met) = (world.clone(), chance.fork(), met.clone());
-        Self(Arc::new(Inner { world, chance, met, state: Mutex::new(state) }))
+        let world = world.clone();
+        let rng = rng.fork();
+        let coverage = coverage.clone();
+        Self(Arc::new(Inner { world, rng, coverage, state: Mutex::new(state) }))
     }
 
     /// Leaves the log without a leader for `pause`.
@@ -77,7 +83,7 @@ impl Log {
     }
 
     /// Sets the rates of unknown outcomes and delayed map updates, per thousand.
-    pub fn weather(&self, (unsure, stale): (u64, u64)) {
+    pub fn fault_rates(&self, (unsure, stale): (u64, u64)) {
         let mut state = self.0.state.lock();
         (state.unsure, state.stale) = (unsure, stale);
     }
@@ -122,13 +128,13 @@ impl Log {
         state.since.extend(moved.into_iter().map(|shard| (shard, now)));
         let view = Arc::new(View { map: Arc::new(map), applied: index });
         state.view = view.clone();
-        let (seats, stale) = (state.seats.clone(), state.stale);
+        let seats = state.seats.clone();
+        let stale = state.stale;
         drop(state);
         self.0.world.note(&format!("log {index}: {command}: {answer:?}"));
         for seen in seats.into_values() {
-            let late = self.0.chance.happens(stale);
-            let wait =
-                if late { self.0.chance.between(50_000, 3_000_000) } else { self.0.chance.below(3_000) };
+            let late = self.0.rng.happens(stale);
+            let wait = if late { self.0.rng.between(50_000, 3_000_000) } else { self.0.rng.below(3_000) };
             self.notify(seen, (view.clone(), wait));
         }
         answer

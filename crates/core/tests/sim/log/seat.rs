@@ -55,7 +55,8 @@ impl OwnershipLog for LogClient {
     }
 
     fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>> {
-        let (log, seen) = (self.log.clone(), self.seen.clone());
+        let log = self.log.clone();
+        let seen = self.seen.clone();
         Box::pin(async move {
             seen.cut.passes().await;
             log.reached().await;
@@ -101,8 +102,9 @@ impl Log {
 
     /// Commits the command after a delay, or never.
     fn perhaps_later(&self, command: Command) {
-        if self.0.chance.happens(500) {
-            let (log, wait) = (self.clone(), Duration::from_millis(self.0.chance.below(5_000)));
+        if self.0.rng.happens(500) {
+            let log = self.clone();
+            let wait = Duration::from_millis(self.0.rng.below(5_000));
             self.0.world.after(wait, move || {
                 // The proposer has already timed out.
                 let _ = log.apply(&command);
@@ -112,14 +114,14 @@ impl Log {
 
     fn fails(&self) -> bool {
         let unsure = self.0.state.lock().unsure;
-        let fails = self.0.chance.happens(unsure);
+        let fails = self.0.rng.happens(unsure);
         if fails {
-            self.0.met.see("a proposal to the log had an unknown outcome");
+            self.0.coverage.see("a proposal to the log had an unknown outcome");
         }
         fails
     }
 
     async fn pause(&self, micros: u64) {
-        self.0.world.sleep(Duration::from_micros(self.0.chance.below(micros))).await;
+        self.0.world.sleep(Duration::from_micros(self.0.rng.below(micros))).await;
     }
 }

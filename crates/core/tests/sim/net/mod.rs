@@ -20,7 +20,7 @@ pub struct Net(Arc<Inner>);
 
 struct Inner {
     world: World,
-    chance: Rng,
+    rng: Rng,
     state: Mutex<State>,
     changed: watch::Sender<u64>,
 }
@@ -36,14 +36,14 @@ struct State {
 }
 
 impl Net {
-    pub fn new(world: &World, chance: &Rng) -> Self {
+    pub fn new(world: &World, rng: &Rng) -> Self {
         let state = Mutex::new(State { way: 1_000, ..State::default() });
         let changed = watch::channel(0).0;
-        Self(Arc::new(Inner { world: world.clone(), chance: chance.fork(), state, changed }))
+        Self(Arc::new(Inner { world: world.clone(), rng: rng.fork(), state, changed }))
     }
 
     /// Sets the losses per thousand, and the maximum one-way delay in microseconds.
-    pub fn weather(&self, (lost, way): (u64, u64)) {
+    pub fn fault_rates(&self, (lost, way): (u64, u64)) {
         let mut state = self.0.state.lock();
         (state.lost, state.way) = (lost, way);
     }
@@ -77,9 +77,10 @@ impl Net {
     /// Decides whether a message is lost, and its delay in microseconds.
     fn fate(&self) -> (bool, u64) {
         let state = self.0.state.lock();
-        let (lost, way) = (state.lost, state.way);
+        let lost = state.lost;
+        let way = state.way;
         drop(state);
-        (self.0.chance.happens(lost), self.0.chance.below(way))
+        (self.0.rng.happens(lost), self.0.rng.below(way))
     }
 
     async fn until_cut(&self, from: &str, to: &str) {

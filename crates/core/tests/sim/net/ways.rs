@@ -48,8 +48,10 @@ impl Peers for PeerLinks {
     }
 
     fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>> {
-        let (net, reached) = (self.net.clone(), self.to(node));
-        let (from, to) = (self.from.clone(), node.to_owned());
+        let net = self.net.clone();
+        let reached = self.to(node);
+        let from = self.from.clone();
+        let to = node.to_owned();
         let late = self.net.0.world.sleep(within);
         let asked = async move {
             let reached = reached?;
@@ -78,10 +80,15 @@ impl Peers for PeerLinks {
     fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
         let reached = self.to(node)?;
         let (down, downs) = mpsc::channel(STREAM_CAPACITY);
-        let (net, from, to) = (self.net.clone(), self.from.clone(), node.to_owned());
-        let (serve, process) = (reached.serve.clone(), reached.process.clone());
+        let net = self.net.clone();
+        let from = self.from.clone();
+        let to = node.to_owned();
+        let serve = reached.serve.clone();
+        let process = reached.process.clone();
         let cut = {
-            let (net, from, to) = (net.clone(), from.clone(), to.clone());
+            let net = net.clone();
+            let from = from.clone();
+            let to = to.clone();
             async move { net.until_cut(&from, &to).await }
         };
         let opener = from.clone();
@@ -89,7 +96,9 @@ impl Peers for PeerLinks {
             select(serve.stream(&opener, open, down).boxed(), cut.boxed()).await;
         }));
         let next = move |mut downs: mpsc::Receiver<Bytes>| {
-            let (net, from, to) = (net.clone(), from.clone(), to.clone());
+            let net = net.clone();
+            let from = from.clone();
+            let to = to.clone();
             async move {
                 let cut = net.until_cut(&from, &to).boxed();
                 let Either::Left((Some(item), _)) = select(downs.recv().boxed(), cut).await else {

@@ -55,7 +55,8 @@ pub(super) fn audit(store: &Store) -> Vec<String> {
                 found.push(format!("P9: {name} had load {} but capacity {capacity} on day {run}", day.most));
             }
             if day.began != before.ended {
-                let (began, ended) = (&day.began, &before.ended);
+                let began = &day.began;
+                let ended = &before.ended;
                 found.push(format!("P9: day {run} of {name} begins with {began:?} after {ended:?}"));
             }
             before = day;
@@ -65,7 +66,8 @@ pub(super) fn audit(store: &Store) -> Vec<String> {
 }
 
 fn day(store: &Store, id: &JournalId) -> Result<Day, String> {
-    let (mut held, mut day) = (BTreeMap::new(), Day::default());
+    let mut held = BTreeMap::new();
+    let mut day = Day::default();
     for (seq, body) in replay::parts(store, id)?.1 {
         let event = codec::decode_agent_event(seq, &body).map_err(|error| error.to_string())?;
         match event.what {

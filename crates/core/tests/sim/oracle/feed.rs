@@ -44,7 +44,8 @@ impl Consumer {
     pub fn start(cluster: &Cluster, oracle: &Oracle) -> Self {
         let consumer = Self::default();
         cluster.spawn(consumer.clone().move_between_nodes(cluster.clone(), oracle.clone()));
-        let (store, oracle) = (cluster.store().clone(), oracle.clone());
+        let store = cluster.store().clone();
+        let oracle = oracle.clone();
         cluster.spawn(async move {
             loop {
                 oracle.0.world.sleep(PAUSE).await;

@@ -79,7 +79,8 @@ struct Inner {
 
 impl Oracle {
     pub fn new(world: &World) -> Self {
-        let (sessions, failures) = (Mutex::default(), Mutex::default());
+        let sessions = Mutex::default();
+        let failures = Mutex::default();
         Self(Arc::new(Inner { world: world.clone(), sessions, failures }))
     }
 
@@ -140,7 +141,7 @@ impl Oracle {
     }
 
     /// Checks a permanent rejection of a read.
-    pub fn unreadable(&self, (id, _who): (SessionId, &Principal), after: Seq, error: &RequestError) {
+    pub fn unreadable(&self, id: SessionId, _who: &Principal, after: Seq, error: &RequestError) {
         let why = durable::unsound(error);
         self.fails(why.map(|why| format!("{id}: P1: a read after {after} failed because the session {why}")));
     }
@@ -173,7 +174,7 @@ impl Oracle {
     }
 
     /// Checks an agent's summary against their capacity.
-    pub fn capacity(&self, (name, capacity): (&str, u32), summary: &AgentSummary) {
+    pub fn capacity(&self, name: &str, capacity: u32, summary: &AgentSummary) {
         self.fails(capacity::stands(name, capacity, summary));
     }
 

@@ -31,7 +31,7 @@ impl Agent {
         let (device, queues) = (String::from("desk"), vec![self.queue.to_owned()]);
         self.act(AgentAct::SignIn { device, capacity: self.capacity, queues }).await;
         self.act(AgentAct::State { ready: true, reason: None }).await;
-        let hours = self.ground.chance.between(40, 400);
+        let hours = self.ground.rng.between(40, 400);
         for _ in 0..hours {
             if self.ground.is_over() {
                 return;
@@ -39,7 +39,7 @@ impl Agent {
             self.ground.pause((50, 800)).await;
             self.look().await;
         }
-        if self.ground.chance.happens(500) {
+        if self.ground.rng.happens(500) {
             self.act(AgentAct::SignOut { device: "desk".into() }).await;
         }
     }
@@ -47,9 +47,12 @@ impl Agent {
     /// Sends an act to this agent's journal, retrying until there is a result.
     async fn act(&mut self, act: AgentAct) {
         self.asked += 1;
-        let (agent, id) = (AgentId(self.name.into()), MessageId(format!("{}-{}", self.name, self.asked)));
+        let agent = AgentId(self.name.into());
+        let id = MessageId(format!("{}-{}", self.name, self.asked));
         while !self.ground.is_over() {
-            let (agent, id, act) = (agent.clone(), id.clone(), act.clone());
+            let agent = agent.clone();
+            let id = id.clone();
+            let act = act.clone();
             let answer = self.ground.call(12_000, move |router| router.ask_agent(agent, id, act)).await;
             match answer {
                 Some(Err(error)) if super::is_retryable(&error) => self.ground.pause((50, 300)).await,
@@ -65,16 +68,16 @@ impl Agent {
         let Some(Ok(summary)) = self.ground.call(12_000, move |router| router.agent(agent)).await else {
             return;
         };
-        self.ground.oracle.capacity((self.name, self.capacity), &summary);
+        self.ground.oracle.capacity(self.name, self.capacity, &summary);
         let held: Vec<(ReservationId, Held)> = summary.held.into_iter().collect();
-        let Some((reservation, held)) = self.ground.chance.pick(&held).cloned() else { return };
+        let Some((reservation, held)) = self.ground.rng.pick(&held).cloned() else { return };
         match held.stage {
             Stage::Reserved => {}
-            Stage::Offered if self.ground.chance.happens(800) => {
-                self.ask(held.session, ("accept", reservation), Act::Accept { reservation }).await;
+            Stage::Offered if self.ground.rng.happens(800) => {
+                self.ask(held.session, "accept", reservation, Act::Accept { reservation }).await;
             }
-            Stage::Offered if self.ground.chance.happens(500) => {
-                self.ask(held.session, ("decline", reservation), Act::Decline { reservation }).await;
+            Stage::Offered if self.ground.rng.happens(500) => {
+                self.ask(held.session, "decline", reservation, Act::Decline { reservation }).await;
             }
             Stage::Offered => {}
             Stage::Engaged => self.work(held.session, reservation).await,
@@ -83,16 +86,16 @@ impl Agent {
 
     async fn work(&mut self, session: SessionId, reservation: ReservationId) {
         let concludes = if self.queue == "slow" { 4 } else { 15 };
-        if self.ground.chance.happens(concludes) {
+        if self.ground.rng.happens(concludes) {
             let act = Act::Conclude { disposition: Some("done".into()), note: None };
-            self.ask(session, ("conclude", reservation), act).await;
-        } else if self.ground.chance.happens(if self.queue == "slow" { 40 } else { 400 }) {
-            let audience = if self.ground.chance.happens(200) { Audience::Staff } else { Audience::All };
-            self.ask(session, ("say", reservation), message("at your service", audience)).await;
+            self.ask(session, "conclude", reservation, act).await;
+        } else if self.ground.rng.happens(if self.queue == "slow" { 40 } else { 400 }) {
+            let audience = if self.ground.rng.happens(200) { Audience::Staff } else { Audience::All };
+            self.ask(session, "say", reservation, message("at your service", audience)).await;
         }
     }
 
-    async fn ask(&mut self, session: SessionId, (what, of): (&str, ReservationId), act: Act) {
+    async fn ask(&mut self, session: SessionId, what: &str, of: ReservationId, act: Act) {
         self.asked += 1;
         let id = match what {
             "say" => format!("{}-{}", self.name, self.asked),
@@ -102,6 +105,6 @@ impl Agent {
         };
         let who = staff(self.name);
         let ask = ask(&who, (&id, None), act);
-        self.ground.retry_until_final((&who, session), &ask).await;
+        self.ground.retry_until_final(&who, session, &ask).await;
     }
 }

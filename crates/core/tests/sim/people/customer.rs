@@ -63,7 +63,7 @@ impl Customer {
             if !self.asks(&id, message(&format!("words {number}"), Audience::All)).await {
                 return left - number;
             }
-            if self.ground.chance.happens(100) {
+            if self.ground.rng.happens(100) {
                 self.send_duplicate().await;
             }
         }
@@ -72,7 +72,7 @@ impl Customer {
 
     /// Closes, leaves or disappears.
     async fn goes(&mut self) {
-        let way = self.ground.chance.below(4);
+        let way = self.ground.rng.below(4);
         if way == 0 {
             self.asks("close", Act::Close).await;
         } else if way == 1 {
@@ -84,7 +84,7 @@ impl Customer {
     async fn asks(&mut self, id: &str, act: Act) -> bool {
         let after = Some(self.known).filter(|_| id != "create");
         let ask = ask(&customer(), (id, after), act);
-        match self.ground.retry_until_final((&customer(), self.session), &ask).await {
+        match self.ground.retry_until_final(&customer(), self.session, &ask).await {
             Some(Ok(receipt)) => {
                 self.known = self.known.max(receipt.seq.0);
                 self.said.push((ask, receipt));
@@ -96,9 +96,9 @@ impl Customer {
 
     /// Resends an acknowledged request. Whichever node receives it must return the original result.
     async fn send_duplicate(&mut self) {
-        let Some((ask, first)) = self.ground.chance.pick(&self.said).cloned() else { return };
+        let Some((ask, first)) = self.ground.rng.pick(&self.said).cloned() else { return };
         let again: Option<Result<Receipt, RequestError>> =
-            self.ground.retry_until_final((&customer(), self.session), &ask).await;
+            self.ground.retry_until_final(&customer(), self.session, &ask).await;
         if let Some(again) = again {
             self.ground.oracle.repeated((self.session, &ask.id), &first, &again);
         }

@@ -43,7 +43,7 @@ impl Follower {
         while !self.ground.is_over() {
             let node = self.ground.node().await;
             if self.last > 0 && before.replace(node.name.clone()).is_some_and(|before| before != node.name) {
-                self.ground.met.see("a follower resumed at another node");
+                self.ground.coverage.see("a follower resumed at another node");
             }
             match self.connect(&node).await {
                 End::Again => self.ground.pause((5, 200)).await,
@@ -55,15 +55,17 @@ impl Follower {
     /// Runs one connection until it ends.
     async fn connect(&mut self, node: &Node) -> End {
         let (mailbox, inbox) = Mailbox::open(PLACES);
-        let (router, who, session, from) =
-            (node.router.clone(), self.who.clone(), self.session, Seq(self.last));
+        let router = node.router.clone();
+        let who = self.who.clone();
+        let session = self.session;
+        let from = Seq(self.last);
         let to = mailbox.clone();
         let attached = node.process.within(async move { router.attach(who, session, from, to).await }).await;
         let end = match attached {
             Some(Ok(_)) => self.hear(inbox).await,
             Some(Err(RequestError::Behind)) => self.page(node).await,
             Some(Err(error)) if !super::is_retryable(&error) => {
-                self.ground.oracle.unreadable((self.session, &self.who), Seq(self.last), &error);
+                self.ground.oracle.unreadable(self.session, &self.who, Seq(self.last), &error);
                 End::Over
             }
             Some(Err(_)) | None => End::Again,
@@ -76,7 +78,7 @@ impl Follower {
 
     async fn hear(&mut self, mut inbox: mpsc::Receiver<Delivery>) -> End {
         // Connections also fail at random.
-        let breaks = self.ground.chance.between(500, 60_000);
+        let breaks = self.ground.rng.between(500, 60_000);
         let mut broken = self.ground.world.sleep(std::time::Duration::from_millis(breaks)).boxed();
         loop {
             let delivery = match select(inbox.recv().boxed(), broken).await {
@@ -102,8 +104,10 @@ impl Follower {
 
     /// Reads a page of events.
     async fn page(&mut self, node: &Node) -> End {
-        let (router, who, session, from) =
-            (node.router.clone(), self.who.clone(), self.session, Seq(self.last));
+        let router = node.router.clone();
+        let who = self.who.clone();
+        let session = self.session;
+        let from = Seq(self.last);
         let page = node.process.within(async move { router.page(who, session, from, 50).await }).await;
         let Some(Ok(page)) = page else { return End::Again };
         for event in &page.events {

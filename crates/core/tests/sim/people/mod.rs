@@ -18,8 +18,8 @@ use holdfast_core::shard::api::{Principal, Receipt, RequestError, Wait};
 use holdfast_core::shard::api::{StaffRouter, place};
 use holdfast_core::types::SessionId;
 
+use crate::coverage::Coverage;
 use crate::log::Log;
-use crate::met::Coverage;
 use crate::net::{Node, Nodes};
 use crate::oracle::Oracle;
 use crate::world::{FOREVER, Rng, World};
@@ -28,11 +28,11 @@ use crate::world::{FOREVER, Rng, World};
 #[derive(Clone)]
 pub struct ClientEnv {
     pub world: World,
-    pub chance: Rng,
+    pub rng: Rng,
     pub nodes: Nodes,
     pub log: Log,
     pub oracle: Oracle,
-    pub met: Coverage,
+    pub coverage: Coverage,
     pub seed: u64,
     pub shards: u16,
     pub inputs: Arc<AtomicU64>,
@@ -43,7 +43,7 @@ pub struct ClientEnv {
 impl ClientEnv {
     /// A copy for a new client, with its own random stream.
     pub fn person(&self) -> Self {
-        Self { chance: self.chance.fork(), ..self.clone() }
+        Self { rng: self.rng.fork(), ..self.clone() }
     }
 
     pub fn is_over(&self) -> bool {
@@ -57,13 +57,13 @@ impl ClientEnv {
 
     /// Sleeps for a random number of milliseconds in the range.
     pub async fn pause(&self, (from, to): (u64, u64)) {
-        self.world.sleep(Duration::from_millis(self.chance.between(from, to))).await;
+        self.world.sleep(Duration::from_millis(self.rng.between(from, to))).await;
     }
 
     /// Picks a live node, as a load balancer would.
     pub async fn node(&self) -> Node {
         loop {
-            if let Some(node) = self.chance.pick(&self.nodes.living()) {
+            if let Some(node) = self.rng.pick(&self.nodes.living()) {
                 return node.clone();
             }
             self.pause((50, 100)).await;
@@ -88,17 +88,14 @@ impl ClientEnv {
 
     /// A random timeout in milliseconds. Some are so short that the retry overlaps the first attempt.
     fn patience(&self) -> u64 {
-        if self.chance.happens(150) {
-            self.chance.between(5, 400)
-        } else {
-            self.chance.between(4_000, 15_000)
-        }
+        if self.rng.happens(150) { self.rng.between(5, 400) } else { self.rng.between(4_000, 15_000) }
     }
 
     /// Retries an act until its result is final. Returns `None` if the run ends first.
     pub async fn retry_until_final(
         &self,
-        (who, session): (&Principal, SessionId),
+        who: &Principal,
+        session: SessionId,
         ask: &ActRequest,
     ) -> Option<Result<Receipt, RequestError>> {
         let epoch = self.log.epoch(place::shard_of_session(session, self.shards));
@@ -107,14 +104,15 @@ impl ClientEnv {
         while !self.is_over() {
             self.inputs.fetch_add(1, Ordering::Relaxed);
             tries += 1;
-            let (by, again) = (who.clone(), ask.clone());
+            let by = who.clone();
+            let again = ask.clone();
             let answer = self.call(self.patience(), move |router| router.ask(by, session, again)).await;
             match answer {
                 Some(Ok(receipt)) => {
                     self.oracle.acknowledged((session, who), ask, &receipt);
                     let now = self.log.epoch(place::shard_of_session(session, self.shards));
                     if receipt.repeated && tries > 1 && now != epoch {
-                        self.met.see("a retry was deduplicated after a takeover");
+                        self.coverage.see("a retry was deduplicated after a takeover");
                     }
                     return Some(Ok(receipt));
                 }

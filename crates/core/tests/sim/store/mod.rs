@@ -6,15 +6,15 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | `replica` | One replica's rows and tombstones |
-//! | `weather` | Fault rates |
+//! | `fault_rates` | Fault rates |
 //! | `quorum` | Quorum writes and reads |
 //! | `port` | One process's connection |
 //! | `witness` | Detects the situations that a run must cover |
 
+pub mod fault_rates;
 pub mod port;
 mod quorum;
 mod replica;
-pub mod weather;
 pub mod witness;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,11 +27,11 @@ use holdfast_encryption::keys::Key;
 use holdfast_encryption::rows::{RowCipher, RowKey};
 use parking_lot::Mutex;
 
+use self::fault_rates::FaultRates;
 use self::replica::{Part, Replica};
-use self::weather::FaultRates;
 use self::witness::Witness;
 use crate::breaks::{Break, Breaks};
-use crate::met::Coverage;
+use crate::coverage::Coverage;
 use crate::world::{Rng, World};
 
 /// The number of copies of every row.
@@ -58,7 +58,7 @@ pub struct Store(Arc<Inner>);
 
 struct Inner {
     world: World,
-    chance: Rng,
+    rng: Rng,
     breaks: Breaks,
     state: Mutex<State>,
 }
@@ -68,7 +68,7 @@ struct State {
     down: [bool; REPLICAS],
     /// Hinted handoff: the writes to replay when a replica returns.
     hints: [Vec<Mutation>; REPLICAS],
-    weather: FaultRates,
+    fault_rates: FaultRates,
     /// Whether all requests time out.
     is_silent: bool,
     witness: Witness,
@@ -78,23 +78,24 @@ struct State {
 
 impl Store {
     /// An empty store without faults.
-    pub fn new(world: &World, (chance, breaks): (&Rng, Breaks), met: &Coverage) -> Self {
+    pub fn new(world: &World, (rng, breaks): (&Rng, Breaks), coverage: &Coverage) -> Self {
         let state = State {
             replicas: Default::default(),
             down: [false; REPLICAS],
             hints: Default::default(),
-            weather: FaultRates::CALM,
+            fault_rates: FaultRates::CALM,
             is_silent: false,
-            witness: Witness::new(met.clone()),
+            witness: Witness::new(coverage.clone()),
             readings: BTreeMap::new(),
         };
-        let (world, chance) = (world.clone(), chance.fork());
-        Self(Arc::new(Inner { world, chance, breaks, state: Mutex::new(state) }))
+        let world = world.clone();
+        let rng = rng.fork();
+        Self(Arc::new(Inner { world, rng, breaks, state: Mutex::new(state) }))
     }
 
     /// Sets the fault rates.
-    pub fn weather(&self, weather: FaultRates) {
-        self.0.state.lock().weather = weather;
+    pub fn fault_rates(&self, fault_rates: FaultRates) {
+        self.0.state.lock().fault_rates = fault_rates;
     }
 
     /// Stops or restarts a replica. At most one may be down, so an attempt to stop a second one does nothing
@@ -112,7 +113,7 @@ impl Store {
             let hints = std::mem::take(&mut state.hints[replica]);
             hints.into_iter().for_each(|mutation| state.land(replica, mutation));
         } else if self.0.breaks.is(Break::Forgets) {
-            state.replicas[replica].forget(&self.0.chance);
+            state.replicas[replica].forget(&self.0.rng);
         }
         true
     }
@@ -128,7 +129,7 @@ impl Store {
         for replica in 0..REPLICAS {
             self.down(replica, false);
         }
-        self.weather(FaultRates::CALM);
+        self.fault_rates(FaultRates::CALM);
     }
 
     /// Mutation: deletes all fences after a second, as a TTL would.

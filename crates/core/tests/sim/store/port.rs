@@ -83,19 +83,23 @@ impl Port {
 
     /// Randomly delays or drops rows that the writer does not wait for.
     fn send_late(&self, batch: Batch) {
-        let (store, chance) = (self.store.clone(), &self.store.0.chance);
-        if batch.mutations.is_empty() || chance.happens(500) {
+        let store = self.store.clone();
+        let rng = &self.store.0.rng;
+        if batch.mutations.is_empty() || rng.happens(500) {
             return;
         }
-        let wait = Duration::from_millis(chance.between(50, 10_000));
+        let wait = Duration::from_millis(rng.between(50, 10_000));
         self.store.0.world.after(wait, move || drop(store.send(batch)));
     }
 
     fn fence_checks(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
         let partition = fences::partition(of);
-        let (from, limit, bytes) = (Bytes::new(), 10_000, usize::MAX);
+        let from = Bytes::new();
+        let limit = 10_000;
+        let bytes = usize::MAX;
         let slice = Slice { table: Table::Fences, partition, from, to: None, limit, bytes, reverse: false };
-        let (page, store) = (self.store.fetch(slice), self.store.clone());
+        let page = self.store.fetch(slice);
+        let store = self.store.clone();
         Box::pin(async move {
             let rows = page.await?.rows;
             let is_one = |number: u64| rows.iter().any(|row| row.clustering == fences::clustering(number));
@@ -109,7 +113,8 @@ impl Port {
 
     /// Mutation: returns the previous check's result, as if this one had begun too early.
     fn stale_fence_check(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
-        let (fence_checks, previous_check) = (self.fence_checks(of), self.previous_check.clone());
+        let fence_checks = self.fence_checks(of);
+        let previous_check = self.previous_check.clone();
         Box::pin(async move {
             let now = fence_checks.await?;
             let before = previous_check.lock().replace((of, now));
@@ -180,8 +185,6 @@ impl Rows for Port {
         value: Bytes,
     ) -> Pending<Result<Swap, WriteError>> {
         let store = self.store.clone();
-        self.back(Box::pin(
-            async move { store.claims(table, (partition, clustering), (expected, value)).await },
-        ))
+        self.back(Box::pin(async move { store.claims(table, partition, clustering, expected, value).await }))
     }
 }

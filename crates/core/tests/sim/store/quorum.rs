@@ -36,36 +36,38 @@ impl Flight {
 impl Store {
     /// Sends a write.
     pub(super) fn send(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
-        let chance = &self.0.chance;
-        let (weather, is_silent, number) = {
+        let rng = &self.0.rng;
+        let (fault_rates, is_silent, number) = {
             let mut state = self.0.state.lock();
-            (state.weather.clone(), state.is_silent, state.witness.sends(&batch.mutations))
+            (state.fault_rates.clone(), state.is_silent, state.witness.sends(&batch.mutations))
         };
         let (answer, answered) = oneshot::channel();
-        if chance.happens(weather.refused) {
-            self.later(chance.below(weather.way), move |_| {
+        if rng.happens(fault_rates.refused) {
+            self.later(rng.below(fault_rates.way), move |_| {
                 let _ = answer.send(Err(WriteError::Refused(Refused::Busy)));
             });
             return waits(answered);
         }
-        let groups = self.groups(&batch.mutations, chance.happens(weather.torn));
+        let groups = self.groups(&batch.mutations, rng.happens(fault_rates.torn));
         let flight = Arc::new(Mutex::new(Flight {
             landed: vec![0; batch.mutations.len()],
             mutations: batch.mutations,
             answer: Some(answer),
-            speaks: !chance.happens(weather.silent),
+            speaks: !rng.happens(fault_rates.silent),
         }));
         for group in groups {
-            let out = chance.below(weather.way);
+            let out = rng.below(fault_rates.way);
             let reached = if is_silent { QUORUM - 1 } else { REPLICAS };
             for replica in 0..reached {
-                let wait = match chance.below(1_000) {
-                    fate if fate < weather.lost => continue,
-                    fate if fate < weather.lost + weather.late => chance.between(50_000, 20_000_000),
-                    _ => chance.below(weather.way),
+                let wait = match rng.below(1_000) {
+                    fate if fate < fault_rates.lost => continue,
+                    fate if fate < fault_rates.lost + fault_rates.late => rng.between(50_000, 20_000_000),
+                    _ => rng.below(fault_rates.way),
                 };
-                let (flight, group, back) = (flight.clone(), group.clone(), chance.below(weather.way));
-                self.later(out + wait, move |store| store.lands(&flight, (replica, &group), (number, back)));
+                let flight = flight.clone();
+                let group = group.clone();
+                let back = rng.below(fault_rates.way);
+                self.later(out + wait, move |store| store.lands(&flight, replica, &group, number, back));
             }
         }
         self.later(TIME_OUT, move |store| {
@@ -83,17 +85,12 @@ impl Store {
         if !torn {
             return vec![(0..mutations.len()).collect()];
         }
-        let (one, other) = (0..mutations.len()).partition(|_| self.0.chance.happens(500));
+        let (one, other) = (0..mutations.len()).partition(|_| self.0.rng.happens(500));
         vec![one, other]
     }
 
     /// Applies part of a write to a replica, and acknowledges the write if that completes its quorum.
-    fn lands(
-        &self,
-        flight: &Arc<Mutex<Flight>>,
-        (replica, group): (usize, &[usize]),
-        (number, back): (u64, u64),
-    ) {
+    fn lands(&self, flight: &Arc<Mutex<Flight>>, replica: usize, group: &[usize], number: u64, back: u64) {
         let mut state = self.0.state.lock();
         let mut known = flight.lock();
         for at in group {
@@ -120,19 +117,21 @@ impl Store {
     pub(super) async fn claims(
         &self,
         table: Table,
-        (partition, clustering): (Bytes, Bytes),
-        (expected, value): (Option<Bytes>, Bytes),
+        partition: Bytes,
+        clustering: Bytes,
+        expected: Option<Bytes>,
+        value: Bytes,
     ) -> Result<Swap, WriteError> {
-        let weather = self.0.state.lock().weather.clone();
-        let chance = &self.0.chance;
-        self.pause(chance.below(weather.way * 4)).await;
-        if chance.happens(weather.silent) {
+        let fault_rates = self.0.state.lock().fault_rates.clone();
+        let rng = &self.0.rng;
+        self.pause(rng.below(fault_rates.way * 4)).await;
+        if rng.happens(fault_rates.silent) {
             self.pause(TIME_OUT).await;
             return Err(WriteError::Unknown("no answer".into()));
         }
-        let claim = self.claims_now(table, (partition, clustering), (expected, value));
-        self.pause(chance.below(weather.way)).await;
-        if chance.happens(weather.silent) {
+        let claim = self.claims_now(table, partition, clustering, expected, value);
+        self.pause(rng.below(fault_rates.way)).await;
+        if rng.happens(fault_rates.silent) {
             self.pause(TIME_OUT).await;
             return Err(WriteError::Unknown("no answer".into()));
         }
@@ -142,8 +141,10 @@ impl Store {
     fn claims_now(
         &self,
         table: Table,
-        (partition, clustering): (Bytes, Bytes),
-        (expected, value): (Option<Bytes>, Bytes),
+        partition: Bytes,
+        clustering: Bytes,
+        expected: Option<Bytes>,
+        value: Bytes,
     ) -> Swap {
         let mut state = self.0.state.lock();
         let cell =
@@ -161,15 +162,15 @@ impl Store {
     pub(super) fn fetch(&self, slice: Slice) -> Pending<Result<Page, ReadError>> {
         let store = self.clone();
         Box::pin(async move {
-            let chance = &store.0.chance;
-            let weather = store.0.state.lock().weather.clone();
+            let rng = &store.0.rng;
+            let fault_rates = store.0.state.lock().fault_rates.clone();
             store.0.state.lock().begins(store.0.world.now(), &slice);
             if store.0.state.lock().is_silent {
                 store.pause(TIME_OUT).await;
                 return Err(ReadError("too few replicas".into()));
             }
-            if chance.happens(weather.failed) {
-                store.pause(chance.below(TIME_OUT)).await;
+            if rng.happens(fault_rates.failed) {
+                store.pause(rng.below(TIME_OUT)).await;
                 return Err(ReadError("no answer".into()));
             }
             let mut asked: Vec<usize> = (0..REPLICAS).filter(|at| !store.0.state.lock().down[*at]).collect();
@@ -178,19 +179,19 @@ impl Store {
                 if asked.is_empty() {
                     return Err(ReadError("too few replicas".into()));
                 }
-                let replica = asked.remove(chance.index(asked.len()));
-                store.pause(chance.below(weather.way)).await;
+                let replica = asked.remove(rng.index(asked.len()));
+                store.pause(rng.below(fault_rates.way)).await;
                 let Some(part) = store.0.state.lock().read(replica, &slice) else {
                     store.pause(TIME_OUT).await;
                     return Err(ReadError("no answer".into()));
                 };
                 merged.merge(part);
             }
-            if weather.repairs {
+            if fault_rates.repairs {
                 // Blocking read repair: the result is on a quorum before it is returned.
                 store.0.state.lock().replicas.iter_mut().for_each(|replica| replica.repair(&slice, &merged));
             }
-            store.pause(chance.below(weather.way)).await;
+            store.pause(rng.below(fault_rates.way)).await;
             Ok(merged.page(&slice))
         })
     }

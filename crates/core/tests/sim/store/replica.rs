@@ -64,7 +64,8 @@ impl Part {
             .into_iter()
             .filter_map(|(clustering, cell)| Some(Row { clustering, value: cell.value? }));
         let rows: Vec<Row> = if slice.reverse { rows.rev().collect() } else { rows.collect() };
-        let (mut page, mut bytes) = (Page::default(), 0);
+        let mut page = Page::default();
+        let mut bytes = 0;
         for row in rows {
             if page.rows.len() >= slice.limit.clamp(1, 10_000)
                 || (bytes >= slice.bytes && !page.rows.is_empty())
@@ -122,9 +123,9 @@ impl Replica {
     }
 
     /// Loses a random half of the cells (trace F11).
-    pub fn forget(&mut self, chance: &Rng) {
+    pub fn forget(&mut self, rng: &Rng) {
         for part in self.partitions.values_mut() {
-            part.cells.retain(|_, _| chance.happens(500));
+            part.cells.retain(|_, _| rng.happens(500));
         }
     }
 

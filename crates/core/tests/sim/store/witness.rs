@@ -14,13 +14,13 @@ use holdfast_core::types::{JournalId, Seq};
 
 use super::replica::Replica;
 use super::{QUORUM, decrypted};
-use crate::met::Coverage;
+use crate::coverage::Coverage;
 
 type Row = (Bytes, Bytes);
 
 /// Tracks the state of journal rows.
 pub struct Witness {
-    met: Coverage,
+    coverage: Coverage,
     number: u64,
     /// Rows of journals that were sent and are not known to be stored.
     unknown: BTreeSet<Row>,
@@ -34,9 +34,11 @@ pub struct Witness {
 }
 
 impl Witness {
-    pub fn new(met: Coverage) -> Self {
-        let (unknown, stored, flying) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
-        Self { met, number: 0, unknown, stored, flying, most: 0, going_dormant: BTreeMap::new() }
+    pub fn new(coverage: Coverage) -> Self {
+        let unknown = BTreeSet::new();
+        let stored = BTreeSet::new();
+        let flying = BTreeMap::new();
+        Self { coverage, number: 0, unknown, stored, flying, most: 0, going_dormant: BTreeMap::new() }
     }
 
     /// The largest number of rows that an owner had in flight for one journal (P11).
@@ -52,7 +54,7 @@ impl Witness {
     /// Records that a write was sent.
     pub fn sends(&mut self, mutations: &[Mutation]) -> u64 {
         self.number += 1;
-        mutations.iter().filter_map(met_by).for_each(|what| self.met.see(what));
+        mutations.iter().filter_map(met_by).for_each(|what| self.coverage.see(what));
         mutations.iter().for_each(|mutation| self.track_dormancy(mutation));
         let taken = mutations.iter().find_map(epoch_start_of).map(|(_, epoch, _)| epoch);
         for (row, epoch, seq) in mutations.iter().filter_map(row_of) {
@@ -60,7 +62,7 @@ impl Witness {
                 self.going_dormant.remove(&journal(&row.0));
             }
             if taken.is_some_and(|taken| taken > epoch) && self.unknown.contains(&row) {
-                self.met.see("a write with an unknown outcome was adopted");
+                self.coverage.see("a write with an unknown outcome was adopted");
             }
             if !self.stored.contains(&row) {
                 self.unknown.insert(row.clone());
@@ -83,7 +85,7 @@ impl Witness {
             && self.going_dormant.get(&journal).is_some_and(|by| *by < rank(epoch))
         {
             self.going_dormant.remove(&journal);
-            self.met.see("a session was taken over while becoming dormant");
+            self.coverage.see("a session was taken over while becoming dormant");
         }
     }
 
@@ -107,35 +109,36 @@ impl Witness {
 
     /// Records an unknown outcome. `landed` counts the replicas that each mutation has reached.
     pub fn unknown(&mut self, mutations: &[Mutation], landed: &[usize]) {
-        self.met.see("a write had an unknown outcome");
-        let (least, most) = (landed.iter().min().copied(), landed.iter().max().copied());
+        self.coverage.see("a write had an unknown outcome");
+        let least = landed.iter().min().copied();
+        let most = landed.iter().max().copied();
         let torn = least.is_some_and(|least| least < QUORUM) && most.is_some_and(|most| most >= QUORUM);
         if torn && mutations.iter().any(|mutation| epoch_start_of(mutation).is_some()) {
-            self.met.see("a claim was partly stored");
+            self.coverage.see("a claim was partly stored");
         }
     }
 
     /// A replica is up again.
     pub fn replica_back(&self) {
-        self.met.see("a replica came back");
+        self.coverage.see("a replica came back");
     }
 
     /// A fence check has found a fence.
     pub fn fence_found(&self) {
-        self.met.see("a fence check found a fence");
+        self.coverage.see("a fence check found a fence");
     }
 
     /// A mutation reaches a replica.
     pub fn lands(&mut self, replica: &Replica, mutation: &Mutation) {
         if let Some((row, epoch, seq)) = row_of(mutation)
-            && is_ghost(replica, &journal(&row.0), (epoch, seq))
+            && is_ghost(replica, &journal(&row.0), epoch, seq)
         {
-            self.met.see("a late row arrived as a ghost");
+            self.coverage.see("a late row arrived as a ghost");
         }
         if let Mutation::Delete { table: Table::ActiveSessions, partition, clustering, timestamp } = mutation
-            && is_listed_later(replica, partition, (clustering, *timestamp))
+            && is_listed_later(replica, partition, clustering, *timestamp)
         {
-            self.met.see("a list row's delete landed after a takeover");
+            self.coverage.see("a list row's delete landed after a takeover");
         }
     }
 }
@@ -186,7 +189,7 @@ fn journal(partition: &Bytes) -> Bytes {
     partition.slice(..partition.len().saturating_sub(4))
 }
 
-fn is_ghost(replica: &Replica, journal: &Bytes, (epoch, seq): (Epoch, u64)) -> bool {
+fn is_ghost(replica: &Replica, journal: &Bytes, epoch: Epoch, seq: u64) -> bool {
     let Some(heads) = replica.partition(Table::Heads, journal) else { return false };
     heads.cells.iter().any(|(key, cell)| {
         let later = !key.is_empty() && keys::number(key) > epoch.0;
@@ -198,7 +201,7 @@ fn is_ghost(replica: &Replica, journal: &Bytes, (epoch, seq): (Epoch, u64)) -> b
 }
 
 /// Whether the journal has an active-list row whose epoch is later than the epoch of this delete.
-fn is_listed_later(replica: &Replica, shard: &Bytes, (row, timestamp): (&Bytes, i64)) -> bool {
+fn is_listed_later(replica: &Replica, shard: &Bytes, row: &Bytes, timestamp: i64) -> bool {
     let Ok((_, id)) = keys::parse_active(row) else { return false };
     let Some(list) = replica.partition(Table::ActiveSessions, shard) else { return false };
     let deleter = timestamp >> 22;

@@ -1,9 +1,9 @@
 //! A deterministic single-threaded executor with virtual time. The seed decides the order of ready tasks, so
 //! a given seed always produces the same run and the same trace hash.
 
-pub mod chance;
 mod gate;
 pub mod process;
+pub mod rng;
 mod sleep;
 mod trace;
 
@@ -16,8 +16,8 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 
-pub use self::chance::Rng;
 pub use self::gate::Gate;
+pub use self::rng::Rng;
 pub use self::sleep::Sleep;
 use self::trace::Trace;
 
@@ -80,10 +80,11 @@ impl Wake for TaskWaker {
 }
 
 impl World {
-    /// Creates an executor whose scheduling is derived from `chance`.
-    pub fn new(chance: &Rng) -> Self {
-        let (state, ready) = (Mutex::default(), Arc::default());
-        Self(Arc::new(Inner { state, ready, order: chance.fork() }))
+    /// Creates an executor whose scheduling is derived from `rng`.
+    pub fn new(rng: &Rng) -> Self {
+        let state = Mutex::default();
+        let ready = Arc::default();
+        Self(Arc::new(Inner { state, ready, order: rng.fork() }))
     }
 
     /// The virtual time, in nanoseconds.

@@ -23,18 +23,18 @@ pub struct Process {
     /// Its wall-clock time at virtual time zero, in milliseconds.
     clock: AtomicU64,
     day: Mutex<TimeOfDay>,
-    chance: Rng,
+    rng: Rng,
     dead: watch::Sender<bool>,
 }
 
 impl Process {
     /// Creates a process in its own task group, with a clock that is `ahead` milliseconds fast.
-    pub fn new(world: &World, group: Group, (ahead, chance): (u64, Rng)) -> Arc<Self> {
+    pub fn new(world: &World, group: Group, (ahead, rng): (u64, Rng)) -> Arc<Self> {
         let dead = watch::channel(false).0;
         let system = BEGAN + ahead + world.now() / 1_000_000;
         let day = Mutex::new(TimeOfDay::new(Time(system), world.now()));
         let clock = AtomicU64::new(BEGAN + ahead);
-        Arc::new(Self { world: world.clone(), group, clock, day, chance, dead })
+        Arc::new(Self { world: world.clone(), group, clock, day, rng, dead })
     }
 
     /// Sets the clock's offset, in milliseconds.
@@ -101,6 +101,6 @@ impl Runtime for Process {
     }
 
     fn random(&self) -> u128 {
-        (u128::from(self.chance.draw()) << 64) | u128::from(self.chance.draw())
+        (u128::from(self.rng.draw()) << 64) | u128::from(self.rng.draw())
     }
 }

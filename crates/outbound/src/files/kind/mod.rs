@@ -48,7 +48,8 @@ impl Detector {
     /// The types that the file can be accepted as, the best first. Never empty.
     #[must_use]
     pub fn media_types(&self, name: &str) -> Vec<&'static str> {
-        let (head, extension) = (self.head.as_slice(), extension(name));
+        let head = self.head.as_slice();
+        let extension = extension(name);
         if head.starts_with(compound::SIGNATURE) {
             return vec![self.directory.media_type(&extension), "application/x-ole-storage"];
         }

@@ -33,7 +33,8 @@ impl ActBody for Consult {
             (None, Some(queue)) => Ok(ConsultTarget::Queue(queue)),
             _ => Err(Problem::malformed("agent", "A consult needs exactly one of `agent` and `queue`.")),
         };
-        let (mode, note) = (self.mode.map_or(ConsultMode::Consult, Into::into), self.note);
+        let mode = self.mode.map_or(ConsultMode::Consult, Into::into);
+        let note = self.note;
         let act = target.map(|target| Act::Consult(event::Consult { target, mode, note, checked: false }));
         Write { id: self.id, after: None, act }
     }

@@ -79,7 +79,8 @@ fn with_options(send: Act, is_guarded: bool, cc: Option<&[String]>) -> Result<Ac
 
 impl ActBody for bodies::Notice {
     fn into_write(mut self) -> Write {
-        let (id, after) = (self.id.take(), self.after);
+        let id = self.id.take();
+        let after = self.after;
         let audience = audience(self.to, self.audience.as_deref());
         Write {
             id,
@@ -140,7 +141,9 @@ impl ActBody for bodies::Close {
 
 impl ActBody for bodies::Conclude {
     fn into_write(self) -> Write {
-        let (disposition, note, is_spam) = (self.disposition, self.note, self.spam == Some(true));
+        let disposition = self.disposition;
+        let note = self.note;
+        let is_spam = self.spam == Some(true);
         let act = if is_spam || self.dismiss == Some(true) {
             Act::Dismiss { disposition, note, is_spam }
         } else {

@@ -35,7 +35,8 @@ impl ActBody for Park {
             || Problem::malformed("due", "`due` must be an RFC 3339 time, such as 2030-01-31T08:00:00Z.");
         let due = self.due.map(|due| time::parse(&due).ok_or_else(invalid)).transpose();
         let workbin = self.workbin.as_deref().map(WorkbinId::parse);
-        let (on_due, note) = (self.on_due.map_or(OnDue::Route, Into::into), self.note);
+        let on_due = self.on_due.map_or(OnDue::Route, Into::into);
+        let note = self.note;
         let act = due.map(|due| Act::Park(event::Park { workbin, due, on_due, note }));
         Write { id: self.id, after: self.after, act }
     }

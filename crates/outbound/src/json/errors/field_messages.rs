@@ -64,8 +64,10 @@ fn unit(field: &str, limit: u64) -> Unit {
 
 /// The field exceeds its limit.
 pub(super) fn too_large(field: &str, limit: u64) -> String {
-    let (label, unit) = (label(field), unit(field, limit));
-    let (size, limit) = (exact_size(limit), thousands(limit));
+    let label = label(field);
+    let unit = unit(field, limit);
+    let size = exact_size(limit);
+    let limit = thousands(limit);
     match (field, unit) {
         ("entries", _) => format!("A request can have at most {limit} entries."),
         ("merges", _) => format!("At most {limit} conversations can be merged into one."),

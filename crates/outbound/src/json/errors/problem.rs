@@ -113,7 +113,8 @@ pub struct ProblemJson<'a> {
 
 impl<'a> From<&'a Problem> for ProblemJson<'a> {
     fn from(problem: &'a Problem) -> Self {
-        let (spec, (line, column)) = (problem.code.spec(), problem.position.unzip());
+        let spec = problem.code.spec();
+        let (line, column) = problem.position.unzip();
         Self {
             r#type: format!("/problems/{}", spec.code),
             title: spec.title,

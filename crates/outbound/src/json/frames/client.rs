@@ -115,7 +115,8 @@ pub struct Frame<'a> {
 impl Frame<'_> {
     /// Takes the act out of the frame. Fails for an operation that is not a plain act on a session.
     pub fn take_act(&mut self) -> Result<Act, Problem> {
-        let (id, after) = (None, None);
+        let id = None;
+        let after = None;
         match self.op {
             // Unlike the REST body, the frame rejects a missing text with 422.
             Op::Send => Ok(Act::Send {
@@ -127,8 +128,8 @@ impl Frame<'_> {
             Op::Notice => self.take_notice()?.into_write().act,
             Op::Typing => Ok(Act::Typing { on: self.on.unwrap_or(true), preview: take(&mut self.preview) }),
             Op::Data => {
-                let (set, remove) =
-                    (self.set.take().unwrap_or_default(), self.remove.take().unwrap_or_default());
+                let set = self.set.take().unwrap_or_default();
+                let remove = self.remove.take().unwrap_or_default();
                 bodies::Data { id, set, remove, after }.into_write().act
             }
             Op::Leave => bodies::Leave { id, then: take(&mut self.then) }.into_write().act,
@@ -136,11 +137,13 @@ impl Frame<'_> {
             Op::Accept => Ok(Act::Accept { reservation: reservation(self.reservation.as_deref())? }),
             Op::Decline => Ok(Act::Decline { reservation: reservation(self.reservation.as_deref())? }),
             Op::Conclude => {
-                let (disposition, note) = (take(&mut self.disposition), take(&mut self.note));
+                let disposition = take(&mut self.disposition);
+                let note = take(&mut self.note);
                 bodies::Conclude { id, disposition, note, after, dismiss: None, spam: None }.into_write().act
             }
             Op::Transfer => {
-                let (agent, queue) = (take(&mut self.agent), take(&mut self.queue));
+                let agent = take(&mut self.agent);
+                let queue = take(&mut self.queue);
                 bodies::Transfer { id, agent, queue, step: None, r#return: None }.into_write().act
             }
             Op::Note => Ok(Act::Note { text: required("text", take(&mut self.text))? }),

@@ -102,7 +102,8 @@ mod tests {
     #[test]
     fn an_address_gets_its_burst_and_then_one_message_per_interval() {
         let seconds = Duration::from_secs;
-        let (mut buckets, rate) = (AddressBuckets::default(), AddressRate { interval: seconds(6), burst: 2 });
+        let mut buckets = AddressBuckets::default();
+        let rate = AddressRate { interval: seconds(6), burst: 2 };
         let mut take = |address, now| buckets.take(address, rate, seconds(now));
         assert_eq!([take("a", 0), take("a", 0), take("a", 1)], [Ok(()), Ok(()), Err(seconds(5))]);
         assert_eq!([take("b", 1), take("a", 6), take("a", 6)], [Ok(()), Ok(()), Err(seconds(6))]);

@@ -138,7 +138,8 @@ pub struct Activity {
 
 impl Activity {
     fn of(error: &Reason) -> Self {
-        let (class, text) = (error.class.name().to_owned(), error.to_string());
+        let class = error.class.name().to_owned();
+        let text = error.to_string();
         Self { class, text, fix: error.fix.clone(), ..Self::default() }
     }
 }
@@ -181,12 +182,14 @@ impl ActivityLog {
     }
 
     pub(super) fn note_test(&self, channel: &str, phrase: &str, session: SessionId) {
-        let (text, session) = (phrase.trim().to_ascii_lowercase(), Some(session.to_string()));
+        let text = phrase.trim().to_ascii_lowercase();
+        let session = Some(session.to_string());
         self.write(channel, Key::Topic(Topic::Test), Activity { text, session, ..Activity::default() });
     }
 
     fn write_if_due(&self, channel: &str, key: Key, activity: Activity) {
-        let (now, mut written) = (self.runtime.now(), self.written.lock());
+        let now = self.runtime.now();
+        let mut written = self.written.lock();
         let times = written.entry(channel.to_owned()).or_default();
         if times.get(&key).is_some_and(|last| now.0.abs_diff(last.0) < WRITE_INTERVAL) {
             return;
@@ -285,7 +288,9 @@ pub(super) fn report_expiry(channels: Weak<Channels>) {
     let reported = Mutex::new(BTreeSet::<String>::new());
     metrics::before_scrape(move || {
         let Some(channels) = channels.upgrade() else { return };
-        let (center, now, mut reported) = (channels.router.center(), channels.runtime.now(), reported.lock());
+        let center = channels.router.center();
+        let now = channels.runtime.now();
+        let mut reported = reported.lock();
         let dated = center.configured_channels().filter(|(_, channel)| channel.token_expires.is_some());
         reported.extend(dated.map(|(name, _)| name.clone()));
         for name in reported.iter() {

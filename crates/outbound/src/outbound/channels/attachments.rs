@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use holdfast_base::types::{MessageId, Time};
-use holdfast_channels as adapter;
 use holdfast_channels::{Job, MediaKind};
 use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::{Actor, AttachmentFailed, AttachmentFailure, MediaRef};
@@ -74,7 +73,8 @@ impl From<JobError> for ImportError {
 
 /// Runs a download as a task of its own, so that hashing a file does not delay the shard's worker.
 pub(in crate::outbound) fn spawn_download(shared: Arc<Shared>, download: Download) -> Wait<()> {
-    let ((done, finished), runtime) = (oneshot::channel::<()>(), shared.runtime.clone());
+    let (done, finished) = oneshot::channel::<()>();
+    let runtime = shared.runtime.clone();
     runtime.spawn(Box::pin(async move {
         if let Some(channels) = shared.channels.get().await {
             channels.fetch_attachment(&download).await;
@@ -111,7 +111,8 @@ impl Channels {
                     None => cause,
                 },
             };
-            let (outside, session) = (&download.channel, download.session);
+            let outside = &download.channel;
+            let session = download.session;
             tracing::warn!(outside, %session, error = cause, "cannot download a customer's file");
             break (AttachmentFailure::Unavailable, None);
         };
@@ -159,16 +160,16 @@ impl Channels {
 }
 
 /// The form in which a conversation stores a provider's file.
-pub(super) fn stored_media(media: adapter::MediaRef) -> MediaRef {
+pub(super) fn stored_media(media: holdfast_channels::MediaRef) -> MediaRef {
     let kind = serde_json::to_value(media.kind).ok().and_then(|kind| Some(kind.as_str()?.to_owned()));
     let details: BTreeMap<_, _> = kind.map(|kind| (KIND_DETAIL.to_owned(), kind)).into_iter().collect();
     MediaRef { location: media.locator, details, name: media.name, mime: media.mime, bytes: media.size }
 }
 
-fn provider_media(media: &MediaRef) -> adapter::MediaRef {
+fn provider_media(media: &MediaRef) -> holdfast_channels::MediaRef {
     let kind =
         media.details.get(KIND_DETAIL).and_then(|kind| serde_json::from_value(kind.as_str().into()).ok());
-    adapter::MediaRef {
+    holdfast_channels::MediaRef {
         locator: media.location.clone(),
         kind: kind.unwrap_or(MediaKind::File),
         name: media.name.clone(),

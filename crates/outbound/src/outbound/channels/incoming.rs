@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::sync::Weak;
 
 use holdfast_base::types::{Seq, SessionId, Time};
-use holdfast_channels as adapter;
 use holdfast_channels::{ErrorClass, Job, Outcome, Pick, ReceiptTarget};
 use holdfast_conversation::session::content::Answer;
 use holdfast_conversation::session::event::ReceiptStatus;
@@ -31,12 +30,19 @@ impl Channels {
     ///
     /// # Errors
     /// It may not be stored, so the provider must deliver it again.
-    pub async fn receive(&self, account: &Account, event: adapter::InboundEvent) -> Result<(), RequestError> {
+    pub async fn receive(
+        &self,
+        account: &Account,
+        event: holdfast_channels::InboundEvent,
+    ) -> Result<(), RequestError> {
         let count =
             |outcome| metrics::messaging().inbound.with_label_values(&[account.name.as_str(), outcome]).inc();
         let mut event = self.resolve(account, event).await.inspect_err(|_| count("failed"))?;
-        if let adapter::InboundKind::Receipt(adapter::Receipt { correlation: id, .. })
-        | adapter::InboundKind::Echo(adapter::Echo { correlation: id, .. }) = &mut event.kind
+        if let holdfast_channels::InboundKind::Receipt(holdfast_channels::Receipt {
+            correlation: id, ..
+        })
+        | holdfast_channels::InboundKind::Echo(holdfast_channels::Echo { correlation: id, .. }) =
+            &mut event.kind
         {
             // An id from before a restore may name the seq of another message. The provider's id remains.
             let restored = self.router.journals().status().get().restored_at;
@@ -83,9 +89,9 @@ impl Channels {
     async fn resolve(
         &self,
         account: &Account,
-        event: adapter::InboundEvent,
-    ) -> Result<adapter::InboundEvent, RequestError> {
-        if !matches!(event.kind, adapter::InboundKind::Deferred { .. }) {
+        event: holdfast_channels::InboundEvent,
+    ) -> Result<holdfast_channels::InboundEvent, RequestError> {
+        if !matches!(event.kind, holdfast_channels::InboundKind::Deferred { .. }) {
             return Ok(event);
         }
         match self.run(account, &Job::Resolve(Box::new(event.clone()))).await {
@@ -102,10 +108,10 @@ impl Channels {
 
 /// Whether the event is a receipt or an echo of a message that Holdfast sent.
 #[must_use]
-pub fn has_our_correlation(event: &adapter::InboundEvent) -> bool {
+pub fn has_our_correlation(event: &holdfast_channels::InboundEvent) -> bool {
     let id = match &event.kind {
-        adapter::InboundKind::Receipt(receipt) => receipt.correlation.as_deref(),
-        adapter::InboundKind::Echo(echo) => echo.correlation.as_deref(),
+        holdfast_channels::InboundKind::Receipt(receipt) => receipt.correlation.as_deref(),
+        holdfast_channels::InboundKind::Echo(echo) => echo.correlation.as_deref(),
         _ => None,
     };
     id.and_then(correlation).is_some()
@@ -141,10 +147,10 @@ fn without_credentials(mut event: InboundEvent) -> InboundEvent {
 }
 
 /// The error that a receipt reports.
-fn failure(event: &adapter::InboundEvent) -> Option<adapter::Reason> {
+fn failure(event: &holdfast_channels::InboundEvent) -> Option<holdfast_channels::Reason> {
     match &event.kind {
-        adapter::InboundKind::Receipt(adapter::Receipt {
-            status: adapter::ReceiptStatus::Failed(reason),
+        holdfast_channels::InboundKind::Receipt(holdfast_channels::Receipt {
+            status: holdfast_channels::ReceiptStatus::Failed(reason),
             ..
         }) => Some(reason.clone()),
         _ => None,
@@ -152,9 +158,9 @@ fn failure(event: &adapter::InboundEvent) -> Option<adapter::Reason> {
 }
 
 /// `None` for an event that is only counted.
-pub(super) fn convert(event: adapter::InboundEvent) -> Option<InboundEvent> {
+pub(super) fn convert(event: holdfast_channels::InboundEvent) -> Option<InboundEvent> {
     let addresses = event.addresses.iter().map(|address| address.value.clone()).collect();
-    let adapter::InboundEvent { provider_id, sent_at, profile, kind, .. } = event;
+    let holdfast_channels::InboundEvent { provider_id, sent_at, profile, kind, .. } = event;
     Some(InboundEvent {
         addresses,
         provider_id,
@@ -170,14 +176,12 @@ pub(super) fn convert(event: adapter::InboundEvent) -> Option<InboundEvent> {
     })
 }
 
-fn convert_kind(kind: adapter::InboundKind) -> Option<InboundKind> {
-    use adapter::InboundKind as Reported;
+fn convert_kind(kind: holdfast_channels::InboundKind) -> Option<InboundKind> {
+    use holdfast_channels::InboundKind as Reported;
     Some(match kind {
-        Reported::Message(adapter::InboundMessage { text, files, answer: Some(chosen), .. })
-            if files.is_empty() =>
-        {
-            InboundKind::Choice { text, answer: answer(chosen) }
-        }
+        Reported::Message(holdfast_channels::InboundMessage {
+            text, files, answer: Some(chosen), ..
+        }) if files.is_empty() => InboundKind::Choice { text, answer: answer(chosen) },
         Reported::Message(content) => InboundKind::Message(message(content)),
         Reported::Echo(echo) => InboundKind::Echo {
             correlation: echo.correlation.as_deref().and_then(correlation),
@@ -201,12 +205,12 @@ fn convert_kind(kind: adapter::InboundKind) -> Option<InboundKind> {
     })
 }
 
-fn message(message: adapter::InboundMessage) -> InboundMessage {
+fn message(message: holdfast_channels::InboundMessage) -> InboundMessage {
     let files = message.files.into_iter().map(attachments::stored_media).collect();
     InboundMessage { text: message.text, files, reply_to: message.reply_to }
 }
 
-fn answer(answer: adapter::Answer) -> Answer {
+fn answer(answer: holdfast_channels::Answer) -> Answer {
     let picked = answer.picked.into_iter().map(|pick| match pick {
         Pick::Id(id) => id,
         Pick::Position(position) => format!("#{position}"),
@@ -214,16 +218,16 @@ fn answer(answer: adapter::Answer) -> Answer {
     Answer { to: Seq(answer.question), picked: picked.collect(), values: answer.values }
 }
 
-fn receipt(receipt: adapter::Receipt) -> InboundReceipt {
+fn receipt(receipt: holdfast_channels::Receipt) -> InboundReceipt {
     let (target, watermark) = match receipt.target {
         ReceiptTarget::Message(id) => (Some(id).filter(|id| !id.is_empty()), None),
         ReceiptTarget::Watermark(until) => (None, Some(Time(until.0))),
     };
     let (status, failure) = match receipt.status {
-        adapter::ReceiptStatus::Sent => (ReceiptStatus::Sent, None),
-        adapter::ReceiptStatus::Delivered => (ReceiptStatus::Delivered, None),
-        adapter::ReceiptStatus::Read => (ReceiptStatus::Read, None),
-        adapter::ReceiptStatus::Failed(reason) => (ReceiptStatus::Failed, Some(reason)),
+        holdfast_channels::ReceiptStatus::Sent => (ReceiptStatus::Sent, None),
+        holdfast_channels::ReceiptStatus::Delivered => (ReceiptStatus::Delivered, None),
+        holdfast_channels::ReceiptStatus::Read => (ReceiptStatus::Read, None),
+        holdfast_channels::ReceiptStatus::Failed(reason) => (ReceiptStatus::Failed, Some(reason)),
     };
     InboundReceipt {
         status,

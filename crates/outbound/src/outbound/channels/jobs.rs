@@ -141,7 +141,8 @@ impl Channels {
 
     async fn steps(&self, account: &Account, job: &Job, token: Option<Secret>) -> Result<Finished, JobError> {
         let context = Context { token, ..self.context(account) };
-        let (mut responses, mut may_be_sent) = (Vec::new(), false);
+        let mut responses = Vec::new();
+        let mut may_be_sent = false;
         while responses.len() <= STEPS_MAX {
             let response = match account.adapter.next_step(&context, job, &responses) {
                 Step::Request(request) => {

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use holdfast_base::types::file::FileId;
 use holdfast_base::types::{Audience, Seq, SessionId, Time};
-use holdfast_channels as adapter;
 use holdfast_channels::render::markdown;
 use holdfast_channels::{ContentKind, ConversationInfo, Outgoing, OutgoingFile};
 use holdfast_config::center::messaging::Header;
@@ -31,7 +30,8 @@ impl Channels {
         account: &Account,
         message: &OutgoingMessage,
     ) -> Result<Outgoing, Outcome> {
-        let (session, event) = (message.conversation.id(), &*message.event);
+        let session = message.conversation.id();
+        let event = &*message.event;
         let reply_to = message.quoted_provider_id.clone();
         let mut outgoing = Outgoing { seq: event.seq.0, reply_to, ..Outgoing::default() };
         match &event.what {
@@ -141,12 +141,12 @@ pub(super) fn conversation_info(
 ) -> ConversationInfo {
     ConversationInfo {
         last_inbound_id: provider_id.map(str::to_owned),
-        last_inbound_at: at.map(|at| adapter::Time(at.0)),
+        last_inbound_at: at.map(|at| holdfast_channels::Time(at.0)),
         device: facts.get(DEVICE_FACT).cloned(),
     }
 }
 
-fn approved(account: &Account, sent: &Template) -> adapter::Template {
+fn approved(account: &Account, sent: &Template) -> holdfast_channels::Template {
     let configured = account.config.templates.get(&sent.key);
     let header = configured.and_then(|template| {
         let kind = match template.header? {
@@ -156,7 +156,7 @@ fn approved(account: &Account, sent: &Template) -> adapter::Template {
         };
         Some((kind.to_owned(), template.header_url.clone()?))
     });
-    adapter::Template {
+    holdfast_channels::Template {
         name: sent.name.clone(),
         language: sent.language.clone(),
         values: sent.values.clone(),
@@ -165,7 +165,7 @@ fn approved(account: &Account, sent: &Template) -> adapter::Template {
     }
 }
 
-pub(super) fn content(content: &Content) -> adapter::Content {
+pub(super) fn content(content: &Content) -> holdfast_channels::Content {
     let kind = match content.kind {
         Kind::QuickReplies => ContentKind::QuickReplies,
         Kind::List => ContentKind::List,
@@ -176,10 +176,10 @@ pub(super) fn content(content: &Content) -> adapter::Content {
         Kind::Media => ContentKind::Media,
     };
     let items = content.items.iter().cloned().map(item).collect();
-    adapter::Content { kind, button: content.button.clone(), multiple: content.multiple, items }
+    holdfast_channels::Content { kind, button: content.button.clone(), multiple: content.multiple, items }
 }
 
-fn item(item: Item) -> adapter::Item {
+fn item(item: Item) -> holdfast_channels::Item {
     let Item {
         id,
         title,
@@ -196,15 +196,30 @@ fn item(item: Item) -> adapter::Item {
         actions,
     } = item;
     let input = input.map(|input| match input {
-        FieldInput::Text => adapter::FieldInput::Text,
-        FieldInput::Email => adapter::FieldInput::Email,
-        FieldInput::Phone => adapter::FieldInput::Phone,
-        FieldInput::Number => adapter::FieldInput::Number,
-        FieldInput::Date => adapter::FieldInput::Date,
-        FieldInput::Choice => adapter::FieldInput::Choice,
+        FieldInput::Text => holdfast_channels::FieldInput::Text,
+        FieldInput::Email => holdfast_channels::FieldInput::Email,
+        FieldInput::Phone => holdfast_channels::FieldInput::Phone,
+        FieldInput::Number => holdfast_channels::FieldInput::Number,
+        FieldInput::Date => holdfast_channels::FieldInput::Date,
+        FieldInput::Choice => holdfast_channels::FieldInput::Choice,
     });
-    let actions =
-        actions.into_iter().map(|it| adapter::Action { id: it.id, title: it.title, url: it.url }).collect();
-    let at = at.map(|at| adapter::Time(at.0));
-    adapter::Item { id, title, text, image, section, url, at, minutes, input, required, choices, actions }
+    let actions = actions
+        .into_iter()
+        .map(|it| holdfast_channels::Action { id: it.id, title: it.title, url: it.url })
+        .collect();
+    let at = at.map(|at| holdfast_channels::Time(at.0));
+    holdfast_channels::Item {
+        id,
+        title,
+        text,
+        image,
+        section,
+        url,
+        at,
+        minutes,
+        input,
+        required,
+        choices,
+        actions,
+    }
 }

@@ -28,7 +28,8 @@ pub(super) struct Lookups {
 
 impl Default for Lookups {
     fn default() -> Self {
-        let (pending, running) = (Semaphore::new(PENDING_MAX), Semaphore::new(RUNNING_MAX));
+        let pending = Semaphore::new(PENDING_MAX);
+        let running = Semaphore::new(RUNNING_MAX);
         Self { known: Mutex::default(), pending, running }
     }
 }

@@ -1,6 +1,5 @@
 //! The channel kind of the delivery port: one attempt at one part of a message, and typing indicators.
 
-use holdfast_channels as adapter;
 use holdfast_channels::{Delivery, ErrorClass, Job, PartBody, render, sms};
 use holdfast_conversation::session::event::DeliveryReason;
 use holdfast_shard_api::api::messaging::delivery::{
@@ -36,7 +35,7 @@ impl Channels {
             None => self.run(&account, &Job::Send(Box::new(delivery))).await,
         };
         let error = match result {
-            Ok(adapter::Outcome::Sent { provider_id, await_receipt }) => {
+            Ok(holdfast_channels::Outcome::Sent { provider_id, await_receipt }) => {
                 self.activity.note(&account.name, Topic::Sent);
                 if account.config.is_paid() {
                     metrics::messaging().billable.with_label_values(&[account.name.as_str()]).inc_by(billed);
@@ -57,7 +56,7 @@ impl Channels {
         &self,
         account: &Account,
         address: Option<&str>,
-        reason: &adapter::Reason,
+        reason: &holdfast_channels::Reason,
         source: ErrorSource,
     ) {
         self.activity.note_error(&account.name, reason, source);
@@ -73,12 +72,14 @@ impl Channels {
         account: &Account,
         message: &OutgoingMessage,
     ) -> Result<(Delivery, Option<Segment>, bool), Outcome> {
-        let (latest, written_at) = (&message.last_inbound, message.conversation.send_history().last_inbound);
+        let latest = &message.last_inbound;
+        let written_at = message.conversation.send_history().last_inbound;
         let conversation = conversation_info(&latest.facts, latest.provider_id.as_deref(), written_at);
         let capabilities = account.adapter.capabilities(&self.context(account), &conversation);
         let parts = render::split(&self.outgoing(account, message).await?, &capabilities);
         let parts = smpp::requests(account, message, parts);
-        let (index, count) = (message.part as usize, parts.len());
+        let index = message.part as usize;
+        let count = parts.len();
         let missing =
             if index == 0 { Outcome::Skipped(DeliveryReason::Unsupported) } else { Outcome::NoMoreParts };
         let (part, segment) = parts.into_iter().nth(index).ok_or(missing)?;
@@ -94,7 +95,7 @@ impl Channels {
             to: adapters::address(account.config.kind(), &message.address),
             part,
             correlation: status.unique_id(&message.correlation_id(), status.restored_at.unwrap_or_default()),
-            written_at: adapter::Time(message.event.at.0),
+            written_at: holdfast_channels::Time(message.event.at.0),
             human: message.by_agent,
             conversation,
         };
@@ -125,10 +126,11 @@ fn billed(account: &Account, body: &PartBody) -> u64 {
 
 /// What an error means for its message, whether a response or a receipt reported it.
 pub(super) fn outcome(error: JobError, is_template: bool) -> Outcome {
-    let adapter::Reason { class, code, retry_after, is_ambiguous, .. } = error.reason;
+    let holdfast_channels::Reason { class, code, retry_after, is_ambiguous, .. } = error.reason;
     let is_template_error = is_template && class == ErrorClass::ContentRejected;
     let reason = if is_template_error { DeliveryReason::Template } else { delivery_reason(class) };
-    let (cause, may_be_sent) = (Cause { reason, code }, class == ErrorClass::UnknownOutcome);
+    let cause = Cause { reason, code };
+    let may_be_sent = class == ErrorClass::UnknownOutcome;
     if !error.is_temporary {
         Outcome::Failed(cause)
     } else if is_ambiguous {

@@ -84,7 +84,8 @@ impl Channels {
 
     /// Reads a response of bounded size. The error is its cause.
     pub(super) async fn read(&self, mut response: reqwest::Response) -> Result<Response, String> {
-        let (status, headers) = (response.status(), std::mem::take(response.headers_mut()));
+        let status = response.status();
+        let headers = std::mem::take(response.headers_mut());
         let reading = async {
             let mut body = Vec::new();
             while let Some(chunk) = response.chunk().await.map_err(describe)? {

@@ -65,7 +65,8 @@ mod tests {
 
     #[test]
     fn a_rate_below_one_per_second_still_has_a_token_until_it_is_emptied() {
-        let (bucket, interval) = (TokenBucket::default(), Duration::from_secs(3));
+        let bucket = TokenBucket::default();
+        let interval = Duration::from_secs(3);
         assert_eq!(bucket.take(NOW, interval, Duration::ZERO), Ok(Duration::ZERO));
         bucket.empty(NOW + interval, interval);
         assert_eq!(bucket.take(NOW + interval, interval, Duration::ZERO), Err(interval));

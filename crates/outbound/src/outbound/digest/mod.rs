@@ -82,16 +82,20 @@ impl Follower {
     async fn resume(rows: &dyn Rows, now: Time) -> Result<Self, ReadError> {
         let found = reading::partition(rows, Table::RecordIndex, partition(), Bytes::new()).await?;
         let stored = found.first().and_then(|row| FeedCursor::from_bytes(&row.value).ok());
-        let (earliest, latest) = (cursor_at(Time(now.0.saturating_sub(AGE_MAX))), FeedCursor::starting(now));
+        let earliest = cursor_at(Time(now.0.saturating_sub(AGE_MAX)));
+        let latest = FeedCursor::starting(now);
         let cursor = stored.unwrap_or(latest).clamp(earliest, latest);
         Ok(Self { feed: FeedReader::new(cursor), pending: Pending::new(cursor.time()), stored: Time(0) })
     }
 
     /// Reads the heads of one batch of changes, and returns whether more are ready.
     async fn read(&mut self, router: &dyn StaffRouter, now: Time) -> Result<bool, ReadError> {
-        let (rows, reader, queues) = (router.journals().rows(), router.contacts(), router.queues());
+        let rows = router.journals().rows();
+        let reader = router.contacts();
+        let queues = router.queues();
         let batch = self.feed.read(&*rows, now, BATCH).await?;
-        let (mut changes, mut reads) = (Vec::new(), Vec::new());
+        let mut changes = Vec::new();
+        let mut reads = Vec::new();
         for change in batch.changes {
             if let Change { subject: Subject::Journal(JournalId::Session(id)), .. } = change {
                 reads.push(reader.head(id));
@@ -160,7 +164,9 @@ impl DigestJob {
         lease: &dyn Lease,
         slot: &mut Option<Follower>,
     ) -> Result<(), ReadError> {
-        let (center, rows, runtime) = (router.center(), router.journals().rows(), &self.outbound.0.runtime);
+        let center = router.center();
+        let rows = router.journals().rows();
+        let runtime = &self.outbound.0.runtime;
         if Recipient::all(&center).is_empty() {
             *slot = None;
             return Ok(());
@@ -174,7 +180,8 @@ impl DigestJob {
                 break;
             }
         }
-        let (digests, mut sends) = (follower.pending.digests(&center, runtime.now()), Vec::new());
+        let digests = follower.pending.digests(&center, runtime.now());
+        let mut sends = Vec::new();
         follower.store(&*rows, lease).await;
         for digest in &digests {
             sends.push(self.send_if_due(router, lease, &center, digest));
@@ -214,7 +221,8 @@ impl DigestJob {
                 return Some(self.outbound.email_staff(email, SEND_WITHIN).await);
             }
         };
-        let (url, destination) = (digest.to.url(center)?, Destination::new(Kind::Webhook, name, 1));
+        let url = digest.to.url(center)?;
+        let destination = Destination::new(Kind::Webhook, name, 1);
         let call = Call { shared: &self.outbound.0, destination: &destination, within: SEND_WITHIN };
         let attempt = || async { http::send(call.shared, Post::json(http::parse_url(url)?, &body)).await };
         Some(call.retry(SEND_WITHIN, attempt).await.map(drop).inspect_err(|failure| {

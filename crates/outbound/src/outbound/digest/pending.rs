@@ -170,10 +170,11 @@ impl Pending {
 
     /// Replaces what a conversation needs. Staying unattended is no news, but a further message is.
     pub fn update(&mut self, session: SessionId, unit: &str, reasons: Vec<(Reason, Time)>) {
-        let (known, mut items) = (self.items.remove(&session).unwrap_or_default(), Vec::new());
+        let known = self.items.remove(&session).unwrap_or_default();
+        let mut items = Vec::new();
         for (reason, at) in reasons.into_iter().filter(|(_, at)| *at >= self.since) {
-            let (is_lasting, topic) =
-                (matches!(reason, Reason::Unattended { .. }), (unit.to_owned(), reason));
+            let is_lasting = matches!(reason, Reason::Unattended { .. });
+            let topic = (unit.to_owned(), reason);
             let same = known.iter().find(|item| item.topic == topic && (is_lasting || item.at == at));
             self.noticed += u64::from(same.is_none());
             let (at, number) = same.map_or((at, self.noticed), |item| (item.at, item.number));
@@ -190,11 +191,13 @@ impl Pending {
         let known = std::mem::take(&mut self.recipients);
         let resume = |to: Recipient| (to.clone(), known.get(&to).copied().unwrap_or_default());
         self.recipients = Recipient::all(center).into_iter().map(resume).collect();
-        let (covered, mut topics) = (self.covered(), BTreeMap::<&Topic, Vec<&Item>>::new());
+        let covered = self.covered();
+        let mut topics = BTreeMap::<&Topic, Vec<&Item>>::new();
         for item in self.items.values().flatten().filter(|item| item.number > covered) {
             topics.entry(&item.topic).or_default().push(item);
         }
-        let (index, mut digests) = (by_audience(center, topics.keys().copied()), Vec::new());
+        let index = by_audience(center, topics.keys().copied());
+        let mut digests = Vec::new();
         for (to, progress) in self.recipients.iter_mut().filter(|(_, it)| it.not_before <= now) {
             let mut digest = Digest { to: to.clone(), counts: BTreeMap::new(), is_overdue: false };
             let audiences = to.audiences(center);

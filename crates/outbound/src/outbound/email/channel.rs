@@ -70,7 +70,8 @@ pub(in crate::outbound) fn rating_sentence(text: &str, rich: Option<&Rich>) -> O
     let numbers =
         content.items.iter().map(|item| item.title.parse::<u8>().ok().filter(|_| item.text.is_none()));
     let numbers: Vec<u8> = numbers.collect::<Option<_>>()?;
-    let (first, last) = (*numbers.first()?, *numbers.last()?);
+    let first = *numbers.first()?;
+    let last = *numbers.last()?;
     let question =
         text.lines().filter(|line| line.contains(char::is_alphabetic)).collect::<Vec<_>>().join("\n");
     let is_named = [first, last].iter().all(|number| question.contains(&number.to_string()));
@@ -157,7 +158,8 @@ pub(in crate::outbound) fn reason(failure: Failure) -> Reason {
 }
 
 fn build(mailbox: &Mailbox, reply: Reply) -> Result<Message, Failure> {
-    let (from, parent) = (sender(&mailbox.mail)?, &reply.parent);
+    let from = sender(&mailbox.mail)?;
+    let parent = &reply.parent;
     let ids = |list: &str| -> Vec<String> {
         list.split_whitespace().filter(|id| *id != REMOVED_ID).map(|id| format!("<{id}>")).collect()
     };

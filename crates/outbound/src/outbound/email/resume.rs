@@ -78,7 +78,7 @@ pub(in crate::outbound) async fn send(
     } else {
         Content::Transcript(format!("{}\n{footer}", message::body(&email)))
     };
-    match deliver(shared, &email, reply_to.map(|mailbox| &mailbox.mail), (&id, links.as_ref(), body)).await {
+    match deliver(shared, &email, reply_to.map(|mailbox| &mailbox.mail), &id, links.as_ref(), body).await {
         Ok(()) => Outcome::Sent(Sent::default()),
         Err(failure) => outcome(&failure),
     }
@@ -136,7 +136,8 @@ fn reply_path<'a>(
         channel.mailbox().is_some_and(|mailbox| mailbox.address().eq_ignore_ascii_case(sender))
     });
     let name = service.asynchronous.email_channel.as_ref().or(default.map(|(name, _)| name))?;
-    let (configured, conversation) = (center.configured_channel(name)?, &notification.conversation);
+    let configured = center.configured_channel(name)?;
+    let conversation = &notification.conversation;
     let mailbox = configured.mailbox()?;
     // A late reply quotes this email, so it must not reach another unit.
     let is_other_unit = center.services.get(&configured.service)?.unit != service.unit;
@@ -151,7 +152,8 @@ fn reply_path<'a>(
 
 /// The messages of the next email; empty if none is needed.
 fn entries(center: &Center, service: &Service, notification: &Notification) -> Vec<TranscriptEntry> {
-    let (mut entries, emailed) = (unread::entries(notification), notification.conversation.last_emailed());
+    let mut entries = unread::entries(notification);
+    let emailed = notification.conversation.last_emailed();
     // The survey is answered through a link, which the email with the reply already has.
     if center.public_url().is_none() || entries.iter().any(|entry| entry.seq <= emailed) {
         entries.retain(|entry| entry.role != Role::Flow || !is_in_survey(notification, entry.seq));
@@ -176,7 +178,8 @@ fn is_in_survey(notification: &Notification, seq: Seq) -> bool {
 
 impl Links {
     fn new(shared: &Shared, base: &str, attempt: &Attempt, notification: &Notification) -> Self {
-        let (session, party) = (attempt.session, unread::customer(notification));
+        let session = attempt.session;
+        let party = unread::customer(notification);
         let link = match link_recipient(attempt, notification) {
             Some(address) => Link::UnsubscribeAddress(session, party, address),
             None => Link::Unsubscribe(session, party),
@@ -201,7 +204,9 @@ async fn deliver(
     shared: &Shared,
     email: &Email,
     reply_to: Option<&Mail>,
-    (id, links, body): (&str, Option<&Links>, Content),
+    id: &str,
+    links: Option<&Links>,
+    body: Content,
 ) -> Result<(), Failure> {
     let from: Mailbox = super::sender(&email.by)?;
     let server = Server::new(&email.by, &from.email)?;

@@ -80,7 +80,8 @@ async fn begin_message(
     message: &Message,
     is_ascii: bool,
 ) -> Result<(), Failure> {
-    let (envelope, mut parameters) = (message.envelope(), Vec::new());
+    let envelope = message.envelope();
+    let mut parameters = Vec::new();
     let needs_utf8 =
         envelope.to().iter().chain(envelope.from()).any(|address| !address.to_string().is_ascii());
     for (is_needed, extension, parameter) in [

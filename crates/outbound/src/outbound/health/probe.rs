@@ -83,7 +83,9 @@ impl Outbound {
             // A word that asks for an agent would be answered without the model.
             llm.words.clear();
         }
-        let (seq, nick, runtime) = (Seq(1), "Test".to_owned(), &self.0.runtime);
+        let seq = Seq(1);
+        let nick = "Test".to_owned();
+        let runtime = &self.0.runtime;
         let message = TranscriptEntry {
             seq,
             at: runtime.now(),

@@ -51,8 +51,10 @@ impl Transcript {
     /// Reads up to `max_chars`. A scan has the stored text, never an original that staff saw live.
     pub async fn read(scan: &Scan, masks: &ModelMasks, max_chars: usize) -> Result<Self, SourceError> {
         let amendments = scan.amendments().await?;
-        let (mut roles, mut entries) = (BTreeMap::new(), VecDeque::<TranscriptEntry>::new());
-        let (mut chars, mut is_cut) = (0, false);
+        let mut roles = BTreeMap::new();
+        let mut entries = VecDeque::<TranscriptEntry>::new();
+        let mut chars = 0;
+        let mut is_cut = false;
         let reading = scan.for_each(|event| {
             if let EventKind::Joined(party) = &event.what {
                 roles.insert(party.id, party.role);
@@ -66,7 +68,9 @@ impl Transcript {
             let role = party.and_then(|party| roles.get(&party).copied()).unwrap_or(Role::System);
             // Of the structured part, only the fact that a button was pressed is kept.
             let pressed = rich.clone().filter(|rich| rich.answer().is_some_and(|it| it.values.is_empty()));
-            let (seq, at, kind) = (event.seq, event.at, EntryKind::Message(pressed));
+            let seq = event.seq;
+            let at = event.at;
+            let kind = EntryKind::Message(pressed);
             chars += text.chars().count();
             entries.push_back(TranscriptEntry {
                 seq,

@@ -126,7 +126,8 @@ impl Knowledge {
     /// Loads the vectors of a pass that this node has not seen.
     pub(super) async fn load_vectors(&self) -> Result<Arc<Embedded>, Error> {
         let _turn = self.loading_vectors.lock().await;
-        let (rows, known) = (self.source.rows(), self.state().embedded);
+        let rows = self.source.rows();
+        let known = self.state().embedded;
         let Some(record) = store::PASSES.newer(&*rows, known.record).await? else { return Ok(known) };
         let pass: Pass = store::decode(record.text.as_bytes())?;
         let mut vectors = Vectors::default();
@@ -147,7 +148,9 @@ impl Knowledge {
         catalog: Arc<Catalog>,
     ) -> Result<(Vec<Input>, HashMap<Hash, Vector>), Error> {
         let inputs = blocking(&self.outbound, move || vectors::inputs(&catalog)).await?;
-        let (known, mut found, mut missing) = (self.state().embedded, HashMap::new(), HashSet::new());
+        let known = self.state().embedded;
+        let mut found = HashMap::new();
+        let mut missing = HashSet::new();
         for input in &inputs {
             match known.vectors.get(input.hash).filter(|_| known.pass.model == Some(model)) {
                 Some(vector) => found.extend([(input.hash, vector.clone())]),
@@ -161,7 +164,8 @@ impl Knowledge {
 
     /// Runs a pass if the articles or the model have changed since the last one.
     async fn embed(&self, lease: &dyn Lease) -> Result<(), Error> {
-        let (center, catalog) = (self.center(), self.state().catalog);
+        let center = self.center();
+        let catalog = self.state().catalog;
         let Some((embedder, model)) = Embedder::new(&self.outbound, &center).zip(model_hash(&center)) else {
             return Ok(());
         };
@@ -195,9 +199,11 @@ impl Knowledge {
         catalog: Arc<Catalog>,
     ) -> Result<BTreeSet<String>, Error> {
         let (mut inputs, found) = self.stored_vectors(model, catalog).await?;
-        let (rows, bytes_each) = (self.source.rows(), vectors::BYTES_MAX / inputs.len().max(1));
+        let rows = self.source.rows();
+        let bytes_each = vectors::BYTES_MAX / inputs.len().max(1);
         inputs.retain(|input| !found.contains_key(&input.hash));
-        let (mut size, mut rejected) = (found.into_values().next().map(|it| it.bytes()), BTreeSet::new());
+        let mut size = found.into_values().next().map(|it| it.bytes());
+        let mut rejected = BTreeSet::new();
         for batch in inputs.chunks(BATCH) {
             if size > Some(bytes_each) {
                 break;
@@ -223,7 +229,8 @@ impl MaintenanceJob for EmbeddingJob {
         let knowledge = self.0.clone();
         Box::pin(async move {
             while let Some(knowledge) = knowledge.upgrade() {
-                let (result, runtime) = (knowledge.embed(&*lease).await, knowledge.source.runtime());
+                let result = knowledge.embed(&*lease).await;
+                let runtime = knowledge.source.runtime();
                 drop(knowledge);
                 runtime.sleep(pause_after(result)).await;
             }

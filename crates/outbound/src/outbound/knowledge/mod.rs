@@ -112,7 +112,8 @@ impl Knowledge {
     /// The newest version in the store.
     pub async fn latest(&self) -> Result<Arc<Catalog>, Error> {
         let _turn = self.loading.lock().await;
-        let (rows, known) = (self.source.rows(), self.state().catalog);
+        let rows = self.source.rows();
+        let known = self.state().catalog;
         let Some(version) = store::VERSIONS.newer(&*rows, known.version).await? else { return Ok(known) };
         let catalog = Arc::new(store::catalog(&*rows, &version, &known).await?);
         self.activate(catalog.clone());
@@ -128,7 +129,8 @@ impl Knowledge {
 
     /// One version.
     pub async fn version(&self, version: u64) -> Result<Option<Catalog>, Error> {
-        let (rows, known) = (self.source.rows(), self.state().catalog);
+        let rows = self.source.rows();
+        let known = self.state().catalog;
         let Some(version) = store::VERSIONS.version(&*rows, version).await? else { return Ok(None) };
         store::catalog(&*rows, &version, &known).await.map(Some)
     }
@@ -206,7 +208,8 @@ pub async fn store_version(
     next: &Catalog,
     author: String,
 ) -> Result<(), Error> {
-    let (rows, time) = (source.rows(), source.runtime().now().0);
+    let rows = source.rows();
+    let time = source.runtime().now().0;
     if let Some(why) = rows.admits() {
         return Err(WriteError::Refused(why).into());
     }

@@ -51,7 +51,8 @@ async fn read(rows: &dyn Rows, keys: Vec<Key>) -> Result<Vec<Option<Bytes>>, Err
     for chunk in keys.chunks(CONCURRENCY) {
         let mut reads = Vec::new();
         for (partition, from) in chunk.iter().cloned() {
-            let (table, to) = (Table::Config, Some(Bytes::from([&from[..], &[0]].concat())));
+            let table = Table::Config;
+            let to = Some(Bytes::from([&from[..], &[0]].concat()));
             reads.push(rows.read(Slice {
                 table,
                 partition,

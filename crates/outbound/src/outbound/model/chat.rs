@@ -68,7 +68,8 @@ pub fn messages(mut system: String, mut history: History) -> Vec<Value> {
 
 /// Roles and texts up to the customer's last entry, as many of the newest as fit into `max_chars`.
 pub fn recent_history(entries: &[TranscriptEntry], max_chars: usize) -> History {
-    let (mut history, mut available) = (Vec::new(), max_chars);
+    let mut history = Vec::new();
+    let mut available = max_chars;
     for entry in entries.iter().rev().skip_while(|entry| entry.role != Role::Customer) {
         let text = transcript::plain_text(entry);
         let length = text.chars().count();

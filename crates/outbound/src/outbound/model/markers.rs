@@ -25,7 +25,8 @@ const MARKERS_PER_LINE_MAX: usize = 4;
 
 /// The reply without its markers, and the result that they ask for.
 pub fn take(reply: &str) -> (String, Option<&'static str>) {
-    let (mut found, mut lines) = (Vec::new(), Vec::new());
+    let mut found = Vec::new();
+    let mut lines = Vec::new();
     let mut reply = reply.trim();
     if let Some((rest, result)) = leading(reply) {
         found.push(result);
@@ -53,7 +54,8 @@ fn leading(reply: &str) -> Option<(&str, &'static str)> {
 }
 
 fn without_trailing(line: &str) -> (String, Vec<&'static str>) {
-    let (mut rest, mut results) = (line.to_owned(), Vec::new());
+    let mut rest = line.to_owned();
+    let mut results = Vec::new();
     while results.len() < MARKERS_PER_LINE_MAX
         && let Some((before, result)) = trailing(&rest)
     {

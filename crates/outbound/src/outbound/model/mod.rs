@@ -105,7 +105,8 @@ impl Client {
 
     /// One vector for each text.
     pub async fn embed(&self, texts: &[String]) -> Result<Vec<Vector>, Failure> {
-        let (body, count) = (json!({ "model": self.model.model, "input": texts }), texts.len());
+        let body = json!({ "model": self.model.model, "input": texts });
+        let count = texts.len();
         let invalid = || Failure::invalid_response("`data` must have one embedding for each input");
         let parse = move |json: &Value| Vector::from_response(json, count).ok_or_else(invalid);
         self.request("/embeddings", body, parse).await

@@ -53,7 +53,8 @@ pub(super) fn strip(text: &str) -> String {
     let mut parts = text[..end].split('<');
     let mut visible = parts.next().unwrap_or_default().to_owned();
     // The position of each `<`, and the end of the last tag that was removed.
-    let (mut at, mut removed) = (visible.len(), 0);
+    let mut at = visible.len();
+    let mut removed = 0;
     for part in parts {
         let next = at + 1 + part.len();
         removed = removed.max(at + tag_length(&text[at..end]));
@@ -78,7 +79,8 @@ fn tag_length(text: &str) -> usize {
 fn strip_blocks(text: &str, open: &str, close: &str) -> String {
     // ASCII case folding keeps byte offsets.
     let folded = text.to_ascii_lowercase();
-    let (mut visible, mut start) = (String::new(), 0);
+    let mut visible = String::new();
+    let mut start = 0;
     for (end, _) in folded.match_indices(close) {
         match folded[start..end].find(open) {
             Some(length) => visible.push_str(&text[start..start + length]),

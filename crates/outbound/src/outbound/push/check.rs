@@ -65,7 +65,7 @@ async fn check_apns(shared: &Shared, settings: &Apns, now: u64) -> Checked {
 async fn check_custom(shared: &Shared, settings: &CustomPush, id: &str, now: u64) -> Checked {
     let mut request =
         custom::request(&settings.url, NOTIFICATION.service, &NOTIFICATION).map_err(misconfigured)?;
-    sign_custom(settings, (id, now), &mut request).map_err(misconfigured)?;
+    sign_custom(settings, id, now, &mut request).map_err(misconfigured)?;
     let response = send(shared, request).await?;
     match custom::classify(response.status) {
         push::Outcome::Sent => Ok("The gateway accepted a notification for the device holdfast-test."),

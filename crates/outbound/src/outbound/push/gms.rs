@@ -17,7 +17,9 @@ impl Delivery<'_> {
     /// Posts the first event that has not been sent. The worker asks again for the next one.
     pub(super) async fn gms_event(self, settings: &CustomPush) -> Result<Outcome, Outcome> {
         let Notification { conversation, events, target, sent_seq, .. } = self.notification;
-        let (session, party, cast) = (self.attempt.session, unread::customer(self.notification), self.cast());
+        let session = self.attempt.session;
+        let party = unread::customer(self.notification);
+        let cast = self.cast();
         let removed = unread::removed(self.notification);
         let unsent = events.iter().filter(|event| event.seq > *sent_seq && !removed.contains(&event.seq));
         let mut messages = unsent.filter_map(|event| Some((event.seq, cast.message(event)?)));

@@ -39,7 +39,8 @@ pub(super) fn link_recipient(attempt: &Attempt, notification: &Notification) -> 
 
 /// The chat page's address relative to the public URL, with a token that opens the conversation.
 pub(super) fn resume_path(shared: &Shared, attempt: &Attempt, notification: &Notification) -> String {
-    let (session, party) = (attempt.session, unread::customer(notification));
+    let session = attempt.session;
+    let party = unread::customer(notification);
     let link = match link_recipient(attempt, notification) {
         Some(address) => Link::Emailed(session, party, address),
         None => Link::Resume(session, party),

@@ -22,7 +22,9 @@ impl Delivery<'_> {
         // The hosts may have changed since the registration, and an edge's check is not trusted.
         let subscription = Subscription::from_address(&self.notification.target.address, &settings.hosts)
             .map_err(|_| Outcome::failed(DeliveryReason::Unreachable))?;
-        let (key, origin, now): (&str, _, _) = (&settings.key, subscription.origin(), self.now());
+        let key: &str = &settings.key;
+        let origin = subscription.origin();
+        let now = self.now();
         let create = async {
             let key = VapidKey::from_pem(key).map_err(misconfigured)?;
             key.credential(&origin, &settings.subject, now).map_err(misconfigured)
@@ -42,10 +44,11 @@ impl Delivery<'_> {
 
     pub(super) async fn fcm(self, settings: &Fcm) -> Result<Outcome, Outcome> {
         let content = self.content(&settings.content)?;
-        let (file, now): (&str, _) = (&settings.account, self.now());
+        let file: &str = &settings.account;
+        let now = self.now();
         let account = fcm::Account::from_json(file).map_err(misconfigured)?;
-        let (url, token) =
-            (settings.api_url.as_deref().unwrap_or(FCM_URL), &self.notification.target.address);
+        let url = settings.api_url.as_deref().unwrap_or(FCM_URL);
+        let token = &self.notification.target.address;
         let mut rejected = None;
         loop {
             let create = self.fcm_credential(&account);
@@ -68,10 +71,12 @@ impl Delivery<'_> {
 
     pub(super) async fn apns(self, settings: &Apns) -> Result<Outcome, Outcome> {
         let content = self.content(&settings.content)?;
-        let (token, now) = (&self.notification.target.address, self.now());
+        let token = &self.notification.target.address;
+        let now = self.now();
         apns::check_token(token).map_err(|_| Outcome::failed(DeliveryReason::Unreachable))?;
         let app = apns_app(settings);
-        let (source, mut rejected) = ((app.private_key, app.key_id, app.team_id), None);
+        let source = (app.private_key, app.key_id, app.team_id);
+        let mut rejected = None;
         loop {
             let create = async { app.credential(now).map_err(misconfigured) };
             let credential =
@@ -101,7 +106,7 @@ impl Delivery<'_> {
         let id = format!("{}.{seq}.{}", self.attempt.session, self.notification.target_id.0);
         let event = self.notification.events.iter().rfind(|event| event.seq <= seq);
         let id = self.shared.unique_id(&id, event.map(|event| event.at).unwrap_or_default());
-        sign_custom(settings, (&id, self.now()), &mut request).map_err(misconfigured)?;
+        sign_custom(settings, &id, self.now(), &mut request).map_err(misconfigured)?;
         let response = exchange::send(self.shared, request).await?;
         Ok(response.outcome(custom::classify(response.status)))
     }
@@ -121,7 +126,8 @@ pub(super) fn apns_app(settings: &Apns) -> apns::App<'_> {
 /// Adds the signature headers, if the gateway has a secret. `now` is in seconds.
 pub(super) fn sign_custom(
     settings: &CustomPush,
-    (id, now): (&str, u64),
+    id: &str,
+    now: u64,
     request: &mut push::Request,
 ) -> Result<(), Invalid> {
     let Some(secret) = &settings.secret else { return Ok(()) };

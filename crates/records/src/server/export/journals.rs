@@ -154,7 +154,8 @@ impl Records {
         let some: Vec<_> = agents.by_ref().take(PAGE_AGENTS).collect();
         let ids =
             (first..end).flat_map(|run| some.iter().map(move |agent| JournalId::Agent(agent.clone(), run)));
-        let (mut page, reads) = (ExportPage::default(), ids.map(|id| self.export_day(id)).collect());
+        let mut page = ExportPage::default();
+        let reads = ids.map(|id| self.export_day(id)).collect();
         page.fill(reads, usize::MAX).await?;
         page.cursor = if page.entries.is_empty() && page.problems.is_empty() {
             agents.next().map(|agent| format!("1/{}", agent.0))

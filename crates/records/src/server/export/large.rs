@@ -34,7 +34,8 @@ impl Continuation {
     pub(super) fn parse(text: &str) -> Option<Self> {
         let (session, rest) = text.split_once('.')?;
         let (started, piece) = rest.split_once('.')?;
-        let (session, started) = (SessionId::parse(session)?, Time(started.parse().ok()?));
+        let session = SessionId::parse(session)?;
+        let started = Time(started.parse().ok()?);
         Some(Self { session, started, piece: piece.parse().ok()? })
     }
 }

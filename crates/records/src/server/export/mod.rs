@@ -79,7 +79,9 @@ impl ExportPage {
         reads: Vec<impl Future<Output = Result<Found, RecordsError>>>,
         most: usize,
     ) -> Result<(usize, Option<Continuation>), RecordsError> {
-        let (mut reads, mut taken, mut bytes) = (stream::iter(reads).buffered(CONCURRENT_ENTRIES), 0, 0);
+        let mut reads = stream::iter(reads).buffered(CONCURRENT_ENTRIES);
+        let mut taken = 0;
+        let mut bytes = 0;
         while bytes <= most
             && let Some(found) = reads.next().await.transpose()?
         {
@@ -138,7 +140,8 @@ impl Records {
         if walk.reached().is_some_and(|reached| reached > latest.plus(AHEAD)) {
             return Err(RecordsError::Cursor);
         }
-        let (listed, mut page) = (walk.next(&*self.rows, PAGE_ENTRIES).await?, ExportPage::default());
+        let listed = walk.next(&*self.rows, PAGE_ENTRIES).await?;
+        let mut page = ExportPage::default();
         let reads = listed.iter().map(|entry| self.export_listed(entry, filter)).collect();
         let (taken, large) = page.fill(reads, PAGE_BYTES).await?;
         if taken < listed.len() {
@@ -167,7 +170,8 @@ impl Records {
     /// The cursor is the first id that has not been exported. Its first byte selects the partition of the list.
     async fn export_contacts(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
         let first = cursor.map(|cursor| u128::from_str_radix(cursor, 16).map_err(|_| RecordsError::Cursor));
-        let (mut next, mut listed) = (Some(first.transpose()?.unwrap_or(0)), Vec::new());
+        let mut next = Some(first.transpose()?.unwrap_or(0));
+        let mut listed = Vec::new();
         while let Some(from) = next.filter(|_| listed.len() < PAGE_ENTRIES) {
             let slice = Slice {
                 table: Table::Contacts,
@@ -208,8 +212,8 @@ impl Records {
     async fn export_accounts(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
         let from = AgentId(cursor.unwrap_or_default().to_owned());
         let mut agents = self.source.agents().await?.split_off(&from).into_iter();
-        let (mut page, some): (_, Vec<_>) =
-            (ExportPage::default(), agents.by_ref().take(PAGE_ENTRIES).collect());
+        let mut page = ExportPage::default();
+        let some: Vec<_> = agents.by_ref().take(PAGE_ENTRIES).collect();
         page.fill(some.iter().map(|agent| self.export_person(agent)).collect(), usize::MAX).await?;
         for password in password_overrides(&*self.rows).await? {
             if some.contains(&password.agent) {
@@ -224,8 +228,8 @@ impl Records {
     async fn export_person(&self, agent: &AgentId) -> Result<Found, RecordsError> {
         let person = self.router.person(agent).map(|person| Bytes::from(encode_person(agent, &person)));
         let binding = self.router.binding(agent.clone()).await?;
-        let (stored, mut moved) =
-            (account_security::read(&*self.rows, agent).await?, AccountSecurity::default());
+        let stored = account_security::read(&*self.rows, agent).await?;
+        let mut moved = AccountSecurity::default();
         let security = moved.merge(&stored).then(|| Bytes::from(moved.to_bytes()));
         if person.is_none() && binding.is_none() && security.is_none() {
             return Ok(Found::Nothing);
@@ -260,7 +264,8 @@ impl Records {
 
     async fn export_audit(&self, cursor: Option<&str>) -> Result<ExportPage, RecordsError> {
         let cursor = cursor.map(|cursor| holdfast_audit::Cursor::parse(cursor).ok_or(RecordsError::Cursor));
-        let (all, limit) = (holdfast_audit::Filter::default(), 4 * PAGE_ENTRIES);
+        let all = holdfast_audit::Filter::default();
+        let limit = 4 * PAGE_ENTRIES;
         let found = holdfast_audit::query(&*self.rows, &all, cursor.transpose()?, limit).await?;
         let mut page =
             ExportPage { cursor: found.next.map(|next| next.to_string()), ..ExportPage::default() };

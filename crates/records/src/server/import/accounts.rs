@@ -31,7 +31,8 @@ impl Import<'_> {
             return Ok(Vec::new());
         }
         let stored = password_overrides(&*self.records.rows).await?;
-        let (mut results, mut new) = (Vec::new(), Vec::new());
+        let mut results = Vec::new();
+        let mut new = Vec::new();
         for &at in positions {
             let data = &entries[at].data;
             let Some(password) =

@@ -39,7 +39,9 @@ impl Import<'_> {
         let (ProfileImport { profile, mut notes, deleted, .. }, mut first) = (whole, None);
         loop {
             let some = notes.split_off(notes.len().saturating_sub(NOTES_AT_ONCE));
-            let (profile, is_last, deleted) = (profile.clone(), notes.is_empty(), deleted.clone());
+            let profile = profile.clone();
+            let is_last = notes.is_empty();
+            let deleted = deleted.clone();
             let import = ProfileImport { profile, changed, notes: some, is_last, deleted };
             let outcome = self.ask_directory(ContactImport::Profile(Box::new(import))).await?;
             let first = *first.get_or_insert(outcome);

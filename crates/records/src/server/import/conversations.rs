@@ -103,7 +103,9 @@ impl Import<'_> {
         body: &JournalBody,
         result: &mut EntryResult,
     ) -> Result<(), Failure> {
-        let (records, session, mut warnings) = (self.records, conversation.id, Vec::new());
+        let records = self.records;
+        let session = conversation.id;
+        let mut warnings = Vec::new();
         for id in body.files.iter().take(FILES) {
             let Some(file) = FileId::parse(id) else { continue };
             let Some(named) = records.named_file(conversation, file) else { continue };
@@ -193,7 +195,8 @@ impl Import<'_> {
         }
         let masks = masks.filter(|_| self.options.mask);
         let masks = masks.map(|(masks, service)| masks.get_or_init(|| self.center.masks_of(service)));
-        let (mut events, mut is_masked) = (Vec::new(), false);
+        let mut events = Vec::new();
+        let mut is_masked = false;
         for (event, original) in conversation.events.iter_mut().zip(&body.events) {
             let before = event.masked;
             if let Some(masks) = masks {
@@ -262,7 +265,8 @@ impl Import<'_> {
 
     /// Stores later opt-outs, opt-ins and blocks, and returns whether there were any.
     async fn address_flags(&self, all: &[AddressFlags]) -> Result<bool, Failure> {
-        let (book, mut is_changed) = (self.records.address_book(), false);
+        let book = self.records.address_book();
+        let mut is_changed = false;
         for AddressFlags { channel, address, flags } in all.iter().take(ADDRESSES) {
             // The address is normalized already, and this kind of channel takes one as it is.
             let address = ChannelAddress::new(ChannelKind::Telegram, address);

@@ -70,7 +70,8 @@ impl Import<'_> {
 
 /// Nothing carries over to the agent's next day, because open conversations do not move.
 fn final_state(day: &AgentDay) -> Vec<u8> {
-    let (mut saved, mut state) = (day.save(), Vec::new());
+    let mut saved = day.save();
+    let mut state = Vec::new();
     saved.ended = Some(Default::default());
     saved.work.clear();
     encode_agent(&AgentDay::open(saved), &mut state);

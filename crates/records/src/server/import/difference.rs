@@ -22,7 +22,8 @@ pub(super) struct Difference {
 
 /// Fails with the first event that differs in another way.
 pub(super) fn between(archived: &[Event], stored: &[Event]) -> Result<Difference, Seq> {
-    let (mut difference, state) = (Difference::default(), LazyCell::new(|| final_state(stored)));
+    let mut difference = Difference::default();
+    let state = LazyCell::new(|| final_state(stored));
     for (archived, stored) in archived.iter().zip(stored) {
         if archived == stored || is_same_creation(archived, stored) {
             continue;
@@ -55,7 +56,8 @@ fn final_state(events: &[Event]) -> Session {
 
 /// The redactions that hide what only the archive hides; `None` unless the readable texts are equal.
 fn missing_redactions(archived: &Event, stored: &Event, state: &Session) -> Option<Vec<MessageRedacted>> {
-    let (theirs, ours) = (archived.what.text_fields(), stored.what.text_fields());
+    let theirs = archived.what.text_fields();
+    let ours = stored.what.text_fields();
     if ours.is_empty() || !theirs.iter().map(|(name, _)| name).eq(ours.iter().map(|(name, _)| name)) {
         return None;
     }

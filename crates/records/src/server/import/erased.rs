@@ -33,7 +33,8 @@ const HELD: &str = "it was erased, but a legal hold protects this store's copy";
 
 impl Import<'_> {
     pub(super) async fn erased(&self, body: ErasedBody) -> Imported {
-        let (stub, eraser) = (stub(&body)?, self.records.router.eraser());
+        let stub = stub(&body)?;
+        let eraser = self.records.router.eraser();
         let found = stored::read(&*self.records.rows, &body.id).await?;
         let is_other_day = match (&found, &body.id) {
             (Stored::Record(events), JournalId::Agent(..)) => !is_same_day(&body, events),
@@ -87,7 +88,8 @@ impl Import<'_> {
     /// Erases this store's copies by a request, which orders that against legal holds, and waits for those that
     /// are not held.
     pub(super) async fn erase_copies(&self, sessions: Vec<SessionId>) -> Result<(), RecordsError> {
-        let (records, mut polls) = (self.records, 0..ERASURE_POLLS);
+        let records = self.records;
+        let mut polls = 0..ERASURE_POLLS;
         if !sessions.is_empty() {
             records.privacy.erase_imported(sessions.clone()).await?;
         }

@@ -192,10 +192,12 @@ impl Import<'_> {
 
     /// Tells statistics and search about a record. An interrupted import may not have, so every import does.
     async fn announce(&self, id: JournalId, events: usize, unit: &str) -> Result<(), Failure> {
-        let (subject, seq) = (Subject::Journal(id), Seq(events as u64));
+        let subject = Subject::Journal(id);
+        let seq = Seq(events as u64);
         let change =
             Change { at: Time(0), subject, seq, state: ChangeState::Archived, unit: unit.to_owned() };
-        let (rows, runtime) = (&*self.records.rows, self.records.source.runtime());
+        let rows = &*self.records.rows;
+        let runtime = self.records.source.runtime();
         if self.options.dry_run || changes::try_announce(rows, &*runtime, change).await {
             return Ok(());
         }

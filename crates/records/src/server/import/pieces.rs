@@ -31,7 +31,8 @@ impl Import<'_> {
         if piece.number == 0 || !(1..=PART_BYTES).contains(&bytes) {
             return Err(rejected("a piece must be numbered from 1, and hold up to 1 MiB of events"));
         }
-        let (rows, session) = (&*self.records.rows, conversation.id);
+        let rows = &*self.records.rows;
+        let session = conversation.id;
         let parts = match reading::proof(rows, &body.id).await? {
             None => return self.add_piece(body, piece, conversation).await,
             Some(Proof::Erased(_)) => return Ok(Outcome::Erased.into()),
@@ -72,7 +73,8 @@ impl Import<'_> {
         if piece.is_last {
             (head, end) = Some(self.replay_pieces(piece, conversation).await?).unzip();
         }
-        let (value, head) = (Bytes::from(encode_part(&numbered)), head.map(|head| encode_head(&head).into()));
+        let value = Bytes::from(encode_part(&numbered));
+        let head = head.map(|head| encode_head(&head).into());
         let request = RecordImport { journal: body.id.clone(), part: piece.number, value, head, end };
         Ok(self.store_record(vec![request]).await?.unwrap_or(added))
     }
@@ -99,8 +101,10 @@ impl Import<'_> {
         piece: Piece,
         conversation: &mut Conversation,
     ) -> Result<(Head, RecordEnd), Failure> {
-        let (id, last) = (conversation.id, std::mem::take(&mut conversation.events));
-        let (mut replay, mut earlier_parts) = (Replay::new(id), 0);
+        let id = conversation.id;
+        let last = std::mem::take(&mut conversation.events);
+        let mut replay = Replay::new(id);
+        let mut earlier_parts = 0;
         for number in 1..piece.number {
             let part =
                 stored::part(&*self.records.rows, id, number).await?.ok_or_else(|| rejected(MISSING))?;

@@ -84,9 +84,11 @@ fn another_format_gets_one_error_and_replaces_no_archive() {
 
 #[test]
 fn encodings_and_line_endings_give_the_same_archive() {
-    let (folder, text) = (Folder::new(), format!("{}\n{}\n", valid(1), valid(2)));
+    let folder = Folder::new();
+    let text = format!("{}\n{}\n", valid(1), valid(2));
     folder.convert(&text);
-    let (expected, windows) = (folder.conversations(), format!("\u{feff}{}", text.replace('\n', "\r\n")));
+    let expected = folder.conversations();
+    let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
     let wide =
         |text: &str, bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect::<Vec<_>>();
     for saved in [

@@ -92,7 +92,8 @@ fn texts(conversation: &Conversation) -> Vec<&str> {
 
 /// Each assignment's agent and seconds.
 fn assignments(conversation: &Conversation) -> Vec<(&str, u64)> {
-    let (mut all, mut since) = (Vec::new(), conversation.events[0].at);
+    let mut all = Vec::new();
+    let mut since = conversation.events[0].at;
     for event in &conversation.events {
         match &event.what {
             EventKind::Assigned { .. } => since = event.at,
@@ -119,7 +120,8 @@ fn fields_become_contact_attributes_and_staff_userdata() {
         "messages": [customer(9, "Hi"), customer(0, "Earlier"), customer(10, " "), agent(20, 3, "Hello")],
     });
     let (conversations, report) = convert(&chat);
-    let (init, events) = (init(&conversations[0]), &conversations[0].events);
+    let init = init(&conversations[0]);
+    let events = &conversations[0].events;
     assert_eq!(init.service, "sales");
     assert_eq!(json!(init.contact), json!({"name": "Kim", "email": "kim@example.com", "customer": "4711"}));
     let data = json!({

@@ -11,7 +11,8 @@ use super::{COMPACT, MODERN, convert, init, pairs, settings};
 
 /// The archive's conversations by start, the summary, and the errors.
 fn run(source: &Path) -> (Vec<Conversation>, Summary, Vec<String>) {
-    let (out, mut errors) = (tempfile::tempdir().expect("a directory"), Vec::new());
+    let out = tempfile::tempdir().expect("a directory");
+    let mut errors = Vec::new();
     let report = |place: &str, error: Option<&ucs::TranscriptError>| {
         errors.extend(error.map(|error| format!("{}: {error}", place.rsplit('/').next().unwrap_or(place))));
     };
@@ -89,7 +90,8 @@ fn contact_columns_win_and_bad_rows_are_named() {
 #[test]
 fn a_source_without_transcripts_writes_nothing() {
     let folder = tempfile::tempdir().unwrap();
-    let (file, out) = (folder.path().join("export.csv"), folder.path().join("out"));
+    let file = folder.path().join("export.csv");
+    let out = folder.path().join("out");
     fs::write(&file, "id,text\n1,hello\n").unwrap();
     let error = |source| ucs::convert(source, &out, &settings(), |_, _| ()).unwrap_err().to_string();
     assert!(error(&file).contains("a column `structured_text`"));

@@ -68,7 +68,8 @@ impl RecordImport {
     /// The requests for one record. `events` are in the stored form, from event 1.
     #[must_use]
     pub fn all(journal: &JournalId, events: Vec<Bytes>, state: Bytes, head: Option<&Head>) -> Vec<Self> {
-        let (mut parts, last) = (Parts::default(), Seq(events.len() as u64));
+        let mut parts = Parts::default();
+        let last = Seq(events.len() as u64);
         let numbered = events.into_iter().zip((1..).map(Seq));
         let mut writes: Vec<_> = numbered.filter_map(|(body, seq)| parts.push(journal, seq, body)).collect();
         writes.extend(parts.close(journal));

@@ -187,7 +187,8 @@ mod tests {
 
     #[test]
     fn a_writer_whose_clock_is_ahead_revives_no_token() {
-        let (access, ann) = (Access::default(), AgentId("ann".into()));
+        let access = Access::default();
+        let ann = AgentId("ann".into());
         let entries = vec![entry("ann", 5), entry("ann", 9)];
         access.add(merge(entries, entry("ben", 100 * GRACE), Time(99 * GRACE)));
         assert_eq!(["d5", "d9"].map(|device| access.cutoff(&ann, device)), [Some(Time(9)); 2]);

@@ -85,7 +85,8 @@ impl AccountSecurity {
             NameChange::Removed(mark) => self.removed_with = Some(mark),
             NameChange::Added(mark) => {
                 if self.removed_with.take().is_some_and(|old| old != mark) {
-                    let (changed_at, link_generation) = (self.changed_at, self.link_generation);
+                    let changed_at = self.changed_at;
+                    let link_generation = self.link_generation;
                     *self = Self { changed_at, link_generation, ..Self::default() };
                     self.touch(now);
                 }

@@ -39,7 +39,8 @@ impl ListReader {
             (WaitPlace::FollowUp, List::FollowUps(unit.to_owned())),
         ];
         let mut threads = BTreeMap::<SessionId, WaitingCustomer>::new();
-        let (mut heads, mut is_partial) = (0, false);
+        let mut heads = 0;
+        let mut is_partial = false;
         for (place, list) in lists {
             let keys = self.by_day(&list, Wanted::first(self.start(&list), HEADS_MAX)).await?.keys();
             heads += keys.len() as u64;

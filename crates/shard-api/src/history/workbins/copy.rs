@@ -37,7 +37,8 @@ impl ListReader {
 
     /// Copies one workbin. If an owner removes an entry meanwhile, the copy is only an outdated row.
     pub async fn copy(&self, workbin: WorkbinId) -> Result<(), ReadError> {
-        let (list, mut after) = (List::Workbin(workbin), None);
+        let list = List::Workbin(workbin);
+        let mut after = None;
         loop {
             let keys = self.keys(&list, self.resume(&list, after), RECORDS_PAGE).await?;
             after = keys.get(RECORDS_PAGE - 1).copied();

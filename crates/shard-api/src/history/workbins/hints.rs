@@ -36,7 +36,9 @@ impl<'a> Label<'a> {
     pub(super) fn parse(bytes: &'a [u8]) -> Self {
         let mut fields = std::str::from_utf8(bytes).unwrap_or_default().split('\0');
         let mut next = || fields.next().filter(|field| !field.is_empty());
-        let (is_inbox, queue, channel) = (next().is_some(), next(), next());
+        let is_inbox = next().is_some();
+        let queue = next();
+        let channel = next();
         Self { is_inbox, queue, channel, agent: next().map(|name| AgentId(name.to_owned())) }
     }
 }
@@ -45,7 +47,8 @@ impl Hint {
     /// The rows of a head.
     #[must_use]
     pub fn of(head: &Head) -> Vec<Self> {
-        let (inbox, parking) = (head.inbox.as_deref(), head.parking.as_deref());
+        let inbox = head.inbox.as_deref();
+        let parking = head.parking.as_deref();
         let open = inbox.and_then(|inbox| inbox.open);
         let parked = parking.filter(|it| open.is_none() && (inbox.is_some() || it.entry().is_some()));
         let assignee = inbox.and_then(|inbox| inbox.assignee.as_ref());

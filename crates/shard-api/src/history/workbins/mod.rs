@@ -182,7 +182,8 @@ impl ListReader {
         paging: &Paging,
     ) -> Result<RecordPage, RequestError> {
         let (mut after, limit) = bounds(paging)?;
-        let (mut page, mut examined) = (RecordPage::default(), 0);
+        let mut page = RecordPage::default();
+        let mut examined = 0;
         loop {
             // One more than fits tells whether another page follows.
             let wanted = limit - page.heads.len() + 1;
@@ -225,7 +226,7 @@ impl ListReader {
             lists.iter().map(|list| self.keys(list, self.resume(list, after), limit + 1)).collect();
         let listed = try_join_all(reads).await.map_err(|_| RequestError::Unknown)?;
         let listed = lists.iter().cloned().zip(listed).collect();
-        self.merge(listed, units, (limit, None)).await.map_err(|_| RequestError::Unknown)
+        self.merge(listed, units, limit, None).await.map_err(|_| RequestError::Unknown)
     }
 
     /// The page of the first `limit` keys, up to where a read `stopped`.
@@ -233,7 +234,8 @@ impl ListReader {
         &self,
         listed: Vec<(List, Vec<Key>)>,
         units: &[String],
-        (limit, stopped): (usize, Option<Key>),
+        limit: usize,
+        stopped: Option<Key>,
     ) -> Result<RecordPage, ReadError> {
         let merged = first(listed.iter().flat_map(|(_, keys)| keys).copied().collect(), limit + 1);
         let last = (merged.len() > limit).then(|| merged[limit - 1]).into_iter().chain(stopped).min();
@@ -319,7 +321,8 @@ impl ListReader {
 
     /// The rows of a group workbin from before level 4.
     async fn undated_keys(&self, list: &List, from: Key, limit: usize) -> Result<Vec<Key>, ReadError> {
-        let (rows, age) = (&*self.rows, (self.runtime.monotonic(), UNDATED_AGE));
+        let rows = &*self.rows;
+        let age = (self.runtime.monotonic(), UNDATED_AGE);
         let probe = async { Ok(!list.read_undated(rows, self.start(list), 1).await?.is_empty()) };
         if matches!(list, List::Workbin(_)) && self.shared.has_undated.get(list.clone(), age, probe).await? {
             return list.read_undated(rows, from, limit).await;
@@ -330,7 +333,8 @@ impl ListReader {
     async fn verify(&self, list: &List, keys: Vec<Key>) -> Result<Found, ReadError> {
         let reads: Vec<_> = keys.iter().map(|key| self.heads.stored_head_and_link(key.session)).collect();
         let stored: Vec<_> = stream::iter(reads).buffered(CONCURRENT_HEADS).try_collect().await?;
-        let (mut found, mut deletes) = (Vec::new(), Vec::new());
+        let mut found = Vec::new();
+        let mut deletes = Vec::new();
         for (key, (head, _)) in keys.into_iter().zip(stored) {
             let current = head.as_ref().map(|head| keys_in(list, head)).unwrap_or_default();
             // A head that is older than the row may still be on its way.

@@ -88,13 +88,15 @@ fn listed(number: u8, unit: &str, since: u64, is_open: bool) -> Head {
         previous: None,
         replied_in: None,
     };
-    let (seq, follow_up) = (Seq(if is_open { 1 } else { 2 }), Some(Box::new(entry)));
+    let seq = Seq(if is_open { 1 } else { 2 });
+    let follow_up = Some(Box::new(entry));
     Head { seq, unit: unit.into(), follow_up, ..Session::new(session(number)).head() }
 }
 
 async fn all(reader: &ListReader, lists: &[List]) -> Vec<SessionId> {
     let units = ["", "a", "b"].map(str::to_owned);
-    let (mut sessions, mut paging) = (Vec::new(), Paging { limit: 3, cursor: None });
+    let mut sessions = Vec::new();
+    let mut paging = Paging { limit: 3, cursor: None };
     loop {
         let page = reader.page(lists, &units, &paging).await.unwrap();
         sessions.extend(page.heads.iter().map(|(session, _)| *session));

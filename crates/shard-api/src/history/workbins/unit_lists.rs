@@ -54,11 +54,11 @@ impl ListReader {
         let read = async {
             let mut reads = Vec::new();
             for unit in &selection.units {
-                reads.push(self.selected(center, (list, unit, selection), (after, limit + 1)));
+                reads.push(self.selected(center, list, unit, selection, after, limit + 1));
             }
             let (listed, stops): (Vec<_>, Vec<_>) = try_join_all(reads).await?.into_iter().unzip();
             let stopped = stops.into_iter().flatten().min();
-            let mut page = self.merge(listed, &selection.units, (limit, stopped)).await?;
+            let mut page = self.merge(listed, &selection.units, limit, stopped).await?;
             page.heads.retain(|(_, head)| {
                 let hint = Hint::of(head).into_iter().find(|hint| !hint.list.is_personal());
                 hint.is_some_and(|hint| selection.matches(center, &head.unit, &hint.label))
@@ -78,13 +78,17 @@ impl ListReader {
     async fn selected(
         &self,
         center: &Center,
-        (list, unit, selection): (UnitList, &str, &Selection),
-        (after, limit): (Option<Key>, usize),
+        list: UnitList,
+        unit: &str,
+        selection: &Selection,
+        after: Option<Key>,
+        limit: usize,
     ) -> Result<((List, Vec<Key>), Option<Key>), ReadError> {
         let list = List::Unit(list, unit.to_owned());
         let matches: Filter<'_> = &|value: &[u8]| selection.matches(center, unit, value);
         let is_filtered = *selection != Selection { units: selection.units.clone(), ..Selection::default() };
-        let (from, filter) = (self.resume(&list, after), is_filtered.then_some(matches));
+        let from = self.resume(&list, after);
+        let filter = is_filtered.then_some(matches);
         let listed = self.by_day(&list, Wanted { from, limit, filter, is_bounded: true }).await?;
         Ok(((list, listed.keys()), listed.stopped))
     }

@@ -199,7 +199,8 @@ fn a_summary() -> Summary {
         audience: Audience::Staff,
         holder: None,
     };
-    let (data, files) = (BTreeMap::new(), FilesSent::default());
+    let data = BTreeMap::new();
+    let files = FilesSent::default();
     Summary {
         head: a_head(),
         parties: vec![party],

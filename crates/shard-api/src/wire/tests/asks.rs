@@ -97,7 +97,9 @@ pub(super) fn ask() -> impl Strategy<Value = ActRequest> {
 /// One of each act and notice. Add new ones here.
 fn acts() -> Vec<(&'static str, Act)> {
     let notice = |notice| Act::Notice { notice, audience: Audience::Supervisors };
-    let (file, name, mime) = ("f1".into(), "a.pdf".into(), "application/pdf".into());
+    let file = "f1".into();
+    let name = "a.pdf".into();
+    let mime = "application/pdf".into();
     vec![
         (
             "create",
@@ -155,7 +157,8 @@ fn contact_center_acts() -> Vec<(&'static str, Act)> {
         Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, SessionInit,
     };
     let note = || Some("called back".to_owned());
-    let (target, mode) = (ConsultTarget::Agent(ann()), ConsultMode::Conference);
+    let target = ConsultTarget::Agent(ann());
+    let mode = ConsultMode::Conference;
     let reservation = Some(PullReservation { id: RESERVATION, deadline: Time(99) });
     let workbin = Some(WorkbinId::Group("returns".into()));
     let birth = Box::new(SessionInit { reopened: Some(reopened()), ..a_birth() });
@@ -190,8 +193,10 @@ fn inbox_acts() -> [(&'static str, Act); 5] {
 fn corrections() -> [(&'static str, Act); 4] {
     use holdfast_conversation::session::event::{CompleteAs, Correction, LinkKind, Linked, Merge};
 
-    let (session, waiting_since) = (holdfast_base::types::SessionId([2; 16]), Some(Time(5)));
-    let (disposition, note) = (Some("solved".into()), Some("called".into()));
+    let session = holdfast_base::types::SessionId([2; 16]);
+    let waiting_since = Some(Time(5));
+    let disposition = Some("solved".into());
+    let note = Some("called".into());
     [
         ("complete-undoably", Correction::Complete { disposition, note, outcome: CompleteAs::Spam }),
         ("late-note", Correction::LateNote { text: "called".into() }),
@@ -243,7 +248,9 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
     let show = BotAct::Show("x".into(), Box::new(content::samples().remove(0).1));
     let turn = Act::Turn { party: PartyId(3), seq: Seq(11), acts: vec![show], done: None };
     asks.push(("ask-turn-show".into(), an_ask(turn)));
-    let (role, audience, holder) = (Role::Customer, Audience::All, Some(MessageId("join-1".into())));
+    let role = Role::Customer;
+    let audience = Audience::All;
+    let holder = Some(MessageId("join-1".into()));
     let join = Act::Join { role, nick: "Kim".into(), agent: None, audience, holder };
     asks.push(("ask-join-invited".into(), an_ask(join)));
     asks

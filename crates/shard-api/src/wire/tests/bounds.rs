@@ -82,7 +82,8 @@ fn decoding_a_damaged_note_never_panics() {
 
 /// Adds a field to the head and a body after the others, as a newer release might.
 fn with_additions(bytes: &[u8]) -> Vec<u8> {
-    let (start, length) = (5, u32::from_be_bytes(bytes[1..5].try_into().unwrap()) as usize);
+    let start = 5;
+    let length = u32::from_be_bytes(bytes[1..5].try_into().unwrap()) as usize;
     let (head, bodies) = bytes[start..].split_at(length);
     assert_eq!(head.last(), Some(&0xff), "the head is a map that ends with a break");
     let mut out = vec![bytes[0]];

@@ -76,7 +76,8 @@ fn an_import() -> RecordImport {
 pub(super) fn samples() -> Vec<(String, Request)> {
     let asked = |ask| Request::Change { who: a_customer(), session: SESSION, ask };
     let agent = |act| Request::ChangeAgent { agent: ann(), id: MessageId("s-1".into()), act };
-    let (marker, stub) = (Some(Marker { events: 9, files: 2 }), Some(Stub::default()));
+    let marker = Some(Marker { events: 9, files: 2 });
+    let stub = Some(Stub::default());
     let erasure = ErasureRequest { journal: JournalId::Session(SESSION), marker, stub };
     let calls = [
         ("page", Request::Page { who: a_customer(), session: SESSION, from: Seq(7), limit: 500 }),

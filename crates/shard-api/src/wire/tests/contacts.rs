@@ -26,7 +26,9 @@ fn conversation() -> Conversation {
 }
 
 fn changes() -> Vec<(&'static str, Change)> {
-    let (contact, other, unit) = (CONTACT, ContactId([4; 16]), || "main".to_owned());
+    let contact = CONTACT;
+    let other = ContactId([4; 16]);
+    let unit = || "main".to_owned();
     let values = || BTreeMap::from([("plan".to_owned(), "gold".to_owned())]);
     let edit = Edit {
         set: values(),

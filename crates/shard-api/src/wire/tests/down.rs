@@ -114,7 +114,8 @@ fn every_variant_has_a_sample() {
 fn a_delivery_round_trips() {
     for delivery in deliveries() {
         // `Delivery` has no `PartialEq`, and its `Debug` output omits text, so compare the encodings too.
-        let (printed, encoded) = (format!("{delivery:?}"), Down::from(delivery).encode());
+        let printed = format!("{delivery:?}");
+        let encoded = Down::from(delivery).encode();
         let after = Down::decode(&encoded).unwrap().into_delivery(SESSION).unwrap().expect("a delivery");
         assert_eq!(format!("{after:?}"), printed);
         assert_eq!(Down::from(after).encode(), encoded);

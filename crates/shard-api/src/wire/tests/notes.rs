@@ -141,7 +141,8 @@ fn some_terms() -> Terms {
 }
 
 fn for_sessions() -> [FromAgent; 7] {
-    let (reservation, agent) = (RESERVATION, ann());
+    let reservation = RESERVATION;
+    let agent = ann();
     [
         FromAgent::Reserved {
             reservation,
@@ -166,7 +167,8 @@ fn for_sessions() -> [FromAgent; 7] {
 }
 
 fn for_agents() -> [AgentNote; 11] {
-    let (session, reservation) = (SESSION, RESERVATION);
+    let session = SESSION;
+    let reservation = RESERVATION;
     let invitation =
         Invitation { reservation, queue: "shop".into(), deadline: Time(99), weight: 0, consult: Seq(7) };
     let told = |answer| AgentNote::Told { reservation, answer };
@@ -297,7 +299,9 @@ fn a_message_that_is_not_a_note_is_returned() {
     assert!(matches!(PeerNote::for_session(SESSION, detach), Err(ToSession::Detach(_))));
     let clock = ToAgent::Errand(SESSION, AgentInput::Clock);
     assert!(matches!(PeerNote::for_agent(ann(), clock), Err(ToAgent::Errand(..))));
-    let (session, queue, deadline) = (SESSION, "shop".to_owned(), Time(1));
+    let session = SESSION;
+    let queue = "shop".to_owned();
+    let deadline = Time(1);
     let other = AgentInput::Reserve {
         reservation: ReservationId(2),
         session,
@@ -320,8 +324,10 @@ proptest! {
 #[test]
 fn times_are_converted_to_the_receivers_clock() {
     const HOUR: u64 = 3_600_000;
-    let (sent, read) = (Time(10 * HOUR), Time(9 * HOUR + 30));
-    let (reservation, agent) = (RESERVATION, ann());
+    let sent = Time(10 * HOUR);
+    let read = Time(9 * HOUR + 30);
+    let reservation = RESERVATION;
+    let agent = ann();
     let note = |deadline| {
         let agent_message = FromAgent::Reserved {
             reservation,
@@ -332,7 +338,8 @@ fn times_are_converted_to_the_receivers_clock() {
         };
         PeerNote::Session(holdfast_base::types::SessionId([7; 16]), ann(), agent_message)
     };
-    let (theirs, ours) = (note(sent.plus(20_000)), note(Time(9 * HOUR + 21_000)));
+    let theirs = note(sent.plus(20_000));
+    let ours = note(Time(9 * HOUR + 21_000));
     assert_eq!(PeerNote::decode_at(&theirs.encode_at(sent), read), Ok(ours));
     assert_eq!(
         PeerNote::decode_at(&theirs.encode_at(sent), sent.plus(400)),

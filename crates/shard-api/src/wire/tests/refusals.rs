@@ -50,7 +50,8 @@ kinds!(why_kind, WHYS, PeerError, {
 /// One of each.
 pub(super) fn refusals() -> Vec<Refusal> {
     let demand = Demand { agent: AgentId("ann".into()), queue: "support".into(), weight: 2, allowance: 1 };
-    let (field, wants) = (known()[0], known()[3]);
+    let field = known()[0];
+    let wants = known()[3];
     vec![
         Refusal::NoSession,
         Refusal::AlreadyCreated,
@@ -109,7 +110,8 @@ pub(super) fn refusals() -> Vec<Refusal> {
 
 /// One of each.
 pub(super) fn agent_refusals() -> Vec<AgentRefusal> {
-    let (field, wants) = (known()[1], known()[3]);
+    let field = known()[1];
+    let wants = known()[3];
     vec![
         AgentRefusal::NotOpen,
         AgentRefusal::Ended,

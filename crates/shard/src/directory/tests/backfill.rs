@@ -13,7 +13,7 @@ use holdfast_store::store::rows::doubles::Fault;
 use holdfast_store::store::rows::{Rows, Table};
 
 use super::{Owner, UNIT, email, empty_store, eventually};
-use crate::tests::life::{Clock, auditor, birth, center, customer, live, session};
+use crate::tests::harness::{Clock, auditor, birth, center, customer, live, session};
 
 const RECORDS: u64 = 150;
 const PEOPLE: u64 = 3;
@@ -51,7 +51,8 @@ async fn filtered(owner: &Owner) -> u64 {
 
 /// A node at level 1 with records of two months.
 async fn earlier_release() -> Owner {
-    let (store, clock) = (empty_store(), Clock::new());
+    let store = empty_store();
+    let clock = Clock::new();
     let version_1 = (Bytes::from_static(b"center"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
     store.compare_and_set(Table::Config, version_1, None, center().into()).await.unwrap();
     clock.set(-400 * DAY);

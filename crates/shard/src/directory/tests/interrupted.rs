@@ -13,7 +13,7 @@ use holdfast_shard_api::api::request::Request;
 use holdfast_store::store::rows::doubles::Fault;
 
 use super::{Owner, UNIT, email, phone, plain};
-use crate::tests::life::{live, session};
+use crate::tests::harness::{live, session};
 
 /// Contacts `a` (session 1) and `b` (session 2), `c` (session 3) merged into `b`, and the unlinked session 4.
 struct Setup {
@@ -32,8 +32,8 @@ impl Setup {
         let owner = Owner::new().await;
         let first = owner.conversation(1, &[email("a"), phone(1)]).await;
         let a = owner.identify(plain(first.clone())).await.contact;
-        let (b, c) =
-            (owner.visit(2, &[email("b")]).await.contact, owner.visit(3, &[email("c")]).await.contact);
+        let b = owner.visit(2, &[email("b")]).await.contact;
+        let c = owner.visit(3, &[email("c")]).await.contact;
         owner.change("setup", Change::Merge { contact: b, from: c, values: BTreeMap::new() }).await.unwrap();
         let unlinked = owner.conversation(4, &[]).await;
         let mistyped = owner.conversation(5, &[email("b")]).await;
@@ -44,7 +44,9 @@ impl Setup {
 
 /// Everything that readers see, without ids, which differ between stores.
 async fn visible(owner: &Owner) -> Vec<String> {
-    let (reader, mut lines, mut contacts) = (owner.node.router.contacts(), Vec::new(), Vec::new());
+    let reader = owner.node.router.contacts();
+    let mut lines = Vec::new();
+    let mut contacts = Vec::new();
     for number in 1..=5 {
         let link = reader.contact_of(session(number)).await.unwrap();
         lines.push(format!("{number} is verified: {}", link.as_ref().is_some_and(|link| link.verified)));
@@ -96,7 +98,8 @@ fn assert_retry_completes(request: impl Fn(&Setup) -> ContactRequest) {
         assert_ne!(before, expected, "the request has an effect");
         for writes in 0.. {
             let setup = Setup::new().await;
-            let (old, request) = (&setup.owner, request(&setup));
+            let old = &setup.owner;
+            let request = request(&setup);
             old.gate.after_writes(writes, Fault::Hold);
             let first = pin!(perform(old, &request));
             let Either::Right(((), first)) = select(first, pin!(old.gate.holds())).await else {
@@ -210,7 +213,8 @@ fn late_writes_do_not_replace_what_the_successor_acknowledged() {
     for request in requests {
         live(async {
             let setup = Setup::new().await;
-            let (old, request) = (&setup.owner, by_staff(request(&setup)));
+            let old = &setup.owner;
+            let request = by_staff(request(&setup));
             let expected = visible(old).await;
             old.gate.after_writes(0, Fault::Hold);
             let first = pin!(perform(old, &request));

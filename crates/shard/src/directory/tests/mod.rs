@@ -22,7 +22,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 
 use crate::start;
-use crate::tests::life::{self, Clock, Node, SHARDS, session};
+use crate::tests::harness::{self, Clock, Node, SHARDS, session};
 
 const UNIT: &str = "demo";
 
@@ -76,7 +76,7 @@ impl Owner {
     /// A new installation at level 3.
     async fn new() -> Self {
         let owner = Self::on(empty_store(), Clock::new()).await;
-        owner.node.router.apply_center(0, life::center()).await.unwrap();
+        owner.node.router.apply_center(0, harness::center()).await.unwrap();
         eventually(async || owner.node.router.contacts().backfill().await.unwrap()).await;
         let reader = owner.node.router.contacts();
         eventually(async || reader.prefix_progress().await.unwrap().is_finished().then_some(())).await;
@@ -126,7 +126,8 @@ impl Owner {
 
     /// A contact's whole history, read in pages of two: session numbers and item titles.
     async fn history(&self, id: ContactId) -> Vec<String> {
-        let (contact, mut all) = (self.contact(id).await, Vec::new());
+        let contact = self.contact(id).await;
+        let mut all = Vec::new();
         let mut query = HistoryQuery { units: vec![UNIT.into()], limit: 2, cursor: None, items: true };
         loop {
             let page = self.node.router.contacts().history(&contact, &query).await.unwrap();

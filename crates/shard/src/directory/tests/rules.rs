@@ -11,7 +11,7 @@ use holdfast_store::store::changes::{FeedScan, List, ListWalk, Subject};
 use holdfast_store::store::contacts::HistoryQuery;
 
 use super::{Owner, UNIT, email, eventually, phone, plain};
-use crate::tests::life::{live, session};
+use crate::tests::harness::{live, session};
 
 fn merge(contact: ContactId, from: ContactId) -> Change {
     Change::Merge { contact, from, values: BTreeMap::new() }
@@ -51,7 +51,8 @@ fn a_widely_shared_phone_still_selects_one_contact() {
         let first = owner.visit(31, &[phone(0)]).await.contact;
         assert_eq!(owner.visit(32, &[phone(0)]).await.contact, first);
         assert_eq!(owner.history(first).await, ["32", "31"]);
-        let (reader, contact) = (owner.node.router.contacts(), owner.contact(first).await);
+        let reader = owner.node.router.contacts();
+        let contact = owner.contact(first).await;
         assert!(reader.duplicates(&contact, &[UNIT.into()]).await.unwrap().len() >= 8);
         assert_eq!(reader.duplicates(&contact, &["other".into()]).await.unwrap(), []);
     });
@@ -61,7 +62,8 @@ fn a_widely_shared_phone_still_selects_one_contact() {
 fn an_anonymous_conversation_gets_rows_only_when_staff_edit_it() {
     live(async {
         let owner = Owner::new().await;
-        let (reader, own) = (owner.node.router.contacts(), ContactId::from(session(1)));
+        let reader = owner.node.router.contacts();
+        let own = ContactId::from(session(1));
         assert_eq!(owner.visit(1, &[]).await.contact, own);
         assert_eq!(owner.history(own).await, ["1"]);
         let conflict = ContactError::VersionConflict { current: 1 };
@@ -81,8 +83,8 @@ fn an_anonymous_conversation_gets_rows_only_when_staff_edit_it() {
 fn new_conversations_follow_their_member_through_a_split() {
     live(async {
         let owner = Owner::new().await;
-        let (a, b) =
-            (owner.visit(1, &[email("a")]).await.contact, owner.visit(2, &[email("b")]).await.contact);
+        let a = owner.visit(1, &[email("a")]).await.contact;
+        let b = owner.visit(2, &[email("b")]).await.contact;
         owner.change("merge", merge(a, b)).await.unwrap();
         assert_eq!(owner.visit(3, &[email("b")]).await.contact, a);
         assert_eq!(owner.history(b).await, ["3", "2", "1"]);
@@ -209,7 +211,8 @@ fn items_of_several_years_and_units_share_the_history() {
         let page = owner.node.router.contacts().history(&owner.contact(first.contact).await, &query).await;
         assert_eq!(page.unwrap().entries.len(), 1);
 
-        let (rows, now) = (&*owner.node.store, owner.clock.runtime().now());
+        let rows = &*owner.node.store;
+        let now = owner.clock.runtime().now();
         let listed = ListWalk::all(List::Items, now).next(rows, 9).await.unwrap();
         assert_eq!((listed.len(), &listed[0].subject), (4, &Subject::Item(first.entry.unwrap())));
         let changes = FeedScan::new(now.moved(-600_000), now.plus(1)).next(rows, 99).await.unwrap();
@@ -221,8 +224,8 @@ fn items_of_several_years_and_units_share_the_history() {
 fn a_deleted_note_does_not_return_with_a_retry() {
     live(async {
         let owner = Owner::new().await;
-        let (a, b) =
-            (owner.visit(1, &[email("a")]).await.contact, owner.visit(2, &[email("b")]).await.contact);
+        let a = owner.visit(1, &[email("a")]).await.contact;
+        let b = owner.visit(2, &[email("b")]).await.contact;
         let note = |contact, text: &str| Change::AddNote { contact, unit: UNIT.into(), text: text.into() };
         let Written { entry, .. } = owner.change("n1", note(b, "first")).await.unwrap();
         owner.clock.advance(10);
@@ -242,7 +245,8 @@ fn a_deleted_note_does_not_return_with_a_retry() {
 #[test]
 fn a_name_is_found_in_all_of_its_partitions() {
     live(async {
-        let (owner, mut ids) = (Owner::new().await, Vec::new());
+        let owner = Owner::new().await;
+        let mut ids = Vec::new();
         for number in 0..12 {
             let conversation = owner.conversation(number, &[phone(number)]).await;
             let named = Conversation { name: Some("Kim Lee".into()), ..conversation };

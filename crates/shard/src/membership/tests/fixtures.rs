@@ -20,7 +20,7 @@ use parking_lot::Mutex;
 
 use crate::fence::CheckPace;
 use crate::takeovers::TakeoverLog;
-use crate::tests::life::{SHARDS, center};
+use crate::tests::harness::{SHARDS, center};
 use crate::{Many, NodeIdentity, Ports, start_many};
 
 /// An ownership log that applies proposals immediately, without Raft.
@@ -36,7 +36,9 @@ pub struct LocalLog {
 impl LocalLog {
     pub fn new() -> Arc<Self> {
         let view = Mutex::new(Arc::new(View { map: Arc::new(Map::default()), applied: 0 }));
-        let (changed, closed, alone) = (watch::channel(0).0, Mutex::new(false), Mutex::new(false));
+        let changed = watch::channel(0).0;
+        let closed = Mutex::new(false);
+        let alone = Mutex::new(false);
         let agreed = Arc::new(Self { view, changed, closed, alone });
         agreed.apply_command(&Command::Found { generation: 1, shards: SHARDS });
         agreed
@@ -45,7 +47,8 @@ impl LocalLog {
     /// Applies a command. A rejection is returned as `Unchanged`.
     pub fn apply_command(&self, command: &Command) -> Answer {
         let mut view = self.view.lock();
-        let (mut map, applied) = ((*view.map).clone(), view.applied + 1);
+        let mut map = (*view.map).clone();
+        let applied = view.applied + 1;
         let answer = apply(&mut map, command, applied).unwrap_or(Answer::Unchanged);
         *view = Arc::new(View { map: Arc::new(map), applied });
         drop(view);

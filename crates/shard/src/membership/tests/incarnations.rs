@@ -10,7 +10,7 @@ use holdfast_shard_api::api::place;
 
 use super::fixtures::{LocalLog, Node, Slow, node, slow_node, store};
 use crate::takeovers::{SeenTakeover, What};
-use crate::tests::life::{self, SHARDS, accepted, live, session};
+use crate::tests::harness::{self, SHARDS, accepted, live, session};
 
 /// Two nodes with half of the shards each.
 async fn two(ownership_log: &Arc<LocalLog>) -> (Node, Node) {
@@ -34,12 +34,12 @@ async fn create_everywhere(node: &Node, ownership_log: &LocalLog, name: &str) {
     };
     for id in ownership_log.shards(name).iter().map(session_in) {
         let asked = holdfast_conversation::session::input::ActRequest {
-            by: life::customer().by,
+            by: harness::customer().by,
             id: holdfast_base::types::MessageId("create".into()),
             after: None,
-            act: life::birth(),
+            act: harness::birth(),
         };
-        accepted(&node.router.ask(life::customer(), id, asked).await);
+        accepted(&node.router.ask(harness::customer(), id, asked).await);
     }
 }
 
@@ -92,7 +92,9 @@ fn a_drained_node_hands_over_all_shards_and_returns_as_a_new_incarnation() {
 #[test]
 fn handovers_wait_for_the_next_owner_to_read_its_journals() {
     live(async {
-        let (ownership_log, store, slow) = (LocalLog::new(), store(), Slow::new());
+        let ownership_log = LocalLog::new();
+        let store = store();
+        let slow = Slow::new();
         let _one = slow_node("one", &ownership_log, &store, &slow).await;
         let all = |name: &'static str, count: usize| {
             move |ownership_log: &LocalLog| ownership_log.shards(name).len() == count

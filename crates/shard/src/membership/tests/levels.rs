@@ -8,7 +8,8 @@ use holdfast_store::runtime::Real;
 use super::fixtures::LocalLog;
 
 fn join(node: &str, level: u32, nonce: u128) -> Command {
-    let (addresses, zone) = (Addresses::default(), String::new());
+    let addresses = Addresses::default();
+    let zone = String::new();
     Command::Join(Join { node: node.into(), addresses, zone, level, nonce: Nonce(nonce) })
 }
 

@@ -158,15 +158,16 @@ impl JournalSource for NodeSource {
     }
 
     fn scan(&self, id: SessionId) -> Sourced<Scan> {
-        let (rows, read) =
-            (self.rows(), self.clone().read_into(JournalId::Session(id), move || Replay::new(id)));
+        let rows = self.rows();
+        let read = self.clone().read_into(JournalId::Session(id), move || Replay::new(id));
         Box::pin(async move { Ok(read.await?.map(|(replay, location)| replay.into_scan(rows, location))) })
     }
 
     fn scan_open(&self, id: SessionId) -> Sourced<Scan> {
         let source = self.clone();
         Box::pin(async move {
-            let (journal, rows) = (JournalId::Session(id), source.rows());
+            let journal = JournalId::Session(id);
+            let rows = source.rows();
             let sent = (source.send)(Request::Published { journal: journal.clone(), load: false }).await;
             let chain = match sent.and_then(Response::into_published) {
                 Ok(chain) => chain,

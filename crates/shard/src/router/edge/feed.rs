@@ -41,8 +41,11 @@ impl EdgeFeed {
 
     /// Streams to one edge until it disconnects.
     pub async fn serve(&self, to: mpsc::Sender<Bytes>) {
-        let (mut changed, mut isolated) = (self.ownership_log.changed(), self.isolated.clone());
-        let (mut seen, mut sent, mut applied) = (None::<Arc<Center>>, None, None);
+        let mut changed = self.ownership_log.changed();
+        let mut isolated = self.isolated.clone();
+        let mut seen = None::<Arc<Center>>;
+        let mut sent = None;
+        let mut applied = None;
         let (mut updates, mut keys_sent) = (vec![Feed::Key(self.customers).encode()], Time(0));
         loop {
             changed.mark_unchanged();
@@ -54,7 +57,8 @@ impl EdgeFeed {
             if std::mem::replace(&mut keys_sent, status.changed_at) != status.changed_at {
                 updates.push(encode_rotated_keys(&status));
             }
-            let (center, view) = (self.centers.current(), self.ownership_log.view());
+            let center = self.centers.current();
+            let view = self.ownership_log.view();
             // A reloaded secret changes the configuration without a new version.
             if !seen.replace(center.clone()).is_some_and(|seen| Arc::ptr_eq(&seen, &center)) {
                 let public = public_center(&center, self.vapid_key);
@@ -71,7 +75,8 @@ impl EdgeFeed {
                 }
             }
             let beat = self.runtime.sleep(Duration::from_millis(limits::EDGE_BEAT));
-            let (map, isolation) = (Box::pin(changed.changed()), Box::pin(isolated.changed()));
+            let map = Box::pin(changed.changed());
+            let isolation = Box::pin(isolated.changed());
             // If a watched channel has closed, wait for the heartbeat, which continues while the edge is
             // connected.
             let remaining = match select(select(map, isolation), beat).await {

@@ -81,7 +81,7 @@ impl EdgeView {
             };
             match Feed::decode(&bytes) {
                 Ok(Feed::Chart(table)) => self.on_owner_table(table, source.is_alone()),
-                Ok(Feed::Center(public)) => self.on_center((source.id.clone(), public), source.is_alone()),
+                Ok(Feed::Center(public)) => self.on_center(source.id.clone(), public, source.is_alone()),
                 Ok(Feed::Key(key)) => self.on_key(key),
                 Ok(Feed::Beat { isolated }) => source.on_heartbeat(isolated),
                 // A later release may send messages that this one does not know.
@@ -92,7 +92,8 @@ impl EdgeView {
 
     /// Waits until the edge can serve clients, and returns the number of shards.
     pub async fn ready(&self) -> u16 {
-        let (mut changes, mut key) = (self.owner_changes.subscribe(), self.key.subscribe());
+        let mut changes = self.owner_changes.subscribe();
+        let mut key = self.key.subscribe();
         let mut reachable = self.reachable.subscribe();
         // The senders live as long as the view.
         let _ = changes.wait_for(|count| *count > 0 && !self.owners.load().shards.is_empty()).await;
@@ -154,7 +155,7 @@ impl EdgeView {
         }
     }
 
-    fn on_center(&self, (source, public): (Source, PublicCenter), alone: bool) {
+    fn on_center(&self, source: Source, public: PublicCenter, alone: bool) {
         let mut centers = self.centers.lock();
         centers.retain(|(known, _)| *known != source);
         centers.push((source, public));
@@ -276,7 +277,8 @@ impl SharedOwners for EdgeView {
     }
 
     fn changed(self: &Arc<Self>, shard: u16, from: Owner) -> Wait<()> {
-        let (view, mut changes) = (self.clone(), self.owner_changes.subscribe());
+        let view = self.clone();
+        let mut changes = self.owner_changes.subscribe();
         Box::pin(async move {
             // The sender lives as long as the view.
             let _ = changes.wait_for(|_| view.owner(shard) != from).await;

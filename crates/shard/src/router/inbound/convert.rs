@@ -54,7 +54,8 @@ impl Inbox {
     /// A message has the id that quotes and receipts name. Providers reuse that id for other kinds of event, so
     /// those add what tells them apart.
     fn id_of(&self, event: &InboundEvent) -> MessageId {
-        let (hasher, own) = (&self.node.hasher, event.provider_id.as_str());
+        let hasher = &self.node.hasher;
+        let own = event.provider_id.as_str();
         let (kind, target, detail) = match &event.kind {
             InboundKind::Message(_) | InboundKind::Choice { .. } | InboundKind::Echo { .. }
                 if !own.is_empty() =>
@@ -142,7 +143,8 @@ impl Inbox {
 
 /// A message within the limits. A line of text stands for the files that exceed them.
 fn content(text: String, files: Vec<MediaRef>) -> ChannelMessage {
-    let (mut text, count) = (clipped(text), files.len());
+    let mut text = clipped(text);
+    let count = files.len();
     let short = |text: Option<String>| text.map(|text| name(&text, limits::NAME_CHARS));
     let files: Vec<MediaRef> = files
         .into_iter()

@@ -38,8 +38,8 @@ impl Inbox {
             if acknowledged != UNMATCHED {
                 return Ok(Some(acknowledged));
             }
-            let (center, service) =
-                (self.node.centers.current(), self.service_and_unit(&message.event.address).0);
+            let center = self.node.centers.current();
+            let service = self.service_and_unit(&message.event.address).0;
             if center.services.get(&service).is_some_and(|service| center.features(service).inbox) {
                 let agent = self.summary_of(session).await?.and_then(|summary| summary.head.last_agent);
                 message.event.facts.extend(agent.map(|agent| (email::PREVIOUS_AGENT.to_owned(), agent.0)));

@@ -96,7 +96,8 @@ impl Inbox {
             return Ok(());
         }
         let link = Linked { session: answered, kind: LinkKind::ForwardAnswered, waiting_since: None };
-        let (id, act) = (MessageId(format!("answer {}", id.0)), Act::Correct(Correction::Link(link)));
+        let id = MessageId(format!("answer {}", id.0));
+        let act = Act::Correct(Correction::Link(link));
         let request = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
         for _ in 0..STEPS_MAX {
             let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };

@@ -176,14 +176,16 @@ fn with_inbox<T: Send + 'static, F: Future<Output = Result<T, RequestError>> + S
 
 impl Inbox {
     fn new(router: &impl NodeRouter, name: &str) -> Result<Self, Refusal> {
-        let (node, center) = (router.services().clone(), router.center());
+        let node = router.services().clone();
+        let center = router.center();
         if center.level < MESSAGING_LEVEL {
             return Err(Refusal::LevelTooLow { required: MESSAGING_LEVEL });
         }
         let channel = center.configured_channel(name).ok_or(Refusal::NoChannel)?;
         let unit = center.services.get(&channel.service).ok_or(Refusal::NoChannel)?.unit.clone();
         let book = AddressBook::new(node.rows.clone(), node.hasher.clone());
-        let (kind, service) = (channel.kind(), channel.service.clone());
+        let kind = channel.kind();
+        let service = channel.service.clone();
         Ok(Self {
             node,
             send: router.sender(),

@@ -92,7 +92,8 @@ impl Inbox {
     /// `None` if the conversation does not exist, was erased or is not on a channel.
     pub(super) async fn parent(&self, session: SessionId) -> Result<Option<Parent>, RequestError> {
         let Some(summary) = self.summary_of(session).await? else { return Ok(None) };
-        let (topic, source) = (summary.head.topic().map(str::to_owned), summary.head.forwarded_from());
+        let topic = summary.head.topic().map(str::to_owned);
+        let source = summary.head.forwarded_from();
         Ok(summary.staffing.channel.map(|state| Parent { session, address: state.address, topic, source }))
     }
 
@@ -111,9 +112,11 @@ impl Inbox {
         parent: &Parent,
         mut message: Submission,
     ) -> Result<Acknowledged, RequestError> {
-        let (mut inbox, addresses) = (self.clone(), [parent.address.clone()]);
+        let mut inbox = self.clone();
+        let addresses = [parent.address.clone()];
         inbox.book.set_topic(parent.topic.clone());
-        let (rows, event) = (inbox.read(&addresses).await?, &mut message.event);
+        let rows = inbox.read(&addresses).await?;
+        let event = &mut message.event;
         event.address.clone_from(&parent.address);
         event.is_checked = false;
         event.facts.remove(email::PARENT);

@@ -44,7 +44,8 @@ impl Inbox {
         let rows = self.read(&[&event.addresses[..], previous].concat()).await?;
         let flags = AddressFlags::of(&rows, self.node.runtime.now());
         let customer = Customer { addresses: event.addresses.clone(), rows, flags };
-        let (consent, is_blockable) = (self.consent_of(&event.kind), is_blockable(&event.kind));
+        let consent = self.consent_of(&event.kind);
+        let is_blockable = is_blockable(&event.kind);
         let mut submission = self.submission(event);
         submission.event.opted_out = customer.flags.opted_out;
         submission.event.consent_at = consent::last_consent(&customer.rows);
@@ -104,7 +105,8 @@ impl Inbox {
         let Some((forward, source)) = answered.and_then(|parent| Some((parent, parent.source?))) else {
             return self.store_message(customer, message, &parents).await;
         };
-        let (id, is_automatic) = (message.id.clone(), message.event.is_automatic_reply());
+        let id = message.id.clone();
+        let is_automatic = message.event.is_automatic_reply();
         let mut acknowledged = Box::pin(self.store_in_forward(forward, &message)).await?;
         if acknowledged == UNMATCHED {
             acknowledged = self.store_message(customer, message, &parents).await?;
@@ -127,7 +129,9 @@ impl Inbox {
             return Ok(acknowledged);
         }
         let email_id = self.citable_id(&message);
-        let (id, at, sent_at) = (message.id.clone(), self.time_of(&message), message.event.sent_at);
+        let id = message.id.clone();
+        let at = self.time_of(&message);
+        let sent_at = message.event.sent_at;
         // Except on SMS, a customer who writes again wants replies.
         let opts_in = customer.flags.opted_out
             && !self.kind.is_sms()
@@ -202,7 +206,8 @@ impl Inbox {
         let known = customer.rows.iter().filter(|rows| rows.latest.is_some());
         let mut addresses: Vec<String> = known.map(|rows| rows.address.key().to_owned()).collect();
         addresses.extend_from_slice(&customer.addresses);
-        let (center, mut identifiers) = (self.node.centers.current(), Vec::new());
+        let center = self.node.centers.current();
+        let mut identifiers = Vec::new();
         Policy::new(&center, Some(&self.service)).add_addresses(&mut identifiers, &self.channel, &addresses);
         if identifiers.is_empty() {
             return Ok(());

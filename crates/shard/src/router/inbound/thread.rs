@@ -189,7 +189,9 @@ impl Inbox {
         start: Latest,
         change: &Submission,
     ) -> Result<(Acknowledged, Option<Latest>), RequestError> {
-        let (mut at, mut existing, mut before_start) = (start, None, None);
+        let mut at = start;
+        let mut existing = None;
+        let mut before_start = None;
         for _ in 0..STEPS_MAX {
             let (previous, is_last) = match self.submit(at.session, change).await? {
                 Step::Done(acknowledged) => return Ok((acknowledged, Some(at))),
@@ -307,7 +309,8 @@ impl Inbox {
         let (mut retries, pause) = SENDING_RETRIES;
         loop {
             let event = Box::new(ChannelEvent { may_wait: retries > 0, ..submission.event.clone() });
-            let (id, act) = (submission.id.clone(), Act::ReceiveChannelEvent(event));
+            let id = submission.id.clone();
+            let act = Act::ReceiveChannelEvent(event);
             let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
             let ask = ActRequest { by: Actor::System, id, after: None, act };
             let step = match (self.send)(Request::Change { who, session, ask }).await {

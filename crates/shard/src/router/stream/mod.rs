@@ -110,7 +110,8 @@ impl ReplySink for StreamReplies {
 
     fn lost(&self, _tag: u64) {
         // The caller may be in the middle of a send on this stream and hold its lock, so use a new task.
-        let (stream, route_number) = (self.stream.clone(), self.route_number);
+        let stream = self.stream.clone();
+        let route_number = self.route_number;
         self.stream.search.runtime.spawn(Box::pin(async move { stream.lost(route_number).await }));
     }
 }
@@ -235,7 +236,8 @@ impl SessionStream {
     /// Sends one pending request; `false` if the route has failed.
     fn send_one(self: &Arc<Self>, state: &mut State, at: usize) -> bool {
         let Some(next) = state.unanswered.get(at) else { return true };
-        let (tag, ask) = (next.tag, next.ask.clone());
+        let tag = next.tag;
+        let ask = next.ask.clone();
         match (&state.route, &self.of) {
             (Route::Here(replies), Target::Session(session)) => {
                 let to = (replies.clone() as Arc<dyn ReplySink>, tag);
@@ -270,7 +272,8 @@ impl SessionStream {
             // busy loop.
             Route::Here(_) if !self.search.local_shards.is_here(self.shard) => false,
             Route::Here(replies) => {
-                let (stream, route_number) = (self.clone(), replies.route_number);
+                let stream = self.clone();
+                let route_number = replies.route_number;
                 self.search
                     .runtime
                     .spawn(Box::pin(async move { stream.attach_here(from, route_number).await }));
@@ -337,7 +340,8 @@ impl SessionStream {
             return false;
         };
         attaching.stale += 1;
-        let (stream, owner) = (self.clone(), self.search.owners.owner(self.shard));
+        let stream = self.clone();
+        let owner = self.search.owners.owner(self.shard);
         self.search.runtime.spawn(Box::pin(async move {
             stream.search.pause(stream.shard, &owner, 0).await;
             let mut state = stream.state.lock();

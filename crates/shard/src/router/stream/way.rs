@@ -120,7 +120,8 @@ impl SessionStream {
         owner: &Owner,
         mut down: BoxStream<'static, Bytes>,
     ) -> bool {
-        let (over, asked) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
+        let over = Arc::new(Notify::new());
+        let asked = Arc::new(Notify::new());
         let mut changed = self.search.owners.changed(self.shard, owner.clone());
         let mut route_number = 0;
         loop {
@@ -142,7 +143,8 @@ impl SessionStream {
                     let mut state = self.state.lock();
                     state.route_number += 1;
                     route_number = state.route_number;
-                    let (over, asked) = (over.clone(), asked.clone());
+                    let over = over.clone();
+                    let asked = asked.clone();
                     let way = Up { node: node.clone(), token, next: 0, over, asked };
                     state.route = Route::There(way);
                     self.send_all(&mut state);

@@ -8,7 +8,7 @@ use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::messaging::delivery::{Outcome, OutgoingMessage, Payload, Sent};
 use holdfast_shard_api::api::messaging::inbound::{CorrelationId, InboundKind, InboundReceipt};
 
-use super::super::life::{Node, accepted, auditor, live, staff};
+use super::super::harness::{Node, accepted, auditor, live, staff};
 use super::{CHANNEL, Call, World, accept, configure, open_on_channel, receive, records};
 
 pub(super) async fn reply(node: &Node, id: SessionId, text: &str) -> u64 {
@@ -35,7 +35,8 @@ async fn report_failure(node: &Node, id: CorrelationId, is_correlated: bool) -> 
         let page = node.router.page(auditor(), id.session, Seq(0), 500).await.unwrap();
         page.events.iter().filter(|event| matches!(event.what, EventKind::DeliveryStatus(_))).count()
     };
-    let (before, provider_id) = (statuses().await, format!("p-{}.{}.{}", id.session, id.seq, id.part));
+    let before = statuses().await;
+    let provider_id = format!("p-{}.{}.{}", id.session, id.seq, id.part);
     let receipt = InboundReceipt {
         status: ReceiptStatus::Failed,
         target: Some(provider_id.clone()),
@@ -61,16 +62,11 @@ fn message(call: &Call) -> &OutgoingMessage {
 impl World {
     /// Waits for this number of records, and describes them. `+` is a part with a successor, `!` a possible
     /// duplicate.
-    pub(super) async fn outcomes(
-        &self,
-        (node, id): (&Node, SessionId),
-        count: usize,
-        step: u64,
-    ) -> Vec<String> {
+    pub(super) async fn outcomes(&self, node: &Node, id: SessionId, count: usize, step: u64) -> Vec<String> {
         self.until("the records", step, async || records(node, id).await.len() >= count).await;
         let describe = |record: &holdfast_conversation::session::event::DeliveryRecorded| {
-            let (more, doubt) =
-                (if record.more { "+" } else { "" }, if record.possibly_duplicated { "!" } else { "" });
+            let more = if record.more { "+" } else { "" };
+            let doubt = if record.possibly_duplicated { "!" } else { "" };
             let reason = record.reason.map(|reason| format!(" {reason:?}")).unwrap_or_default();
             format!("{:?}{more}{doubt}{reason}", record.outcome)
         };
@@ -86,10 +82,11 @@ fn parts_are_sent_in_order_with_stable_ids_and_a_permanent_error_lets_the_next_m
     live(async {
         let (node, _) = world.start(CHANNEL).await;
         let id = open_on_channel(&*node.router, 1).await;
-        let (bad, long, last) =
-            (reply(&node, id, "bad").await, reply(&node, id, "a|b").await, reply(&node, id, "c").await);
+        let bad = reply(&node, id, "bad").await;
+        let long = reply(&node, id, "a|b").await;
+        let last = reply(&node, id, "c").await;
         let expected = ["Failed Rejected", "Retrying Unavailable", "Sent+", "Sent", "Sent"];
-        assert_eq!(world.outcomes((&node, id), 5, 200).await, expected);
+        assert_eq!(world.outcomes(&node, id, 5, 200).await, expected);
         let ids = [(bad, 0), (long, 0), (long, 0), (long, 0), (long, 1), (last, 0)];
         let sent: Vec<_> = world.receiver.calls().into_iter().map(|call| call.id).collect();
         assert_eq!(sent, ids.map(|(seq, part)| format!("{id}.{seq}.{part}")));
@@ -115,7 +112,8 @@ fn an_attempt_names_the_author_the_quote_and_the_last_inbound_message() {
         };
         accepted(&node.ask(&staff("ann"), id, ("quote", None, quote)).await);
         let calls = world.calls(2, 0).await;
-        let (by_key, by_ann) = (message(&calls[0]), message(&calls[1]));
+        let by_key = message(&calls[0]);
+        let by_ann = message(&calls[1]);
         assert!(!by_key.by_agent && by_key.author.is_none() && by_ann.by_agent);
         assert_eq!(by_ann.author.as_ref().unwrap().nick, "ann");
         assert_eq!(by_ann.quoted_provider_id, Some(format!("p-{}", calls[0].id)));
@@ -135,14 +133,14 @@ fn an_unknown_outcome_is_resolved_by_a_receipt_or_else_sent_again_and_marked() {
         let id = open_on_channel(&*node.router, 1).await;
         world.receiver.respond_first(vec![Outcome::Unknown]);
         let seq = reply(&node, id, "confirmed").await;
-        world.outcomes((&node, id), 1, 0).await;
+        world.outcomes(&node, id, 1, 0).await;
         receipt(&node, id, seq, ReceiptStatus::Delivered).await;
-        assert_eq!(world.outcomes((&node, id), 3, 0).await, ["Unknown Timeout", "Sent+", "Sent"]);
+        assert_eq!(world.outcomes(&node, id, 3, 0).await, ["Unknown Timeout", "Sent+", "Sent"]);
 
         world.receiver.respond_first(vec![Outcome::Unknown, Outcome::Unknown]);
         reply(&node, id, "repeated").await;
         assert_eq!(
-            world.outcomes((&node, id), 6, 500).await[3..],
+            world.outcomes(&node, id, 6, 500).await[3..],
             ["Unknown Timeout", "Retrying! Timeout", "Sent!"]
         );
         let parts: Vec<_> = world.receiver.calls().iter().map(|call| message(call).part).collect();
@@ -175,7 +173,7 @@ fn a_message_waits_for_the_receipt_of_one_that_it_could_overtake() {
         let (node, _) = world.start(CHANNEL).await;
         let id = open_on_channel(&*node.router, 1).await;
         let picture = reply(&node, id, "picture").await;
-        world.outcomes((&node, id), 1, 0).await;
+        world.outcomes(&node, id, 1, 0).await;
         reply(&node, id, "caption").await;
         assert_eq!(world.receiver.texts(), ["picture"]);
         receipt(&node, id, picture, ReceiptStatus::Delivered).await;
@@ -199,7 +197,7 @@ fn after_a_crash_only_the_first_unrecorded_message_is_in_doubt_and_an_agent_can_
     world.receiver.hold(false);
     live(async {
         let (node, _) = world.start("").await;
-        assert_eq!(world.outcomes((&node, id), 3, 500).await, ["Unknown Timeout", "Failed Timeout", "Sent"]);
+        assert_eq!(world.outcomes(&node, id, 3, 500).await, ["Unknown Timeout", "Failed Timeout", "Sent"]);
         let position = resend(&node, id, first).await;
         assert_eq!(world.calls(3, 0).await[2].id, format!("{id}.{position}.0"));
         assert_eq!(world.receiver.texts(), ["first", "second", "first"]);
@@ -217,10 +215,10 @@ fn a_late_failure_of_the_first_attempt_does_not_fail_the_resend() {
                 report_failure(&node, CorrelationId { session, seq: Seq(seq), part }, is_correlated)
             };
             let first = reply(&node, session, "a|b").await;
-            world.outcomes((&node, session), 2, 0).await;
+            world.outcomes(&node, session, 2, 0).await;
             assert!(fail(first, 0).await);
             let second = resend(&node, session, first).await;
-            world.outcomes((&node, session), 4, 0).await;
+            world.outcomes(&node, session, 4, 0).await;
             assert!(!fail(first, 1).await, "the resend has replaced this part");
             assert!(fail(second, 1).await, "the resend itself can fail");
         });
@@ -243,9 +241,9 @@ fn a_part_that_was_not_resent_can_still_fail() {
             let (node, _) = world.start(CHANNEL).await;
             let session = open_on_channel(&*node.router, 1).await;
             let seq = reply(&node, session, "a|b").await;
-            world.outcomes((&node, session), 2, 0).await;
+            world.outcomes(&node, session, 2, 0).await;
             resend(&node, session, seq).await;
-            assert_eq!(world.outcomes((&node, session), 3, 0).await, ["Sent+", "Failed Rejected", "Sent"]);
+            assert_eq!(world.outcomes(&node, session, 3, 0).await, ["Sent+", "Failed Rejected", "Sent"]);
             assert!(
                 report_failure(&node, CorrelationId { session, seq: Seq(seq), part: 0 }, is_correlated).await
             );
@@ -274,7 +272,7 @@ fn a_release_waits_for_the_running_request_so_that_it_is_not_repeated() {
     world.disk.kill();
     live(async {
         let (node, _) = world.start("").await;
-        assert_eq!(world.outcomes((&node, id), 1, 0).await, ["Sent"]);
+        assert_eq!(world.outcomes(&node, id, 1, 0).await, ["Sent"]);
     });
     assert_eq!(world.receiver.texts(), ["once"]);
 }
@@ -290,15 +288,15 @@ fn a_message_fails_after_retry_for_or_when_its_channel_is_removed() {
         let id = open_on_channel(&*node.router, 1).await;
         reply(&node, id, "late").await;
         reply(&node, id, "fine").await;
-        world.outcomes((&node, id), 1, 0).await;
+        world.outcomes(&node, id, 1, 0).await;
         assert_eq!(
-            world.outcomes((&node, id), 3, 2_000).await,
+            world.outcomes(&node, id, 3, 2_000).await,
             ["Retrying Credentials", "Failed Expired", "Sent"]
         );
         reply(&node, id, "orphan").await;
-        world.outcomes((&node, id), 4, 0).await;
+        world.outcomes(&node, id, 4, 0).await;
         configure(&node, CHANNEL.split("[channel.sms]").next().unwrap()).await;
-        assert_eq!(world.outcomes((&node, id), 5, 0).await[4], "Failed Unconfigured");
+        assert_eq!(world.outcomes(&node, id, 5, 0).await[4], "Failed Unconfigured");
     });
 }
 
@@ -314,7 +312,7 @@ fn texts_that_a_flow_writes_at_once_share_a_request_on_a_channel_with_a_quota() 
     live(async {
         let (node, _) = world.start(&[&service, wechat, flow].concat()).await;
         let id = open_on_channel(&*node.router, 1).await;
-        assert_eq!(world.outcomes((&node, id), 2, 0).await, ["Sent", "Sent"]);
+        assert_eq!(world.outcomes(&node, id, 2, 0).await, ["Sent", "Sent"]);
         reply(&node, id, "Three").await;
         let calls = world.calls(2, 0).await;
         assert_eq!(world.receiver.texts(), ["One\n\nTwo", "Three"]);

@@ -11,13 +11,14 @@ use holdfast_shard_api::api::messaging::inbound::{
     Acknowledged, DropReason, InboundKind, InboundMessage, InboundReceipt,
 };
 
-use super::super::life::{Node, accepted, auditor, live};
+use super::super::harness::{Node, accepted, auditor, live};
 use super::channel::reply;
 use super::{CHANNEL, World, accept, is_archived, open_on_channel, receive};
 
 /// A receipt that names only the provider's id of a request.
 async fn report(node: &Node, request: &str, status: ReceiptStatus, retries: u32) -> Acknowledged {
-    let (target, reason) = (format!("p-{request}"), Some(DeliveryReason::RateLimited));
+    let target = format!("p-{request}");
+    let reason = Some(DeliveryReason::RateLimited);
     let receipt = InboundReceipt {
         status,
         target: Some(target.clone()),
@@ -70,7 +71,7 @@ fn an_ambiguous_error_fails_the_message_after_four_attempts() {
             let id = open_on_channel(&*node.router, 1).await;
             reply(&node, id, "bad").await;
             reply(&node, id, "good").await;
-            assert_eq!(world.outcomes((&node, id), expected.len(), 200).await, expected);
+            assert_eq!(world.outcomes(&node, id, expected.len(), 200).await, expected);
             assert_eq!(world.receiver.texts(), ["bad", "bad", "bad", "bad", "good"]);
         });
     }
@@ -84,13 +85,13 @@ fn a_temporary_error_in_a_receipt_is_retried_up_to_its_limit_unless_the_message_
         let id = open_on_channel(&*node.router, 1).await;
         reply(&node, id, "throttled").await;
         for attempt in 0..3 {
-            world.outcomes((&node, id), 2 * attempt + 1, 200).await;
+            world.outcomes(&node, id, 2 * attempt + 1, 200).await;
             assert_eq!(undelivered(&node).await, []);
             report(&node, &world.receiver.calls()[attempt].id, ReceiptStatus::Failed, 2).await;
         }
         world.until("the failure", 0, async || undelivered(&node).await == [id]).await;
         let split = reply(&node, id, "a|b").await;
-        world.outcomes((&node, id), 7, 0).await;
+        world.outcomes(&node, id, 7, 0).await;
         report(&node, &format!("{id}.{split}.1"), ReceiptStatus::Failed, 2).await;
         let last = node.all(id).await.unwrap().pop().unwrap();
         assert!(matches!(&last.what, EventKind::DeliveryStatus(status) if status.seq == Seq(split)));
@@ -112,7 +113,8 @@ fn a_waiting_message_can_be_canceled_but_not_one_that_is_being_sent() {
         let cancel = async |seq: u64| {
             node.ask(&auditor(), id, (&format!("cancel-{seq}"), None, Act::Retract { seq: Seq(seq) })).await
         };
-        let (stuck, second) = (reply(&node, id, "stuck").await, reply(&node, id, "second").await);
+        let stuck = reply(&node, id, "stuck").await;
+        let second = reply(&node, id, "second").await;
         reply(&node, id, "third").await;
         world.calls(1, 0).await;
         assert_eq!(cancel(stuck).await, Err(Refusal::AlreadySent.into()));
@@ -120,7 +122,7 @@ fn a_waiting_message_can_be_canceled_but_not_one_that_is_being_sent() {
         world.receiver.hold(false);
         world.until("the cancellation", 0, async || cancel(stuck).await.is_ok()).await;
         let expected = ["Skipped Cancelled", "Retrying Unavailable", "Skipped Cancelled", "Sent"];
-        assert_eq!(world.outcomes((&node, id), 4, 0).await, expected);
+        assert_eq!(world.outcomes(&node, id, 4, 0).await, expected);
         assert!(!world.receiver.texts().contains(&"second".to_owned()));
     });
 }
@@ -185,7 +187,7 @@ fn the_echo_of_a_repeated_request_is_no_external_message() {
         let (node, _) = world.start(CHANNEL).await;
         let id = open_on_channel(&*node.router, 1).await;
         reply(&node, id, "answer").await;
-        world.outcomes((&node, id), 3, 500).await;
+        world.outcomes(&node, id, 3, 500).await;
         let before = node.all(id).await.unwrap().len();
         echo(&node, "first-copy", "answer").await;
         assert_eq!(node.all(id).await.unwrap().len(), before);

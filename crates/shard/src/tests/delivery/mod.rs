@@ -23,7 +23,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::embedded::{Options, open_at};
 use parking_lot::Mutex;
 
-use super::life::{Clock, Node, SHARDS, center};
+use super::harness::{Clock, Node, SHARDS, center};
 use crate::fence::CheckPace;
 use crate::start::{self, Shards};
 
@@ -78,7 +78,8 @@ pub(super) struct Receiver {
 /// Accepts a request. A text has one part per `|`-separated piece.
 pub(super) fn accept(call: &Call) -> Outcome {
     let Payload::Channel(message) = &call.attempt.payload else { return Outcome::Sent(Sent::default()) };
-    let (parts, part) = (call.text.split('|').count(), message.part as usize);
+    let parts = call.text.split('|').count();
+    let part = message.part as usize;
     if part >= parts {
         return Outcome::NoMoreParts;
     }
@@ -91,7 +92,8 @@ pub(super) fn accept(call: &Call) -> Outcome {
 
 impl Receiver {
     pub(super) fn new() -> Arc<Self> {
-        let (script, held) = (Mutex::new(Box::new(accept) as Script), watch::channel(false).0);
+        let script = Mutex::new(Box::new(accept) as Script);
+        let held = watch::channel(false).0;
         Arc::new(Self { calls: Mutex::default(), typing: Mutex::default(), script, held })
     }
 

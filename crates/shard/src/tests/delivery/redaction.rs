@@ -13,7 +13,7 @@ use holdfast_store::store::journal::keys;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::Table;
 
-use super::super::life::{Node, accepted, auditor, customer, live, session};
+use super::super::harness::{Node, accepted, auditor, customer, live, session};
 use super::channel::reply;
 use super::{CHANNEL, WEBHOOK, World, accept, is_archived, is_listed, open_on_channel};
 
@@ -22,10 +22,12 @@ async fn say(node: &Node, id: SessionId, text: &str) -> (u64, bool) {
 }
 
 async fn redact(
-    (node, who): (&Node, &Principal),
+    node: &Node,
+    who: &Principal,
     id: SessionId,
     seq: u64,
-    (start, end): (u32, u32),
+    start: u32,
+    end: u32,
 ) -> Result<Receipt, RequestError> {
     let redaction = MessageRedacted::new(Seq(seq), vec![CharRange { start, end }]);
     let act = Act::Redact { redaction, audience: Audience::All };
@@ -48,7 +50,8 @@ async fn record_contains(node: &Node, id: SessionId, text: &str) -> bool {
 
 #[test]
 fn a_pending_webhook_and_the_record_get_redacted_text_also_after_a_restart() {
-    let (world, id) = (World::new(), session(1));
+    let world = World::new();
+    let id = session(1);
     world.receiver.respond(|_| Outcome::retry(DeliveryReason::Unavailable));
     let (old, recent) = live(async {
         let (node, _) = world.start(WEBHOOK).await;
@@ -59,11 +62,11 @@ fn a_pending_webhook_and_the_record_get_redacted_text_also_after_a_restart() {
             accepted(&node.say(&customer(), id, (&format!("filler-{number}"), None, "filler")).await);
         }
         let (recent, _) = say(&node, id, "recent secret").await;
-        accepted(&redact((&node, &auditor()), id, old, (4, 10)).await);
+        accepted(&redact(&node, &auditor(), id, old, 4, 10).await);
         assert_eq!(text(&node, id, old).await, "old ******");
         assert_eq!(say(&node, id, "old secret").await, (old, true), "a retry is still recognized");
         accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
-        accepted(&redact((&node, &auditor()), id, recent, (7, 13)).await);
+        accepted(&redact(&node, &auditor(), id, recent, 7, 13).await);
         assert_eq!(text(&node, id, recent).await, "recent ******");
         assert!(!is_archived(&node, id).await);
         (old, recent)
@@ -98,7 +101,7 @@ fn loading_a_dormant_session_for_a_redaction_does_not_send_the_original() {
         world.until("dormancy", 200, async || !is_listed(&node, id).await).await;
         world.receiver.respond(accept);
         assert_eq!(text(&node, id, seq).await, "PIN 1234");
-        accepted(&redact((&node, &auditor()), id, seq, (4, 8)).await);
+        accepted(&redact(&node, &auditor(), id, seq, 4, 8).await);
         world.calls(2, 500).await;
         assert_eq!(world.receiver.texts(), ["PIN 1234", "PIN ****"]);
     });
@@ -106,18 +109,20 @@ fn loading_a_dormant_session_for_a_redaction_does_not_send_the_original() {
 
 #[test]
 fn concurrent_rewrites_of_one_record_all_take_effect() {
-    let (world, id) = (World::new(), session(1));
+    let world = World::new();
+    let id = session(1);
     let seq = live(async {
         let (node, _) = world.start(WEBHOOK).await;
         accepted(&node.create(id).await);
         let (seq, _) = say(&node, id, "0123456789").await;
         accepted(&node.ask(&customer(), id, ("bye", None, Act::Close)).await);
         world.until("the record", 500, async || is_archived(&node, id).await).await;
-        let (own, other) = (auditor(), Principal { units: vec!["other".into()], ..auditor() });
-        assert_eq!(redact((&node, &other), id, seq, (0, 9)).await, Err(Refusal::NoSession.into()));
-        assert_eq!(redact((&node, &customer()), id, seq, (0, 9)).await, Err(Refusal::NotAllowed.into()));
-        assert_eq!(redact((&node, &own), id, 999, (0, 9)).await, Err(Refusal::NoMessage.into()));
-        let all = join_all([0, 2, 4, 6].map(|at| redact((&node, &own), id, seq, (at, at + 1)))).await;
+        let own = auditor();
+        let other = Principal { units: vec!["other".into()], ..auditor() };
+        assert_eq!(redact(&node, &other, id, seq, 0, 9).await, Err(Refusal::NoSession.into()));
+        assert_eq!(redact(&node, &customer(), id, seq, 0, 9).await, Err(Refusal::NotAllowed.into()));
+        assert_eq!(redact(&node, &own, id, 999, 0, 9).await, Err(Refusal::NoMessage.into()));
+        let all = join_all([0, 2, 4, 6].map(|at| redact(&node, &own, id, seq, at, at + 1))).await;
         assert!(all.iter().all(Result::is_ok), "{all:?}");
         seq
     });
@@ -125,7 +130,7 @@ fn concurrent_rewrites_of_one_record_all_take_effect() {
     live(async {
         let (node, _) = world.start("").await;
         assert_eq!(text(&node, id, seq).await, "*1*3*5*789");
-        accepted(&redact((&node, &auditor()), id, seq, (8, 10)).await);
+        accepted(&redact(&node, &auditor(), id, seq, 8, 10).await);
         assert!(
             record_contains(&node, id, "*1*3*5*7**").await && !record_contains(&node, id, "012345").await
         );

@@ -9,7 +9,7 @@ use holdfast_shard_api::api::RecordQuery;
 use holdfast_shard_api::api::messaging::delivery::Outcome;
 use parking_lot::Mutex;
 
-use super::super::life::{Node, accepted, auditor, customer, live, session, staff};
+use super::super::harness::{Node, accepted, auditor, customer, live, session, staff};
 use super::{WEBHOOK, World, accept, configure, is_archived, is_listed, records};
 use crate::services::recovery::WOKEN_AT_ONCE;
 
@@ -35,7 +35,8 @@ async fn undelivered(node: &Node) -> Vec<SessionId> {
 
 #[test]
 fn a_webhook_gets_a_backlog_in_order_and_its_progress_is_recorded_in_batches() {
-    let (world, id) = (World::new(), session(1));
+    let world = World::new();
+    let id = session(1);
     live(async {
         let (node, _) = world.start(WEBHOOK).await;
         world.receiver.hold(true);
@@ -59,7 +60,8 @@ fn a_webhook_gets_a_backlog_in_order_and_its_progress_is_recorded_in_batches() {
 
 #[test]
 fn a_stopped_session_is_dormant_while_its_webhook_is_down_and_archived_after_a_restart() {
-    let (world, id) = (World::new(), session(1));
+    let world = World::new();
+    let id = session(1);
     world.receiver.respond(|_| down());
     live(async {
         let (node, _) = world.start(WEBHOOK).await;
@@ -104,8 +106,10 @@ fn overdue_retries_are_loaded_a_few_at_a_time_and_hanging_ones_do_not_block_the_
     world.receiver.hold(true);
     let before = world.receiver.calls().len();
     live(async {
-        let (times, runtime) = (Arc::new(Mutex::new(Vec::new())), world.clock.runtime());
-        let (noted, began) = (times.clone(), runtime.now());
+        let times = Arc::new(Mutex::new(Vec::new()));
+        let runtime = world.clock.runtime();
+        let noted = times.clone();
+        let began = runtime.now();
         world.receiver.respond(move |call| {
             noted.lock().push(runtime.now().since(began));
             accept(call)
@@ -124,7 +128,8 @@ fn overdue_retries_are_loaded_a_few_at_a_time_and_hanging_ones_do_not_block_the_
 
 #[test]
 fn a_webhook_fails_after_retry_for_and_is_listed_until_it_is_replayed() {
-    let (world, id) = (World::new(), session(1));
+    let world = World::new();
+    let id = session(1);
     world.receiver.respond(|_| down());
     live(async {
         let (node, _) = world.start(&[WEBHOOK, "retry_for = \"20s\""].concat()).await;
@@ -135,8 +140,8 @@ fn a_webhook_fails_after_retry_for_and_is_listed_until_it_is_replayed() {
         let last = records(&node, id).await.pop().unwrap();
         assert_eq!((last.outcome, last.reason), (DeliveryOutcome::Failed, Some(DeliveryReason::Expired)));
 
-        let (head, first) =
-            (node.router.summary(auditor(), id).await.unwrap().head, world.receiver.calls().remove(0));
+        let head = node.router.summary(auditor(), id).await.unwrap().head;
+        let first = world.receiver.calls().remove(0);
         let failed = node.router.clone().replay_webhook("crm".into(), head.clone(), Seq(1)).await.unwrap();
         assert_eq!((failed.sent, failed.next, undelivered(&node).await), (0, Some(Seq(first.seq)), vec![id]));
         world.receiver.respond(accept);
@@ -170,7 +175,8 @@ fn a_webhook_that_is_gone_or_removed_does_not_delay_archiving() {
 
 #[test]
 fn a_replay_withholds_a_retracted_message_from_the_customers_view() {
-    let (world, id) = (World::new(), session(1));
+    let world = World::new();
+    let id = session(1);
     live(async {
         let (node, _) = world.start("").await;
         accepted(&node.create(id).await);
@@ -191,7 +197,8 @@ fn an_erasure_abandons_pending_webhooks_before_and_after_the_stop() {
     world.receiver.respond(|_| Outcome::retry(DeliveryReason::Unavailable));
     live(async {
         let (node, _) = world.start(WEBHOOK).await;
-        let (open, closed) = (session(1), session(2));
+        let open = session(1);
+        let closed = session(2);
         for id in [open, closed] {
             accepted(&node.create(id).await);
             accepted(&node.say(&customer(), id, ("m1", None, "secret")).await);

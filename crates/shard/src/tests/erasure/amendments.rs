@@ -13,7 +13,7 @@ use holdfast_store::store::rows::embedded::disk::Dice;
 
 use super::{CANARY, Owner};
 use crate::tests::delivery::{CHANNEL, configure, open_on_channel, receive, until};
-use crate::tests::life::{accepted, auditor, live};
+use crate::tests::harness::{accepted, auditor, live};
 
 async fn edit(owner: &Owner) -> Acknowledged {
     let edit = InboundKind::Edit { target: "in-1".into(), text: CANARY.into(), revision: Some(1) };
@@ -92,11 +92,14 @@ async fn numbered_edit(owner: &Owner, number: usize) -> Acknowledged {
 /// arrive under a random later owner.
 async fn amend_through_takeovers(seed: u64) {
     const EDITS: usize = 4;
-    let (mut dice, mut owner, mut evicted) = (Dice::new(seed), Owner::new().await, Vec::new());
+    let mut dice = Dice::new(seed);
+    let mut owner = Owner::new().await;
+    let mut evicted = Vec::new();
     configure(&owner.node, CHANNEL).await;
     let id = open_on_channel(&*owner.node.router, 1).await;
     accepted(&owner.node.ask(&auditor(), id, ("close", None, Act::Close)).await);
-    let (mut unacknowledged, mut confirmed) = (Vec::new(), Vec::new());
+    let mut unacknowledged = Vec::new();
+    let mut confirmed = Vec::new();
     for number in 0..EDITS {
         owner.connection.after_writes(dice.index(12), Fault::Hold);
         if matches!(

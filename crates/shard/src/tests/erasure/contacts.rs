@@ -15,7 +15,7 @@ use holdfast_store::store::rows::doubles::Fault;
 
 use super::{CANARY, Owner};
 use crate::directory::tests::{email, identify};
-use crate::tests::life::live;
+use crate::tests::harness::live;
 
 /// A contact with one member. The conversations `held` and `excluded` are not erased.
 struct Setup {
@@ -35,10 +35,12 @@ impl Owner {
 
 impl Setup {
     async fn new() -> Self {
-        let (owner, unit) = (Owner::new().await, || "demo".to_owned());
+        let owner = Owner::new().await;
+        let unit = || "demo".to_owned();
         let (held, contact) = owner.visit(1, &[("email", "a@example.com")]).await;
         let (excluded, member) = owner.visit(2, &[("email", "b@example.com")]).await;
-        let (kind, title) = ("call".into(), CANARY.into());
+        let kind = "call".into();
+        let title = CANARY.into();
         let item = NewItem { unit: unit(), kind, at: None, title, text: None, url: None };
         let values = BTreeMap::from([("plan".to_owned(), CANARY.to_owned())]);
         let changes = [
@@ -79,7 +81,8 @@ impl Setup {
             (self.contact, self.excluded.into())
         );
         let now = owner.clock.runtime().now();
-        let (mut scan, mut changes) = (FeedScan::new(now.moved(-60_000), now.plus(1_000)), Vec::new());
+        let mut scan = FeedScan::new(now.moved(-60_000), now.plus(1_000));
+        let mut changes = Vec::new();
         while !scan.is_finished() {
             changes.extend(scan.next(&*owner.store.rows, 1_000).await.unwrap());
         }
@@ -144,8 +147,10 @@ fn a_contact_erasure_that_is_interrupted_after_any_write_is_completed() {
 fn retention_erases_only_an_unchanged_contact_without_conversations() {
     live(async {
         let Setup { owner, contact, member, held, excluded } = Setup::new().await;
-        let (reader, now) = (owner.node.router.contacts(), owner.clock.runtime().now());
-        let (past, future) = (now.moved(-60_000), now.plus(60_000));
+        let reader = owner.node.router.contacts();
+        let now = owner.clock.runtime().now();
+        let past = now.moved(-60_000);
+        let future = now.plus(60_000);
         let expire = async |since: Time| {
             let request = ContactErasure {
                 contact,
@@ -178,7 +183,9 @@ fn retention_keeps_a_contact_whose_item_is_newer_than_its_profile() {
             owner.stop_and_erase(conversation).await.unwrap();
         }
         let at = owner.clock.runtime().now().plus(30_000);
-        let (unit, kind, title) = ("demo".into(), "call".into(), "called".into());
+        let unit = "demo".into();
+        let kind = "call".into();
+        let title = "called".into();
         let item = NewItem { unit, kind, at: Some(at), title, text: None, url: None };
         owner.change("recent", Change::AddItem { identifiers: vec![email("b")], item }).await.unwrap();
         for (since, erased) in [(at, Vec::new()), (at.plus(1), vec![contact, member])] {

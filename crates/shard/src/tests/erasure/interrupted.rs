@@ -14,7 +14,7 @@ use holdfast_store::store::rows::doubles::Fault;
 use super::store::Store;
 use super::{CANARY, ERASED, FILE_KEY, Owner};
 use crate::tests::delivery::until;
-use crate::tests::life::{auditor, live};
+use crate::tests::harness::{auditor, live};
 
 #[test]
 fn an_erasure_that_is_interrupted_after_any_write_is_completed() {

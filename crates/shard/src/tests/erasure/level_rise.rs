@@ -13,7 +13,7 @@ use holdfast_store::store::reading;
 use holdfast_store::store::rows::{Batch, Rows, Table};
 
 use super::{Arc, CANARY, Clock, Owner, Store, until};
-use crate::tests::life::{accepted, auditor, birth, center, customer, live, session};
+use crate::tests::harness::{accepted, auditor, birth, center, customer, live, session};
 
 /// 2026-02-04T02:45:00Z, the start of a quarter hour.
 const START: Time = Time(1_770_173_100_000);
@@ -21,7 +21,8 @@ const LANGUAGE: (&str, &str) = ("language", CANARY);
 
 impl Owner {
     async fn at_level_1() -> Self {
-        let (store, clock) = (Store::new(true), Clock::new());
+        let store = Store::new(true);
+        let clock = Clock::new();
         let version_1 = (Bytes::from_static(b"center"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
         store.rows.compare_and_set(Table::Config, version_1, None, center().into()).await.unwrap();
         set_time(&clock, START);
@@ -134,7 +135,8 @@ fn busy_lists_move_to_buckets_only_at_level_3_and_stay_complete() {
             owner.stop_and_erase(session(number)).await.unwrap();
         }
         owner.assert_lists(&[9, 7, 6, 3, 2, 0]).await;
-        let (entries, pointers) = (6, 5);
+        let entries = 6;
+        let pointers = 5;
         assert_eq!(owner.store.count(Table::RecordIndex, b"contact").await, entries + pointers);
     });
 }
@@ -142,7 +144,8 @@ fn busy_lists_move_to_buckets_only_at_level_3_and_stay_complete() {
 #[test]
 fn from_level_3_on_each_text_of_the_standard_responses_has_its_own_partition() {
     live(async {
-        let (owner, texts) = (Owner::at_level_1().await, ["first", "second", "first"]);
+        let owner = Owner::at_level_1().await;
+        let texts = ["first", "second", "first"];
         assert_eq!(owner.node.router.apply_responses(0, texts[0].into()).await, Ok(1));
         owner.raise().await;
         assert_eq!(owner.node.router.apply_responses(1, texts[1].into()).await, Ok(2));

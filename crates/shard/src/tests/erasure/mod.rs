@@ -27,7 +27,7 @@ use parking_lot::Mutex;
 
 use self::store::Store;
 use crate::tests::delivery::until;
-use crate::tests::life::{Clock, Node, SHARDS, accepted, auditor, birth, center, customer, session};
+use crate::tests::harness::{Clock, Node, SHARDS, accepted, auditor, birth, center, customer, session};
 use crate::{Shards, start};
 
 /// The text that must not survive.
@@ -100,7 +100,8 @@ impl Owner {
 
     /// Creates a conversation with these contact attributes, and waits for its head and its link.
     async fn visit(&self, number: u64, attributes: &[(&str, &str)]) -> (SessionId, ContactId) {
-        let (id, mut act) = (session(number), birth());
+        let id = session(number);
+        let mut act = birth();
         if let Act::Create { birth, .. } = &mut act {
             let attributes = attributes.iter().map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
             birth.contact = attributes.collect::<BTreeMap<_, _>>();

@@ -19,7 +19,7 @@ use holdfast_store::store::rows::{Batch, Rows as _};
 
 use super::{CANARY, ERASED, FILE_KEY, Owner};
 use crate::tests::delivery::until;
-use crate::tests::life::{accepted, auditor, customer, live, session, staff};
+use crate::tests::harness::{accepted, auditor, customer, live, session, staff};
 use crate::tests::poison::POISON;
 
 const OPEN: Result<Marker, RequestError> = Err(RequestError::Refused(Refusal::SessionOpen));
@@ -103,8 +103,10 @@ fn head(id: SessionId, started: Time) -> Head {
 #[test]
 fn an_interrupted_import_is_erased_with_its_clear_text_index_row() {
     live(async {
-        let (owner, id) = (Owner::new().await, session(1));
-        let (journal, head) = (JournalId::Session(id), head(id, owner.clock.runtime().now()));
+        let owner = Owner::new().await;
+        let id = session(1);
+        let journal = JournalId::Session(id);
+        let head = head(id, owner.clock.runtime().now());
         let clear =
             record::index(&clear_list("order", CANARY), &month(head.started), head.started, &journal, 1);
         let (mut rows, mut parts) =
@@ -124,8 +126,10 @@ fn an_interrupted_import_is_erased_with_its_clear_text_index_row() {
 #[test]
 fn an_imported_marker_keeps_its_counts_and_only_a_stub() {
     live(async {
-        let (owner, id) = (Owner::new().await, session(1));
-        let (marker, head) = (Marker { events: 9, files: 2 }, head(id, owner.clock.runtime().now()));
+        let owner = Owner::new().await;
+        let id = session(1);
+        let marker = Marker { events: 9, files: 2 };
+        let head = head(id, owner.clock.runtime().now());
         let imported = owner.eraser.import_marker(JournalId::Session(id), marker, Some(head.clone()));
         assert_eq!(imported.await, Ok(marker));
         owner.assert_erased(id, "imported").await;
@@ -162,7 +166,8 @@ fn reopening_and_threads_skip_an_erased_conversation() {
 #[test]
 fn an_agents_days_are_erased_except_the_newest() {
     live(async {
-        let (owner, ann) = (Owner::new().await, || AgentId("ann".into()));
+        let owner = Owner::new().await;
+        let ann = || AgentId("ann".into());
         let day = |run| JournalId::Agent(ann(), run);
         let work = async |owner: &Owner, run: u32, device: &str| {
             let sign_in =

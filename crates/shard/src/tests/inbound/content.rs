@@ -11,7 +11,7 @@ use holdfast_shard_api::api::messaging::inbound::{
 };
 use holdfast_shard_api::api::{Delivery, Mailbox};
 
-use super::super::life::{accepted, auditor, staff};
+use super::super::harness::{accepted, auditor, staff};
 use super::{Inbox, stored, text, with_inbox};
 
 const CARD: &str = "4111 1111 1111 1111";

@@ -15,7 +15,7 @@ use holdfast_shard_api::api::messaging::inbound::{Acknowledged, InboundEvent, In
 use holdfast_store::runtime::Real;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::life::{Clock, Node, accepted, auditor, center, live};
+use super::harness::{Clock, Node, accepted, auditor, center, live};
 
 const KIM: &str = "4915155501234";
 

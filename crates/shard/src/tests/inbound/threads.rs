@@ -17,7 +17,7 @@ use holdfast_store::store::contacts::Hasher;
 use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table};
 
-use super::super::life::{Clock, accepted, auditor, birth, customer, live, session};
+use super::super::harness::{Clock, accepted, auditor, birth, customer, live, session};
 use super::{Inbox, KIM, stored, text, until, with_inbox};
 
 const DAY: u64 = 86_400_000;
@@ -36,7 +36,8 @@ impl Inbox {
 
 #[test]
 fn a_redelivered_channel_message_is_stored_once_across_a_restart() {
-    let (clock, disk) = (Clock::new(), Disk::new());
+    let clock = Clock::new();
+    let disk = Disk::new();
     let first = live(async {
         let inbox = Inbox::start(&disk, &clock).await;
         let first = stored(inbox.send("wa", "m1", text("Hello")).await);
@@ -191,7 +192,8 @@ fn a_channel_number_meets_the_contact_with_that_phone_number() {
 #[test]
 fn a_channels_customer_is_never_away_and_no_token_stands_for_them() {
     with_inbox(async |inbox| {
-        let (router, denied) = (&inbox.node.router, RequestError::Refused(Refusal::NoSession));
+        let router = &inbox.node.router;
+        let denied = RequestError::Refused(Refusal::NoSession);
         let session = stored(inbox.send("wa", "m1", text("Hello")).await);
         assert_eq!(inbox.node.say(&customer(), session, ("x", None, "forged")).await, Err(denied.clone()));
         assert_eq!(router.page(customer(), session, Default::default(), 9).await, Err(denied.clone()));
@@ -252,7 +254,8 @@ fn the_next_conversation_inherits_the_reply_window() {
 #[test]
 fn an_erased_conversation_drops_redeliveries_and_passes_new_messages_on() {
     with_inbox(async |inbox| {
-        let (eraser, old) = (inbox.node.router.eraser(), inbox.event("m1", text("secret")));
+        let eraser = inbox.node.router.eraser();
+        let old = inbox.event("m1", text("secret"));
         let first = stored(inbox.deliver("wa", &old).await);
         eraser.stop(first).await.unwrap();
         eraser.erase(JournalId::Session(first)).await.unwrap();

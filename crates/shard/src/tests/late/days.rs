@@ -17,7 +17,7 @@ use holdfast_store::store::rows::{Mutation, Table};
 
 use super::slow::{Faults, next_owner};
 use super::{reads, reads_list, row, sessions, write};
-use crate::tests::life::{Clock, Node, SHARDS, accepted, customer, live};
+use crate::tests::harness::{Clock, Node, SHARDS, accepted, customer, live};
 use crate::tests::list::until;
 
 fn ann() -> AgentId {
@@ -58,7 +58,9 @@ async fn until_listed(node: &Node, who: &[JournalId]) {
 
 #[test]
 fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
-    let (clock, disk, [live_session]) = (Clock::new(), Disk::new(), sessions(shard()));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let [live_session] = sessions(shard());
     leave_ended_day_listed(&clock, &disk, live_session);
     let live_session = JournalId::Session(live_session);
     let order = vec![
@@ -67,7 +69,7 @@ fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
         (reads(Table::Heads, &day(2), 1), reads(Table::Heads, &live_session, 1)),
     ];
     live(async {
-        let (node, _) = next_owner((&clock, &disk), Faults { order, ..Faults::default() }).await;
+        let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         assert_eq!(node.agent("ann").await.devices, Vec::<String>::new());
         until_listed(&node, &[live_session]).await;
     });
@@ -75,11 +77,13 @@ fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
 
 #[test]
 fn an_ended_day_is_unlisted_even_if_its_first_read_fails() {
-    let (clock, disk, [live_session]) = (Clock::new(), Disk::new(), sessions(shard()));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let [live_session] = sessions(shard());
     leave_ended_day_listed(&clock, &disk, live_session);
     live(async {
         let fails = vec![reads(Table::Heads, &day(1), 1)];
-        let (node, _) = next_owner((&clock, &disk), Faults { fails, ..Faults::default() }).await;
+        let (node, _) = next_owner(&clock, &disk, Faults { fails, ..Faults::default() }).await;
         until_listed(&node, &[JournalId::Session(live_session)]).await;
     });
 }
@@ -137,7 +141,8 @@ fn left_behind(clock: &Arc<Clock>, disk: &Disk, rows: Vec<Mutation>) {
 
 #[test]
 fn reservations_carry_over_if_only_the_next_days_number_was_stored() {
-    let (clock, disk) = (Clock::new(), Disk::new());
+    let clock = Clock::new();
+    let disk = Disk::new();
     let note = put_head(&day(0), 2_u32.to_be_bytes().to_vec(), 2);
     left_behind(&clock, &disk, vec![ended_in_a_chat(), note]);
     live(async {
@@ -148,13 +153,15 @@ fn reservations_carry_over_if_only_the_next_days_number_was_stored() {
 
 #[test]
 fn reservations_carry_over_if_only_the_next_days_list_row_was_stored() {
-    let (clock, disk, [nobody]) = (Clock::new(), Disk::new(), sessions(shard()));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let [nobody] = sessions(shard());
     left_behind(&clock, &disk, vec![ended_in_a_chat(), row(shard(), &day(2))]);
     // The agent's request arrives while the listed day is being read.
     let order =
         vec![(reads(Table::Records, &day(2), 1), reads(Table::Heads, &JournalId::Session(nobody), 1))];
     live(async {
-        let (node, done) = next_owner((&clock, &disk), Faults { order, ..Faults::default() }).await;
+        let (node, done) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         done.until(&reads(Table::Heads, &day(2), 1)).await;
         let asks = async { node.say(&customer(), nobody, ("m", None, "hello?")).await };
         let (agent, refused) = join(node.agent("ann"), asks).await;

@@ -23,7 +23,7 @@ use holdfast_store::store::rows::{Mutation, Rows as _, Table};
 
 use super::slow::{Faults, Step, next_owner};
 use super::{one_lives_one_ended, row, sessions};
-use crate::tests::life::{Clock, Node, accepted, auditor, center, customer, live};
+use crate::tests::harness::{Clock, Node, accepted, auditor, center, customer, live};
 use crate::tests::list::{listed, pass_through, until};
 
 const QUARTER: u64 = 900_000;
@@ -99,7 +99,7 @@ fn a_session_stays_listed_until_a_row_covers_it_and_loading_it_writes_no_further
     let id = JournalId::Session(session);
     let before = live(async {
         let fails = (1..=3).map(|nth| (Step::Wrote(Table::Changes, quarter.clone()), nth)).collect();
-        let (node, _) = next_owner((&clock, &disk), Faults { fails, ..Faults::default() }).await;
+        let (node, _) = next_owner(&clock, &disk, Faults { fails, ..Faults::default() }).await;
         let center = center().replace("[service.support]\n", "[service.support]\nflow = 'main'\n");
         node.router.apply_center(0, center + WAITING_FLOW).await.unwrap();
         accepted(&node.create(session).await);
@@ -127,8 +127,11 @@ fn a_session_stays_listed_until_a_row_covers_it_and_loading_it_writes_no_further
 
 #[test]
 fn busy_sessions_and_open_days_are_announced_within_five_minutes_also_by_the_next_owner() {
-    let (clock, disk, [session]) = (Clock::new(), Disk::new(), sessions(0));
-    let (ann, id) = (AgentId("ann".into()), JournalId::Session(session));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let [session] = sessions(0);
+    let ann = AgentId("ann".into());
+    let id = JournalId::Session(session);
     let day = JournalId::Agent(ann.clone(), 1);
     let said = live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
@@ -156,15 +159,18 @@ fn busy_sessions_and_open_days_are_announced_within_five_minutes_also_by_the_nex
 #[test]
 fn a_row_that_is_confirmed_late_is_followed_by_a_new_one() {
     let ((clock, quarter), disk) = (aligned_clock(), Disk::new());
-    let (id, signal) = (JournalId::Session(SessionId([1; 16])), Bytes::from_static(b"signal"));
+    let id = JournalId::Session(SessionId([1; 16]));
+    let signal = Bytes::from_static(b"signal");
     live(async {
         let order = vec![(
             (Step::Wrote(Table::Changes, quarter), 1),
             (Step::Reads(Table::Config, signal.clone()), 1),
         )];
-        let (node, _) = next_owner((&clock, &disk), Faults { order, ..Faults::default() }).await;
-        let (rows, runtime) = (node.router.journals().rows(), clock.runtime());
-        let (subject, state) = (Subject::Journal(id.clone()), ChangeState::Archived);
+        let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
+        let rows = node.router.journals().rows();
+        let runtime = clock.runtime();
+        let subject = Subject::Journal(id.clone());
+        let state = ChangeState::Archived;
         let change = Change { at: Time(0), subject, seq: Seq(3), state, unit: "demo".into() };
         let mut write = Box::pin(changes::announce(&*rows, &*runtime, change));
         assert_eq!((&mut write).now_or_never(), None);
@@ -183,7 +189,8 @@ fn no_row_is_written_below_level_3() {
         let store = open_at(Box::new(Disk::new()), options).unwrap();
         let version_1 = (Bytes::from_static(b"center"), Bytes::copy_from_slice(&1_u64.to_be_bytes()));
         store.compare_and_set(Table::Config, version_1, None, center().into()).await.unwrap();
-        let (node, [session]) = (Node::on(store, &Clock::new()).await.unwrap(), sessions(0));
+        let node = Node::on(store, &Clock::new()).await.unwrap();
+        let [session] = sessions(0);
         assert_eq!(node.router.center().level, 1);
         pass_through(&node, &[session]).await;
         until((&node, 0), |_, ids| ids.is_empty()).await;

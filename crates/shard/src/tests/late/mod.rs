@@ -21,7 +21,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Table};
 
 use self::slow::{Faults, Nth, Step, next_owner};
-use super::life::{Clock, Node, SHARDS, accepted, customer, live, session};
+use super::harness::{Clock, Node, SHARDS, accepted, customer, live, session};
 use super::list::{listed, pass_through, until};
 
 /// Session ids that belong to this shard.
@@ -76,7 +76,7 @@ fn one_lives_one_ended(
 /// it is unlisted.
 fn is_forgotten(clock: &Arc<Clock>, disk: &Disk, [lives, ended]: [SessionId; 2], order: Vec<(Nth, Nth)>) {
     live(async {
-        let (node, _) = next_owner((clock, disk), Faults { order, ..Faults::default() }).await;
+        let (node, _) = next_owner(clock, disk, Faults { order, ..Faults::default() }).await;
         let refused = node.say(&customer(), ended, ("late", None, "hello?")).await;
         assert_eq!(refused, Err(RequestError::Refused(Refusal::Stopped)));
         until((&node, 0), |_, ids| ids.iter().eq([&lives])).await;
@@ -85,7 +85,8 @@ fn is_forgotten(clock: &Arc<Clock>, disk: &Disk, [lives, ended]: [SessionId; 2],
 
 #[test]
 fn an_ended_session_that_is_requested_during_recovery_is_unlisted() {
-    let (clock, disk) = (Clock::new(), Disk::new());
+    let clock = Clock::new();
+    let disk = Disk::new();
     let ids = one_lives_one_ended(&clock, &disk, |id| vec![row(0, id)]);
     let [lives, ended] = ids.map(JournalId::Session);
     let order = vec![
@@ -99,7 +100,8 @@ fn an_ended_session_that_is_requested_during_recovery_is_unlisted() {
 
 #[test]
 fn a_journal_that_is_removed_during_recovery_is_unlisted() {
-    let (clock, disk) = (Clock::new(), Disk::new());
+    let clock = Clock::new();
+    let disk = Disk::new();
     let ids = one_lives_one_ended(&clock, &disk, |id| vec![row(0, id), claim::birth(id, Epoch::new(1, 1))]);
     let ended = JournalId::Session(ids[1]);
     let order = vec![
@@ -113,14 +115,16 @@ fn a_journal_that_is_removed_during_recovery_is_unlisted() {
 
 #[test]
 fn a_rejected_delete_of_a_list_row_is_retried() {
-    let (clock, disk, [lives]) = (Clock::new(), Disk::new(), sessions(0));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let [lives] = sessions(0);
     live(async { accepted(&Node::start(&disk, &clock).await.unwrap().create(lives).await) });
     disk.kill();
     live(async {
         // The first delete is that of the previous owner's row, after the new owner has listed the session
         // itself.
         let fails = vec![(Step::Deletes(Table::ActiveSessions, keys::shard(0)), 1)];
-        let (node, _) = next_owner((&clock, &disk), Faults { fails, ..Faults::default() }).await;
+        let (node, _) = next_owner(&clock, &disk, Faults { fails, ..Faults::default() }).await;
         accepted(&node.say(&customer(), lives, ("m", None, "still here")).await);
         until((&node, 0), |active, _| active.rows.len() == 1 && active.rows[0].0.epoch.generation() == 2)
             .await;
@@ -138,7 +142,7 @@ fn an_earlier_owners_row_stays_while_its_replacement_is_unwritten() {
         // The claim is ordered after itself, so it is never stored. The list is read after the claim was
         // sent.
         let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
-        let (node, _) = next_owner((&clock, &disk), Faults { order, ..Faults::default() }).await;
+        let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let who = customer();
         let send = pin!(node.say(&who, lives, ("m", None, "still here")));
         let fence_checks = pin!(async {

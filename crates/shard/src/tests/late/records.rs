@@ -11,12 +11,14 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::slow::{Faults, next_owner};
 use super::{reads, sessions};
-use crate::tests::life::{Clock, Node, auditor, live};
+use crate::tests::harness::{Clock, Node, auditor, live};
 use crate::tests::list::{pass_through, until};
 
 #[test]
 fn a_list_reads_several_heads_at_once() {
-    let (clock, disk, ids) = (Clock::new(), Disk::new(), sessions::<2>(0));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let ids = sessions::<2>(0);
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         pass_through(&node, &ids).await;
@@ -27,7 +29,7 @@ fn a_list_reads_several_heads_at_once() {
         // Neither read ends before the other has begun.
         let [a, b] = ids.map(|id| reads(Table::RecordHeads, &JournalId::Session(id), 1));
         let order = vec![(a.clone(), b.clone()), (b, a)];
-        let (node, _) = next_owner((&clock, &disk), Faults { order, ..Faults::default() }).await;
+        let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let list = node.router.records(auditor(), RecordQuery { limit: 10, ..RecordQuery::default() });
         let Either::Left((page, _)) = select(list, Real::start().sleep(Duration::from_secs(30))).await else {
             panic!("the heads are read one at a time");

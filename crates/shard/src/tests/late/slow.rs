@@ -12,7 +12,7 @@ use holdfast_store::store::rows::{
 };
 
 use crate::start;
-use crate::tests::life::{Clock, Node, SHARDS};
+use crate::tests::harness::{Clock, Node, SHARDS};
 
 /// An operation on a partition.
 #[derive(Clone, Debug, PartialEq)]
@@ -64,7 +64,7 @@ struct Slow {
 }
 
 /// Starts a new node on this disk, with these faults.
-pub async fn next_owner((clock, disk): (&Arc<Clock>, &Disk), faults: Faults) -> (Node, Done) {
+pub async fn next_owner(clock: &Arc<Clock>, disk: &Disk, faults: Faults) -> (Node, Done) {
     let options =
         Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") };
     let store = open_at(Box::new(disk.clone()), options).unwrap();
@@ -97,7 +97,8 @@ impl Rows for Slow {
     }
 
     fn write(&self, batch: Batch) -> Pending<Result<(), WriteError>> {
-        let (mut deletes, mut wrote) = (Vec::new(), Vec::new());
+        let mut deletes = Vec::new();
+        let mut wrote = Vec::new();
         for mutation in &batch.mutations {
             match mutation {
                 Mutation::Delete { table, partition, .. } => {
@@ -111,8 +112,10 @@ impl Rows for Slow {
         let nth = |step: &Step| (step.clone(), self.done.times(step) + 1);
         let steps: Vec<Nth> = deletes.iter().chain(&wrote).map(nth).collect();
         self.done.0.send_modify(|done| done.extend(deletes));
-        let (turn, fails) = (self.turn(&steps), self.fails(&steps));
-        let (inner, done) = (self.inner.clone(), self.done.clone());
+        let turn = self.turn(&steps);
+        let fails = self.fails(&steps);
+        let inner = self.inner.clone();
+        let done = self.done.clone();
         Box::pin(async move {
             turn.await;
             let refused = Err(WriteError::Refused(Refused::Busy));
@@ -126,7 +129,9 @@ impl Rows for Slow {
         let step = Step::Reads(slice.table, slice.partition.clone());
         self.done.0.send_modify(|done| done.push(step.clone()));
         let steps = [(step.clone(), self.done.times(&step))];
-        let (turn, fails, inner) = (self.turn(&steps), self.fails(&steps), self.inner.clone());
+        let turn = self.turn(&steps);
+        let fails = self.fails(&steps);
+        let inner = self.inner.clone();
         Box::pin(async move {
             turn.await;
             if fails { Err(ReadError("not this time".into())) } else { inner.read(slice).await }

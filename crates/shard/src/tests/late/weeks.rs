@@ -19,7 +19,7 @@ use holdfast_store::store::rows::{Batch, Mutation, Rows as _, Slice, Table};
 use tokio::task::yield_now;
 use tokio::time::timeout;
 
-use crate::tests::life::{Clock, Node, SHARDS, accepted, center, customer, live, session, staff};
+use crate::tests::harness::{Clock, Node, SHARDS, accepted, center, customer, live, session, staff};
 use crate::tests::list::listed;
 
 const HOUR: u64 = 3_600_000;
@@ -97,7 +97,8 @@ impl Story {
     }
 
     async fn resume(&mut self, node: &Node, session: SessionId) {
-        let (who, id) = (staff("ann"), MessageId(self.id()));
+        let who = staff("ann");
+        let id = MessageId(self.id());
         let request = ActRequest { by: who.by.clone(), id, after: None, act: Act::Pull(Pull::default()) };
         accepted(&capacity::ask(&*node.router, who, session, request).await);
         self.of(session).wakes.push(UnparkWhy::Pull);
@@ -156,7 +157,8 @@ impl Story {
 
     async fn verify(&self, node: &Node) {
         for (session, expected) in &self.sessions {
-            let (mut messages, mut wakes) = (Vec::new(), Vec::new());
+            let mut messages = Vec::new();
+            let mut wakes = Vec::new();
             for event in node.all(*session).await.unwrap() {
                 match &event.what {
                     EventKind::Message { text, .. } if event.id.is_some() => {
@@ -190,7 +192,8 @@ async fn all_dormant(node: &Node, now: Time) {
 
 /// Ann's workbin, in small pages.
 async fn workbin(node: &Node) -> Vec<SessionId> {
-    let (mut sessions, mut cursor) = (Vec::new(), None);
+    let mut sessions = Vec::new();
+    let mut cursor = None;
     loop {
         let paging = Paging { limit: 4, cursor };
         let page = node.router.workbin(WorkbinId::Agent(ann()), vec!["demo".into()], paging).await.unwrap();
@@ -204,7 +207,9 @@ async fn workbin(node: &Node) -> Vec<SessionId> {
 
 /// The number of rows in Ann's workbin.
 async fn rows(node: &Node) -> usize {
-    let (table, partition, from) = (Table::Workbins, Bytes::from_static(b"agent:ann"), Bytes::new());
+    let table = Table::Workbins;
+    let partition = Bytes::from_static(b"agent:ann");
+    let from = Bytes::new();
     let slice = Slice { table, partition, from, to: None, limit: 500, bytes: usize::MAX, reverse: false };
     node.store.read(slice).await.unwrap().rows.len()
 }
@@ -224,8 +229,8 @@ async fn begin(disk: &Disk, story: &mut Story, sessions: BTreeSet<SessionId>) ->
 
 #[test]
 fn conversations_survive_three_weeks_with_a_takeover_each_day() {
-    let (disk, mut story) =
-        (Disk::new(), Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 });
+    let disk = Disk::new();
+    let mut story = Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 };
     let sessions = (0..6).map(session).collect();
     live(async { timeout(PATIENCE, begin(&disk, &mut story, sessions)).await.map(drop).unwrap() });
     for day in 1..=21 {
@@ -249,11 +254,12 @@ fn conversations_survive_three_weeks_with_a_takeover_each_day() {
 
 #[test]
 fn a_reader_hides_rows_that_disagree_with_the_head_and_deletes_outdated_ones() {
-    let (disk, mut story) =
-        (Disk::new(), Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 });
+    let disk = Disk::new();
+    let mut story = Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 };
     let test = async {
         let node = begin(&disk, &mut story, BTreeSet::from([session(1)])).await;
-        let (workbin_id, due) = (WorkbinId::Agent(ann()), story.clock.runtime().now());
+        let workbin_id = WorkbinId::Agent(ann());
+        let due = story.clock.runtime().now();
         let stray = |seq| -> Vec<Mutation> {
             let entry = WorkbinEntry { workbin: workbin_id.clone(), due, seq: Seq(seq), unread: false };
             workbins::rows(session(1), (None, Some(&entry)), None)

@@ -8,7 +8,7 @@ use holdfast_conversation::session::event::{Event, EventKind, Notice};
 use holdfast_conversation::session::input::Act;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::super::life::{Clock, Node, accepted, auditor, center, customer, live, session, staff};
+use super::super::harness::{Clock, Node, accepted, auditor, center, customer, live, session, staff};
 
 /// The time within which a change must apply.
 const SOON: Duration = Duration::from_secs(1);

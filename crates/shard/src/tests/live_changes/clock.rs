@@ -8,7 +8,7 @@ use holdfast_conversation::agent::event::AgentAct;
 use holdfast_conversation::session::event::{Event, EventKind, OfferEnd};
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::super::life::{Clock, Node, accepted, center, customer, live, session, staff};
+use super::super::harness::{Clock, Node, accepted, center, customer, live, session, staff};
 
 const HOUR: i64 = 3_600_000;
 
@@ -50,9 +50,11 @@ async fn assert_undisturbed(node: &Node, id: SessionId) {
 }
 
 async fn jump_clock(by: i64) {
-    let (clock, disk) = (Clock::new(), Disk::new());
+    let clock = Clock::new();
+    let disk = Disk::new();
     let node = node(&disk, &clock).await;
-    let (talks, waits) = (session(1), session(2));
+    let talks = session(1);
+    let waits = session(2);
     accepted(&node.create(talks).await);
     node.serve("ann", talks).await;
     let busy = AgentAct::State { ready: false, reason: None };
@@ -102,7 +104,9 @@ fn a_backward_clock_jump_delays_no_timer() {
 /// A node starts with a clock that is ahead, and restarts after it was corrected.
 #[test]
 fn timers_keep_running_in_a_session_created_under_a_fast_clock() {
-    let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
+    let clock = Clock::new();
+    let disk = Disk::new();
+    let id = session(1);
     clock.set(HOUR);
     let before = live(async {
         let node = node(&disk, &clock).await;
@@ -135,7 +139,9 @@ fn timers_keep_running_in_a_session_created_under_a_fast_clock() {
 #[test]
 fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
     live(async {
-        let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
+        let clock = Clock::new();
+        let disk = Disk::new();
+        let id = session(1);
         clock.set(-HOUR);
         let node = node(&disk, &clock).await;
         accepted(&node.create(id).await);
@@ -145,7 +151,8 @@ fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
         accepted(&node.say(&customer(), id, ("m0", None, "now?")).await);
         accepted(&node.say(&customer(), id, ("m1", None, "now!")).await);
         let events = node.all(id).await.unwrap();
-        let (first, last) = (events[0].at, events.last().unwrap().at);
+        let first = events[0].at;
+        let last = events.last().unwrap().at;
         assert!(last.since(first) >= 3_600_000, "{} ms", last.since(first));
         clock.advance(10_000);
         assert_undisturbed(&node, id).await;
@@ -156,7 +163,9 @@ fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
 #[test]
 fn a_corrected_clock_does_not_remove_an_agent_who_has_yet_to_reply() {
     live(async {
-        let (clock, disk, id) = (Clock::new(), Disk::new(), session(1));
+        let clock = Clock::new();
+        let disk = Disk::new();
+        let id = session(1);
         clock.set(-HOUR);
         let node = node(&disk, &clock).await;
         accepted(&node.create(id).await);

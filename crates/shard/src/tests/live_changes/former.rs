@@ -4,7 +4,7 @@
 use holdfast_conversation::session::input::Act;
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::super::life::{Clock, Node, accepted, auditor, center, customer, live, session};
+use super::super::harness::{Clock, Node, accepted, auditor, center, customer, live, session};
 
 /// Applies `text` twice, so that the two newest versions are identical.
 async fn apply(node: &Node, text: &str) {
@@ -15,7 +15,8 @@ async fn apply(node: &Node, text: &str) {
 
 #[test]
 fn a_session_of_a_removed_service_continues_after_a_restart_with_the_last_rules() {
-    let (disk, clock) = (Disk::new(), Clock::new());
+    let disk = Disk::new();
+    let clock = Clock::new();
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         accepted(&node.create(session(1)).await);
@@ -46,7 +47,8 @@ fn an_agent_who_was_removed_while_the_node_was_down_is_signed_out() {
     use holdfast_shard_api::config::versions;
     use holdfast_store::store::rows::embedded::{Options, open_at};
 
-    let (disk, clock) = (Disk::new(), Clock::new());
+    let disk = Disk::new();
+    let clock = Clock::new();
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         accepted(&node.create(session(1)).await);
@@ -57,7 +59,8 @@ fn an_agent_who_was_removed_while_the_node_was_down_is_signed_out() {
         let options =
             Options { reserve_bytes: 0, die: std::sync::Arc::new(|_| ()), ..Options::new("unused") };
         let store = open_at(Box::new(disk.clone()), options).unwrap();
-        let (centers, levels) = (Centers::new(SecretDirectory::default()), Levels::single(clock.runtime()));
+        let centers = Centers::new(SecretDirectory::default());
+        let levels = Levels::single(clock.runtime());
         let text = center().replace("[agent.ann]", "[agent.anna]");
         versions::apply((&*store, &*clock.runtime()), (&centers, &levels), (1, text, Default::default()))
             .await

@@ -6,7 +6,7 @@ use std::time::Duration;
 use futures_util::FutureExt;
 use futures_util::future::{Either, select};
 
-use super::super::life::{accepted, customer, session};
+use super::super::harness::{accepted, customer, session};
 use super::{fleet, node, play};
 
 #[test]

@@ -11,7 +11,7 @@ use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::{Principal, RequestError, capacity};
 use holdfast_store::store::rows::embedded::disk::Disk;
 
-use super::super::life::{Answer, Clock, Node, accepted, center, session, staff};
+use super::super::harness::{Answer, Clock, Node, accepted, center, session, staff};
 use super::fleet::{Fleet, Member};
 use super::{fleet, node, play};
 
@@ -159,7 +159,8 @@ fn a_warm_transfer_whose_owner_dies_moves_the_capacity() {
 #[test]
 fn of_two_concurrent_pulls_one_wins_and_the_capacity_of_the_other_returns() {
     play(async {
-        let (clock, id) = (Clock::new(), session(0));
+        let clock = Clock::new();
+        let id = session(0);
         let here = Node::start(&Disk::new(), &clock).await.unwrap();
         allow_pulls(&here).await;
         accepted(&here.create(id).await);

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use holdfast_shard_api::api::ApplyError;
 
-use super::super::life::center;
+use super::super::harness::center;
 use super::fleet::{Fleet, Member};
 use super::{play, store};
 

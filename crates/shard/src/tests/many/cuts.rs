@@ -2,7 +2,7 @@
 
 use holdfast_base::limits;
 
-use super::super::life::{accepted, session};
+use super::super::harness::{accepted, session};
 use super::fleet::Member;
 use super::{Acked, even, fleet, node, play, talk_everywhere};
 
@@ -37,7 +37,7 @@ fn an_owner_cut_off_from_the_store_gives_up_its_shards() {
             assert!(!*members[1].isolated().borrow(), "it reaches other nodes, so it keeps its clients");
             members[1].store_link().cut(false);
         };
-        talk_everywhere((&members, &store), (&sessions, 60), &acked, cutting).await;
+        talk_everywhere(&members, &store, &sessions, 60, &acked, cutting).await;
         acked.holds(&node(&members[0], &store), &sessions).await;
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
     });

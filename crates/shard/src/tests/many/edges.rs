@@ -20,7 +20,7 @@ use holdfast_shard_api::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 use holdfast_store::runtime::mpsc;
 use holdfast_store::store::journal::Epoch;
 
-use super::super::life::{accepted, birth, customer, session, staff};
+use super::super::harness::{accepted, birth, customer, session, staff};
 use super::fleet::{Edge, Fleet};
 use super::{fleet, node, play};
 use crate::router::{StreamFrame, StreamOpen};
@@ -103,7 +103,7 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
             () = talk => {}
             () = follow(&edge, id, shown) => panic!("the follower ended early"),
         }
-        assert!(!*edge.heard.isolated().borrow(), "one node is left, and that is enough");
+        assert!(!*edge.edge_view.isolated().borrow(), "one node is left, and that is enough");
         let all = node(&members[0], &store).all(id).await.expect("the read should succeed");
         let outcome =
             all.iter().filter(|event| matches!(&event.what, EventKind::Message { .. }) && event.id.is_some());
@@ -143,7 +143,7 @@ fn an_edge_is_isolated_while_it_reaches_no_node() {
     play(async {
         let (fleet, _store, members) = fleet(&["a", "b"]).await;
         let edge = fleet.edge("dmz").await;
-        let mut isolated = edge.heard.isolated();
+        let mut isolated = edge.edge_view.isolated();
         members[0].cut(true);
         accepted(&ask(&edge, customer(), owned_by(&fleet, "b"), ("create", birth())).await);
         assert!(!*isolated.borrow(), "one node is still reachable");
@@ -171,15 +171,15 @@ fn an_edge_receives_only_the_public_configuration() {
         while edge.router.center().version == known.version {
             tokio::task::yield_now().await;
         }
-        let heard = edge.router.center();
-        assert_eq!(heard.version, known.version + 1);
-        assert_eq!(heard.services.keys().collect::<Vec<_>>(), known.services.keys().collect::<Vec<_>>());
+        let received = edge.router.center();
+        assert_eq!(received.version, known.version + 1);
+        assert_eq!(received.services.keys().collect::<Vec<_>>(), known.services.keys().collect::<Vec<_>>());
         assert!(
-            heard.agents.is_empty() && heard.keys.is_empty() && heard.queues.is_empty(),
+            received.agents.is_empty() && received.keys.is_empty() && received.queues.is_empty(),
             "and nothing else"
         );
-        assert_eq!(*edge.heard.key().borrow(), Some([9; 32]));
-        assert_eq!(edge.heard.count(), 2);
+        assert_eq!(*edge.edge_view.key().borrow(), Some([9; 32]));
+        assert_eq!(edge.edge_view.count(), 2);
     });
 }
 
@@ -203,7 +203,8 @@ fn an_edge_offers_push_without_its_secrets_and_registers_devices() {
         );
         assert!(center.push.is_none());
 
-        let (id, device) = (session(1), Some("phone".to_owned()));
+        let id = session(1);
+        let device = Some("phone".to_owned());
         let created = accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let target =
             DeliveryTarget { device: device.clone(), ..DeliveryTarget::new(TargetKind::Push, "web", "a") };
@@ -374,7 +375,7 @@ fn an_edge_cannot_choose_the_unit_or_read_contact_data() {
         accepted(&ask(&edge, customer(), session(1), ("create", act)).await);
         let summary = members[0]
             .router
-            .summary(super::super::life::auditor(), session(1))
+            .summary(super::super::harness::auditor(), session(1))
             .await
             .expect("the session exists");
         assert_eq!((summary.head.unit.as_str(), summary.head.contact.len()), ("demo", 1));
@@ -434,7 +435,8 @@ fn devices_reopen_into_one_session_through_an_edge_and_any_node() {
         let text = super::center().replace("[service.support]\n", "[service.support]\nasync = true\n");
         members[0].router.apply_center(1, text).await.expect("applied");
         members[1].router.look_for_center().await;
-        let (edge, first) = (fleet.edge("dmz").await, owned_by(&fleet, "b"));
+        let edge = fleet.edge("dmz").await;
+        let first = owned_by(&fleet, "b");
         assert!(edge.router.center().services["support"].asynchronous.reopens());
         accepted(&ask(&edge, customer(), first, ("create", birth())).await);
         let reopen = || Request::Reopen { session: first, party: PartyId(1) };
@@ -457,7 +459,8 @@ fn devices_reopen_into_one_session_through_an_edge_and_any_node() {
         assert_eq!((summary.head.thread, summary.parties[0].nick.as_str()), (Some(first), "Cleo"));
 
         // Only a node may name a thread, or the contact that a session inherits.
-        let created = members[0].router.page(super::life::auditor(), last, Seq(0), 1).await.unwrap().events;
+        let created =
+            members[0].router.page(super::harness::auditor(), last, Seq(0), 1).await.unwrap().events;
         let EventKind::Created(init) = created[0].what.clone() else { panic!("{created:?}") };
         let create = Act::Create { birth: Box::new(init), customer: Some("Cleo".into()), text: None };
         let denied = ask(&edge, customer(), session(77_777), ("create", create)).await;

@@ -50,8 +50,10 @@ struct Killable {
 
 impl Killable {
     fn new() -> Arc<Self> {
-        let (tasks, spawned) = (Mutex::default(), AtomicUsize::new(0));
-        let (dead, gave_up) = (AtomicBool::new(false), AtomicBool::new(false));
+        let tasks = Mutex::default();
+        let spawned = AtomicUsize::new(0);
+        let dead = AtomicBool::new(false);
+        let gave_up = AtomicBool::new(false);
         Arc::new(Self { real: Real::start(), tasks, spawned, dead, gave_up })
     }
 
@@ -108,7 +110,8 @@ impl Table {
     fn propose(&self, command: &Command) -> Result<Answer, ProposalUnknown> {
         let (answer, index) = {
             let mut now = self.now.lock();
-            let (mut map, index) = (Map::clone(&now.map), now.applied + 1);
+            let mut map = Map::clone(&now.map);
+            let index = now.applied + 1;
             let answer = apply(&mut map, command, index).map_err(|error| ProposalUnknown(error.to_string()));
             *now = Arc::new(View { map: Arc::new(map), applied: index });
             (answer, index)
@@ -140,7 +143,8 @@ impl MapView {
 
     /// Keeps the view current.
     async fn follow(self: Arc<Self>) {
-        let (mut table, mut cut) = (self.table.changed.subscribe(), self.cut.subscribe());
+        let mut table = self.table.changed.subscribe();
+        let mut cut = self.cut.subscribe();
         let mut held = self.held.subscribe();
         loop {
             if cut.wait_for(|cut| !cut).await.is_err() || held.wait_for(|held| !held).await.is_err() {
@@ -166,7 +170,9 @@ impl OwnershipLog for MapView {
     }
 
     fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>> {
-        let (table, mut cut, mut seen) = (self.table.clone(), self.cut.subscribe(), self.changed.subscribe());
+        let table = self.table.clone();
+        let mut cut = self.cut.subscribe();
+        let mut seen = self.changed.subscribe();
         let mut held = self.held.subscribe();
         Box::pin(async move {
             let _ = cut.wait_for(|cut| !cut).await;
@@ -219,7 +225,8 @@ impl Network {
 
 impl Peers for Network {
     fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>> {
-        let (endpoint, from) = (self.to(node), self.name.clone());
+        let endpoint = self.to(node);
+        let from = self.name.clone();
         let endpoint = endpoint.map(|endpoint| (self.serve(&endpoint), endpoint));
         Box::pin(async move {
             let (serve, endpoint) = endpoint?;
@@ -237,8 +244,10 @@ impl Peers for Network {
     fn open(&self, node: &str, open: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
         let endpoint = self.to(node)?;
         let (down, downs) = mpsc::channel(64);
-        let (serve, mut cut) = (self.serve(&endpoint), endpoint.cut.subscribe());
-        let (from, held) = (self.name.clone(), endpoint.clone());
+        let serve = self.serve(&endpoint);
+        let mut cut = endpoint.cut.subscribe();
+        let from = self.name.clone();
+        let held = endpoint.clone();
         endpoint.runtime.spawn(Box::pin(async move {
             tokio::select! {
                 () = async {
@@ -268,7 +277,7 @@ pub struct Member {
 pub struct Edge {
     pub router: Arc<dyn SessionRouter>,
     /// Its view of the cluster.
-    pub heard: Arc<EdgeView>,
+    pub edge_view: Arc<EdgeView>,
     /// Raw access to the nodes, as a compromised edge would have.
     pub network: Arc<Network>,
     cut: Arc<watch::Sender<bool>>,
@@ -297,13 +306,16 @@ impl Fleet {
         let table = Arc::new(Table { now: Mutex::new(view), changed: watch::channel(0).0 });
         let found = Command::Found { generation: born.generation, shards: SHARDS };
         table.propose(&found).expect("founded");
-        let (outside, nodes, secret) = (Arc::new(NoOutbound), Arc::default(), born.secret);
+        let outside = Arc::new(NoOutbound);
+        let nodes = Arc::default();
+        let secret = born.secret;
         Self { store, table, nodes, secret, outside, level: NEWEST, secret_directory: None }
     }
 
     /// Starts a node, which joins the cluster.
     pub async fn join(&self, name: &str) -> Member {
-        let (runtime, cut) = (Killable::new(), Arc::new(watch::channel(false).0));
+        let runtime = Killable::new();
+        let cut = Arc::new(watch::channel(false).0);
         let held = Arc::new(watch::channel(false).0);
         let map_view = MapView::new(self.table.clone(), (cut.clone(), held.clone()));
         runtime.spawn(Box::pin(map_view.clone().follow()));
@@ -324,7 +336,8 @@ impl Fleet {
         let identity =
             NodeIdentity { shards: SHARDS, secret: self.secret, customers: [9; 32], me, fence_checks };
         let takeover_log = TakeoverLog::new(runtime.clone());
-        let (outside, secret_directory) = (self.outside.clone(), self.secret_directory.clone());
+        let outside = self.outside.clone();
+        let secret_directory = self.secret_directory.clone();
         let local = crate::LocalSettings { secret_directory, public_url: None };
         let ports = Ports { ownership_log: map_view, peers, takeover_log, outside, local };
         let store_link = StoreLink::new(self.store.clone());
@@ -346,7 +359,7 @@ impl Fleet {
     /// Starts an edge that follows all current nodes, and waits until it can serve.
     pub async fn edge(&self, name: &str) -> Edge {
         let runtime = Killable::new();
-        let heard = EdgeView::start(runtime.clone());
+        let edge_view = EdgeView::start(runtime.clone());
         let own = Arc::new(watch::channel(false).0);
         let network = Arc::new(Network {
             name: name.to_owned(),
@@ -355,12 +368,12 @@ impl Fleet {
             own: own.clone(),
         });
         for (node, endpoint) in &*self.nodes.lock() {
-            let listening = listen(heard.clone(), (node.clone(), endpoint.clone()), own.clone());
+            let listening = listen(edge_view.clone(), node.clone(), endpoint.clone(), own.clone());
             runtime.spawn(Box::pin(listening));
         }
-        let shards = heard.ready().await;
-        let router = start_edge(runtime.clone(), shards, (&heard, network.clone()));
-        Edge { router, heard, network, cut: own, _runtime: runtime }
+        let shards = edge_view.ready().await;
+        let router = start_edge(runtime.clone(), shards, (&edge_view, network.clone()));
+        Edge { router, edge_view, network, cut: own, _runtime: runtime }
     }
 
     /// Evicts a node's incarnation in the map.
@@ -411,7 +424,7 @@ impl Fleet {
 }
 
 /// Follows a node's edge feed, and reconnects whenever the node is reachable.
-async fn listen(heard: Arc<EdgeView>, (node, endpoint): (String, Endpoint), own: Arc<watch::Sender<bool>>) {
+async fn listen(edge_view: Arc<EdgeView>, node: String, endpoint: Endpoint, own: Arc<watch::Sender<bool>>) {
     loop {
         let (mut off, mut own) = (endpoint.cut.subscribe(), own.subscribe());
         let _ = off.wait_for(|off| !off).await;
@@ -421,7 +434,7 @@ async fn listen(heard: Arc<EdgeView>, (node, endpoint): (String, Endpoint), own:
         endpoint.runtime.spawn(Box::pin(async move { edge_feed.serve(down).await }));
         let feed = stream::unfold(downs, |mut downs| async move { Some((downs.recv().await?, downs)) });
         tokio::select! {
-            () = heard.listen(&node, feed.boxed()) => {}
+            () = edge_view.listen(&node, feed.boxed()) => {}
             _ = off.wait_for(|off| *off) => {}
             _ = own.wait_for(|off| *off) => {}
         }

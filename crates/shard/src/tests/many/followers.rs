@@ -18,7 +18,7 @@ use holdfast_store::store::rows::contract::whole;
 use holdfast_store::store::rows::embedded::Embedded;
 use holdfast_store::store::rows::{Rows as _, Table};
 
-use super::super::life::{accepted, customer, session, staff};
+use super::super::harness::{accepted, customer, session, staff};
 use super::fleet::{Fleet, Member};
 use super::{fleet, node, play};
 
@@ -203,7 +203,8 @@ async fn claims(store: &Arc<Embedded>, id: SessionId) -> usize {
 fn an_up_to_date_subscriber_resumes_without_a_write() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b"]).await;
-        let (id, here) = (owned_by(&fleet, "b"), node(&members[0], &store));
+        let id = owned_by(&fleet, "b");
+        let here = node(&members[0], &store);
         accepted(&here.create(id).await);
         let mut connection = Connection::open(&members[0], id).await;
         accepted(&here.join("ann", id, "join").await);
@@ -257,7 +258,8 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
 fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b"]).await;
-        let (id, here) = (owned_by(&fleet, "b"), node(&members[0], &store));
+        let id = owned_by(&fleet, "b");
+        let here = node(&members[0], &store);
         accepted(&here.create(id).await);
         accepted(&here.say(&customer(), id, ("m1", None, "hello")).await);
         let read =
@@ -288,7 +290,8 @@ fn a_client_ahead_of_the_journal_is_rejected_quickly() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b"]).await;
         for owner in ["a", "b"] {
-            let (id, here) = (owned_by(&fleet, owner), node(&members[0], &store));
+            let id = owned_by(&fleet, owner);
+            let here = node(&members[0], &store);
             accepted(&here.create(id).await);
             let result = here.say(&customer(), id, ("m", Some(1_000), "hello")).await;
             assert_eq!(result, Err(Refusal::Rewound.into()), "{owner}");

@@ -1,6 +1,6 @@
 //! After a takeover, the new owner rewrites only the record heads that its predecessor may not have written.
 
-use super::super::life::{accepted, customer, session};
+use super::super::harness::{accepted, customer, session};
 use super::{fleet, node, play};
 
 const SESSIONS: u64 = 64;

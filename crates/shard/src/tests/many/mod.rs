@@ -29,7 +29,7 @@ use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
 use parking_lot::Mutex;
 
 use self::fleet::{Fleet, Member};
-use super::life::{self, Node, center};
+use super::harness::{self, Node, center};
 
 /// A store in memory.
 fn store() -> Arc<Embedded> {
@@ -65,7 +65,8 @@ async fn fleet_with(names: &[&str], outside: Arc<dyn OutboundPort>) -> (Fleet, A
 
 /// Whether the shard counts differ by at most one.
 fn even(shares: &BTreeMap<String, usize>) -> bool {
-    let (most, least) = (shares.values().max(), shares.values().min());
+    let most = shares.values().max();
+    let least = shares.values().min();
     most.zip(least).is_some_and(|(most, least)| most - least <= 1)
 }
 
@@ -110,8 +111,10 @@ impl Acked {
 
 /// Sends `count` messages to each session through each node, while `meanwhile` runs.
 async fn talk_everywhere(
-    (members, store): (&[Member], &Arc<Embedded>),
-    (sessions, count): (&[SessionId], u64),
+    members: &[Member],
+    store: &Arc<Embedded>,
+    sessions: &[SessionId],
+    count: u64,
     acked: &Acked,
     meanwhile: impl Future<Output = ()>,
 ) {
@@ -134,7 +137,7 @@ async fn talk(
     for number in from..from + count {
         let id = format!("m{number}");
         loop {
-            match node.say(&life::customer(), session, (&id, None, &id)).await {
+            match node.say(&harness::customer(), session, (&id, None, &id)).await {
                 Ok(receipt) => {
                     acked.note(session, &id, receipt.seq.0);
                     break;

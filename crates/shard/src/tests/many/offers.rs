@@ -9,7 +9,7 @@ use holdfast_conversation::session::input::Act;
 use holdfast_shard_api::api::Mailbox;
 use holdfast_shard_api::api::place;
 
-use super::super::life::{Node, accepted, session, staff};
+use super::super::harness::{Node, accepted, session, staff};
 use super::fleet::{Fleet, Member, SHARDS};
 use super::{fleet, node, play};
 

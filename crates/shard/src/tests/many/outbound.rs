@@ -14,7 +14,7 @@ use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
 use holdfast_store::store::rows::Pending;
 use parking_lot::Mutex;
 
-use super::super::life::{accepted, auditor, center, customer, session};
+use super::super::harness::{accepted, auditor, center, customer, session};
 use super::{Fleet, Member, Node, fleet_with, node, play};
 
 /// The numbers of killed owners and of conversations.
@@ -205,8 +205,8 @@ fn verify(events: &[Arc<Event>]) {
         });
         text.collect()
     };
-    let (asked, answered) =
-        (message(|text| !text.starts_with("re: ")), message(|text| text.starts_with("re: ")));
+    let asked = message(|text| !text.starts_with("re: "));
+    let answered = message(|text| text.starts_with("re: "));
     assert_eq!(asked[..answered.len()], answered, "each once, in order");
     assert!(answered.len() == MESSAGES || is_handed_over(events), "answered or handed over");
     let tickets = events.iter().filter(

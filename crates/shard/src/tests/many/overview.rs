@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use holdfast_shard_api::api::overview::{Overview, SessionFilter};
 
-use super::super::life::{accepted, session};
+use super::super::harness::{accepted, session};
 use super::fleet::Member;
 use super::{fleet, node, play};
 
@@ -40,7 +40,8 @@ fn every_node_lists_all_waiting_customers_also_after_a_takeover() {
         }
         let all_lines = members[0].router.overview().borrow().overview.sessions.clone();
         let (units, last) = (vec![all_lines[0].unit.clone()], &all_lines[3]);
-        let (after_time, after_session) = (last.waits, Some(last.id));
+        let after_time = last.waits;
+        let after_session = Some(last.id);
         let filter = SessionFilter { limit: 5, units, after_time, after_session, ..SessionFilter::default() };
         assert_eq!(SessionFilter::decode(&filter.encode()).ok().as_ref(), Some(&filter));
         assert_eq!(members[1].router.live_sessions(filter).await.sessions, all_lines[4..9]);

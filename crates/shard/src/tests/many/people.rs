@@ -5,7 +5,7 @@ use holdfast_base::types::{AgentId, Time};
 use holdfast_config::center::Person;
 use holdfast_config::center::sign_in::{Binding, Revocation};
 
-use super::super::life::center;
+use super::super::harness::center;
 use super::{fleet, play};
 
 #[test]
@@ -43,7 +43,8 @@ fn a_single_sign_on_user_is_an_agent_on_every_node() {
 fn a_revocation_reaches_every_node_and_those_that_start_later() {
     play(async {
         let (fleet, _store, members) = fleet(&["a", "b"]).await;
-        let (ann, cutoff) = (AgentId("ann".into()), Time(u64::MAX / 2));
+        let ann = AgentId("ann".into());
+        let cutoff = Time(u64::MAX / 2);
         let revoke = |member: usize, device: &str| {
             members[member].router.revoke(Revocation {
                 agent: ann.clone(),
@@ -81,7 +82,8 @@ fn only_one_of_two_identities_can_bind_an_account() {
             members[member].router.rebind(ann.clone(), None, Some(identity(subject)))
         };
         let (first, second) = futures_util::future::join(bind(0, "1"), bind(1, "2")).await;
-        let (first, second) = (first.expect("answered"), second.expect("answered"));
+        let first = first.expect("answered");
+        let second = second.expect("answered");
         assert_ne!(first, second);
         let (winner, loser) =
             if first { (identity("1"), identity("2")) } else { (identity("2"), identity("1")) };

@@ -11,7 +11,7 @@ use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::place::{shard_of_agent, shard_of_session};
 use holdfast_shard_api::api::{Delivery, Mailbox};
 
-use super::super::life::{Node, accepted, customer, session};
+use super::super::harness::{Node, accepted, customer, session};
 use super::fleet::SHARDS;
 use super::{fleet, node, play};
 
@@ -192,7 +192,8 @@ fn reconnecting_desks_do_not_read_their_journals_ahead_of_a_sender() {
             let agents =
                 agents.filter(|agent| shard_of_agent(agent, SHARDS) == shard_of_session(asked, SHARDS));
             let summaries = join_all(agents.take(30).map(|agent| members[0].router.agent(agent)));
-            let (owner, who) = (node(&members[0], &store), customer());
+            let owner = node(&members[0], &store);
+            let who = customer();
             let opening = async {
                 store_link.until_held(asked).await;
                 members[0].pass(50).await;

@@ -158,7 +158,8 @@ impl Rows for StoreLink {
             Mutation::Put { table: Table::RecordHeads, partition, .. } => Some(partition.clone()),
             _ => None,
         });
-        let (heads, written_heads) = (heads.collect::<Vec<_>>(), self.written_heads.clone());
+        let heads = heads.collect::<Vec<_>>();
+        let written_heads = self.written_heads.clone();
         let mut silent = self.silent.subscribe();
         let of = silent.borrow().filter(|id| batch.mutations.iter().any(|mutation| is_about(mutation, *id)));
         self.unanswered.fetch_add(usize::from(of.is_some()), SeqCst);
@@ -180,8 +181,9 @@ impl Rows for StoreLink {
         let latency_ms = self.latency_ms.load(SeqCst);
         let Some(journal) = opens.filter(|_| latency_ms > 0 || *self.holding.borrow()) else { return answer };
         let delay = Real::start().sleep(Duration::from_millis(latency_ms));
-        let (held, capacity, mut holding) =
-            (self.held.clone(), self.capacity.clone(), self.holding.subscribe());
+        let held = self.held.clone();
+        let capacity = self.capacity.clone();
+        let mut holding = self.holding.subscribe();
         Box::pin(async move {
             let before = {
                 let (now, most) = &mut *held.lock();
@@ -199,8 +201,8 @@ impl Rows for StoreLink {
     }
 
     fn check_fence(&self, of: FenceKey) -> Pending<Result<FenceState, ReadError>> {
-        let (check, mut holding_checks) =
-            (self.once_open(self.store.check_fence(of)), self.holding_checks.subscribe());
+        let check = self.once_open(self.store.check_fence(of));
+        let mut holding_checks = self.holding_checks.subscribe();
         Box::pin(async move {
             let _ = holding_checks.wait_for(|holding_checks| !holding_checks).await;
             check.await

@@ -73,7 +73,8 @@ impl Worker {
     pub(super) fn serve_or_amend(
         &mut self,
         journals: &mut Journals,
-        (session, head): (Session, RecordHead),
+        session: Session,
+        head: RecordHead,
         waiting: Vec<PendingInput>,
     ) {
         let mut waiting = waiting.into_iter();
@@ -97,7 +98,9 @@ impl Worker {
     }
 
     fn search_record(&mut self, mut amendment: Box<Amendment>) {
-        let (shared, writes, stamp) = (self.shared.clone(), self.writes.clone(), self.stamps.draw());
+        let shared = self.shared.clone();
+        let writes = self.writes.clone();
+        let stamp = self.stamps.draw();
         self.wait(async move {
             // An archiver stores part 0 again, and the embedded store would let that replace a newer one.
             writes.finished(&JournalId::Session(amendment.session.id())).await;
@@ -109,7 +112,8 @@ impl Worker {
     pub(in crate::worker) fn on_amendment_step(&mut self, journals: &mut Journals, step: AmendmentStep) {
         let session = match step {
             AmendmentStep::Searched(mut amendment, finding) => {
-                let (session, before) = (amendment.session.id(), amendment.session.seq());
+                let session = amendment.session.id();
+                let before = amendment.session.seq();
                 let result = match finding {
                     // An event after `Stopped` may be that of an interrupted amendment, which must be confirmed.
                     Ok(Finding::Duplicate(receipt))
@@ -147,7 +151,8 @@ impl Worker {
         if self.center.level < changes::LEVEL {
             return Err(Refusal::LevelTooLow { required: MESSAGING_LEVEL }.into());
         }
-        let (id, before) = (JournalId::Session(amendment.session.id()), amendment.session.head());
+        let id = JournalId::Session(amendment.session.id());
+        let before = amendment.session.head();
         let first_part = amendment.head.rewrite(&id, self.stamps.draw());
         let stamp = self.stamps.draw();
         let Revision { parts, state, receipt } = match finding {
@@ -173,7 +178,8 @@ impl Worker {
         let Amendment { session, request, .. } = amendment;
         let now = self.wall_clock().max(session.last_at());
         let place = self.shared.centers.place(session.service(), false, now).ok_or(Refusal::Stopped)?;
-        let (rules, input) = (self.rules(&place, self.clock_offset), Input::Request(request.clone()));
+        let rules = self.rules(&place, self.clock_offset);
+        let input = Input::Request(request.clone());
         let decide = || session.decide(&mut Presence::default(), &input, &rules, now);
         let decision = catch_unwind(AssertUnwindSafe(decide)).map_err(|_| RequestError::Quarantined)??;
         let levels = decision.drafts.iter().map(|draft| <EventKind as Row<Store>>::level(&draft.what));
@@ -187,9 +193,12 @@ impl Worker {
     }
 
     fn start_writes(&mut self, amendment: Amendment, writes: Writes, receipt: Receipt) {
-        let (shared, session, reply) = (self.shared.clone(), amendment.session.id(), amendment.reply);
+        let shared = self.shared.clone();
+        let session = amendment.session.id();
+        let reply = amendment.reply;
         self.wait(async move {
-            let (rows, runtime) = (&*shared.rows, &*shared.runtime);
+            let rows = &*shared.rows;
+            let runtime = &*shared.runtime;
             store(rows, runtime, writes.claim).await;
             shared.fence_checks.confirm().await;
             for part in writes.parts {
@@ -214,11 +223,11 @@ impl Amendment {
             if redaction.field.is_some() && shared.centers.current().level < FIELD_LEVEL {
                 return Err(Refusal::LevelTooLow { required: FIELD_LEVEL }.into());
             }
-            return redacted_part(shared, (session.id(), head), redaction, stamp).await;
+            return redacted_part(shared, session.id(), head, redaction, stamp).await;
         } else if let Act::ReceiveChannelEvent(event) = &mut request.act {
             channel::search_record(shared, (session, head.parts), (&request.id, event)).await?
         } else {
-            recorded::original_result(shared, (session, head.parts), (who, request)).await?
+            recorded::original_result(shared, session, head.parts, who, request).await?
         };
         let service = Wanted::Service(session.service().to_owned(), session.config());
         if duplicate.is_none() && shared.centers.unread_for(&service).is_some() {
@@ -247,7 +256,8 @@ impl Amendment {
             codec::encode_event(event, &mut body);
             bodies.push((event.seq, body.into()));
         }
-        let (mut parts, mut receipt) = (Vec::new(), self.receipt());
+        let mut parts = Vec::new();
+        let mut receipt = self.receipt();
         if let Some(first) = events.first() {
             (self.head.parts, self.head.last) = (self.head.parts + 1, self.session.seq());
             let id = JournalId::Session(self.session.id());
@@ -271,11 +281,13 @@ impl Amendment {
 
 async fn redacted_part(
     shared: &WorkerServices,
-    (session, head): (SessionId, &RecordHead),
+    session: SessionId,
+    head: &RecordHead,
     redaction: &MessageRedacted,
     stamp: i64,
 ) -> Result<Finding, RequestError> {
-    let (id, redactions) = (JournalId::Session(session), Redactions::from(redaction.clone()));
+    let id = JournalId::Session(session);
+    let redactions = Redactions::from(redaction.clone());
     let part = rewritten_part(&*shared.rows, (&id, head), (&redactions, redaction.seq), stamp).await;
     let part = part.map_err(|_| RequestError::Unknown)?.ok_or(Refusal::NoMessage)?;
     Ok(Finding::RedactedPart(part))

@@ -135,7 +135,9 @@ impl Worker {
         let unit = session.map_or("", |session| session.unit());
         let Some(change) = self.change(&journal.id, (seq, ChangeState::Open), unit) else { return };
         journal.feed.next = NextRow::Writing { is_outdated: false };
-        let (id, rows, runtime) = (journal.id.clone(), self.shared.rows.clone(), self.shared.runtime.clone());
+        let id = journal.id.clone();
+        let rows = self.shared.rows.clone();
+        let runtime = self.shared.runtime.clone();
         self.wait(async move {
             let is_confirmed = changes::try_announce(&*rows, &*runtime, change).await;
             Completion::ChangeRow(id, is_confirmed.then_some(seq))

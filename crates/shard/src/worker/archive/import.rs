@@ -76,7 +76,8 @@ impl Worker {
         let stamp = self.stamps.draw();
         let listing = self.imported_listing(&request, stamp)?;
         journals.start_loading(&key);
-        let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
+        let rows = self.shared.rows.clone();
+        let runtime = self.shared.runtime.clone();
         Ok(Some(Importer { rows, runtime, request, listing, stamp }))
     }
 
@@ -85,7 +86,8 @@ impl Worker {
             return Ok(Vec::new());
         };
         let head = decode_head(*session, value).map_err(|_| RequestError::Unknown)?;
-        let (month, lists) = (month(head.started), index_names(&head, Some(&self.shared.hasher)));
+        let month = month(head.started);
+        let lists = index_names(&head, Some(&self.shared.hasher));
         let lists = lists.iter().map(|list| record::index(list, &month, head.started, id, 1));
         Ok(self
             .shared
@@ -125,10 +127,11 @@ impl Importer {
     }
 
     async fn complete(&self, end: &RecordEnd) -> Result<(), RequestError> {
-        let (id, parts) = (&self.request.journal, self.request.part);
+        let id = &self.request.journal;
+        let parts = self.request.part;
         let key = Bytes::from(keys::journal(id));
-        let (mut stored, mut checksum) =
-            (PartitionRows::new(&*self.rows, Table::Records, key, part_key(1)), 0);
+        let mut stored = PartitionRows::new(&*self.rows, Table::Records, key, part_key(1));
+        let mut checksum = 0;
         for _ in 1..parts {
             let row = stored.next().await.map_err(|_| RequestError::Unknown)?.ok_or(BUSY)?;
             checksum = add_to_checksum(checksum, &row.value);

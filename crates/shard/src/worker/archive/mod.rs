@@ -77,8 +77,8 @@ impl Worker {
         if !journal.window.is_still() || !journal.due.is_empty() || !journal.stage.advance(Trigger::Archive) {
             return;
         }
-        let (record, last) =
-            (Record::New(journal.machine.encode(), journal.redactions()), journal.window.last());
+        let record = Record::New(journal.machine.encode(), journal.redactions());
+        let last = journal.window.last();
         let unit = journal.session().map_or("", |session| session.unit());
         let change = self.change(&journal.id, (last, ChangeState::Archived), unit);
         let listing = Listing { rows: self.head_rows(journal), change };
@@ -124,7 +124,7 @@ impl Worker {
         }
         match codec::decode_session(&head.state) {
             Ok(session) if matches!(id, JournalId::Session(_)) => {
-                self.serve_or_amend(journals, (session, head), waiting);
+                self.serve_or_amend(journals, session, head, waiting);
             }
             // An agent's inputs go to the next day, which is found by name.
             _ if matches!(id, JournalId::Agent(..)) => {
@@ -151,8 +151,10 @@ impl Worker {
     fn start_archiver(&mut self, id: JournalId, chain: Chain, last: Seq, record: Record, listing: Listing) {
         let places = self.listing.begin_end(&id);
         let unlists = self.unlists(&id, places);
-        let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
-        let (status, shard) = (self.shared.status.clone(), self.shard);
+        let rows = self.shared.rows.clone();
+        let runtime = self.shared.runtime.clone();
+        let status = self.shared.status.clone();
+        let shard = self.shard;
         let archiver =
             Archiver { rows, runtime, status, shard, id: id.clone(), chain, last, record, listing, unlists };
         let writer = self.writes.begin(&id);
@@ -266,8 +268,8 @@ impl Worker {
 
     /// Replies to an agent's journal for an archived session, which holds no reservation and needs no update.
     pub(super) fn deny_archived(&self, agent: &AgentId, message: &FromAgent) {
-        let Some((reservation, told)) = denial(message) else { return };
-        self.shared.local_shards.tell_agent(agent, ToAgent::Told(reservation, told));
+        let Some((reservation, agent_reply)) = denial(message) else { return };
+        self.shared.local_shards.tell_agent(agent, ToAgent::Told(reservation, agent_reply));
     }
 }
 

@@ -101,7 +101,8 @@ impl Worker {
     pub(crate) fn head_rows(&mut self, journal: &mut OpenJournal) -> Vec<Mutation> {
         let Some(head) = journal.session().map(Session::head) else { return Vec::new() };
         let lists = journal.projection.unstored(self.list_names(&head), journal.window.published());
-        let (id, stamp) = (head.id, self.head_stamp(&head));
+        let id = head.id;
+        let stamp = self.head_stamp(&head);
         let hints = Hint::of(&head);
         journal.projection.wait = head.waiting_since;
         let mut rows = self.stamped_rows(head, &lists, stamp, &[]);
@@ -119,14 +120,16 @@ impl Worker {
 
     /// A record's head and index rows.
     pub(super) fn record_rows(&self, head: Head) -> Vec<Mutation> {
-        let (lists, stamp) = (self.list_names(&head), self.head_stamp(&head));
+        let lists = self.list_names(&head);
+        let stamp = self.head_stamp(&head);
         let hints = self.hint_rows((&[], false), &Hint::of(&head));
         [self.stamped_rows(head, &lists, stamp, &[]), hints].concat()
     }
 
     /// The same after an amendment of the record.
     pub(super) fn amended_rows(&mut self, before: &Head, after: Head) -> Vec<Mutation> {
-        let (lists, stamp) = (self.list_names(&after), self.stamps.draw_high());
+        let lists = self.list_names(&after);
+        let stamp = self.stamps.draw_high();
         let hints = self.hint_rows((&Hint::of(before), true), &Hint::of(&after));
         [self.stamped_rows(after, &lists, stamp, &before.undelivered), hints].concat()
     }
@@ -198,8 +201,10 @@ impl Worker {
         if mutations.is_empty() {
             return;
         }
-        let (rows, key) = (self.shared.rows.clone(), journal.key());
-        let (writer, first_month) = (self.writes.begin(&journal.id), self.shared.first_month.clone());
+        let rows = self.shared.rows.clone();
+        let key = journal.key();
+        let writer = self.writes.begin(&journal.id);
+        let first_month = self.shared.first_month.clone();
         self.wait(async move {
             let _held = (writer, permit.await);
             // A lost write is repeated at the next change, by the next owner, or when the session goes

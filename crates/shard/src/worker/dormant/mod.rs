@@ -129,7 +129,9 @@ impl Worker {
         journal.window.unlisted();
         let places = self.listing.remove_all(&journal.id);
         let deletes = self.unlists(&journal.id, places);
-        let (key, rows, runtime) = (journal.key(), self.shared.rows.clone(), self.shared.runtime.clone());
+        let key = journal.key();
+        let rows = self.shared.rows.clone();
+        let runtime = self.shared.runtime.clone();
         // Until they are deleted it is unknown whether the journal is listed, so inputs wait.
         self.wait(async move {
             archive::store(&*rows, &*runtime, deletes).await;

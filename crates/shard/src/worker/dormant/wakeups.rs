@@ -13,11 +13,14 @@ use crate::worker::{Completion, Key, Worker};
 
 impl Worker {
     pub(crate) fn read_wakeups(&mut self) {
-        let (rows, shard, now) = (self.shared.rows.clone(), self.shard, self.wall_clock());
-        let (recovery, from) = (self.shared.recovery.clone(), self.wakeups_from.clone());
+        let rows = self.shared.rows.clone();
+        let shard = self.shard;
+        let now = self.wall_clock();
+        let recovery = self.shared.recovery.clone();
+        let from = self.wakeups_from.clone();
         self.wait(async move {
             Completion::WakeupPage(match from {
-                None => read_marked(&*rows, &recovery, (shard, now)).await,
+                None => read_marked(&*rows, &recovery, shard, now).await,
                 Some(from) => {
                     reading::due(&*rows, shard, from, now).await.map(|found| WakeupPage { mark: None, found })
                 }
@@ -123,7 +126,8 @@ pub(crate) struct WakeupPage {
 async fn read_marked(
     rows: &dyn Rows,
     recovery: &RecoveryQueue,
-    (shard, now): (u16, Time),
+    shard: u16,
+    now: Time,
 ) -> Result<WakeupPage, ReadError> {
     let permit = recovery.next_mark().await;
     let mark = reading::mark(rows, Table::Wakeups, shard).await?;
@@ -167,7 +171,8 @@ mod tests {
         let (_sender, inbox) = mpsc::channel(1);
         let mut worker = Worker::new(WorkerServices { services, fence_checks }, 0, Epoch::new(1, 1), inbox);
         let later = |worker: &Worker, millis| worker.now().plus(millis);
-        let (soon, late) = (later(&worker, 60_000), later(&worker, 90_000));
+        let soon = later(&worker, 60_000);
+        let late = later(&worker, 90_000);
         for next in [None, Some(late)] {
             worker.next_wakeup = None;
             worker.schedule_wakeup(soon);

@@ -30,7 +30,8 @@ impl Worker {
             media: pending.media.clone(),
         });
         journal.downloads.push(attachment);
-        let (key, runtime) = (journal.key(), self.shared.runtime.clone());
+        let key = journal.key();
+        let runtime = self.shared.runtime.clone();
         self.wait(async move {
             finished.await;
             // If the result was not recorded, the next download must not follow at once.

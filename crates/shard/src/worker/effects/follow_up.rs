@@ -47,7 +47,8 @@ impl Worker {
         if self.center.level < FOLLOW_UP_LEVEL || in_thread.is_none() && answered_at.is_none() {
             return;
         }
-        let (services, unit) = (self.shared.services.clone(), session.unit().to_owned());
+        let services = self.shared.services.clone();
+        let unit = session.unit().to_owned();
         let topic = session.channel().and_then(|origin| origin.topic.clone());
         let is_recent = session.phase() == holdfast_conversation::session::Phase::Online;
         let reply = Reply { services, session: session.id(), unit, topic, in_thread, answered_at, is_recent };
@@ -103,7 +104,8 @@ impl Reply {
 
     /// The same customer's conversations in this unit that have been listed since `at` or earlier.
     async fn listed_in_history(&self, at: Time) -> Result<Vec<SessionId>, ReadError> {
-        let (reader, mut listed) = (self.services.contacts(), Vec::new());
+        let reader = self.services.contacts();
+        let mut listed = Vec::new();
         let Some(own) = reader.link(self.session).await? else { return Ok(listed) };
         let Some(contact) = reader.stored_contact(own.contact).await? else { return Ok(listed) };
         let history =

@@ -30,7 +30,9 @@ impl Worker {
         journal.is_identifying = true;
         let Some(session) = journal.session() else { return };
         let sent = self.shared.local_shards.identify(session.identify_request(&self.center));
-        let (id, key, runtime) = (session.id(), journal.key(), self.shared.runtime.clone());
+        let id = session.id();
+        let key = journal.key();
+        let runtime = self.shared.runtime.clone();
         self.wait(async move {
             let result = match sent.await {
                 Ok(result) => Some(Identified::new(result, covers)),

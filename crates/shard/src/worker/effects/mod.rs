@@ -70,14 +70,16 @@ impl Worker {
 
     fn session_effects(&mut self, journal: &mut OpenJournal) {
         let Some(session) = journal.session() else { return };
-        let (id, effects) = (session.id(), session.effects());
+        let id = session.id();
+        let effects = session.effects();
         let alerts = session.inbox_alerts(self.time_of(journal));
         for (agent, alert) in alerts {
             if self.check_published(journal, alert.seq) {
                 self.alert(journal, &agent, alert);
             }
         }
-        let (mut requests, mut has_outbound) = (Vec::new(), false);
+        let mut requests = Vec::new();
+        let mut has_outbound = false;
         for effect in effects {
             if !self.check_published(journal, effect.after) {
                 continue;
@@ -120,7 +122,8 @@ impl Worker {
     fn agent_effects(&mut self, journal: &mut OpenJournal) {
         let now = self.time_of(journal);
         let Machine::Agent(day, _) = &journal.machine else { return };
-        let (agent, effects) = (day.agent().clone(), day.effects(now));
+        let agent = day.agent().clone();
+        let effects = day.effects(now);
         for effect in effects {
             if !self.check_published(journal, effect.after) {
                 continue;

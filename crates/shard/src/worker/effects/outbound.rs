@@ -50,16 +50,19 @@ impl Worker {
             self.wait(async move { Completion::Outbound(key, outbound, Answer::Timeout) });
             return;
         }
-        let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
-        let (runtime, outside) = (self.shared.runtime.clone(), self.shared.outside.clone());
-        let (builder, redactions) = (TranscriptBuilder::new(session, &request.what), session.redactions());
+        let rows = self.shared.rows.clone();
+        let id = journal.id.clone();
+        let chain = journal.chain.clone();
+        let runtime = self.shared.runtime.clone();
+        let outside = self.shared.outside.clone();
+        let builder = TranscriptBuilder::new(session, &request.what);
+        let redactions = session.redactions();
         self.wait(async move {
             let mut request = request;
             let (OutboundId::Step(upto) | OutboundId::Turn(_, upto)) = outbound;
-            let (rows, stored) = (&*rows, (&chain, &redactions));
-            while read_transcript(rows, (&id, stored, upto), builder.clone(), &mut request.what)
-                .await
-                .is_err()
+            let rows = &*rows;
+            let stored = (&chain, &redactions);
+            while read_transcript(rows, &id, stored, upto, builder.clone(), &mut request.what).await.is_err()
             {
                 runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER)).await;
             }
@@ -239,7 +242,8 @@ impl TranscriptBuilder {
         };
         let author = party.and_then(|party| self.authors.get(&party));
         let (role, nick) = author.cloned().unwrap_or((Role::System, String::new()));
-        let (seq, at) = (event.seq, event.at);
+        let seq = event.seq;
+        let at = event.at;
         is_visible.then(|| TranscriptEntry { seq, at, party, role, nick, text: text.to_owned(), kind })
     }
 }
@@ -277,19 +281,24 @@ impl Transcript {
 /// Fills in the request's transcript, up to event `to`.
 async fn read_transcript(
     rows: &dyn Rows,
-    (id, stored, to): (&JournalId, (&Chain, &Redactions), Seq),
+    id: &JournalId,
+    stored: (&Chain, &Redactions),
+    to: Seq,
     mut builder: TranscriptBuilder,
     request: &mut OutboundRequest,
 ) -> Result<(), ReadError> {
     let (transcript, mut at, max_events, max_entries) = match request {
         OutboundRequest::Call { .. } => return Ok(()),
         OutboundRequest::Turn(turn) => {
-            let (from, max_entries) = (Seq(to.0.saturating_sub(TURN_EVENTS)), 1 + turn.bot.context as usize);
+            let from = Seq(to.0.saturating_sub(TURN_EVENTS));
+            let max_entries = 1 + turn.bot.context as usize;
             (&mut turn.transcript, from, usize::MAX, max_entries)
         }
         OutboundRequest::Email(email) => (&mut email.transcript, Seq(0), EMAIL_EVENTS, usize::MAX),
     };
-    let (mut amended, mut events, mut bytes) = (Transcript::default(), 0, 0);
+    let mut amended = Transcript::default();
+    let mut events = 0;
+    let mut bytes = 0;
     while at < to && events < max_events && bytes < TRANSCRIPT_BYTES {
         let page = reading::events(rows, id, stored, (at, to), limits::PAGE_EVENTS).await?;
         let Some(last) = page.last() else { break };
@@ -315,7 +324,9 @@ mod tests {
     fn notice(attachment: u64) -> EventKind {
         let meta =
             Some(Box::new(MessageMeta { attachment: Some(Seq(attachment)), ..MessageMeta::default() }));
-        let (file, name, mime) = ("file".to_owned(), format!("{attachment}.pdf"), "text/plain".to_owned());
+        let file = "file".to_owned();
+        let name = format!("{attachment}.pdf");
+        let mime = "text/plain".to_owned();
         EventKind::Notice(Notice::File { file, name, bytes: 1, mime, meta })
     }
 
@@ -325,7 +336,8 @@ mod tests {
         let mut builder = TranscriptBuilder { authors: BTreeMap::new(), reader: None };
         let mut transcript = Transcript::default();
         for (seq, what) in (4..).map(Seq).zip([notice(1), unsend(1), unsend(2), notice(2), notice(3)]) {
-            let (by, audience) = (Actor::Party(PartyId(1)), Audience::All);
+            let by = Actor::Party(PartyId(1));
+            let audience = Audience::All;
             let event = Event { seq, at: Time(0), by, audience, id: None, masked: 0, what };
             transcript.add(&event, builder.entry(&event));
         }

@@ -54,7 +54,8 @@ impl ReturnedWait {
     }
 
     async fn open_conversation(&self) -> Result<Option<SessionId>, RequestError> {
-        let (heads, mut session) = (self.services.contacts(), self.session);
+        let heads = self.services.contacts();
+        let mut session = self.session;
         for _ in 0..LATER_MAX {
             session = successor(&self.services.hasher, session);
             let Some(head) = heads.head(session).await.map_err(|_| RequestError::Unknown)? else { break };

@@ -53,8 +53,8 @@ mod tests {
         let gauges = ["active", "quarantined"]
             .map(|name| IntGauge::new(name, name).expect("the gauge name should be valid"));
         let counts = || gauges.each_ref().map(IntGauge::get);
-        let (_healthy, mut failed) =
-            (OpenGauge::counted_in(gauges.clone()), OpenGauge::counted_in(gauges.clone()));
+        let _healthy = OpenGauge::counted_in(gauges.clone());
+        let mut failed = OpenGauge::counted_in(gauges.clone());
         failed.quarantine();
         failed.quarantine();
         assert_eq!(counts(), [2, 1]);

@@ -33,7 +33,9 @@ impl Worker {
     /// Reads the shard's active list after a takeover.
     pub(crate) fn read_list(&mut self, is_retry: bool) {
         let delay = is_retry.then(|| self.shared.runtime.sleep(backoff(0)));
-        let (rows, recovery, shard) = (self.shared.rows.clone(), self.shared.recovery.clone(), self.shard);
+        let rows = self.shared.rows.clone();
+        let recovery = self.shared.recovery.clone();
+        let shard = self.shard;
         self.wait(async move {
             OptionFuture::from(delay).await;
             Completion::Listed(read_active_list(&*rows, &recovery, shard).await)
@@ -126,7 +128,8 @@ impl Worker {
     }
 
     pub(crate) fn read_earlier_day(&mut self, id: JournalId, is_retry: bool) {
-        let (rows, recovery) = (self.shared.rows.clone(), self.shared.recovery.clone());
+        let rows = self.shared.rows.clone();
+        let recovery = self.shared.recovery.clone();
         self.wait(async move {
             let _again = if is_retry { recovery.again().await } else { None };
             let read = history::journal(&*rows, id.clone(), Default::default()).await;
@@ -185,7 +188,8 @@ impl Worker {
             return;
         }
         let deletes = self.unlists(id, places);
-        let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
+        let rows = self.shared.rows.clone();
+        let runtime = self.shared.runtime.clone();
         self.wait(async move {
             archive::store(&*rows, &*runtime, deletes).await;
             Completion::Nothing
@@ -196,7 +200,8 @@ impl Worker {
     pub(crate) fn maintain_list(&mut self) {
         let ids = self.listing.entries_to_relist(limits::LIST_ANEW);
         if !ids.is_empty() {
-            let (mut rows, mut mutations) = (Vec::new(), Vec::new());
+            let mut rows = Vec::new();
+            let mut mutations = Vec::new();
             for id in ids {
                 let (place, row) = self.list_row(&id);
                 rows.push((id, place));

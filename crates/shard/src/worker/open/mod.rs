@@ -70,7 +70,8 @@ impl Worker {
         }
         self.opening += 1;
         holdfast_store::metrics::shard().opened_total.inc();
-        let (rows, recovery) = (self.shared.rows.clone(), self.shared.recovery.clone());
+        let rows = self.shared.rows.clone();
+        let recovery = self.shared.recovery.clone();
         self.wait(async move {
             let reading = match archived {
                 Some(id) => Either::Left(reading::record_or_journal(&*rows, id)),
@@ -104,15 +105,16 @@ impl Worker {
         self.opening -= 1;
         let Some(waiting) = journals.finish_loading(&key) else { return self.open_more() };
         match result {
-            Ok(Opened::Journal(id, read, held)) => self.adopt(journals, (id, listed), &read, held, waiting),
+            Ok(Opened::Journal(id, read, held)) => self.adopt(journals, id, listed, &read, held, waiting),
             Ok(Opened::Record(id, proof, remove)) => {
                 self.on_record_found(journals, id, proof, remove, waiting)
             }
-            Ok(Opened::Erased(id, marker)) => self.on_marker_found(journals, (id, marker), waiting),
+            Ok(Opened::Erased(id, marker)) => self.on_marker_found(journals, id, marker, waiting),
             Err(error) => {
                 tracing::warn!(shard = self.shard, error = %error, "could not read a journal; retrying");
                 journals.reload(key.clone(), waiting);
-                let (rows, recovery) = (self.shared.rows.clone(), self.shared.recovery.clone());
+                let rows = self.shared.rows.clone();
+                let recovery = self.shared.recovery.clone();
                 self.opening += 1;
                 self.wait(async move {
                     let _again = recovery.again().await;
@@ -138,7 +140,8 @@ impl Worker {
 
     /// Reads earlier versions of the configuration, then the journal again.
     fn reopen_with(&mut self, wanted: Wanted, key: Key, listed: Option<JournalId>) {
-        let (rows, loading) = (self.shared.rows.clone(), self.shared.load_former(wanted));
+        let rows = self.shared.rows.clone();
+        let loading = self.shared.load_former(wanted);
         self.opening += 1;
         self.wait(async move {
             let read = match loading.await {
@@ -152,7 +155,8 @@ impl Worker {
     fn adopt(
         &mut self,
         journals: &mut Journals,
-        (id, listed): (JournalId, Option<JournalId>),
+        id: JournalId,
+        listed: Option<JournalId>,
         read: &Read,
         held: HeldBefore,
         waiting: Vec<PendingInput>,

@@ -51,7 +51,7 @@ impl Worker {
         }
         match query {
             Query::Attach { from, to, reply } => {
-                let result = self.attach(journal, who, reader, (from, to));
+                let result = self.attach(journal, who, reader, from, to);
                 let _ = reply.send(result);
             }
             Query::Page { from, limit, reply } => {
@@ -112,7 +112,8 @@ impl Worker {
         journal: &mut OpenJournal,
         who: Principal,
         reader: Reader,
-        (from, to): (Seq, Mailbox),
+        from: Seq,
+        to: Mailbox,
     ) -> Result<Seq, RequestError> {
         let published = journal.readable();
         // The machine of a quarantined session has not applied everything that was published.
@@ -142,17 +143,11 @@ impl Worker {
         // Send all originals, because a resuming client does not state which ones it has.
         journal.originals.show(session, (&who, &reader, &to), (Seq(0), published), self.time_of(journal));
         let known = from.max(published);
-        self.follow(journal, who, reader, (known, to));
+        self.follow(journal, who, reader, known, to);
         Ok(known)
     }
 
-    fn follow(
-        &mut self,
-        journal: &mut OpenJournal,
-        who: Principal,
-        reader: Reader,
-        (known, to): (Seq, Mailbox),
-    ) {
+    fn follow(&mut self, journal: &mut OpenJournal, who: Principal, reader: Reader, known: Seq, to: Mailbox) {
         let now = self.time_of(journal);
         let Machine::Session(session, presence) = &mut journal.machine else { return };
         let party = match &who.by {
@@ -168,7 +163,8 @@ impl Worker {
 
     /// Removes a closed connection. Its party or device counts as unseen from now on.
     pub(super) fn detach(&mut self, journal: &mut OpenJournal, mailbox: &Mailbox) {
-        let (now, published) = (self.time_of(journal), journal.window.published());
+        let now = self.time_of(journal);
+        let published = journal.window.published();
         let OpenJournal { followers, machine, .. } = journal;
         followers.retain(|follower| {
             let is_gone = follower.to.is(mailbox) || follower.to.is_closed();
@@ -205,7 +201,7 @@ impl Worker {
                 Item::Session(event) => Some(event.clone()),
                 Item::Agent(_) => None,
             });
-            let mut page = visible_page(events.collect(), &reader, (from, published), phase);
+            let mut page = visible_page(events.collect(), &reader, from, published, phase);
             authors::add(&mut page, journal, &reader, now);
             if !authors::lacks_names(&page, &reader) {
                 let _ = reply.send(Ok(page));
@@ -215,7 +211,7 @@ impl Worker {
             let named = async move { source.name(&mut page, &reader).await.map(|()| page) };
             return self.send_stored_page(journal.id.clone(), named, reply);
         }
-        let mut voices = visible_page(Vec::new(), &reader, (from, published), phase);
+        let mut voices = visible_page(Vec::new(), &reader, from, published, phase);
         authors::add(&mut voices, journal, &reader, now);
         let source = self.published(journal);
         let page = async move { source.page(&reader, (from, limit), phase, voices.voices).await };
@@ -251,7 +247,8 @@ impl Worker {
 
     /// A party who polls counts as present, and a customer as having received the page that ends at `last`.
     fn polled(&mut self, journal: &mut OpenJournal, who: &Principal, last: Seq) {
-        let (now, last) = (self.time_of(journal), last.min(journal.readable()));
+        let now = self.time_of(journal);
+        let last = last.min(journal.readable());
         let Machine::Session(session, presence) = &mut journal.machine else { return };
         let party = match &who.by {
             Actor::Party(party) if who.is_in_background() => {
@@ -317,7 +314,8 @@ impl Worker {
 
     /// Handles one input for an archived session.
     pub(super) fn serve_from_record(&mut self, session: Session, parts: u32, input: ToSession) {
-        let (rows, id) = (self.shared.rows.clone(), JournalId::Session(session.id()));
+        let rows = self.shared.rows.clone();
+        let id = JournalId::Session(session.id());
         match input {
             ToSession::Query(who, query) => {
                 let reader = in_unit_reader(&session, &who, &self.shared.centers.current());
@@ -325,8 +323,11 @@ impl Worker {
                     (query, Err(refusal)) => query.refuse(refusal.into()),
                     (Query::Attach { reply, .. }, Ok(_)) => drop(reply.send(Err(Refusal::Stopped.into()))),
                     (Query::Summary(reply), Ok(reader)) => {
-                        let (head, seq, files) = (session.head(), session.seq(), session.files_sent());
-                        let (parties, data) = (Vec::new(), shown_data(&session, &reader));
+                        let head = session.head();
+                        let seq = session.seq();
+                        let files = session.files_sent();
+                        let parties = Vec::new();
+                        let data = shown_data(&session, &reader);
                         let summary = Summary {
                             head,
                             parties,
@@ -345,7 +346,8 @@ impl Worker {
                         self.send_summary(Ok(summary), &who.by, reply);
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => {
-                        let (last, storage) = (session.seq(), Storage::Record(parts));
+                        let last = session.seq();
+                        let storage = Storage::Record(parts);
                         let source = Published { rows, id: id.clone(), last, storage };
                         let range = (from, limit.clamp(1, limits::PAGE_EVENTS));
                         let page =
@@ -411,7 +413,8 @@ pub(super) fn has_nothing_new_for(
     center: &Center,
 ) -> bool {
     let Query::Attach { from, .. } = query else { return false };
-    let (shown, last) = (journal.readable(), journal.window.last());
+    let shown = journal.readable();
+    let last = journal.window.last();
     let is_open = journal.session().is_some_and(|session| session.phase() != Phase::Stopped);
     if shown == last || *from > last || !is_open || journal.gauge.is_quarantined() {
         return false;
@@ -442,7 +445,8 @@ fn shown_phase(journal: &OpenJournal) -> Phase {
 fn visible_page(
     events: Vec<Arc<Event>>,
     reader: &Reader,
-    (from, published): (Seq, Seq),
+    from: Seq,
+    published: Seq,
     phase: Phase,
 ) -> EventPage {
     let next = events.last().map_or(from, |event| event.seq);
@@ -460,7 +464,7 @@ impl Published {
         voices: Vec<PartyInfo>,
     ) -> Result<EventPage, ReadError> {
         let events = self.events(from, limit).await?;
-        let mut page = EventPage { voices, ..visible_page(events, reader, (from, self.last), phase) };
+        let mut page = EventPage { voices, ..visible_page(events, reader, from, self.last, phase) };
         self.name(&mut page, reader).await?;
         Ok(page)
     }
@@ -471,7 +475,8 @@ fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Su
     let seq = if journal.gauge.is_quarantined() { journal.window.published() } else { session.seq() };
     let parties = session.parties().map(|(party, _)| party);
     let parties = parties.filter(|party| reader.admits(party.audience)).cloned().collect();
-    let (data, files) = (shown_data(session, reader), session.files_sent());
+    let data = shown_data(session, reader);
+    let files = session.files_sent();
     Ok(Summary {
         head: session.head(),
         parties,

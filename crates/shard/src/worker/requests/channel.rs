@@ -45,7 +45,8 @@ impl Worker {
     pub(super) fn on_channel_event(&mut self, journal: &mut OpenJournal, incoming: Incoming) {
         let Some(session) = journal.session() else { return };
         let mut ids = ChannelIds::of(session, &incoming.id, &incoming.event);
-        let (mut ranges, mut recent) = (Vec::new(), Vec::new());
+        let mut ranges = Vec::new();
+        let mut recent = Vec::new();
         for seq in ids.unconfirmed.iter().copied() {
             match Self::event_at(journal, seq) {
                 Some(event) => recent.push(event),
@@ -68,8 +69,10 @@ impl Worker {
         if ranges.is_empty() || ids.own.is_some() {
             return self.decide_channel_event(journal, incoming, &ids);
         }
-        let (rows, id, chain, key) =
-            (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone(), journal.key());
+        let rows = self.shared.rows.clone();
+        let id = journal.id.clone();
+        let chain = journal.chain.clone();
+        let key = journal.key();
         journal.searching = true;
         self.wait(async move {
             let mut searched = Ok(());
@@ -140,7 +143,8 @@ pub(in crate::worker) async fn search_record(
     (session, parts): (&Session, u32),
     (id, event): (&MessageId, &mut ChannelEvent),
 ) -> Result<Option<Receipt>, RequestError> {
-    let (rows, record) = (&*shared.rows, JournalId::Session(session.id()));
+    let rows = &*shared.rows;
+    let record = JournalId::Session(session.id());
     let mut ids = ChannelIds::of(session, id, event);
     ids.search_record(rows, &record, parts).await.map_err(|_| RequestError::Unknown)?;
     if let Some(own) = ids.own.as_deref() {
@@ -270,8 +274,10 @@ fn echoed_part(journal: &OpenJournal, epoch: Epoch, echo: &ChannelMessage) -> Op
 fn is_echo_of(echo: &ChannelMessage, sent: &Event) -> bool {
     let echoed = echo.text.trim();
     if let EventKind::Message { text, .. } = &sent.what {
-        let (text, echoed) = (without_markup(text), without_markup(echoed));
-        let (ours, theirs) = (text.trim().lines().next(), echoed.lines().next());
+        let text = without_markup(text);
+        let echoed = without_markup(echoed);
+        let ours = text.trim().lines().next();
+        let theirs = echoed.lines().next();
         ours.is_some() && ours == theirs || echoed.len() >= ECHO_FRAGMENT_MIN && text.contains(&echoed)
     } else if let EventKind::Notice(Notice::Url(url)) = &sent.what {
         echoed.contains(url.as_str())

@@ -49,16 +49,20 @@ impl Worker {
 
     pub(super) fn search(&mut self, journal: &mut OpenJournal, (who, request, reply): Request, at: Location) {
         let Machine::Session(session, _) = &journal.machine else { return };
-        let (services, id, chain) = (self.shared.services.clone(), journal.id.clone(), journal.chain.clone());
-        let (key, authors) = (journal.key(), authors(session, &who.by, &request.by));
-        let (service, version) = (session.service().to_owned(), session.config());
+        let services = self.shared.services.clone();
+        let id = journal.id.clone();
+        let chain = journal.chain.clone();
+        let key = journal.key();
+        let authors = authors(session, &who.by, &request.by);
+        let service = session.service().to_owned();
+        let version = session.config();
         let published = journal.window.published();
         journal.searching = true;
         self.wait(async move {
             let wanted = reading::Wanted { ask: &request, authors: &authors };
             let mut found = find((&*services.rows, &id, &chain), at, &wanted, published).await;
             if let Some(event) = found.as_ref().ok().and_then(|events| events.first().cloned()) {
-                found = masks_for_retry(&services, (&service, version), &request, &event).await.and(found);
+                found = masks_for_retry(&services, &service, version, &request, &event).await.and(found);
             }
             Completion::IdSearch(IdSearch { key, who, request, reply, found })
         });
@@ -94,7 +98,8 @@ async fn find(
     };
     let found = match reading::find_id(rows, id, chain, range, wanted).await {
         Ok(Some(event)) if event.seq < published => {
-            let (range, limit) = ((event.seq, published), idempotency::LATER_EVENTS);
+            let range = (event.seq, published);
+            let limit = idempotency::LATER_EVENTS;
             let later = reading::events(rows, id, (chain, &Redactions::default()), range, limit).await;
             later.map(|later| [vec![event], later].concat())
         }
@@ -107,7 +112,8 @@ async fn find(
 /// known mask explains a difference, this first reads the versions that an earlier owner may have used.
 pub(super) async fn masks_for_retry(
     services: &NodeServices,
-    (service, version): (&str, u64),
+    service: &str,
+    version: u64,
     request: &ActRequest,
     event: &Event,
 ) -> Result<Vec<Masks>, RequestError> {

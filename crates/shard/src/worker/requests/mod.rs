@@ -364,13 +364,14 @@ impl Worker {
         }
         if journal.window.last() == Seq(0) {
             // Nothing was ever stored under this id, so the request is denied after a fence check.
-            let Some((reservation, told)) = denial else { return };
-            return self.reply_when_published(journal, AfterPublish::ToAgent(agent, reservation, told));
+            let Some((reservation, agent_reply)) = denial else { return };
+            return self
+                .reply_when_published(journal, AfterPublish::ToAgent(agent, reservation, agent_reply));
         }
         if let Ok(decision) = self.decide(journal, &Input::Agent(message), now) {
             self.append_session(journal, decision.drafts, now);
-            if let (Some((reservation, _)), Some(told)) = (denial, decision.told) {
-                self.reply_when_published(journal, AfterPublish::ToAgent(agent, reservation, told));
+            if let (Some((reservation, _)), Some(agent_reply)) = (denial, decision.told) {
+                self.reply_when_published(journal, AfterPublish::ToAgent(agent, reservation, agent_reply));
             }
         }
     }

@@ -22,7 +22,7 @@ impl Worker {
     ) {
         let shared = self.shared.clone();
         self.wait(async move {
-            let found = original_result(&shared, (&session, parts), (&who, &request)).await;
+            let found = original_result(&shared, &session, parts, &who, &request).await;
             reply.give(
                 found.and_then(|receipt| {
                     receipt.ok_or_else(|| session.refusal_after_close(&request.act).into())
@@ -36,10 +36,13 @@ impl Worker {
 /// The result of the request's first attempt; `None` if the record has no event with its id.
 pub(in crate::worker) async fn original_result(
     shared: &WorkerServices,
-    (session, parts): (&Session, u32),
-    (who, request): (&Principal, &ActRequest),
+    session: &Session,
+    parts: u32,
+    who: &Principal,
+    request: &ActRequest,
 ) -> Result<Option<Receipt>, RequestError> {
-    let (rows, id) = (&*shared.rows, JournalId::Session(session.id()));
+    let rows = &*shared.rows;
+    let id = JournalId::Session(session.id());
     let authors = authors(session, &who.by, &request.by);
     let wanted = reading::Wanted { ask: request, authors: &authors };
     let found = reading::find_recorded(rows, &id, parts, &wanted).await.map_err(|_| RequestError::Unknown)?;
@@ -47,6 +50,6 @@ pub(in crate::worker) async fn original_result(
     let range = (event.seq, session.seq());
     let later = reading::recorded(rows, &id, parts, range, idempotency::LATER_EVENTS).await;
     let later = later.map_err(|_| RequestError::Unknown)?.into_iter();
-    let masks = masks_for_retry(shared, (session.service(), session.config()), request, &event).await?;
+    let masks = masks_for_retry(shared, session.service(), session.config(), request, &event).await?;
     Ok(Some(idempotency::result(request, &event, later, &masks)?))
 }

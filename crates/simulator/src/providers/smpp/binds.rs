@@ -135,7 +135,8 @@ impl Connection {
     }
 
     async fn handle(&mut self, command: Command) -> anyhow::Result<()> {
-        let (ok, sequence) = (CommandStatus::EsmeRok, command.sequence_number);
+        let ok = CommandStatus::EsmeRok;
+        let sequence = command.sequence_number;
         match (command.id(), command.pdu()) {
             (_, Some(Pdu::SubmitSm(submit))) => self.submit(sequence, submit).await,
             (CommandId::DeliverSmResp, _) => {

@@ -57,7 +57,8 @@ fn validate(world: &mut World, submit: &SubmitSm) -> Result<(u32, Segment), Fail
         "the addresses are not international",
     )?;
     let thread = world.thread_at(Kind::Smpp, submit.destination_addr.as_str()).ok_or(Failure::Unreachable)?;
-    let (data_coding, whole) = (u8::from(submit.data_coding), &submit.short_message()[..]);
+    let data_coding = u8::from(submit.data_coding);
+    let whole = &submit.short_message()[..];
     require(matches!(data_coding, GSM | UCS2), "the data coding is not supported")?;
     let (place, bytes) = match (u8::from(submit.esm_class), whole) {
         (0, _) => ([0, 1, 1], whole),

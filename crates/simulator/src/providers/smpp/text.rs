@@ -49,7 +49,8 @@ pub(super) fn decode(data_coding: u8, bytes: &[u8]) -> Option<String> {
         let units = bytes.chunks(2).map(|pair| pair.try_into().ok().map(u16::from_be_bytes));
         return String::from_utf16(&units.collect::<Option<Vec<u16>>>()?).ok();
     }
-    let (mut bytes, mut text) = (bytes.iter(), String::new());
+    let mut bytes = bytes.iter();
+    let mut text = String::new();
     while let Some(&code) = bytes.next() {
         let character = if code == ESCAPE {
             let code = bytes.next()?;

@@ -177,13 +177,15 @@ impl<'a> Tracker<'a> {
     }
 
     fn end(&mut self, mut open: OpenEngagement<'a>, why: Option<ConcludeWhy>) {
-        let (record, now) = (&mut open.record, self.now);
+        let record = &mut open.record;
+        let now = self.now;
         let chat_ends = open.left.into_iter().chain(self.closed.map(|(at, _)| at));
         // Work that is assigned after the close is all wrap-up.
         let chat_ended = chat_ends.min().unwrap_or(now).max(record.started);
         record.ended = Some(now);
         (record.chat_time, record.wrap_up_time) = (chat_ended.since(record.started), now.since(chat_ended));
-        let (vector, duration) = (self.ledger.at(now, open.cell), now.since(record.started));
+        let vector = self.ledger.at(now, open.cell);
+        let duration = now.since(record.started);
         match (record.kind, why) {
             (EngagementKind::Assignment, Some(why)) => {
                 record.result = Some(result_of(why).to_owned());

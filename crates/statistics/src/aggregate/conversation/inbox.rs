@@ -78,7 +78,8 @@ impl Tracker<'_> {
             self.inbox.start(next.since, changed.map(|changed| changed.why), self.now);
         }
         let Some(wait) = std::mem::replace(&mut self.inbox.current, next) else { return };
-        let (inbox, now) = (&mut self.inbox, self.now);
+        let inbox = &mut self.inbox;
+        let now = self.now;
         let cell = Cell { queue: self.queue, agent: inbox.agent, bot: None };
         // A late wait counts at once, or else never answering would improve the share.
         if !inbox.is_late && matches!(event.what, EventKind::ReplyDeadlineMissed(_)) {

@@ -42,7 +42,8 @@ impl<'a> Ledger<'a> {
 
     /// The interval rows, and their sum.
     pub(super) fn into_rows(self, fixed: &Dimensions) -> (BTreeMap<Quarter, IntervalRow>, Vector) {
-        let (mut rows, mut totals) = (BTreeMap::<Quarter, IntervalRow>::new(), Vector::default());
+        let mut rows = BTreeMap::<Quarter, IntervalRow>::new();
+        let mut totals = Vector::default();
         for ((quarter, cell), vector) in self.vectors.into_iter().filter(|(_, vector)| !vector.is_empty()) {
             totals.merge(&vector);
             *rows.entry(quarter).or_default().vector(&cell.dimensions(fixed)) = vector;

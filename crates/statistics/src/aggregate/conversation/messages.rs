@@ -119,7 +119,9 @@ impl<'a> Tracker<'a> {
     }
 
     fn on_agent_message(&mut self, sender: Sender<'a>) {
-        let (now, exchange, settings) = (self.now, &mut self.exchange, &self.settings);
+        let now = self.now;
+        let exchange = &mut self.exchange;
+        let settings = &self.settings;
         let vector = self.ledger.at(now, Cell { queue: self.queue, agent: sender.name, bot: None });
         let mut count = |(responses, time), since| {
             let elapsed = settings.elapsed(since, now);

@@ -251,7 +251,8 @@ impl<'a> Tracker<'a> {
 
     /// The cell of an account, which is an agent or a bot, in the current queue.
     fn cell_of(&self, account: Option<&'a AgentId>) -> Cell<'a> {
-        let (queue, name) = (self.queue, account.map(|account| account.0.as_str()));
+        let queue = self.queue;
+        let name = account.map(|account| account.0.as_str());
         if account.is_some_and(|account| self.settings.is_bot(account)) {
             Cell { queue, agent: None, bot: name }
         } else {

@@ -130,7 +130,8 @@ impl<'a> Tracker<'a> {
     }
 
     fn outcome(&self, why: CloseWhy) -> Outcome {
-        let (agent, bot) = (self.engagements.last_agent, self.engagements.last_bot);
+        let agent = self.engagements.last_agent;
+        let bot = self.engagements.last_bot;
         let was_admitted = self.outcomes.was_asked || self.outcomes.queue.or(agent).or(bot).is_some();
         match self.waits.entries.last().and_then(|entry| entry.ended) {
             _ if why == CloseWhy::Flow && !was_admitted => Outcome::TurnedAway,
@@ -176,7 +177,8 @@ impl<'a> Tracker<'a> {
 
     pub(super) fn finish(mut self) -> Tracked {
         self.count_open_entry(None);
-        let (init, scores) = (self.init, &self.settings.survey().scores);
+        let init = self.init;
+        let scores = &self.settings.survey().scores;
         let score =
             self.outcomes.answer.as_ref().and_then(|answer| scores.iter().position(|it| it == answer.trim()));
         let disposition = self.outcomes.disposition.map(|code| self.settings.disposition_label(code));

@@ -145,7 +145,8 @@ impl<'a> Tracker<'a> {
     pub(super) fn on_left(&mut self, party: PartyId, reason: LeaveReason) {
         let Some(member) = self.parties.members.get_mut(&party) else { return };
         member.totals.left = Some(self.now);
-        let (sender, away_since) = (member.sender, member.away_since);
+        let sender = member.sender;
+        let away_since = member.away_since;
         self.parties.customer_left_at = match reason {
             _ if sender.role != Role::Customer => None,
             LeaveReason::Own => Some(self.now),

@@ -175,7 +175,8 @@ impl<'a> Tracker<'a> {
     /// Ends the open entry, if any. The customer waited `until` then, which is earlier if they vanished.
     pub(super) fn end_entry(&mut self, end: EntryEnd, until: Time, agent: Option<&'a str>) {
         let Some(&OpenEntry { queue, started, .. }) = self.waits.open.as_ref() else { return };
-        let (wait, thresholds) = (self.settings.elapsed(started, until), self.settings.queue(queue));
+        let wait = self.settings.elapsed(started, until);
+        let thresholds = self.settings.queue(queue);
         self.count_open_entry(Some((end, wait.clock)));
         let vector = self.ledger.at(self.now, Cell { queue: Some(queue), agent, bot: None });
         wait.add_to(vector, Measure::WaitTime);

@@ -24,7 +24,8 @@ impl<'a> Tracker<'a> {
         if !self.settings.counts_requests() {
             return;
         }
-        let (history, closed) = (&self.requests, self.closed.map(|(at, _)| at));
+        let history = &self.requests;
+        let closed = self.closed.map(|(at, _)| at);
         self.ledger.at(self.started, Cell::default()).add(Measure::Classified, 1);
         if let Some(at) = closed {
             self.ledger.at(at, last).add(Measure::Classified, 1);

@@ -20,9 +20,11 @@ const AGENTS_PER_STEP: usize = 25;
 pub(super) async fn runs(
     source: &dyn JournalSource,
     days: Days,
-    (from_agent, from_run): (&AgentId, u32),
+    from_agent: &AgentId,
+    from_run: u32,
 ) -> Result<(Vec<JournalId>, Option<Position>), SourceError> {
-    let (rows, agents) = (&*source.rows(), source.agents().await?.split_off(from_agent));
+    let rows = &*source.rows();
+    let agents = source.agents().await?.split_off(from_agent);
     let mut journals = Vec::new();
     for (visited, agent) in agents.into_iter().enumerate() {
         if visited == AGENTS_PER_STEP {
@@ -51,7 +53,9 @@ async fn first_run_unless(
     from: u32,
     test: impl Fn(Option<AgentDay>) -> bool,
 ) -> Result<u32, ReadError> {
-    let (mut first, mut step, mut is_bounded) = (from, 1_u32, false);
+    let mut first = from;
+    let mut step = 1_u32;
+    let mut is_bounded = false;
     while step > 0 {
         let Some(next) = first.checked_add(step) else { break };
         let slice = Slice {

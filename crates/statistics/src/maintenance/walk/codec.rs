@@ -43,7 +43,10 @@ impl Walk {
     /// Rejects a position outside the walk's days.
     pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
         let mut row = Reader::versioned(bytes, VERSION)?;
-        let (purpose, phase, request, journals) = (row.byte()?, row.byte()?, row.integer()?, row.integer()?);
+        let purpose = row.byte()?;
+        let phase = row.byte()?;
+        let request = row.integer()?;
+        let journals = row.integer()?;
         let purpose = match purpose {
             b'b' => Purpose::Backfill,
             b'a' => Purpose::Recheck,
@@ -54,7 +57,8 @@ impl Walk {
         };
         let days = Days { first: Day(small(&mut row)?), last: Day(small(&mut row)?) };
         let summed = Days { first: Day(small(&mut row)?), last: Day(small(&mut row)?) };
-        let (number, key) = (small(&mut row)?, row.bytes()?);
+        let number = small(&mut row)?;
+        let key = row.bytes()?;
         let is_within = |list: &ListWalk| list.reached().is_some_and(|at| day_of(at) <= days.last);
         let quarter = Quarter(number);
         let position = match phase {

@@ -19,9 +19,11 @@ use crate::stored::{hash, read_summary};
 pub(super) async fn unaccounted(
     rows: &dyn Rows,
     days: Days,
-    (mut quarter, mut from): (Quarter, Bytes),
+    mut quarter: Quarter,
+    mut from: Bytes,
 ) -> Result<(Vec<Target>, Option<Position>), SourceError> {
-    let (day, empty) = (quarter.day(), IntervalRow::default().encode());
+    let day = quarter.day();
+    let empty = IntervalRow::default().encode();
     let mut found = BTreeMap::<JournalId, Vec<(Quarter, u64)>>::new();
     while quarter.day() == day && found.len() < JOURNALS_PER_STEP {
         let (page, rest) = Range { from, ..intervals::range(quarter) }.page(rows).await?;

@@ -175,13 +175,12 @@ impl Walk {
         let (targets, position) = match &self.position {
             Position::Conversations(list) => self.conversations(rows, list.clone()).await?,
             Position::Agents(agent, run) => {
-                let (journals, next) = agents::runs(source, self.days, (agent, *run)).await?;
+                let (journals, next) = agents::runs(source, self.days, agent, *run).await?;
                 let targets = journals.into_iter().map(|id| Target { id, reason: self.reason() }).collect();
                 (targets, next.unwrap_or_else(|| self.after_agents()))
             }
             Position::Intervals(quarter, from) => {
-                let (targets, next) =
-                    intervals::unaccounted(rows, self.days, (*quarter, from.clone())).await?;
+                let (targets, next) = intervals::unaccounted(rows, self.days, *quarter, from.clone()).await?;
                 (targets, next.unwrap_or_else(|| self.rollups()))
             }
             Position::Feed(scan) => self.changes(rows, scan.clone()).await?,
@@ -247,11 +246,14 @@ impl Walk {
 
     /// Sums quarter hours from `first` to the end of its day, or as many as the time allows.
     async fn sum(&self, source: &dyn JournalSource, first: Quarter) -> Result<(Work, Self), SourceError> {
-        let (rows, runtime, day) = (&*source.rows(), source.runtime(), first.day());
+        let rows = &*source.rows();
+        let runtime = source.runtime();
+        let day = first.day();
         let mut rollups = DayRollups::read(rows, day).await?;
         let deadline = runtime.monotonic().saturating_add(SUMMING_NANOS);
         let quarters: Vec<_> = day.quarters().filter(|quarter| *quarter >= first).collect();
-        let (mut undecodable, mut next) = (Vec::new(), first);
+        let mut undecodable = Vec::new();
+        let mut next = first;
         for some in quarters.chunks(QUARTERS_AT_ONCE) {
             undecodable.extend(rollups.refresh(rows, some).await?);
             next = some.last().map_or(next, |last| last.next());

@@ -12,7 +12,8 @@ use super::script::{Figures, START, center};
 
 /// The journal that a list of `SECONDS VERB ARGUMENT` produces for an agent with a capacity of 2.
 pub fn journal(agent: &str, script: &str) -> Vec<AgentEvent> {
-    let (center, mut presence) = (center(""), DevicePresence::default());
+    let center = center("");
+    let mut presence = DevicePresence::default();
     let mut day = AgentDay::new(AgentId(agent.into()), 1);
     let opened = AgentEvent {
         seq: day.seq().next(),
@@ -25,11 +26,14 @@ pub fn journal(agent: &str, script: &str) -> Vec<AgentEvent> {
     for (index, line) in script.split(';').enumerate() {
         let mut words = line.split_whitespace();
         let at = START.plus(words.next().unwrap().parse::<u64>().unwrap() * 1000);
-        let (verb, argument) = (words.next().unwrap(), words.next());
+        let verb = words.next().unwrap();
+        let argument = words.next();
         let number = argument.and_then(|text| text.parse::<u8>().ok()).unwrap_or(0);
-        let (reservation, session) = (ReservationId(number.into()), SessionId([number; 16]));
+        let reservation = ReservationId(number.into());
+        let session = SessionId([number; 16]);
         let request = |act| AgentInput::Request { id: MessageId(format!("m{index}")), act };
-        let (device, queue) = (argument.unwrap_or("desk").to_owned(), "support".to_owned());
+        let device = argument.unwrap_or("desk").to_owned();
+        let queue = "support".to_owned();
         let input = match verb {
             "in" => request(AgentAct::SignIn { device, capacity: 2, queues: vec![queue] }),
             "out" => request(AgentAct::SignOut { device }),

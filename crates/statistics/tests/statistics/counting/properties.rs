@@ -69,7 +69,8 @@ fn offered_equals_the_ended_entries_plus_those_that_wait() {
     let config = Config { cases: 300, failure_persistence: None, ..Config::default() };
     let mut runner = TestRunner::new_with_rng(config, TestRng::deterministic_rng(RngAlgorithm::ChaCha));
     let result = runner.run(&(0..centers.len(), steps).boxed(), |(service, steps)| {
-        let (mut chat, mut seconds) = (Chat::new(&centers[service], time("2026-03-02T16:55:00+01:00")), 0);
+        let mut chat = Chat::new(&centers[service], time("2026-03-02T16:55:00+01:00"));
+        let mut seconds = 0;
         chat.run("0 customer starts");
         for (pause, act) in steps {
             seconds += pause;

@@ -157,11 +157,13 @@ fn counts_belong_to_the_quarter_hour_of_their_event() {
 #[test]
 fn the_simulated_day_has_the_simulators_service_level() {
     let Some(path) = std::env::var_os("REPLAY_CSV") else { return };
-    let (center, mut day) = (center("timers.idle_alert_after = 'off'"), Vector::default());
+    let center = center("timers.idle_alert_after = 'off'");
+    let mut day = Vector::default();
     for line in std::fs::read_to_string(path).unwrap().lines().skip(1) {
         let fields: Vec<&str> = line.split(',').collect();
         let [arrives, handle, wait] = [1, 2, 5].map(|column| fields[column].parse::<u64>().unwrap());
-        let (waited, done) = (wait as f64 / 1000.0, (wait + handle) as f64 / 1000.0);
+        let waited = wait as f64 / 1000.0;
+        let done = (wait + handle) as f64 / 1000.0;
         let ending = match fields[4] {
             "answered" => format!("{waited} eve answers; {done} eve concludes"),
             _ => format!("{waited} customer leaves"),

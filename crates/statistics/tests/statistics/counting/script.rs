@@ -154,14 +154,16 @@ impl<'a> Chat<'a> {
         let mut words = line.splitn(4, ' ');
         let [seconds, who, verb, argument] = [(); 4].map(|()| words.next().unwrap_or_default());
         self.pass(self.start.plus((seconds.parse::<f64>().unwrap() * 1000.0).round() as u64));
-        let (agent, deadline) = (AgentId(who.into()), self.now.plus(30_000));
+        let agent = AgentId(who.into());
+        let deadline = self.now.plus(30_000);
         match verb {
             "" => {}
             "disconnects" => self.presence.gone(self.session.party_of(&agent).unwrap_or(CUSTOMER), self.now),
             "reconnects" => self.presence.connected(CUSTOMER, self.now),
             "offered" => {
                 let queue = Some(argument).filter(|queue| !queue.is_empty()).or(self.session.queue());
-                let (queue, terms) = (queue.unwrap_or_default().to_owned(), Terms::default());
+                let queue = queue.unwrap_or_default().to_owned();
+                let terms = Terms::default();
                 let reservation = self.fresh_reservation();
                 self.feed(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))?;
             }
@@ -171,7 +173,8 @@ impl<'a> Chat<'a> {
             }
             "helps" => {
                 let consult = self.session.consults().last().ok_or(Refusal::NoConsult)?.seq;
-                let (queue, terms) = ("support".to_owned(), Terms::new(0, Purpose::Consult(consult)));
+                let queue = "support".to_owned();
+                let terms = Terms::new(0, Purpose::Consult(consult));
                 let reservation = self.fresh_reservation();
                 self.feed(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))?;
                 self.request(who, Act::Accept { reservation })?;
@@ -182,7 +185,8 @@ impl<'a> Chat<'a> {
     }
 
     fn act(&self, who: &str, verb: &str, argument: &str) -> Act {
-        let (text, named) = (argument.to_owned(), AgentId(argument.into()));
+        let text = argument.to_owned();
+        let named = AgentId(argument.into());
         let given = Some(text.clone()).filter(|text| !text.is_empty());
         let reservation = self.session.offered().map_or(ReservationId(0), |(_, reservation, _)| reservation);
         let consult = |mode| {
@@ -194,7 +198,8 @@ impl<'a> Chat<'a> {
             })
         };
         let join = |audience| {
-            let (role, agent) = (Role::Supervisor, Some(AgentId(who.into())));
+            let role = Role::Supervisor;
+            let agent = Some(AgentId(who.into()));
             Act::Join { role, nick: who.into(), agent, audience, holder: None }
         };
         let (party, seq) = self.bot_turn;
@@ -206,7 +211,9 @@ impl<'a> Chat<'a> {
             "says" => Act::say(given.unwrap_or("Hello".into()), Audience::All),
             "whispers" => Act::say("Look at this", Audience::Staff),
             "shares" => {
-                let (file, name, mime) = ("f1".into(), "bill.pdf".into(), "application/pdf".into());
+                let file = "f1".into();
+                let name = "bill.pdf".into();
+                let mime = "application/pdf".into();
                 let notice = Notice::File { file, name, bytes: 9, mime, meta: None };
                 Act::Notice { notice, audience: Audience::All }
             }
@@ -240,7 +247,8 @@ impl<'a> Chat<'a> {
 
     /// A customer's message on the channel `partner`, or an agent's first one.
     fn channel_act(&self, verb: &str, text: String) -> Act {
-        let (name, address) = ("partner".to_owned(), "4711".to_owned());
+        let name = "partner".to_owned();
+        let address = "4711".to_owned();
         let origin = ChannelOrigin { name, address: address.clone(), ..ChannelOrigin::default() };
         let birth = Box::new(SessionInit { channel: Some(origin.into()), ..self.init.clone() });
         if verb == "reaches" {
@@ -255,7 +263,8 @@ impl<'a> Chat<'a> {
             return Act::StartOnChannel(start.into());
         }
         let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
-        let (provider_id, birth) = (format!("p{}", self.requests), Some(birth));
+        let provider_id = format!("p{}", self.requests);
+        let birth = Some(birth);
         let event = ChannelEvent { address, provider_id, birth, ..ChannelEvent::new("partner", kind) };
         Act::ReceiveChannelEvent(event.into())
     }
@@ -288,7 +297,8 @@ impl<'a> Chat<'a> {
     where
         'a: 'm,
     {
-        let (center, service) = (self.center, &self.center.services["chat"]);
+        let center = self.center;
+        let service = &self.center.services["chat"];
         DecisionContext {
             service,
             queue: &center.queues["support"],
@@ -386,7 +396,8 @@ impl Figures {
     /// Each engagement as `kind name chat+wrap-up result`, in seconds.
     pub fn engagements(&self) -> Vec<String> {
         let lines = self.summary().engagements.iter().map(|it| {
-            let (chat, wrap_up) = (it.chat_time / 1000, it.wrap_up_time / 1000);
+            let chat = it.chat_time / 1000;
+            let wrap_up = it.wrap_up_time / 1000;
             format!("{} {} {chat}+{wrap_up} {}", it.kind.name(), it.name, it.result.as_deref().unwrap_or("-"))
         });
         lines.collect()

@@ -13,7 +13,8 @@ use super::world::{History, View, days};
 #[tokio::test(start_paused = true)]
 async fn journals_that_the_task_has_not_reached_are_counted_before_they_are_erased() {
     let history = History::generate().await;
-    let (expected, world) = (history.world(), history.world());
+    let expected = history.world();
+    let world = history.world();
     let _reference = expected.start(1);
     expected.catch_up().await;
 
@@ -24,7 +25,8 @@ async fn journals_that_the_task_has_not_reached_are_counted_before_they_are_eras
     let task = world.start(1);
     world.catch_up().await;
     assert!(world.figures() != expected.figures());
-    let (journals, unreachable) = (world.journals(), world.sessions()[0]);
+    let journals = world.journals();
+    let unreachable = world.sessions()[0];
     world.views.lock().insert(unreachable, View::Unreachable);
     let finalize = async || task.finalizer.clone().finalize(journals.iter().cloned().collect()).await;
     assert_eq!(&journals - &finalize().await, [JournalId::Session(unreachable)].into());

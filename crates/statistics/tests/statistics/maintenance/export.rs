@@ -91,7 +91,8 @@ async fn export(world: &World, folder: &Arc<Folder>, is_done: impl Fn() -> bool)
 
 #[tokio::test(start_paused = true)]
 async fn the_nightly_export_catches_up_and_rewrites_only_changed_days() {
-    let (mut world, folder) = (History::generate().await.world(), Arc::<Folder>::default());
+    let mut world = History::generate().await.world();
+    let folder = Arc::<Folder>::default();
     let age = || metrics::reports().export_age.get();
     let is_current = || (1..60).contains(&age());
     let late = world.sessions()[0];

@@ -18,7 +18,8 @@ use super::world::{CONVERSATIONS, END, History, Running, View, World, days};
 async fn run_until_held(history: &History, passing: usize) -> (World, Arc<Faulty<Memory>>, Running) {
     let world = history.world();
     world.views.lock().extend(world.sessions().into_iter().map(|id| (id, View::Half)));
-    let (gate, mut gated) = (Arc::new(Faulty::new(world.store.clone())), world.clone());
+    let gate = Arc::new(Faulty::new(world.store.clone()));
+    let mut gated = world.clone();
     gate.after_writes(passing, Fault::Hold);
     gated.rows = gate.clone();
     let task = gated.start(1);
@@ -80,7 +81,8 @@ async fn an_evicted_task_stores_no_summary_and_no_progress() {
     let world = history.world();
     let evicted = world.start(1);
     world.catch_up().await;
-    let (id, before) = (world.sessions()[0], status(&*world.store).await.unwrap());
+    let id = world.sessions()[0];
+    let before = status(&*world.store).await.unwrap();
     let summary = read_summary(&*world.store, &JournalId::Session(id)).await.unwrap();
     evicted.fence();
     world.announce(id, ChangeState::Redacted, world.clock.now()).await;
@@ -117,7 +119,8 @@ async fn repeated_changes_and_restarts_rewrite_nothing() {
 #[tokio::test(start_paused = true)]
 async fn an_unreachable_journal_or_store_delays_the_figures_and_loses_nothing() {
     let history = History::generate().await;
-    let (expected, world) = (undisturbed(&history).await, history.world());
+    let expected = undisturbed(&history).await;
+    let world = history.world();
     let id = world.sessions()[0];
     world.views.lock().insert(id, View::Half);
     let first = world.start(1);
@@ -140,7 +143,8 @@ async fn an_unreachable_journal_or_store_delays_the_figures_and_loses_nothing() 
 #[tokio::test(start_paused = true)]
 async fn the_backfill_looks_again_at_what_changed_before_every_owner_wrote_change_rows() {
     let history = History::generate().await;
-    let (expected, world) = (undisturbed(&history).await, history.world());
+    let expected = undisturbed(&history).await;
+    let world = history.world();
     world.views.lock().extend(world.sessions().into_iter().map(|id| (id, View::Half)));
     let _task = world.start(1);
     world.catch_up().await;

@@ -81,7 +81,9 @@ fn list_entry(at: Time) -> Mutation {
 
 /// The month's own partition and the largest bucket of a list that holds every conversation.
 fn record_list(nodes: u64) -> (u64, u64) {
-    let (writer, mut own, mut buckets) = (ListWriter::default(), Sizes::default(), Sizes::default());
+    let writer = ListWriter::default();
+    let mut own = Sizes::default();
+    let mut buckets = Sizes::default();
     writer.set_nodes(nodes as usize);
     for day in 0..31 {
         let entries = vec![list_entry(MARCH.plus(day * 96 * Quarter::MILLIS)); BUSY_AFTER as usize];
@@ -103,7 +105,8 @@ fn record_list(nodes: u64) -> (u64, u64) {
 /// Twelve rows for each conversation, and one for each agent every five minutes.
 fn change_feed() -> u64 {
     largest(month(12 * DAILY).map(|(at, count)| {
-        let (subject, state) = (Subject::Journal(SESSION), ChangeState::Open);
+        let subject = Subject::Journal(SESSION);
+        let state = ChangeState::Open;
         (Change { at, subject, seq: Seq(1), state, unit: UNIT.into() }.put(), count + 3 * AGENTS)
     }))
 }
@@ -142,8 +145,11 @@ async fn audit(class: Class, daily: u64) -> u64 {
 
 /// The list of all contacts, and that of a name which one in ten has.
 fn contacts() -> (u64, u64) {
-    let (hasher, mut all, mut named) = (Hasher::new(&[7; 32]), Sizes::default(), Sizes::default());
-    let (session, name) = (SessionId([7; 16]), Some("Kim".to_owned()));
+    let hasher = Hasher::new(&[7; 32]);
+    let mut all = Sizes::default();
+    let mut named = Sizes::default();
+    let session = SessionId([7; 16]);
+    let name = Some("Kim".to_owned());
     let first = Conversation { session, unit: UNIT.into(), started: MARCH, identifiers: Vec::new(), name };
     for (id, count) in ids(CONTACTS) {
         let profile = Profile { id: ContactId(id), ..Profile::of_conversation(&first) };
@@ -177,8 +183,10 @@ async fn statistics() -> (u64, u64, u64) {
     let world = History::generate().await.world();
     let _task = world.start(1);
     world.catch_up().await;
-    let (store, day) = (&*world.store, Quarter::containing(END.0).day());
-    let (quarters, mut bodies) = (day.quarters().collect::<Vec<_>>(), Vec::new());
+    let store = &*world.store;
+    let day = Quarter::containing(END.0).day();
+    let quarters = day.quarters().collect::<Vec<_>>();
+    let mut bodies = Vec::new();
     for quarter in &quarters {
         bodies.extend(read_intervals(store, *quarter).await.unwrap().into_iter().map(|(_, body)| body));
     }
@@ -210,7 +218,8 @@ async fn statistics() -> (u64, u64, u64) {
 
 #[tokio::test(start_paused = true)]
 async fn no_partition_passes_100_mb_at_a_million_conversations_a_day() {
-    let ((own, bucket), (all_contacts, name)) = (record_list(30), contacts());
+    let (own, bucket) = record_list(30);
+    let (all_contacts, name) = contacts();
     let (intervals, quarter_rollups, daily_rollups) = statistics().await;
     let sizes = [
         ("record list, month, 7 nodes", record_list(7).0),

@@ -96,7 +96,8 @@ async fn create(router: &dyn StaffRouter) -> Seq {
 
 #[tokio::test(start_paused = true)]
 async fn the_source_has_every_published_event_before_and_right_after_a_takeover() {
-    let (clock, store) = (Clock::starting(END), Arc::<Memory>::default());
+    let clock = Clock::starting(END);
+    let store = Arc::<Memory>::default();
     let first = node(&clock, &store).await;
     let source = first.router.journals();
     assert_eq!(source.conversation(SESSION).await, Ok(None));
@@ -115,9 +116,11 @@ async fn the_source_has_every_published_event_before_and_right_after_a_takeover(
 
 #[tokio::test(start_paused = true)]
 async fn reading_neither_keeps_a_conversation_in_memory_nor_wakes_it() {
-    let (clock, store) = (Clock::starting(END), Arc::<Memory>::default());
+    let clock = Clock::starting(END);
+    let store = Arc::<Memory>::default();
     let first = node(&clock, &store).await;
-    let (router, source) = (&*first.router, first.router.journals());
+    let router = &*first.router;
+    let source = first.router.journals();
     sign_in(router).await;
     create(router).await;
     let held = async || router.agent(ann()).await.unwrap().held.into_keys().next();
@@ -134,7 +137,8 @@ async fn reading_neither_keeps_a_conversation_in_memory_nor_wakes_it() {
     // A new owner that loaded it would claim it before unloading it, which adds a row to `heads`.
     let heads =
         || store.table(Table::Heads).into_keys().filter(|(partition, _)| partition[0] == b's').count();
-    let (before, second) = (heads(), node(&clock, &store).await);
+    let before = heads();
+    let second = node(&clock, &store).await;
     assert_eq!(second.router.journals().conversation(SESSION).await.unwrap(), journal);
     clock.sleep(Duration::from_secs(45)).await;
     assert_eq!(heads(), before);
@@ -142,7 +146,8 @@ async fn reading_neither_keeps_a_conversation_in_memory_nor_wakes_it() {
 
 #[tokio::test(start_paused = true)]
 async fn the_backfill_counts_the_time_of_an_agent_who_is_no_longer_configured() {
-    let (clock, store) = (Clock::starting(END), Arc::<Memory>::default());
+    let clock = Clock::starting(END);
+    let store = Arc::<Memory>::default();
     let first = node(&clock, &store).await;
     sign_in(&*first.router).await;
     clock.sleep(Duration::from_secs(5)).await;
@@ -174,10 +179,12 @@ struct Troublesome {
 
 impl MaintenanceJob for Troublesome {
     fn run(&self, lease: Arc<dyn Lease>) -> Wait<()> {
-        let (run, alive, stamps) =
-            (self.runs.fetch_add(1, SeqCst), self.alive.clone(), self.first_stamps.clone());
+        let run = self.runs.fetch_add(1, SeqCst);
+        let alive = self.alive.clone();
+        let stamps = self.first_stamps.clone();
         Box::pin(async move {
-            let (_alive, stamp) = (alive, lease.stamp().await);
+            let _alive = alive;
+            let stamp = lease.stamp().await;
             lease.confirm().await;
             stamps.lock().push(stamp);
             assert!(run > 0, "an intended panic");
@@ -191,8 +198,10 @@ impl MaintenanceJob for Troublesome {
 
 #[tokio::test(start_paused = true)]
 async fn a_job_survives_a_panic_and_the_end_of_its_timestamps_and_ends_before_its_shard() {
-    let (clock, store) = (Clock::starting(END), Arc::<Memory>::default());
-    let (shards, job) = (node(&clock, &store).await, Arc::<Troublesome>::default());
+    let clock = Clock::starting(END);
+    let store = Arc::<Memory>::default();
+    let shards = node(&clock, &store).await;
+    let job = Arc::<Troublesome>::default();
     shards.router.maintain(job.clone());
     clock.until("the panic", async || job.first_stamps.lock().len() == 1).await;
     let acknowledged = create(&*shards.router).await;

@@ -47,10 +47,12 @@ async fn a_check_names_each_kind_of_damage_and_a_rebuild_repairs_it() {
     let _task = world.start(1);
     world.catch_up().await;
     assert_eq!(world.check(days()).await, BTreeSet::new());
-    let (figures, summaries) = (world.figures(), world.summaries().await);
+    let figures = world.figures();
+    let summaries = world.summaries().await;
 
     let ids: Vec<_> = world.sessions().into_iter().map(JournalId::Session).collect();
-    let (day, stray) = (world.journals().pop_last().unwrap(), JournalId::Session(SessionId([9; 16])));
+    let day = world.journals().pop_last().unwrap();
+    let stray = JournalId::Session(SessionId([9; 16]));
     let damage = |key: &(Bytes, Bytes), value| world.store.damage(Table::Statistics, key, value);
     let [lost, garbled, lost_time] = [&ids[0], &ids[1], &day].map(|id| first_interval(&world, id));
     damage(&lost.0, None);
@@ -116,7 +118,8 @@ async fn the_rows_of_an_erased_conversation_stay() {
     let world = history.world();
     let _task = world.start(1);
     world.catch_up().await;
-    let (figures, sessions) = (world.figures(), world.sessions());
+    let figures = world.figures();
+    let sessions = world.sessions();
     // The change row of the second has not been written yet.
     world.views.lock().extend([(sessions[0], View::Erased), (sessions[1], View::Erased)]);
     world.announce(sessions[0], ChangeState::Erased, world.clock.now()).await;
@@ -131,7 +134,8 @@ async fn the_rows_of_an_erased_conversation_stay() {
 #[tokio::test(start_paused = true)]
 async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire() {
     let history = History::generate().await;
-    let (expected, world) = (history.world(), history.world());
+    let expected = history.world();
+    let world = history.world();
     let id = world.sessions()[0];
     world.views.lock().insert(id, View::Half);
     let tasks = (expected.start(1), world.start(1));
@@ -146,7 +150,8 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
     world.store.damage(Table::Statistics, &world.figures().into_keys().rfind(is_todays).unwrap(), None);
 
     // The history's zone is Berlin, where it is 02:00 at 01:00 UTC.
-    let (night, repairs) = (END.plus(70 * 60_000), metrics::reports().statistics_repairs.get());
+    let night = END.plus(70 * 60_000);
+    let repairs = metrics::reports().statistics_repairs.get();
     world.clock.skip(night.since(world.clock.now()) - 20_000);
     let task = world.start(2);
     world.catch_up().await;
@@ -167,7 +172,8 @@ async fn the_night_finds_missed_changes_and_wrong_rollups_and_old_changes_expire
 
 #[tokio::test(start_paused = true)]
 async fn requests_for_rebuilds_and_cursors_of_checks_are_bounded() {
-    let (store, clock) = (Memory::default(), Clock::starting(END));
+    let store = Memory::default();
+    let clock = Clock::starting(END);
     let request =
         async |first| request_rebuild(&store, &*clock, Days { first: Day(first), last: Day(9) }).await;
     let first = request(0).await.unwrap();

@@ -56,7 +56,8 @@ pub struct History {
 
 impl History {
     pub async fn generate() -> Self {
-        let (clock, store) = (Clock::starting(END), Arc::<Memory>::default());
+        let clock = Clock::starting(END);
+        let store = Arc::<Memory>::default();
         let router = start(clock.clone(), store.clone(), 1).await.unwrap().router;
         let plan = Plan::new(CONVERSATIONS as u64, 1, END).unwrap();
         let filled = fill(&*store, &*clock, &router.secret(), plan, |_| {}).await.unwrap();
@@ -67,7 +68,8 @@ impl History {
     /// A copy of the store for the statistics. Journals are still read from the original.
     pub fn world(&self) -> World {
         let store = self.store.copy();
-        let (clock, journals) = (self.clock.clone(), self.router.journals());
+        let clock = self.clock.clone();
+        let journals = self.router.journals();
         World { clock, journals, rows: store.clone(), store, views: Arc::default() }
     }
 }
@@ -225,7 +227,8 @@ impl World {
     }
 
     pub async fn check(&self, days: Days) -> BTreeSet<Difference> {
-        let (mut differences, mut next) = (BTreeSet::new(), Some(Check::new(days)));
+        let mut differences = BTreeSet::new();
+        let mut next = Some(Check::new(days));
         while let Some(check) = next {
             let check = Check::resume(days, &check.to_bytes()).unwrap();
             let page = check.page(Arc::new(self.clone())).await.unwrap();

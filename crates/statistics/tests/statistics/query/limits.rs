@@ -17,8 +17,10 @@ use super::{FIRST_DAY, period, session, set};
 
 /// One conversation in the first quarter hour of [`FIRST_DAY`], and the write of its unit's quarter-hour rollup.
 async fn one_conversation() -> (Store, Mutation) {
-    let (store, mut row) = (paged(usize::MAX), IntervalRow::default());
-    let (queue, agent) = (Some("q".into()), Some("ann".into()));
+    let store = paged(usize::MAX);
+    let mut row = IntervalRow::default();
+    let queue = Some("q".into());
+    let agent = Some("ann".into());
     row.vector(&Dimensions { unit: "u".into(), queue, agent, ..Dimensions::default() })
         .add(Measure::Handled, 1);
     store.put(FIRST_DAY.quarter(0), &session(0), &row);
@@ -69,14 +71,15 @@ async fn a_report_stops_at_its_limits_and_a_drill_down_continues() {
     let too_fine = report(&store, &grouped(None), &years, Some(Step::QuarterHour)).await;
     assert_eq!(too_fine.unwrap_err(), QueryError::TooManyRows);
 
-    let (day, emptied) =
-        (period("UTC", "2026-03-27", "2026-03-27"), Bytes::from(IntervalRow::default().encode()));
+    let day = period("UTC", "2026-03-27", "2026-03-27");
+    let emptied = Bytes::from(IntervalRow::default().encode());
     for number in 1..=INTERVAL_ROWS_MAX as u32 {
         store.apply(interval_mutation(FIRST_DAY.quarter(0), &session(number), emptied.clone(), 1));
     }
     let too_many = report(&store, &agents_of_a_queue(), &day, None).await;
     assert_eq!(too_many.unwrap_err(), QueryError::TooManyIntervalRows);
-    let (subject, options) = (Subject::Metric(Metric::named("handled").unwrap()), Options::default());
+    let subject = Subject::Metric(Metric::named("handled").unwrap());
+    let options = Options::default();
     let query = DrillDown { selection: grouped(None), period: day.clone(), subject, options, limit: 10 };
     let first = query.page(&store, None).await.unwrap();
     assert_eq!((first.contributions.len(), first.cursor.is_some()), (1, true));

@@ -38,7 +38,8 @@ fn fact() -> impl Strategy<Value = Fact> {
     (0..DAYS, index, 0..12u32, values, 0..3u64).prop_map(|(day, index, session, values, amount)| {
         let (unit, [service, channel, queue, agent, bot], totals) = values;
         let (tags, missed) = totals.unwrap_or_default();
-        let (tags, missed_deadlines) = (Vec::from_iter(tags), Vec::from_iter(missed));
+        let tags = Vec::from_iter(tags);
+        let missed_deadlines = Vec::from_iter(missed);
         let mut vector = Vector::default();
         vector.add(Measure::Offered, amount);
         vector.add_timed(Measure::LongestWait, u64::from(session) + 1, amount);
@@ -112,7 +113,8 @@ async fn check_report(
     step: Option<Step>,
 ) {
     let intervals = Intervals::new(period, step);
-    let (mut rows, mut total) = (BTreeMap::<_, Vector>::new(), Vector::default());
+    let mut rows = BTreeMap::<_, Vector>::new();
+    let mut total = Vector::default();
     if selection.of.is_none() {
         rows.extend((0..intervals.all().len()).map(|position| ((None, position), Vector::default())));
     }
@@ -141,7 +143,9 @@ async fn check_drill_down(store: &Store, facts: &[Fact], selection: Selection, p
     expected.retain(|_, offered| *offered > 0);
     let subject = Subject::Metric(Metric::named("offered").unwrap());
     let query = DrillDown { selection, period, subject, options: Options::default(), limit: 3 };
-    let (mut found, mut cursor, mut latest) = (BTreeMap::<JournalId, u64>::new(), None, Quarter(u32::MAX));
+    let mut found = BTreeMap::<JournalId, u64>::new();
+    let mut cursor = None;
+    let mut latest = Quarter(u32::MAX);
     loop {
         let page = query.page(store, cursor).await.unwrap();
         let distinct: BTreeSet<_> = page.contributions.iter().map(|each| each.session).collect();

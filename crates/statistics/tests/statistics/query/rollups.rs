@@ -30,7 +30,8 @@ fn values(changes: &[RollupChange]) -> Vec<&str> {
 
 #[tokio::test]
 async fn rows_match_their_golden_lines() {
-    let (store, quarters) = (paged(100), [FIRST_DAY.quarter(2), FIRST_DAY.quarter(95)]);
+    let store = paged(100);
+    let quarters = [FIRST_DAY.quarter(2), FIRST_DAY.quarter(95)];
     quarters.iter().for_each(|quarter| store.put(*quarter, &session(1), &handled_by("ann")));
     let mut totals = IntervalRow::default();
     let (tags, missed_deadlines) = (vec!["t".into()], vec!["none".into()]);
@@ -49,7 +50,8 @@ async fn rows_match_their_golden_lines() {
 
 #[tokio::test]
 async fn only_changed_rollups_are_written_and_vanished_ones_are_emptied() {
-    let (store, quarter) = (paged(2), FIRST_DAY.quarter(40));
+    let store = paged(2);
+    let quarter = FIRST_DAY.quarter(40);
     store.put(quarter, &session(1), &handled_by("ann"));
     assert_eq!(values(&store.roll_up(&[quarter]).await), ["u", "u", "ann", "ann"]);
     assert_eq!(store.changes(&[quarter]).await, []);
@@ -65,7 +67,8 @@ async fn only_changed_rollups_are_written_and_vanished_ones_are_emptied() {
 #[tokio::test]
 async fn the_next_pass_completes_an_interrupted_one() {
     for stored in [Resolution::QuarterHour, Resolution::Daily] {
-        let (store, quarter) = (paged(2), FIRST_DAY.quarter(40));
+        let store = paged(2);
+        let quarter = FIRST_DAY.quarter(40);
         store.put(quarter, &session(1), &handled_by("ann"));
         let changes = store.changes(&[quarter]).await;
         let (written, lost): (Vec<_>, Vec<_>) =
@@ -77,7 +80,8 @@ async fn the_next_pass_completes_an_interrupted_one() {
 
 #[tokio::test]
 async fn a_damaged_rollup_fails_reports_until_its_whole_day_is_summed_again() {
-    let (store, quarters) = (paged(2), [FIRST_DAY.quarter(1), FIRST_DAY.quarter(2)]);
+    let store = paged(2);
+    let quarters = [FIRST_DAY.quarter(1), FIRST_DAY.quarter(2)];
     quarters.iter().for_each(|quarter| store.put(*quarter, &session(1), &handled_by("ann")));
     let intact = store.roll_up(&quarters).await.remove(0);
     let Mutation::Put { table, partition, clustering, .. } = intact.mutation(1) else {

@@ -109,7 +109,8 @@ impl ListWalk {
 
     /// The next `limit` entries, or fewer if that finishes the walk. After an error the position is unchanged.
     pub async fn next(&mut self, rows: &dyn Rows, limit: usize) -> Result<Vec<Listed>, ReadError> {
-        let (mut from, mut found) = (self.from.clone(), Vec::new());
+        let mut from = self.from.clone();
+        let mut found = Vec::new();
         while let Some(at) = time_of(&from).filter(|_| found.len() < limit) {
             let (partition, start) = self.list.month(at);
             let slice = Slice {

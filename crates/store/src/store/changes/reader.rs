@@ -174,7 +174,8 @@ impl FeedReader {
 
     /// Continues the first scan, and returns whether it has reached `now`.
     async fn read_fresh(&mut self, rows: &dyn Rows, now: Time) -> Result<bool, ReadError> {
-        let (until, floor) = (now.plus(1), self.settled.reached());
+        let until = now.plus(1);
+        let floor = self.settled.reached();
         self.fresh = if self.fresh.is_finished() || self.fresh.reached() < floor {
             FeedScan::new(Time(self.fresh.reached().0.saturating_sub(OVERLAP)).max(floor), until)
         } else {

@@ -133,7 +133,8 @@ impl Change {
     }
 
     pub(super) fn key(&self) -> Bytes {
-        let (at, seq) = (self.at.0.to_be_bytes(), self.seq.0.to_be_bytes());
+        let at = self.at.0.to_be_bytes();
+        let seq = self.seq.0.to_be_bytes();
         [&at[..], &self.subject.key(), &seq, &[self.state.code()]].concat().into()
     }
 

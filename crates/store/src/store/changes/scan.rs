@@ -62,7 +62,8 @@ impl FeedScan {
     /// Up to `limit` further rows. The result may be empty even if the scan is not finished. After an error
     /// the position is unchanged.
     pub async fn next(&mut self, rows: &dyn Rows, limit: usize) -> Result<Vec<Change>, ReadError> {
-        let (mut scan, mut changes) = (self.clone(), Vec::new());
+        let mut scan = self.clone();
+        let mut changes = Vec::new();
         for _ in 0..PARTITIONS {
             if scan.is_finished() || changes.len() >= limit {
                 break;

@@ -105,7 +105,8 @@ fn a_consumer_skips_only_what_it_has_processed() {
 
 #[tokio::test]
 async fn each_row_is_returned_once_even_if_it_arrives_late() {
-    let (rows, mut reader) = (store(), FeedReader::new(FeedCursor::starting(START)));
+    let rows = store();
+    let mut reader = FeedReader::new(FeedCursor::starting(START));
     put(&*rows, &[change(1_000, 1, 2, ChangeState::Open), archived(59_000, 1)]).await;
     assert_eq!(read(&mut reader, &*rows, 60_000).await, [archived(59_000, 1)]);
     put(&*rows, &[archived(58_000, 2), archived(2_000, 3)]).await;
@@ -118,7 +119,8 @@ async fn each_row_is_returned_once_even_if_it_arrives_late() {
 
 #[tokio::test]
 async fn the_cursor_stays_before_deferred_and_paused_changes() {
-    let (rows, mut reader) = (store(), FeedReader::new(FeedCursor::starting(START)));
+    let rows = store();
+    let mut reader = FeedReader::new(FeedCursor::starting(START));
     let open = |after, seq| change(after, 1, seq, ChangeState::Open);
     put(&*rows, &[open(0, 10_000)]).await;
     assert_eq!(read(&mut reader, &*rows, 0).await, [open(0, 10_000)]);
@@ -136,10 +138,12 @@ async fn the_cursor_stays_before_deferred_and_paused_changes() {
 
 #[tokio::test]
 async fn a_consumer_that_restarts_after_every_batch_catches_up_over_days() {
-    let (rows, mut reader) = (store(), FeedReader::new(FeedCursor::starting(START)));
+    let rows = store();
+    let mut reader = FeedReader::new(FeedCursor::starting(START));
     let written: Vec<_> = (0..60).map(|number| archived(u64::from(number) * 3_700_000, number)).collect();
     put(&*rows, &written).await;
-    let (now, mut found) = (START.plus(4 * DAY), Vec::new());
+    let now = START.plus(4 * DAY);
+    let mut found = Vec::new();
     loop {
         let batch = reader.read(&*rows, now, 7).await.unwrap();
         found.extend(batch.changes);
@@ -154,7 +158,8 @@ async fn a_consumer_that_restarts_after_every_batch_catches_up_over_days() {
 
 #[tokio::test]
 async fn a_cursor_from_a_clock_that_was_ahead_does_not_hide_new_rows() {
-    let (rows, mut reader) = (store(), FeedReader::new(FeedCursor::starting(START.plus(DAY))));
+    let rows = store();
+    let mut reader = FeedReader::new(FeedCursor::starting(START.plus(DAY)));
     put(&*rows, &[archived(0, 1)]).await;
     assert_eq!(read(&mut reader, &*rows, 1_000).await, [archived(0, 1)]);
 }
@@ -169,7 +174,8 @@ async fn partitions_are_deleted_only_when_expired_and_behind_the_cursor() {
         for _ in 0..3 {
             delete_expired(&*rows, FeedCursor::starting(START.plus(cursor)), START.plus(now)).await.unwrap();
         }
-        let (mut scan, mut found) = (FeedScan::new(START, START.plus(3 * DAY)), 0);
+        let mut scan = FeedScan::new(START, START.plus(3 * DAY));
+        let mut found = 0;
         while !scan.is_finished() {
             found += scan.next(&*rows, 1).await.unwrap().len();
         }

@@ -53,7 +53,8 @@ impl ContactReader {
         contact: &Contact,
         keep: &[SessionId],
     ) -> Result<Vec<HistoryRow>, ReadError> {
-        let (keep, mut found) = (keep.iter().collect::<BTreeSet<_>>(), Vec::new());
+        let keep = keep.iter().collect::<BTreeSet<_>>();
+        let mut found = Vec::new();
         let mut partitions = Vec::new();
         for profile in contact.profiles() {
             partitions.extend(profile.years.iter().map(|year| (profile.id, *year)));
@@ -92,7 +93,8 @@ impl ContactReader {
     ) -> Result<(Vec<ContactId>, Option<ContactId>), ReadError> {
         let from = after.map(|after| Bytes::from([&after.0[..], &[0]].concat())).unwrap_or_default();
         let page = self.page(Table::Contacts, keys::list(ContactId([bucket; 16])), from, LIST_PAGE).await?;
-        let (mut found, mut last) = (Vec::new(), None);
+        let mut found = Vec::new();
+        let mut last = None;
         for row in &page.rows {
             let Ok(id) = row.clustering[..].try_into().map(ContactId) else { continue };
             let ListValue { changed } = decode(&row.value)?;

@@ -120,7 +120,9 @@ impl ContactReader {
         let batch = BATCH.max(limit + 1);
         let mut years = Vec::from_iter(contact.years());
         years.retain(|year| query.cursor.is_none_or(|cursor| *year <= Year::of(cursor.at)));
-        let (mut entries, mut after, mut examined) = (Vec::new(), query.cursor, 0);
+        let mut entries = Vec::new();
+        let mut after = query.cursor;
+        let mut examined = 0;
         while !years.is_empty() {
             let older = years.len().saturating_sub(YEARS_AT_ONCE);
             let rows = self.history_rows(contact, &years[older..], after, batch).await?;
@@ -155,7 +157,8 @@ impl ContactReader {
         units: &[String],
         limit: usize,
     ) -> Result<Vec<(Time, SessionId)>, ReadError> {
-        let (mut rows, mut years) = (Vec::new(), contact.years());
+        let mut rows = Vec::new();
+        let mut years = contact.years();
         while rows.len() < limit
             && let Some(year) = years.pop_last()
         {

@@ -167,7 +167,8 @@ impl ContactReader {
 
     /// Every profile, or none if there are more than [`SCANNED_MAX`].
     async fn all_if_few(&self) -> Result<Vec<ContactId>, ReadError> {
-        let (mut all, buckets) = (Vec::new(), Vec::from_iter(0..=u8::MAX));
+        let mut all = Vec::new();
+        let buckets = Vec::from_iter(0..=u8::MAX);
         for buckets in buckets.chunks(READS_AT_ONCE) {
             let pages =
                 try_join_all(buckets.iter().map(|bucket| self.changed_before(*bucket, None, Time(u64::MAX))))
@@ -243,7 +244,8 @@ impl ContactReader {
         let mut seen = BTreeSet::new();
         listed.retain(|id| seen.insert(*id));
         listed.truncate(limit);
-        let (mut found, mut survivors) = (Vec::new(), BTreeSet::new());
+        let mut found = Vec::new();
+        let mut survivors = BTreeSet::new();
         let (first, rest) = listed.split_at(listed.len().min(READS_AT_ONCE));
         let mut rounds = vec![first];
         rounds.extend(rest.chunks(LISTED_TOTAL));

@@ -44,9 +44,12 @@ fn backfill() -> Backfill {
 
 #[test]
 fn rows_match_their_golden_lines() {
-    let (hasher, identity) = (Hasher::new(&[7; 32]), Identifier::identity("shop", "sub-1"));
-    let (id, other) = (hasher.contact(&identity, 0), ContactId([4; 16]));
-    let (unit, text) = (|| "main".to_owned(), || "hello".to_owned());
+    let hasher = Hasher::new(&[7; 32]);
+    let identity = Identifier::identity("shop", "sub-1");
+    let id = hasher.contact(&identity, 0);
+    let other = ContactId([4; 16]);
+    let unit = || "main".to_owned();
+    let text = || "hello".to_owned();
     let values = BTreeMap::from([("plan".to_owned(), "gold".to_owned())]);
     let decision = Some(Decision { position: 6, verified: true, created: true });
     let requests = vec![Applied { id: 1, content: 2, decision }];
@@ -73,7 +76,8 @@ fn rows_match_their_golden_lines() {
         text: text(),
         conversation: None,
     };
-    let (kind, url) = ("call".into(), Some("https://example.org".into()));
+    let kind = "call".into();
+    let url = Some("https://example.org".into());
     let item = Item {
         id: EntryId(8),
         contact: id,

@@ -44,7 +44,7 @@ pub async fn rewritten_part(corner: &Corner) {
     assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
     let proof = owner.record(&id).await.answered();
     for (k, body) in [(1, b"***ret"), (2, b"******")] {
-        rewrite(corner, &id, (1, k), body).await;
+        rewrite(corner, &id, 1, k, body).await;
         assert_eq!(events(corner, &id, proof.parts).await, [body]);
     }
 }
@@ -57,15 +57,15 @@ pub async fn late_writes_lose_to_a_rewrite(corner: &Corner) {
     let mut owner = corner.owner(1);
     owner.open(&id).await.answered();
     assert_eq!(owner.say(&id, &[b"secret"]).await, Ok(true));
-    rewrite(corner, &id, (2, 1), b"***ret").await;
+    rewrite(corner, &id, 2, 1, b"***ret").await;
     owner.record(&id).await.answered();
     assert_eq!(events(corner, &id, 1).await, [b"***ret"], "the archiver must not undo the rewrite");
-    rewrite(corner, &id, (3, 1), b"******").await;
-    rewrite(corner, &id, (2, 9), b"***re*").await;
+    rewrite(corner, &id, 3, 1, b"******").await;
+    rewrite(corner, &id, 2, 9, b"***re*").await;
     assert_eq!(events(corner, &id, 1).await, [b"******"], "an evicted owner must not undo the rewrite");
 }
 
-async fn rewrite(corner: &Corner, id: &JournalId, (epoch, k): (u32, u32), body: &[u8]) {
+async fn rewrite(corner: &Corner, id: &JournalId, epoch: u32, k: u32, body: &[u8]) {
     let stamp = lists::stamp(Epoch::new(corner.generation, epoch), k);
     let part = record::rewrite_part(id, 1, &[(Seq(1), body.to_vec().into())], stamp);
     assert!(land(&*corner.rows, vec![part]).await);

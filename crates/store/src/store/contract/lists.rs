@@ -35,7 +35,8 @@ pub async fn late_delete(corner: &Corner) {
 /// A journal that repeatedly becomes dormant and wakes, within and across epochs, is always on one of the
 /// lists.
 pub async fn wake_and_sleep(corner: &Corner) {
-    let (id, other) = (corner.session(1), corner.session(2));
+    let id = corner.session(1);
+    let other = corner.session(2);
     let mut owner = corner.owner(1);
     for id in [&id, &other] {
         owner.open(id).await.answered();
@@ -84,7 +85,8 @@ pub async fn marks_of_sleepers(corner: &Corner) {
     );
     third.open(&id).await.answered();
     assert_eq!(third.say(&id, &[b"b"]).await, Ok(true));
-    let (woken, mark) = (third.woken(Time(5_000), &id), third.mark_wakeups(Time(6_000)));
+    let woken = third.woken(Time(5_000), &id);
+    let mark = third.mark_wakeups(Time(6_000));
     assert!(land(&*corner.rows, vec![woken, mark]).await);
     // A clock that is behind can produce a wake-up time before the mark. Such a wake-up is postponed to the
     // mark.

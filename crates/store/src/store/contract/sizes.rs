@@ -82,7 +82,8 @@ pub async fn long_journal(corner: &Corner, full: bool) {
 /// archives it.
 pub async fn large_journal(corner: &Corner, bytes: u64) {
     const EVENT: usize = 32 * 1024;
-    let (id, last) = (corner.session(1), bytes.div_ceil(EVENT as u64));
+    let id = corner.session(1);
+    let last = bytes.div_ceil(EVENT as u64);
     let mut owner = corner.owner(1);
     owner.open(&id).await.answered();
     let body = |seq: u64| [&seq.to_be_bytes()[..], &vec![b'x'; EVENT - 8]].concat();

@@ -198,7 +198,8 @@ async fn scan(
     partition: Bytes,
     mut visit: impl FnMut(Row) + Send,
 ) -> Result<bool, ReadError> {
-    let (limit, bytes) = (limits::STORE_PAGE_ROWS, limits::STORE_PAGE_BYTES);
+    let limit = limits::STORE_PAGE_ROWS;
+    let bytes = limits::STORE_PAGE_BYTES;
     let mut slice = Slice { table, partition, from: Bytes::new(), to: None, limit, bytes, reverse: false };
     loop {
         let page = read_past_damage(read, slice.clone()).await?;

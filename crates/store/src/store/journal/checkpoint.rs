@@ -59,7 +59,10 @@ impl Checkpoint {
     /// # Errors
     /// The value is damaged or has a newer version.
     pub fn read(value: &[u8]) -> Result<Self, Unreadable> {
-        let (seq, writer, ids, state) = (Seq(0), Epoch(0), Vec::new(), Vec::new());
+        let seq = Seq(0);
+        let writer = Epoch(0);
+        let ids = Vec::new();
+        let state = Vec::new();
         let mut read = Self { seq, writer, chain: Vec::new(), ids, state };
         let mut whole = true;
         walk(("checkpoint", VERSION), value, 0..5, |key, from| {

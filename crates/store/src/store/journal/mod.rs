@@ -78,7 +78,7 @@ pub(crate) fn walk<'b>(
     needed: std::ops::Range<u64>,
     mut each: impl FnMut(u64, &mut Decoder<'b>) -> Result<bool, decode::Error>,
 ) -> Result<(), Unreadable> {
-    let map = unwrapped((what, version), value)?;
+    let map = unwrapped(what, version, value)?;
     let mut seen = 0_u64;
     let mut fields = || -> Result<(), decode::Error> {
         let mut from = Decoder::new(map);
@@ -106,7 +106,8 @@ pub(crate) fn walk<'b>(
 
 /// Checks the version byte, and returns the bytes after it.
 pub(crate) fn unwrapped<'b>(
-    (what, version): (&'static str, u8),
+    what: &'static str,
+    version: u8,
     value: &'b [u8],
 ) -> Result<&'b [u8], Unreadable> {
     match value.split_first() {

@@ -138,7 +138,7 @@ impl RecordHead {
 /// # Errors
 /// The value is damaged or has a newer version.
 pub fn read_part(value: &[u8]) -> Result<Vec<(Seq, Vec<u8>)>, Unreadable> {
-    let list = unwrapped(("record part", VERSION), value)?;
+    let list = unwrapped("record part", VERSION, value)?;
     let events = || -> Result<Vec<(Seq, Vec<u8>)>, minicbor::decode::Error> {
         let mut from = Decoder::new(list);
         let items = from.array()?.filter(|items| items % 2 == 0);

@@ -68,7 +68,10 @@ impl Stored {
     /// # Errors
     /// The value is damaged or has a newer version.
     pub fn read(value: Bytes) -> Result<Self, Unreadable> {
-        let (mut last_final, mut at, mut more, mut is_listed) = (0, (0, 0), 0, false);
+        let mut last_final = 0;
+        let mut at = (0, 0);
+        let mut more = 0;
+        let mut is_listed = false;
         walk(("journal row", VERSION), &value, 0..2, |key, from| {
             match key {
                 0 => last_final = from.u64()?,

@@ -90,13 +90,16 @@ pub async fn read(rows: &dyn Rows, month: Slice) -> Result<ListPage, ReadError> 
 /// to fill the page.
 async fn read_buckets(rows: &dyn Rows, month: Slice, pointers: &[Pointer]) -> Result<ListPage, ReadError> {
     let start = |pointer: Pointer| month.from.clone().max(Bytes::copy_from_slice(&pointer));
-    let (mut found, mut done, most) = (Vec::<Row>::new(), 0, pointers.len().min(BUCKETS_PER_PAGE));
+    let mut found = Vec::<Row>::new();
+    let mut done = 0;
+    let most = pointers.len().min(BUCKETS_PER_PAGE);
     while done < most && found.len() < month.limit {
         let limit = month.limit - found.len();
         let width = (limit.saturating_mul(done) / found.len().max(1)).saturating_add(2).min(most - done);
         let mut reads = Vec::new();
         for &pointer in &pointers[done..done + width] {
-            let (partition, from) = (bucket(&month.partition, pointer), start(pointer));
+            let partition = bucket(&month.partition, pointer);
+            let from = start(pointer);
             reads.push(read_partition(rows, Slice { partition, from, limit, ..month.clone() }));
         }
         for page in try_join_all(reads).await? {

@@ -35,9 +35,12 @@ fn busy() -> ListWriter {
 
 /// The keys of the list `all` in a range, read in pages.
 async fn keys(rows: &dyn Rows, (from, to): (Bytes, Option<Bytes>), limit: usize) -> Vec<Bytes> {
-    let (mut found, mut next) = (Vec::new(), Some(from));
+    let mut found = Vec::new();
+    let mut next = Some(from);
     while let Some(from) = next {
-        let (table, partition, to) = (Table::RecordIndex, index_partition("all", MONTH), to.clone());
+        let table = Table::RecordIndex;
+        let partition = index_partition("all", MONTH);
+        let to = to.clone();
         let slice = Slice { table, partition, from, to, limit, bytes: usize::MAX, reverse: false };
         let page = read(rows, slice).await.unwrap();
         assert!(page.rows.len() <= limit);
@@ -58,13 +61,15 @@ fn the_keys_of_a_pointer_and_its_bucket_never_change() {
         })
         .collect();
     let pointer = b"\xff\xff\xfe\x63\xe3\xb5\x0c\x80";
-    let (bucket, key) = ([&b"all\x002026-02\x00"[..], pointer].concat(), index_key(START.plus(5), &ID));
+    let bucket = [&b"all\x002026-02\x00"[..], pointer].concat();
+    let key = index_key(START.plus(5), &ID);
     assert_eq!(keys, [(&b"all\x002026-02"[..], &pointer[..]), (&bucket[..], &key[..])]);
 }
 
 #[test]
 fn a_busy_list_is_detected_among_many_rare_ones_which_get_no_pointers() {
-    let (writer, mut is_busy) = (ListWriter::default(), false);
+    let writer = ListWriter::default();
+    let mut is_busy = false;
     for number in 0..3 * TRACKED_LISTS {
         assert_eq!(writer.place([entry(&format!("contact#{number}"), START)]).len(), 1);
         is_busy = writer.place([entry("all", START)]).len() == 2;
@@ -83,13 +88,16 @@ fn a_list_that_is_quiet_on_every_day_gets_no_buckets() {
 
 #[tokio::test]
 async fn any_range_is_read_in_order_wherever_its_entries_are() {
-    let (rows, writer) = (store(), busy());
-    let (mut mutations, mut all) = (Vec::new(), BTreeSet::new());
+    let rows = store();
+    let writer = busy();
+    let mut mutations = Vec::new();
+    let mut all = BTreeSet::new();
     let times = (0..40).flat_map(|quarter| [0, 1, 9, BUCKET - 1].map(|ms| START.plus(quarter * BUCKET + ms)));
     for (at, number) in times.zip(0_u32..) {
         // Write each entry to the month's partition, to a bucket, or to both. The last quarter hours have no
         // bucket.
-        let (in_month, in_bucket) = (number % 3 != 0 || number >= 140, number % 3 != 1 && number < 140);
+        let in_month = number % 3 != 0 || number >= 140;
+        let in_bucket = number % 3 != 1 && number < 140;
         mutations.extend(in_month.then(|| entry("all", at)));
         mutations.extend(writer.place(in_bucket.then(|| entry("all", at))));
         all.insert(index_key(at, &ID));
@@ -112,7 +120,9 @@ async fn any_range_is_read_in_order_wherever_its_entries_are() {
 #[tokio::test]
 async fn a_busy_month_gets_tombstones_only_for_the_entries_that_it_holds() {
     let (rows, (month, clear)) = (store(), (index_partition("all", MONTH), index_partition("clear", MONTH)));
-    let (bucketed, both, quiet) = (START, START.plus(1), START.plus(BUCKET));
+    let bucketed = START;
+    let both = START.plus(1);
+    let quiet = START.plus(BUCKET);
     let mut mutations = busy().place([entry("all", bucketed), entry("all", both)]);
     mutations.extend([entry("all", both), entry("all", quiet)]);
     rows.write(Batch { mutations }).await.unwrap();
@@ -127,7 +137,8 @@ async fn a_busy_month_gets_tombstones_only_for_the_entries_that_it_holds() {
 
 #[tokio::test]
 async fn a_clear_text_list_gets_a_tombstone_only_if_it_has_the_entry() {
-    let (rows, clear) = (store(), index_partition("clear", MONTH));
+    let rows = store();
+    let clear = index_partition("clear", MONTH);
     rows.write(Batch { mutations: vec![entry("clear", START)] }).await.unwrap();
     for at in [START, START.plus(1)] {
         let lists = (index_partition("hashed", MONTH), Some(clear.clone()));

@@ -44,7 +44,8 @@ impl ListWriter {
     /// Replaces each entry of a busy list with a pointer and an entry in the bucket, in this order. Every
     /// write to `record_index` must be an entry of a monthly list; other mutations are returned unchanged.
     pub fn place(&self, mutations: impl IntoIterator<Item = Mutation>) -> Vec<Mutation> {
-        let (mut placed, threshold) = (Vec::new(), BUSY_AFTER >> self.halvings.load(Relaxed));
+        let mut placed = Vec::new();
+        let threshold = BUSY_AFTER >> self.halvings.load(Relaxed);
         for mut mutation in mutations {
             if let Mutation::Put { table: Table::RecordIndex, partition, clustering, .. } = &mut mutation
                 && self.count((partition.clone(), !u64::from_be_bytes(pointer(clustering)) / DAY)) > threshold

@@ -10,7 +10,8 @@ impl ReadError {
     /// The error for such a row. It names the row as CQL does.
     #[must_use]
     pub fn damaged(table: Table, partition: &[u8], clustering: &[u8]) -> Self {
-        let (partition, clustering) = (Bytes::copy_from_slice(partition), Bytes::copy_from_slice(clustering));
+        let partition = Bytes::copy_from_slice(partition);
+        let clustering = Bytes::copy_from_slice(clustering);
         Self(format!("{DAMAGED}: table {}, partition 0x{partition:x}, key 0x{clustering:x}", table.name()))
     }
 
@@ -32,7 +33,8 @@ pub(crate) async fn read_past_damage(
     read: impl Fn(Slice) -> Pending<Result<Page, ReadError>>,
     mut slice: Slice,
 ) -> Result<Page, ReadError> {
-    let (mut rows, limit) = (Vec::new(), slice.limit);
+    let mut rows = Vec::new();
+    let limit = slice.limit;
     while rows.len() < limit {
         slice.limit = limit - rows.len();
         let (page, damaged) = match read(slice.clone()).await {

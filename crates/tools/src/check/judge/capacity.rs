@@ -20,7 +20,9 @@ pub(super) fn judge(run: &Run, findings: &mut Findings) {
             ends.push(std::cmp::Reverse(new.until));
             if ends.len() > new.agent_capacity as usize {
                 let session = run.sessions.get(&new.session).map_or("?", |session| &session.id);
-                let (name, count, limit) = (run.name(*actor), ends.len(), new.agent_capacity);
+                let name = run.name(*actor);
+                let count = ends.len();
+                let limit = new.agent_capacity;
                 findings.add(Kind::Overloaded, || {
                     format!(
                         "{name} had {count} conversations and a capacity of {limit} when session {session} \

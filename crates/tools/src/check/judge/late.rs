@@ -17,11 +17,13 @@ pub(super) fn judge(run: &Run, most: Micros, findings: &mut Findings) {
         let widest = whole.filter(|view| view.whole.is_some()).max_by_key(|view| view.events.len());
         let Some(view) = widest else { continue };
         for (place, due) in &view.due {
-            let (event, came) = (&view.events[*place as usize], answer(run, view, *place));
+            let event = &view.events[*place as usize];
+            let came = answer(run, view, *place);
             // A timer that never fired is late only if the run continued past its deadline.
             let late = came.unwrap_or(run.ended).saturating_sub(*due);
             if late > most {
-                let (id, kind) = (&session.id, &run.kinds[event.content.kind as usize]);
+                let id = &session.id;
+                let kind = &run.kinds[event.content.kind as usize];
                 let ms = late / 1_000;
                 findings.add(Kind::Late, || {
                     format!(

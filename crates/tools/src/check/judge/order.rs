@@ -47,7 +47,8 @@ impl Sender<'_> {
         // been stored.
         let on_socket = self.sent.get(&attempt.connection).copied().unwrap_or(0);
         if attempt.number == 1 && seq < self.acked.max(on_socket) {
-            let (message, floor) = (&self.run.messages[attempt.message as usize], self.acked.max(on_socket));
+            let message = &self.run.messages[attempt.message as usize];
+            let floor = self.acked.max(on_socket);
             findings.add(Kind::Reordered, || {
                 format!(
                     "{}: stored at seq {seq}, before an earlier message at {floor}",

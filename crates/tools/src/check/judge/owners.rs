@@ -6,7 +6,8 @@ use crate::check::model::Run;
 /// Checks every observed epoch.
 pub(super) fn judge(run: &Run, findings: &mut Findings) {
     for ((shard, epoch), names) in run.owners.iter().filter(|(_, names)| names.len() > 1) {
-        let (generation, counter) = (epoch >> 32, epoch & u64::from(u32::MAX));
+        let generation = epoch >> 32;
+        let counter = epoch & u64::from(u32::MAX);
         findings.add(Kind::TwoOwners, || {
             format!("shard {shard} in epoch {generation}.{counter}: {}", names.join(" and "))
         });

@@ -146,13 +146,13 @@ fn report_unsent(session: &Session, findings: &mut Findings) {
         .filter(|event| matches!(event.content.message, Named::Typed(_)))
         .map(|event| event.content.by)
         .collect();
-    let mut told = HashSet::new();
+    let mut reported = HashSet::new();
     for event in views().flat_map(|view| &view.events) {
         let typed = matches!(event.content.message, Named::Typed(_));
         if event.content.kind == MESSAGE
             && !typed
             && ours.contains(&event.content.by)
-            && told.insert(event.seq)
+            && reported.insert(event.seq)
         {
             findings.add(Kind::Duplicated, || {
                 format!("session {} seq {}: a message that no client in this run sent", session.id, event.seq)

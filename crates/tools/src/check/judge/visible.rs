@@ -24,7 +24,8 @@ pub(super) fn judge(run: &Run, findings: &mut Findings) {
             }
             let shown = presence.live.iter().chain(&presence.view.events);
             for seen in shown.filter(|seen| seen.staff_only || is_typed_aside(seen)) {
-                let (id, reader) = (&session.id, run.name(*actor));
+                let id = &session.id;
+                let reader = run.name(*actor);
                 findings.add(Kind::Exposed, || {
                     format!("session {id} seq {}: staff-only, but delivered to {reader}", seen.seq)
                 });

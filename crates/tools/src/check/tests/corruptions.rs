@@ -156,7 +156,8 @@ fn store_twice(lines: &mut Vec<Line<'static>>, s: u32, id: &str) {
 fn show_late(lines: &mut Vec<Line<'static>>, s: u32, id: &str) {
     let first = shown(lines, s, id);
     let Line::Event(event) = &lines[first] else { unreachable!() };
-    let (a, c) = (event.a, event.c);
+    let a = event.a;
+    let c = event.c;
     let later = lines[first + 1..].iter().position(|l| matches!(l, Line::Event(e) if (e.a, e.c) == (a, c)));
     match later {
         Some(later) => lines.swap(first, first + 1 + later),

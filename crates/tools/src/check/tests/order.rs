@@ -16,7 +16,9 @@ fn history(did: &[SenderStep], stored_seqs: &[&'static str]) -> Vec<Line<'static
     ];
     let seq = |id: &str| stored_seqs.iter().position(|stand| *stand == id).expect("unknown id") as u64 + 1;
     for (t, &(what, id, n, c)) in (1..).zip(did) {
-        let (a, s, m) = (1, 1, id.into());
+        let a = 1;
+        let s = 1;
+        let m = id.into();
         lines.push(match what {
             "send" => {
                 Line::Send(Send { a, s, m, n, c, i: t, b: t, h: digest(id), k: None, x: None, v: false })

@@ -78,7 +78,9 @@ impl World {
         let socket = &mut self.talks[talk].sockets[usize::from(!customer)];
         socket.0 = self.connections;
         let from = socket.1 as u64;
-        let (a, s, c) = (actor(talk, customer), talk as u32 + 1, self.connections);
+        let a = actor(talk, customer);
+        let s = talk as u32 + 1;
+        let c = self.connections;
         self.lines.push(Line::Listen(Listen { a, s, c, from, b: 0 }));
         self.show(talk, customer);
     }
@@ -113,7 +115,8 @@ impl World {
     fn way(&mut self, talk: usize, customer: bool, way: Way) {
         let typed = self.talks[talk].typed;
         self.talks[talk].typed += 1;
-        let (id, text) = (format!("t{typed}"), format!("text {typed} of {talk}, \"quoted\" שלום"));
+        let id = format!("t{typed}");
+        let text = format!("text {typed} of {talk}, \"quoted\" שלום");
         self.send(talk, customer, (&id, &text), 1);
         let mut attempt = 1;
         if way == Way::Repeated {
@@ -127,7 +130,8 @@ impl World {
             Outcome::Ack(self.event(talk, "message", 2 - u32::from(customer), Some((&id, &text))))
         };
         self.clock += 300;
-        let (a, s) = (actor(talk, customer), talk as u32 + 1);
+        let a = actor(talk, customer);
+        let s = talk as u32 + 1;
         let answer = Answer { a, s, m: id.into(), n: attempt, e: self.clock, r: outcome };
         self.lines.push(Line::Answer(answer));
         self.show(talk, true);

@@ -75,7 +75,8 @@ impl Node {
     /// Kills the process, if any, and starts another on new ports.
     pub async fn restart(&mut self) -> Result<()> {
         self.kill();
-        let (file, log) = (self.directory.join("data/addresses.json"), self.directory.join("log"));
+        let file = self.directory.join("data/addresses.json");
+        let log = self.directory.join("log");
         let _ = fs::remove_file(&file);
         let mut command = Command::new(std::env::current_exe()?);
         // No variable and no holdfast.toml of an installation may reach it.
@@ -121,7 +122,8 @@ impl Node {
 
 async fn send(request: RequestBuilder) -> Result<Value> {
     let response = request.send().await?;
-    let (status, path) = (response.status(), response.url().path().to_owned());
+    let status = response.status();
+    let path = response.url().path().to_owned();
     let text = response.text().await?;
     ensure!(status.is_success(), "the temporary node rejected {path}: {text}");
     Ok(if text.is_empty() { Value::Null } else { serde_json::from_str(&text)? })

@@ -127,7 +127,8 @@ impl Proxy {
     async fn relay(self, mut client: TcpStream, number: u64) {
         let Ok(mut node) = TcpStream::connect(self.get(|state| state.node.clone())).await else { return };
         let _ = (client.set_nodelay(true), node.set_nodelay(true));
-        let ((from_client, to_client), (from_node, to_node)) = (client.split(), node.split());
+        let (from_client, to_client) = client.split();
+        let (from_node, to_node) = node.split();
         let is_muted = AtomicBool::new(false);
         tokio::select! {
             biased;

@@ -62,7 +62,8 @@ impl Nodes {
 
     async fn send(&self, request: reqwest::RequestBuilder) -> Result<String> {
         let response = request.bearer_auth(self.key.expose_secret()).send().await?;
-        let (status, text) = (response.status(), response.text().await?);
+        let status = response.status();
+        let text = response.text().await?;
         if status.is_success() {
             return Ok(text);
         }

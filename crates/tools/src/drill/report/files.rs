@@ -48,7 +48,8 @@ pub async fn replace<T>(history: &Path, start: impl Future<Output = anyhow::Resu
 
 /// The checksum as `sha256sum` prints it.
 pub fn sha256(file: &Path) -> Result<String> {
-    let (mut reader, mut digest) = (BufReader::new(std::fs::File::open(file)?), Context::new(&SHA256));
+    let mut reader = BufReader::new(std::fs::File::open(file)?);
+    let mut digest = Context::new(&SHA256);
     while !reader.fill_buf()?.is_empty() {
         digest.update(reader.buffer());
         reader.consume(reader.buffer().len());
@@ -65,10 +66,12 @@ mod tests {
         let root = tempfile::tempdir().unwrap();
         let run = |second| prepare(root.path(), Some(2), jiff::Timestamp::constant(second, 0)).unwrap();
         let other = prepare(&root.path().join("drill-notes"), None, jiff::Timestamp::MIN).unwrap();
-        let (first, second) = (run(1), run(2));
+        let first = run(1);
+        let second = run(2);
         std::fs::write(first.join("report.html"), "").unwrap();
         std::fs::write(second.join("report.html"), "abc").unwrap();
-        let (unfinished, last) = (run(3), run(4));
+        let unfinished = run(3);
+        let last = run(4);
         assert!(other.exists() && !first.exists() && !unfinished.exists() && last.exists());
         assert!(sha256(&second.join("report.html")).unwrap().starts_with("ba7816bf8f01cfea"));
     }

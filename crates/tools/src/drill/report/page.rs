@@ -68,7 +68,8 @@ fn rounds(page: &mut String, report: &Report) {
          requests<th>recovery ms<th>failover phases on the slowest node, ms\n",
     );
     for measured in &report.rounds {
-        let (round, [baseline, affected, others]) = (&measured.round, measured.pauses());
+        let round = &measured.round;
+        let [baseline, affected, others] = measured.pauses();
         let steps: Vec<String> = round.steps.iter().map(|(step, ms)| format!("{step} {ms:.0}")).collect();
         let _ = writeln!(
             page,

@@ -107,7 +107,8 @@ pub fn scenario(report: &Report, scenario: Scenario) -> Vec<String> {
     let source = if report.most.is_some() { "set by the operator" } else { "Holdfast's default" };
     let mut lines =
         vec![format!("Objective ({source}): every message arrives once and in order{objectives}.")];
-    let (baseline, limit) = (report.baseline(scenario), report.baseline_limit());
+    let baseline = report.baseline(scenario);
+    let limit = report.baseline_limit();
     lines.push(if baseline.is_finite() {
         let health = if report.is_healthy(scenario) { "healthy (at most" } else { "unhealthy (above" };
         format!(
@@ -119,7 +120,8 @@ pub fn scenario(report: &Report, scenario: Scenario) -> Vec<String> {
     for measured in report.rounds.iter().filter(|measured| measured.round.scenario == scenario) {
         let round = &measured.round;
         let target = if round.victims.is_empty() { "no node".to_owned() } else { round.victims.join(", ") };
-        let (number, seconds) = (round.number, after(measured) / 1e3);
+        let number = round.number;
+        let seconds = after(measured) / 1e3;
         lines.push(format!(
             "Round {number} targeted {target}. All nodes were in service after {seconds:.1} s."
         ));

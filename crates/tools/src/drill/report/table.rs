@@ -56,7 +56,8 @@ pub fn summary(report: &Report) -> String {
 }
 
 fn line(text: &mut String, measured: &Measured) {
-    let (round, [baseline, affected, others]) = (&measured.round, measured.pauses());
+    let round = &measured.round;
+    let [baseline, affected, others] = measured.pauses();
     let _ = writeln!(
         text,
         "{:<12} {:>3}  {:<18} {:>14} {:>18} {:>18} {:>7} {:>11.0}",

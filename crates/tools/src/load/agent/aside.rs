@@ -35,7 +35,8 @@ impl StaffMessage {
     pub fn new(run: &Run, may_say: bool, (number, session): (usize, u32)) -> Self {
         let says = may_say && number.is_multiple_of(LOAD_ASIDE_EVERY);
         let text = if run.options.strew { among(TEXT, number) } else { TEXT.to_owned() };
-        let (state, masked) = (if says { State::Due(0) } else { State::Over }, masked(run, &text));
+        let state = if says { State::Due(0) } else { State::Over };
+        let masked = masked(run, &text);
         Self { session, attempts: 0, state, text, masked }
     }
 
@@ -74,7 +75,10 @@ impl StaffMessage {
         self.attempts += 1;
         self.state = State::Sent(now);
         let name = name(log);
-        let (a, s, n, h) = (log.number(), self.session, self.attempts, digest(&self.text));
+        let a = log.number();
+        let s = self.session;
+        let n = self.attempts;
+        let h = digest(&self.text);
         log.write(&Line::Send(Send {
             a,
             s,
@@ -126,7 +130,10 @@ impl StaffMessage {
     fn answer(&self, log: &mut ActorLog, r: Outcome<'_>, e: Micros) {
         // Ignore a duplicate response.
         if matches!(self.state, State::Sent(_)) {
-            let (a, s, n, m) = (log.number(), self.session, self.attempts, name(log).into());
+            let a = log.number();
+            let s = self.session;
+            let n = self.attempts;
+            let m = name(log).into();
             log.write(&Line::Answer(Answer { a, s, m, n, e, r }));
         }
     }

@@ -115,7 +115,8 @@ impl Chat {
     /// still had the conversation.
     pub fn note_end(&mut self, log: &mut ActorLog, (agent_capacity, until): (Option<u32>, Micros)) {
         if let (Some(from), Some(k)) = (self.assigned_since.take(), agent_capacity) {
-            let (a, s) = (log.number(), self.part.session());
+            let a = log.number();
+            let s = self.part.session();
             log.write(&Line::Assignment(Assignment { a, s, from, until, k }));
         }
     }
@@ -133,7 +134,8 @@ impl Chat {
                 return Some(at);
             }
             self.answer_at = None;
-            let (reservation, session) = (&self.reservation, &self.id);
+            let reservation = &self.reservation;
+            let session = &self.id;
             let op = Op::Accept { id: reservation, reservation, session };
             link.write(json(&op));
         }
@@ -151,7 +153,7 @@ impl Chat {
             self.note_end(log, (agent_capacity, now));
             // Publish the script's position first, because the next agent may join before the response
             // arrives.
-            let _ = run.talks[self.number].handed.set(self.part.said());
+            let _ = run.talks[self.number].handed.set(self.part.script_position());
             let op = Op::Transfer { session: &self.id, id: TRANSFER, queue: &self.queue };
             link.write(json(&op));
         }

@@ -69,7 +69,8 @@ impl Desk {
     pub fn new(run: &Arc<Run>, index: usize, token: String) -> Self {
         let name = format!("agent {}", run.options.agents[index].agent);
         let log = run.history.actor(&name, Side::Agent);
-        let (chats, wakes) = (HashMap::new(), BinaryHeap::new());
+        let chats = HashMap::new();
+        let wakes = BinaryHeap::new();
         Self {
             run: Arc::clone(run),
             index,
@@ -89,7 +90,9 @@ impl Desk {
     /// Runs until the end of the run. Returns the log and the latest token, for reading the transcripts.
     pub async fn work(mut self) -> Result<(ActorLog, String)> {
         let run = Arc::clone(&self.run);
-        let (mut wait, mut attempt, mut second) = (LOAD_RECONNECT_WAIT, 0, None);
+        let mut wait = LOAD_RECONNECT_WAIT;
+        let mut attempt = 0;
+        let mut second = None;
         self.agent_capacity = run.agent_capacity(&self.token, self.index).await;
         while !run.over.is_cancelled() {
             let connected = match second.take() {
@@ -151,7 +154,9 @@ impl Desk {
     }
 
     fn connect(&self, attempt: usize) -> Connecting<SocketLink> {
-        let (run, index, token) = (Arc::clone(&self.run), self.index, self.token.clone());
+        let run = Arc::clone(&self.run);
+        let index = self.index;
+        let token = self.token.clone();
         let watches = self.chats.values().filter(|chat| chat.part.open).count();
         Box::pin(async move {
             let base = run.url(&run.options.staff_urls, index, attempt);
@@ -340,7 +345,8 @@ impl Desk {
 
     /// Accepts an offer of this run, and declines those left by earlier runs.
     fn offered(&mut self, link: &mut SocketLink, offer: &Offer<'_>) {
-        let (reservation, id) = (offer.reservation.0.as_ref(), offer.session.0.as_ref());
+        let reservation = offer.reservation.0.as_ref();
+        let id = offer.session.0.as_ref();
         let number = offer.nick.as_ref().and_then(|nick| self.run.number(&nick.0));
         let (Some(number), Some(session)) = (number, SessionId::parse(id)) else {
             return link.write(json(&Op::Decline { reservation, session: id }));
@@ -348,7 +354,8 @@ impl Desk {
         // A transferred conversation may be offered back before the transfer is acknowledged.
         self.chats
             .retain(|of, chat| *of != session || !chat.is_transferring() || chat.reservation == reservation);
-        let (run, answer_at) = (&self.run, self.run.now() + self.run.hesitation());
+        let run = &self.run;
+        let answer_at = self.run.now() + self.run.hesitation();
         let chat = self.chats.entry(session).or_insert_with(|| Chat::new(run, id, number));
         // The server streams an accepted session automatically. A repeated offer is accepted again with the
         // same id.

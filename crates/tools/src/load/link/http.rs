@@ -138,7 +138,8 @@ impl Shared {
         let id = serde_json::from_str::<Id<'_>>(&body).map(|body| body.id.to_owned()).ok()?;
         let request = self.run.http.post(format!("{}/{what}", self.session)).bearer_auth(&self.token);
         let answer = request.header("content-type", "application/json").body(body).send().await.ok()?;
-        let (good, status) = (answer.status().is_success(), answer.status().as_u16());
+        let good = answer.status().is_success();
+        let status = answer.status().as_u16();
         let text = answer.text().await.ok()?;
         let fields = text.trim().strip_prefix('{').unwrap_or("}");
         let comma = if fields.trim_start().starts_with('}') { "" } else { "," };
@@ -182,7 +183,8 @@ impl Shared {
         if let Some(end) = ended(answer.status().as_u16()) {
             return end;
         }
-        let (mut buffer, mut name) = (Vec::new(), String::new());
+        let mut buffer = Vec::new();
+        let mut name = String::new();
         while let Ok(Some(chunk)) = answer.chunk().await {
             buffer.extend_from_slice(&chunk);
             let whole = buffer.iter().rposition(|&byte| byte == b'\n').map_or(0, |at| at + 1);

@@ -101,7 +101,8 @@ impl<C: Connection> Monitor<C> {
     /// Waits for a frame, for at most `wait`. A client without pending requests sends a ping after receiving
     /// nothing for `idle`.
     pub async fn next(&mut self, link: &mut C, wait: Duration, idle: Duration) -> Turn<C> {
-        let (now, idle) = (self.run.now(), micros(idle));
+        let now = self.run.now();
+        let idle = micros(idle);
         for _ in 0..link.take_writes() {
             self.watchdog.written(now);
         }

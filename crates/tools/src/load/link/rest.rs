@@ -57,7 +57,7 @@ impl Run {
         ensure!(
             answer.status == 201 || answer.status == 200,
             "session creation was rejected: {}",
-            answer.says()
+            answer.describe()
         );
         Ok(serde_json::from_str(&answer.body)?)
     }
@@ -70,7 +70,7 @@ impl Run {
                 self.http.post(format!("{base}/v1/sign-in")).json(&body)
             })
             .await?;
-        ensure!(answer.status == 200, "agent {} cannot sign in: {}", who.agent, answer.says());
+        ensure!(answer.status == 200, "agent {} cannot sign in: {}", who.agent, answer.describe());
         Ok(serde_json::from_str::<SignedIn>(&answer.body)?.token)
     }
 
@@ -88,7 +88,7 @@ impl Run {
             |base: &str| self.http.post(format!("{base}/v1/agents/me/state")).bearer_auth(token).json(&body);
         match self.until_answered(&self.options.staff_urls, index, set).await {
             Ok(answer) if answer.status < 300 => {}
-            Ok(answer) => self.counts.refused("an agent's status", &answer.says()),
+            Ok(answer) => self.counts.refused("an agent's status", &answer.describe()),
             Err(error) => self.counts.refused("an agent's status", &error.to_string()),
         }
     }
@@ -99,7 +99,7 @@ impl Run {
             let read = |base: &str| self.http.get(format!("{base}{path}")).bearer_auth(token);
             match self.until_answered(urls, 0, read).await {
                 Ok(answer) if answer.status == 200 => return Some(answer.body),
-                Ok(answer) => self.counts.refused("a transcript", &answer.says()),
+                Ok(answer) => self.counts.refused("a transcript", &answer.describe()),
                 Err(_) => {}
             }
         }
@@ -124,7 +124,7 @@ impl Run {
                     Ok(body) if !matches!(status, 429 | 500 | 502..=504) => {
                         return Ok(Answer { status, body });
                     }
-                    Ok(body) => self.counts.refused("a request", &Answer { status, body }.says()),
+                    Ok(body) => self.counts.refused("a request", &Answer { status, body }.describe()),
                     Err(_) => {}
                 }
             }
@@ -140,7 +140,7 @@ impl Run {
 
 impl Answer {
     /// The status and error for diagnostics. It omits the rest of the body, which may hold chat text.
-    pub fn says(&self) -> String {
+    pub fn describe(&self) -> String {
         #[derive(Default, Deserialize)]
         #[serde(default)]
         struct Problem {

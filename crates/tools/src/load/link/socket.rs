@@ -44,7 +44,8 @@ impl SocketLink {
 
     async fn open(base: &str, path: &str, token: &str) -> Result<WebSocketStream<TcpStream>, Refusal> {
         let url = reqwest::Url::parse(base).map_err(|_| Refusal::Temporary)?;
-        let (host, port) = (url.host_str().unwrap_or_default(), url.port_or_known_default().unwrap_or(80));
+        let host = url.host_str().unwrap_or_default();
+        let port = url.port_or_known_default().unwrap_or(80);
         let host = host.trim_start_matches('[').trim_end_matches(']');
         let Ok(tcp) = TcpStream::connect((host, port)).await else { return Err(Refusal::Temporary) };
         // Nagle's algorithm would delay small frames. Failing to disable it only adds latency.

@@ -184,7 +184,7 @@ impl Inner {
     }
 
     /// Makes a session available to any agent again.
-    fn offers_anew(&self, session: &str) {
+    fn offer_again(&self, session: &str) {
         let mut world = self.world.lock();
         let session = world.sessions.get_mut(session).expect("the session exists");
         session.ids.remove("join");
@@ -212,7 +212,9 @@ impl Inner {
         if hit(self.faults.lose_send_every) {
             return Fate::Gone;
         }
-        let (id, text, audience) = (&body["id"], &body["text"], &body["audience"]);
+        let id = &body["id"];
+        let text = &body["text"];
+        let audience = &body["audience"];
         let event = json!({"type": "message", "by": by, "id": id, "text": text, "audience": audience});
         let seq = self.add(session, event);
         match (hit(self.faults.lose_answer_every), hit(self.faults.busy_every)) {
@@ -344,11 +346,11 @@ async fn serve(
 ) {
     server.sockets.fetch_add(1, Ordering::Relaxed);
     let mut changed = server.changed.subscribe();
-    let mut told = HashSet::new();
+    let mut announced = HashSet::new();
     let mut waiting = VecDeque::new();
     loop {
         if let Some(agent) = agent {
-            for offer in offers(server, agent, &mut told) {
+            for offer in offers(server, agent, &mut announced) {
                 let _ = socket.send(Message::text(offer.to_string())).await;
             }
         }
@@ -403,12 +405,12 @@ async fn hang_up(socket: &mut WebSocket) {
 }
 
 /// The offers for this agent that have not been sent on this socket yet.
-fn offers(server: &Server, agent: &str, told: &mut HashSet<String>) -> Vec<Value> {
+fn offers(server: &Server, agent: &str, announced: &mut HashSet<String>) -> Vec<Value> {
     let mut world = server.world.lock();
     let waiting = world.sessions.iter_mut().filter(|(id, session)| {
         !session.ids.contains_key("join")
             && session.offered.as_deref().is_none_or(|other| other == agent)
-            && told.insert((*id).clone())
+            && announced.insert((*id).clone())
     });
     let offer = |(id, session): (&String, &mut Session)| {
         session.offered = Some(agent.to_owned());
@@ -458,7 +460,7 @@ fn operate(
             let is_new = server.counts(&session, "transferred") == 0;
             let seq = server.add(&session, json!({"type": "transferred", "id": "transfer"}));
             if is_new {
-                server.offers_anew(&session);
+                server.offer_again(&session);
             }
             ack(seq)
         }

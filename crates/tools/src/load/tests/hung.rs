@@ -28,8 +28,10 @@ impl Proxy {
     async fn start(node: &str) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
-        let (accepted, (hangs_below, limit)) = (Arc::new(AtomicU64::new(0)), watch::channel(0));
-        let (node, count) = (node.trim_start_matches("http://").to_owned(), Arc::clone(&accepted));
+        let accepted = Arc::new(AtomicU64::new(0));
+        let (hangs_below, limit) = watch::channel(0);
+        let node = node.trim_start_matches("http://").to_owned();
+        let count = Arc::clone(&accepted);
         Clock::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
                 Clock::spawn(forward(client, node.clone(), count.fetch_add(1, Relaxed), limit.clone()));

@@ -100,7 +100,8 @@ fn the_delay_has_a_ceiling() {
 
 #[test]
 fn a_flapping_connection_stays_within_the_budget() {
-    let (mut watchdog, mut seconds) = (Watchdog::new(0.0), 0);
+    let mut watchdog = Watchdog::new(0.0);
+    let mut seconds = 0;
     for at in (0..60).map(|n| n * 1_000) {
         seconds +=
             round_trip(&mut watchdog, at, 700).iter().filter(|(_, action)| *action == OpenSecond).count();

@@ -77,7 +77,8 @@ impl ClusterAdmin for RaftAdmin {
     }
 
     fn act(&self, act: Act, node: &str) -> Wait<Result<bool, Unable>> {
-        let (admin, node) = (self.clone(), NodeName::from(node));
+        let admin = self.clone();
+        let node = NodeName::from(node);
         Box::pin(async move {
             let map = admin.cluster.map().map.clone();
             match act {
@@ -111,7 +112,8 @@ impl RaftAdmin {
     }
 
     async fn remove(&self, node: &NodeName) -> Result<bool, Unable> {
-        let (map, status) = (self.cluster.map().map.clone(), self.cluster.status());
+        let map = self.cluster.map().map.clone();
+        let status = self.cluster.status();
         let is_member = status.voters.contains(node) || status.learners.contains(node);
         let removal = plan::remove(&map, (self.cluster.name(), node), is_member)?;
         if let Some(incarnation) = removal.fence {

@@ -30,7 +30,8 @@ impl Fixture {
     }
 
     fn join(&mut self, name: &str) {
-        let (addresses, nonce) = (Addresses::default(), Nonce(u128::from(self.1)));
+        let addresses = Addresses::default();
+        let nonce = Nonce(u128::from(self.1));
         self.apply(Command::Join(Join { node: name.into(), addresses, zone: "z".into(), level: 1, nonce }));
     }
 
@@ -90,7 +91,8 @@ fn an_undrained_node_rejoins_as_a_new_incarnation() {
 #[test]
 fn only_a_stopped_node_can_be_removed() {
     let mut fixture = Fixture::new();
-    let (a, c) = (NodeName::from("a"), NodeName::from("c"));
+    let a = NodeName::from("a");
+    let c = NodeName::from("c");
     assert!(is_rejected(plan::remove(&fixture.0, (&a, &c), true)), "a running node cannot be removed");
     let incarnation = fixture.incarnation("c");
     fixture.apply(Command::Drain { incarnation });
@@ -112,7 +114,8 @@ fn only_a_stopped_node_can_be_removed() {
 fn the_report_reflects_the_map_and_raft_status() {
     let mut fixture = Fixture::new();
     let shard = fixture.0.holding(Shard(3)).expect("shard 3 should exist");
-    let (by, to) = (fixture.incarnation("a"), fixture.incarnation("b"));
+    let by = fixture.incarnation("a");
+    let to = fixture.incarnation("b");
     fixture.apply(Command::Release { shard: Shard(3), epoch: shard.epoch, by, to: Some(to) });
     fixture.evict("c");
     let status = Status {

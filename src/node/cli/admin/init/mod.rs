@@ -183,7 +183,8 @@ fn phone_region(options: &Init) -> anyhow::Result<Option<String>> {
         .into_iter()
         .find_map(|name| region(std::env::var(name).ok()?.split(['_', '.', '@']).nth(1)?).ok());
     loop {
-        let (shown, mut typed) = (suggested.as_deref().unwrap_or("none"), String::new());
+        let shown = suggested.as_deref().unwrap_or("none");
+        let mut typed = String::new();
         eprint!("Country of your customers' phone numbers, such as DE, or none [{shown}]: ");
         std::io::stdin().read_line(&mut typed)?;
         match (typed.trim(), region(&typed)) {

@@ -177,7 +177,8 @@ fn convert_chats(options: &Chats) -> Result<Report, ConvertError> {
 }
 
 fn detect_type(name: &str, path: &Path) -> io::Result<&'static str> {
-    let (mut file, mut detector) = (BufReader::new(File::open(path)?), Detector::default());
+    let mut file = BufReader::new(File::open(path)?);
+    let mut detector = Detector::default();
     while !detector.has_enough() && !file.fill_buf()?.is_empty() {
         detector.push(file.buffer());
         file.consume(file.buffer().len());

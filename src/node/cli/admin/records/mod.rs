@@ -133,7 +133,8 @@ impl Export {
             let invalid = || Wrong(format!("--{name} must be a day such as 2026-03-01, or an RFC 3339 time"));
             text.as_deref().map(|text| parse(text).map(|at| at.0).ok_or_else(invalid)).transpose()
         };
-        let (from, to) = (parse("from", &self.from, time::parse)?, parse("to", &self.to, time::parse_end)?);
+        let from = parse("from", &self.from, time::parse)?;
+        let to = parse("to", &self.to, time::parse_end)?;
         if from.zip(to).is_some_and(|(from, to)| to <= from) {
             return Err(Wrong("--to must not be before --from".to_owned()));
         }
@@ -142,7 +143,8 @@ impl Export {
 }
 
 async fn export(options: &Export) -> anyhow::Result<Exit> {
-    let (filter, directory) = (options.filter()?, options.directory.as_path());
+    let filter = options.filter()?;
+    let directory = options.directory.as_path();
     let run = Run::start(&options.node, Action::Export, false).await?;
     let origin = Origin::Exported { store: run.store().to_owned(), filter: filter.clone() };
     let open = if options.resume { ArchiveWriter::resume } else { ArchiveWriter::create };

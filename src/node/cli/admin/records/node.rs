@@ -42,7 +42,8 @@ impl Run {
     /// A node that cannot be reached at the start is an error at once.
     pub async fn start(remote: &Remote, action: Action, mask: bool) -> anyhow::Result<Self> {
         let node = Node::for_downloads(&remote.ops, remote.key_file.as_deref())?;
-        let (path, request) = (format!("{RECORDS}/runs"), NewRecordsRun { action });
+        let path = format!("{RECORDS}/runs");
+        let request = NewRecordsRun { action };
         let is_waiting = |error: &anyhow::Error| error.is::<ErrorResponse>() && is_temporary(error);
         let started = with_retries(is_waiting, || node.post(&path, &request)).await?;
         Ok(Self { node, started, mask, checks_files: false })
@@ -72,8 +73,8 @@ impl Run {
         let mut response =
             self.node.send(self.request(Method::GET, &format!("files/{session}/{file}"), &[])).await?;
         let cannot = || format!("cannot write {}", to.display());
-        let (mut out, mut hash) =
-            (File::create(to).with_context(cannot)?, digest::Context::new(&digest::SHA256));
+        let mut out = File::create(to).with_context(cannot)?;
+        let mut hash = digest::Context::new(&digest::SHA256);
         while let Some(chunk) = response.chunk().await? {
             hash.update(&chunk);
             out.write_all(&chunk).with_context(cannot)?;

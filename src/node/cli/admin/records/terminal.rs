@@ -27,7 +27,9 @@ impl Terminal {
     /// Advances the bar, or prints a line if one is due.
     pub fn add(&self, count: u64) {
         self.bar.inc(count);
-        let (done, elapsed, logged) = (self.bar.position(), self.bar.elapsed(), self.logged.get());
+        let done = self.bar.position();
+        let elapsed = self.bar.elapsed();
+        let logged = self.logged.get();
         let is_due = elapsed >= logged + LINE_EVERY || (logged.is_zero() && done >= FIRST_LINE_AT);
         if is_due && self.bar.is_hidden() {
             self.logged.set(elapsed);

@@ -70,7 +70,8 @@ impl Backup {
 pub(super) async fn reconcile(settings: &Settings, reconciler: &Reconciler<'_>) -> anyhow::Result<()> {
     const FAILED: &str = "cannot reconcile the backup; run this again when every Cassandra server is up";
     let options = options(settings);
-    let (session, mut journals) = (connect::upkeep(&options).await?, BTreeSet::new());
+    let session = connect::upkeep(&options).await?;
+    let mut journals = BTreeSet::new();
     let width = i64::MAX / (RANGES / 2) + 1;
     for (table, key) in [(Table::Heads, "journal"), (Table::Journal, "segment")] {
         let name = format!("{}.{}", options.keyspace, table.name());

@@ -189,7 +189,8 @@ fn compact(settings: &Settings) -> anyhow::Result<Exit> {
         Err(error @ CompactError::NoStore(_)) => return Err(Wrong(error.to_string()).into()),
         other => other?,
     };
-    let (before, after) = (HumanBytes(bytes_before), HumanBytes(bytes_after));
+    let before = HumanBytes(bytes_before);
+    let after = HumanBytes(bytes_after);
     println!("Compacted the store: {rows} rows, {before} before and {after} now.");
     Ok(Exit::Stopped)
 }

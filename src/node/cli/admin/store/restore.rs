@@ -145,7 +145,8 @@ impl Restore {
                  command with the complete log or with --without-log",
             )?;
         }
-        let (now, has_log) = (Real::start().now(), location.is_some());
+        let now = Real::start().now();
+        let has_log = location.is_some();
         match drop_lost_articles(rows, now.0).await {
             Ok(0) => {}
             Ok(count) => {

@@ -20,9 +20,10 @@ struct Erasures {
 
 pub(super) async fn run(node: &Remote, repair: bool) -> anyhow::Result<Exit> {
     use StoredCondition::{AfterBackup, Damaged, Erased, Intact, Remnants, Repaired, Unconfirmed};
-    let (node, bar) = (Node::of(node)?, progress(None, "conversations"));
-    let (mut counts, mut request) =
-        (BTreeMap::<StoredCondition, u64>::new(), StoreVerification { cursor: None, repair });
+    let node = Node::of(node)?;
+    let bar = progress(None, "conversations");
+    let mut counts = BTreeMap::<StoredCondition, u64>::new();
+    let mut request = StoreVerification { cursor: None, repair };
     loop {
         let page: VerifiedPage =
             with_retries(is_temporary, || node.post("/v1/admin/store/verifications", &request)).await?;

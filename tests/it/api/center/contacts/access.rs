@@ -44,7 +44,9 @@ async fn each_route_checks_the_role_and_the_unit() {
     let chat = customer(&node, "support", json!({"email": "cleo@example.com"})).await;
     let contact = contact_of(&staff, &chat.session).await;
     let second = create(&staff, "second@example.com", json!({})).await;
-    let (reads, writes, plain) = (reads(&contact), writes(&contact, &second), ("", "1"));
+    let reads = reads(&contact);
+    let writes = writes(&contact, &second);
+    let plain = ("", "1");
     let of_session = [
         ("POST", format!("/v1/sessions/{}/identify", chat.session), json!({"contact_id": second})),
         ("GET", format!("/v1/sessions/{}/links", chat.session), Value::Null),
@@ -100,7 +102,8 @@ async fn through_covers_one_whole_contact_until_the_conversation_stops() {
     let note = post(&staff, &notes, json!({"text": "By a supervisor"})).await.good()["note_id"].clone();
     let chat = customer(&node, "support", json!({"phone": "030 901820"})).await;
     assert_eq!(contact_of(&staff, &chat.session).await, contact);
-    let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let ben = Agent::sign_in(&node, "ben").await;
     let mut socket = ann.ready().await;
     ann.accept(&mut socket, &chat.session).await;
 

@@ -60,7 +60,8 @@ async fn a_merge_combines_two_contacts_until_a_split_undoes_it() {
     let chat = customer(&node, "support", json!({"email": "work@example.com"})).await;
     assert_eq!(contact_of(&staff, &chat.session).await, work);
     post(&staff, &format!("/v1/contacts/{work}/notes"), json!({"text": "Prefers email"})).await.good();
-    let (merge, split) = (format!("/v1/contacts/{home}/merge"), format!("/v1/contacts/{home}/split"));
+    let merge = format!("/v1/contacts/{home}/merge");
+    let split = format!("/v1/contacts/{home}/split");
     assert_eq!(post(&staff, &merge, json!({"from": home})).await.code(), "same_contact");
     assert_eq!(post(&staff, &split, json!({"member": work})).await.code(), "not_merged");
     for _ in 0..2 {

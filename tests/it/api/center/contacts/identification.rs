@@ -70,7 +70,8 @@ async fn anonymous_customers_never_share_a_contact() {
 #[tokio::test]
 async fn a_flow_knows_a_verified_customer_and_reveals_nothing_for_a_typed_identifier() {
     let (node, staff) = start().await;
-    let (ann, address) = (Agent::sign_in(&node, "ann").await, json!({"email": "cleo@example.com"}));
+    let ann = Agent::sign_in(&node, "ann").await;
+    let address = json!({"email": "cleo@example.com"});
     let first = signed_in_customer(&node, "cleo", address.clone()).await;
     let contact = contact_of(&staff, &first.session).await;
     ann.accept(&mut ann.ready().await, &first.session).await;
@@ -108,7 +109,8 @@ async fn an_identifier_that_arrives_as_userdata_links_the_conversation() {
 #[tokio::test]
 async fn records_written_at_level_2_are_linked_after_the_raise() {
     let node = Plan::new().at_level_2().start().await;
-    let (staff, address) = (Agent::with_token(&node, KEY), json!({"email": "cleo@example.com"}));
+    let staff = Agent::with_token(&node, KEY);
+    let address = json!({"email": "cleo@example.com"});
     let archived = customer(&node, "support", address.clone()).await;
     finish(&staff, &archived, None).await;
     let open = customer(&node, "support", address).await;

@@ -29,7 +29,8 @@ async fn closed(node: &Node, attributes: Value) -> String {
 }
 
 async fn held(node: &Node, attributes: Value) -> (Agent, String, Socket) {
-    let (ann, chat) = (Agent::sign_in(node, "ann").await, customer(node, "support", attributes).await);
+    let ann = Agent::sign_in(node, "ann").await;
+    let chat = customer(node, "support", attributes).await;
     let mut socket = ann.ready().await;
     ann.accept(&mut socket, &chat.session).await;
     (ann, chat.session, socket)
@@ -102,8 +103,8 @@ async fn a_typed_identifier_opens_no_contact_of_another_unit() {
 #[tokio::test]
 async fn a_unit_that_reads_a_contact_finds_it_without_changing_it() {
     let (node, staff) = start().await;
-    let (audit, contact) =
-        (Agent::with_token(&node, AUDIT_KEY), create(&staff, "a@example.com", json!({})).await);
+    let audit = Agent::with_token(&node, AUDIT_KEY);
+    let contact = create(&staff, "a@example.com", json!({})).await;
     assert_eq!(create(&audit, "a@example.com", json!({})).await, contact);
     assert_eq!(
         post(&audit, &format!("/v1/contacts/{contact}/notes"), json!({"text": "A"})).await.code(),
@@ -116,7 +117,8 @@ async fn an_agent_learns_nothing_of_a_contact_by_creating_a_chat_with_its_addres
     let keys = center().replace("roles = [\"admin\"]", "roles = [\"agent\"]");
     for plan in [Plan::new(), Plan::new().at_level_3()] {
         let node = plan.center(&keys).start().await;
-        let (staff, attributes) = (Agent::with_token(&node, KEY), json!({"email": "cleo@example.com"}));
+        let staff = Agent::with_token(&node, KEY);
+        let attributes = json!({"email": "cleo@example.com"});
         let (ann, earlier, _socket) = held(&node, attributes.clone()).await;
         let path = format!("/v1/contacts/{}", contact_of(&staff, &earlier).await);
         staff
@@ -132,7 +134,8 @@ async fn an_agent_learns_nothing_of_a_contact_by_creating_a_chat_with_its_addres
         })
         .await;
 
-        let (ben, key) = (Agent::sign_in(&node, "ben").await, Agent::with_token(&node, ADMIN_KEY));
+        let ben = Agent::sign_in(&node, "ben").await;
+        let key = Agent::with_token(&node, ADMIN_KEY);
         for (creator, may_read) in [(&ben, false), (&key, false), (&staff, true)] {
             let body = json!({"service": "sales", "contact": attributes});
             let created = post(creator, "/v1/sessions", body).await.good();
@@ -171,7 +174,8 @@ async fn an_agent_who_finds_a_contact_adds_no_identifier_to_it() {
 async fn the_role_admin_neither_reads_nor_enters_a_conversation() {
     let accounts = account("root", "['admin']") + &account("both", "['agent', 'admin']");
     let node = Plan::new().center(&(center() + &accounts)).start().await;
-    let (past, open) = (closed(&node, json!({})).await, customer(&node, "support", json!({})).await.session);
+    let past = closed(&node, json!({})).await;
+    let open = customer(&node, "support", json!({})).await.session;
     let callers = [
         (Agent::with_token(&node, ADMIN_KEY), "no_session"),
         (Agent::sign_in(&node, "root").await, "no_session"),

@@ -90,7 +90,8 @@ async fn a_conversation_is_found_by_its_contact_within_the_callers_rights() {
     ];
     let contact = add(&staff, "Renée Vogt", &identifiers).await;
     let session = chat(&node, &staff, "rv@example.com", "toaster").await;
-    let (other, agent) = (Agent::with_token(&node, OTHER_KEY), Agent::sign_in(&node, "ann").await);
+    let other = Agent::with_token(&node, OTHER_KEY);
+    let agent = Agent::sign_in(&node, "ann").await;
     for typed in [
         "vogt renee",
         "\"Renee Vogt\"",
@@ -224,7 +225,8 @@ async fn a_filter_on_an_identifier_finds_the_conversations_of_its_contact() {
     let listed = async |who: &Agent, query: &str| {
         column(&get(who, &format!("/v1/records?{query}")).await["records"], "/session")
     };
-    let (other, agent) = (Agent::with_token(&node, OTHER_KEY), Agent::sign_in(&node, "ann").await);
+    let other = Agent::with_token(&node, OTHER_KEY);
+    let agent = Agent::sign_in(&node, "ann").await;
     for filter in
         ["contact.email=lena@example.com", "contact.phone=0171+3920099", "contact.phone=+491713920099"]
     {
@@ -247,7 +249,8 @@ async fn every_search_finds_a_phone_number_without_its_country_code() {
     identifiers.push(("email", "rv@example.com"));
     let text = super::center().replace("phone_region = \"DE\"", "");
     let node = Plan::new().center(&text).start().await;
-    let (staff, other) = (Agent::with_token(&node, KEY), Agent::with_token(&node, OTHER_KEY));
+    let staff = Agent::with_token(&node, KEY);
+    let other = Agent::with_token(&node, OTHER_KEY);
     let contact = add(&staff, "Vogt", &identifiers).await;
     let session = chat(&node, &staff, "rv@example.com", "toaster").await;
     let by_phone = async |caller: &Agent, typed: &str| {

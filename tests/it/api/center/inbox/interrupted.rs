@@ -48,7 +48,8 @@ struct Owner {
 
 impl Owner {
     async fn new() -> Self {
-        let (clock, store) = (Clock::starting(START), Arc::new(Faulty::new(Arc::new(Memory::default()))));
+        let clock = Clock::starting(START);
+        let store = Arc::new(Faulty::new(Arc::new(Memory::default())));
         let api = Api::on(InProcess::start_on(clock.clone(), store.clone()).await, TABLES).await;
         Self { api, clock, store }
     }
@@ -69,9 +70,11 @@ impl Owner {
 
     /// A node on a copy of the store, which the old one's pending writes never reach.
     async fn successor(&self) -> Self {
-        let (clock, store) = (self.clock.clone(), Arc::new(Faulty::new(self.store.inner.copy())));
+        let clock = self.clock.clone();
+        let store = Arc::new(Faulty::new(self.store.inner.copy()));
         let node = InProcess::start_on(clock.clone(), store.clone()).await;
-        let (state, router) = (node.api(), node.shards.router.clone());
+        let state = node.api();
+        let router = node.shards.router.clone();
         Self {
             api: Api { public: edge::public(state.clone()), staff: edge::staff(state, router, &[]), node },
             clock,
@@ -163,7 +166,8 @@ async fn a_merge_loses_no_message_or_wait_whenever_its_owner_is_killed() {
 
         let new = old.successor().await;
         new.pass(5).await;
-        let (since, waits) = (&before[&source.to_string()], new.waits().await);
+        let since = &before[&source.to_string()];
+        let waits = new.waits().await;
         let is_listed = |session: SessionId| waits.get(&session.to_string()) == Some(since);
         assert!(is_listed(source) || is_listed(target), "after {writes} writes: {waits:?}");
         let wrong = Body::from(request(stranger).to_string());
@@ -194,7 +198,8 @@ async fn an_undo_loses_no_message_or_wait_whenever_its_owner_is_killed() {
             return assert!(writes >= 4, "only {writes} writes were interrupted");
         }
 
-        let (retried, abandoned) = (old.successor().await, old.successor().await);
+        let retried = old.successor().await;
+        let abandoned = old.successor().await;
         retried.complete_and_undo(session).await;
         retried.pass(30).await;
         for new in [&retried, &abandoned] {

@@ -104,7 +104,8 @@ impl Api {
 
     /// One field of the entries of all pages.
     async fn all(&self, path: &str, list: &str, field: &str) -> Vec<String> {
-        let (mut found, mut cursor) = (Vec::new(), Some(String::new()));
+        let mut found = Vec::new();
+        let mut cursor = Some(String::new());
         while let Some(next) = cursor {
             let page = self.page(&format!("{path}&cursor={next}")).await;
             found.extend(page[list].as_array().expect("a list").iter().map(|entry| text(&entry[field])));
@@ -193,7 +194,8 @@ async fn the_workbin_of_an_agent_in_another_unit_has_no_cursor() {
         post(&api.staff, &format!("/v1/sessions/{session}/park"), json!({"workbin": "agent:ann"})).await;
     }
     api.view("mine&agent=ann", "session", 2).await;
-    let (router, text) = (&api.node.shards.router, center() + TABLES);
+    let router = &api.node.shards.router;
+    let text = center() + TABLES;
     let (before, ann) = text.split_once("[agent.ann]").unwrap();
     let ann = ann.replacen("[\"demo\"]", "['other']", 1).replacen("queues =", "# queues =", 1);
     router.apply_center(1, format!("{before}[agent.ann]{ann}")).await.unwrap();

@@ -7,7 +7,7 @@ use anyhow::{Context as _, ensure};
 use serde_json::{Value, json};
 
 use super::{Chat, Clients, bot};
-use crate::drill::channels::verdict::{Evidence, judge_messages};
+use crate::drill::channels::verdict::{Evidence, check_messages};
 use crate::drill::channels::{received_words, text};
 use crate::drill::erasure::wait_until;
 use crate::providers::Simulator;
@@ -49,7 +49,8 @@ fn write(simulator: &Simulator, phone: &str, word: &str) -> anyhow::Result<()> {
 
 pub fn open(clients: &Clients<'_>) -> anyhow::Result<Chat> {
     let phone = format!("{CHANNEL}/{}", clients.next_number());
-    let (opening, mut session) = (format!("{}{phone}", bot::OPENING), None);
+    let opening = format!("{}{phone}", bot::OPENING);
+    let mut session = None;
     write(simulator(clients)?, &phone, &opening)?;
     wait_until(|| {
         session = clients.side.bot.session(&opening);
@@ -59,13 +60,16 @@ pub fn open(clients: &Clients<'_>) -> anyhow::Result<Chat> {
 }
 
 pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
-    let (simulator, phone) = (simulator(clients)?, &chat.customer);
-    let (mut evidence, mut written) = (Evidence::default(), Vec::new());
+    let simulator = simulator(clients)?;
+    let phone = &chat.customer;
+    let mut evidence = Evidence::default();
+    let mut written = Vec::new();
     for number in (1..=TURNS_MAX).take_while(|_| !clients.is_over.load(Relaxed)) {
         if number == TURNS_MAX {
             clients.wait_for_recovery();
         }
-        let (word, reply) = (format!("in:{phone}:{number}"), format!("out:{phone}:{number}"));
+        let word = format!("in:{phone}:{number}");
+        let reply = format!("out:{phone}:{number}");
         write(simulator, phone, &word)?;
         wait_until(|| {
             let has_arrived = received_words(simulator, phone)?.contains(&reply);
@@ -84,7 +88,7 @@ pub fn run(clients: &Clients<'_>, chat: &Chat) -> anyhow::Result<()> {
     evidence.received.insert(phone.clone(), received_words(simulator, phone)?);
     evidence.journals.push((chat.session.clone(), events));
     let mut report = Report::new("channel");
-    judge_messages(&evidence, &mut report);
+    check_messages(&evidence, &mut report);
     ensure!(!report.is_missed(), "a message was lost, reordered, or duplicated without a mark");
     Ok(())
 }

@@ -70,7 +70,8 @@ impl Side {
     /// Starts the bot and the provider simulator. A kind of conversation that an older `binary` cannot
     /// configure is skipped.
     pub fn start(simulator: &Path, binary: &Path, folder: &Path) -> anyhow::Result<Self> {
-        let ((key, hash), bot) = (key::generate(binary)?, Bot::start()?);
+        let (key, hash) = key::generate(binary)?;
+        let bot = Bot::start()?;
         let configuration = format!(
             "\n[unit.side]\ntitle = \"Side traffic\"\n\n[queue.side]\nunit = \"side\"\n\n\
              [key.side]\nroles = [\"supervisor\"]\nunits = [\"side\"]\nkey_sha256 = \"{hash}\"\n"
@@ -145,7 +146,8 @@ impl Side {
             let threads: Vec<_> = self.kinds.iter().zip(opened).map(spawn).collect();
             let result = fault();
             clients.is_over.store(true, Relaxed);
-            let (result, mut facts) = (result?, Vec::new());
+            let result = result?;
+            let mut facts = Vec::new();
             for (kind, threads) in threads {
                 let all = Bound::Least(threads.len() as f64);
                 let correct =

@@ -61,7 +61,8 @@ mod tests {
 
     #[test]
     fn a_parked_chat_must_wake_once_by_its_message_and_be_queued() {
-        let (parked, queued) = (json!({"type": "parked"}), json!({"type": "queued"}));
+        let parked = json!({"type": "parked"});
+        let queued = json!({"type": "queued"});
         let woken = |why: &str| json!({"type": "unparked", "why": why});
         let passes = |events: &[&Value]| verify(&events.iter().copied().cloned().collect::<Vec<_>>()).is_ok();
         assert!(passes(&[&queued, &parked, &woken("message"), &queued]));

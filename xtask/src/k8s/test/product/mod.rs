@@ -101,7 +101,8 @@ fn all_are_indexed(staff: &Staff) -> anyhow::Result<u64> {
 
 fn search(args: &Args, staff: &Staff) -> anyhow::Result<String> {
     eventually(|| {
-        let (listed, found) = (all_are_indexed(staff)?, indexed(staff, &format!("q={FIRST_WORD}"))?);
+        let listed = all_are_indexed(staff)?;
+        let found = indexed(staff, &format!("q={FIRST_WORD}"))?;
         ensure!(
             found >= args.conversations,
             "the text is in {found} of {} conversations",
@@ -121,7 +122,8 @@ fn start_date(staff: &Staff, session: Option<&String>) -> anyhow::Result<String>
 fn report(args: &Args, staff: &Staff) -> anyhow::Result<String> {
     eventually(|| {
         let sessions = load_sessions(staff)?;
-        let (from, to) = (start_date(staff, sessions.last())?, start_date(staff, sessions.first())?);
+        let from = start_date(staff, sessions.last())?;
+        let to = start_date(staff, sessions.first())?;
         let query = format!("from={from}&to={to}&zone=UTC&{OF_LOAD}&metrics=started,answered");
         let metrics = staff.get(&format!("/v1/statistics?{query}"))?["total"]["metrics"].take();
         let is_complete =
@@ -146,7 +148,8 @@ fn console(args: &Args, staff: &Staff) -> anyhow::Result<String> {
 
 fn erasure(_: &Args, staff: &Staff) -> anyhow::Result<String> {
     let session = load_sessions(staff)?.pop().context("there is no conversation")?;
-    let (bearer, key) = (staff.bearer(), format!("erase-{session}"));
+    let bearer = staff.bearer();
+    let key = format!("erase-{session}");
     let headers = [("authorization", bearer.as_str()), ("idempotency-key", key.as_str())];
     let body = json!({"session": session, "reference": "k8s-test", "confirmed_count": 1}).to_string();
     let answer = staff.call("POST", "/v1/admin/erasures", &headers, Some(&body))?;

@@ -60,7 +60,8 @@ impl<'a> Archive<'a> {
 
     /// Starts a file with these bytes.
     pub(super) async fn add(&mut self, path: String, content: impl Into<Bytes>) -> Result<(), Problem> {
-        let (content, modified): (Bytes, _) = (content.into(), self.modified);
+        let content: Bytes = content.into();
+        let modified = self.modified;
         self.compress(move |zip| {
             // Some readers accept only deflated entries in a streamed archive.
             let options = SimpleFileOptions::default().compression_method(CompressionMethod::Deflated);

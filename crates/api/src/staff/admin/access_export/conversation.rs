@@ -87,7 +87,9 @@ impl Outline {
         let customer = (!is_forward).then(|| customer_reader(session, &parties));
         let views = Arc::new(Views { customer, supervisor, amendments });
         [false, true].map(|is_internal| {
-            let (session, views, parties) = (session.clone(), views.clone(), parties.clone());
+            let session = session.clone();
+            let views = views.clone();
+            let parties = parties.clone();
             let transcript = Transcript { session, is_internal, views, parties, files: BTreeMap::new() };
             let kept =
                 uploads.iter().filter(|event| transcript.includes(event) && !deleted.contains(&event.seq));
@@ -113,8 +115,8 @@ fn uploaded(event: &Event) -> Option<(Seq, UploadedFile)> {
 impl Transcript {
     /// Its folder in the archive.
     pub(super) fn folder(&self) -> String {
-        let (root, started) =
-            (if self.is_internal { "internal/" } else { "" }, Moment(self.session.born_at()));
+        let root = if self.is_internal { "internal/" } else { "" };
+        let started = Moment(self.session.born_at());
         format!("{root}conversations/{:.10}_{}", started.to_string(), self.session.id())
     }
 

@@ -48,7 +48,8 @@ struct Index {
 
 impl Export {
     pub(super) async fn write(&self, sender: BodySender) -> Result {
-        let (mut archive, now) = (Archive::new(&self.shared, sender), self.shared.runtime.now());
+        let mut archive = Archive::new(&self.shared, sender);
+        let now = self.shared.runtime.now();
         let page = html::page("Your data") + &html::paragraph(&format!("Exported on {}.", html::time(now)));
         let mut index = Index { page, conversations: Vec::new() };
         if let Some(contact) = &self.contact {
@@ -153,7 +154,8 @@ impl Export {
         if is_forward {
             return self.write_transcript(archive, &scan, internal).await;
         }
-        let (folder, session) = (visible.folder(), &visible.session);
+        let folder = visible.folder();
+        let session = &visible.session;
         let title = format!("{}, {}", html::time(session.born_at()), session.service());
         index.page += &html::link(&format!("{folder}/transcript.html"), &title);
         index.conversations.push(json!({"session": id.to_string(), "folder": folder}));
@@ -167,9 +169,11 @@ impl Export {
         scan: &Scan,
         mut transcript: Transcript,
     ) -> Result {
-        let (folder, session) = (transcript.folder(), transcript.session.id());
+        let folder = transcript.folder();
+        let session = transcript.session.id();
         for (seq, file) in std::mem::take(&mut transcript.files) {
-            let (copy, path) = (FileCopy { session, key: file.key }, format!("{folder}/{}", file.path));
+            let copy = FileCopy { session, key: file.key };
+            let path = format!("{folder}/{}", file.path);
             if self.write_file(archive, path, copy, &file).await? {
                 transcript.files.insert(seq, file);
             }
@@ -194,7 +198,8 @@ impl Export {
         separator: &str,
         render: fn(&Transcript, &Event) -> serde_json::Result<String>,
     ) -> Result {
-        let (mut pages, mut before) = (scan.pages(), "");
+        let mut pages = scan.pages();
+        let mut before = "";
         while let Some(page) = pages.next().await.map_err(unavailable)? {
             let transcript = transcript.clone();
             let work = move || -> serde_json::Result<Vec<String>> {
@@ -228,7 +233,8 @@ impl Export {
         } else {
             axum::body::Body::from_stream(files.read(copy, (0, file.bytes)))
         };
-        let (mut pieces, mut written) = (content.into_data_stream(), 0);
+        let mut pieces = content.into_data_stream();
+        let mut written = 0;
         while written < file.bytes {
             let piece = pieces.try_next().await.map_err(unavailable)?;
             let piece = piece.ok_or_else(|| internal("a stored file is truncated"))?;

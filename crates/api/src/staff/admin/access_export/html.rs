@@ -62,7 +62,8 @@ fn pairs(map: &BTreeMap<String, String>) -> impl Iterator<Item = (&str, &str)> {
 }
 
 pub(super) fn profile(contact: &Contact) -> String {
-    let (names, attributes) = (contact.names(), contact.attributes());
+    let names = contact.names();
+    let attributes = contact.attributes();
     let identifiers: Vec<_> = contact.identifiers().iter().map(ContactIdentifier::from).collect();
     let kinds: Vec<_> = identifiers.iter().map(|identifier| format!("{:?}", identifier.kind)).collect();
     let identifiers = kinds.iter().zip(&identifiers).map(|(kind, it)| (kind.as_str(), it.value.as_str()));

@@ -105,7 +105,9 @@ async fn profile(
     id: ContactId,
     exclude: &[String],
 ) -> Result<Option<Contact>, Problem> {
-    let (reader, journals, mut excluded) = (router.contacts(), router.journals(), Vec::new());
+    let reader = router.contacts();
+    let journals = router.journals();
+    let mut excluded = Vec::new();
     let Some(contact) = reader.contact(id).await.map_err(unavailable)? else { return Ok(None) };
     let sessions: Vec<SessionId> = exclude.iter().filter_map(|text| SessionId::parse(text.trim())).collect();
     for session in sessions {
@@ -119,7 +121,8 @@ async fn profile(
 /// Stores the `requested` entry, and writes the archive in a task that then records the outcome.
 async fn start(export: Export, event: Event, permit: Turn) -> Result<Body, Problem> {
     let runtime = export.shared.runtime.clone();
-    let ((sender, body), (started, has_started)) = (BodySender::channel(runtime.clone()), oneshot::channel());
+    let (sender, body) = BodySender::channel(runtime.clone());
+    let (started, has_started) = oneshot::channel();
     runtime.spawn(Box::pin(async move {
         let _permit = permit;
         let change = match export.shared.begin_change(event).await {

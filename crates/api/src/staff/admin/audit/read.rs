@@ -133,7 +133,9 @@ async fn read_audit_log(
     params: Params,
 ) -> Result<Response, Problem> {
     require_level(&shared.center())?;
-    let (filter, cursor, limit) = (filter(&params)?, cursor(&params)?, limit(&params)?);
+    let filter = filter(&params)?;
+    let cursor = cursor(&params)?;
+    let limit = limit(&params)?;
     let as_csv = params.choice("format", &[("json", false), ("csv", true)])?.unwrap_or(false);
     let separator = params.choice("separator", &SEPARATORS)?.unwrap_or(b',');
     let bom = if params.choice("bom", &FLAG)? == Some(true) { MARK } else { &[] };
@@ -149,8 +151,8 @@ async fn read_audit_log(
     };
     if !as_csv {
         let Page { entries, next } = first.await?;
-        let (entries, cursor) =
-            (entries.into_iter().map(Into::into).collect(), next.map(|next| next.to_string()));
+        let entries = entries.into_iter().map(Into::into).collect();
+        let cursor = next.map(|next| next.to_string());
         return Ok(Json(AuditPage { entries, cursor }).into_response());
     }
     let Page { entries, next } = shared.audit_change(caller.event("audit_export"), first).await?;
@@ -158,7 +160,7 @@ async fn read_audit_log(
         [bom, &lines([COLUMNS.map(String::from)], separator), &lines(cells(entries), separator)].concat();
     Ok(match next {
         Some(next) if is_whole => {
-            (CSV_HEADERS, whole_csv(start, (rows, filter, next), separator)).into_response()
+            (CSV_HEADERS, whole_csv(start, rows, filter, next, separator)).into_response()
         }
         Some(next) => (CSV_HEADERS, [(NEXT_CURSOR, next.to_string())], start).into_response(),
         None => (CSV_HEADERS, start).into_response(),
@@ -166,7 +168,8 @@ async fn read_audit_log(
 }
 
 fn filter(params: &Params) -> Result<Filter, Problem> {
-    let (from, to) = (params.time("from")?, params.time_in("to", &TimeZone::UTC, true)?);
+    let from = params.time("from")?;
+    let to = params.time_in("to", &TimeZone::UTC, true)?;
     if from.zip(to).is_some_and(|(from, to)| to < from) {
         return Err(Problem::field(Code::MalformedQuery, "to", "`to` must not be before `from`"));
     }
@@ -191,9 +194,10 @@ fn limit(params: &Params) -> Result<Option<usize>, Problem> {
 }
 
 /// Streams the remaining pages. A failed read aborts the body, so a truncated file never looks complete.
-fn whole_csv(start: Vec<u8>, (rows, filter, next): (Arc<dyn Rows>, Filter, Cursor), separator: u8) -> Body {
+fn whole_csv(start: Vec<u8>, rows: Arc<dyn Rows>, filter: Filter, next: Cursor, separator: u8) -> Body {
     let rest = stream::try_unfold(Some(next), move |cursor| {
-        let (rows, filter) = (Arc::clone(&rows), filter.clone());
+        let rows = Arc::clone(&rows);
+        let filter = filter.clone();
         async move {
             let Some(cursor) = cursor else { return Ok(None) };
             let page = query(&*rows, &filter, Some(cursor), MAX_ENTRIES).await?;
@@ -207,7 +211,9 @@ fn cells(entries: Vec<Entry>) -> impl Iterator<Item = [String; 10]> {
     entries.into_iter().map(|entry| {
         let AuditEntry { at, actor, action, object, detail, outcome, count, address, node, request_id } =
             entry.into();
-        let (at, outcome, count) = (at.to_string(), outcome.name().to_owned(), count.to_string());
+        let at = at.to_string();
+        let outcome = outcome.name().to_owned();
+        let count = count.to_string();
         [at, actor, action, object, detail, outcome, count, address, node, request_id]
     })
 }

@@ -64,7 +64,8 @@ impl BaseVersion {
     fn submission(
         self,
         key: IdempotencyKey,
-        (source, proposal): (VersionSource, Proposal),
+        source: VersionSource,
+        proposal: Proposal,
         note: String,
     ) -> Submission {
         Submission { base: self.base, proposal, source, note, key: key.0, dry_run: self.dry_run }
@@ -105,7 +106,7 @@ async fn change_config(
     LargeBody(body): LargeBody<ConfigEdits, CENTER_BYTES>,
 ) -> Result<Json<Outcome>, ConfigError> {
     check_count("edits", body.edits.len())?;
-    let submission = base.submission(key, (VersionSource::Console, Proposal::Edits(body.edits)), body.note);
+    let submission = base.submission(key, VersionSource::Console, Proposal::Edits(body.edits), body.note);
     submit(&shared, router.as_ref(), &caller, submission).await.map(Json)
 }
 
@@ -137,7 +138,7 @@ async fn roll_back_config(
     versions.info(version).await?.ok_or_else(|| no_version(version))?;
     let proposal = Proposal::Rollback(versions.get(version).await?);
     let note = if note.is_empty() { format!("Roll back to version {version}") } else { note };
-    let submission = base.submission(key, (VersionSource::Rollback, proposal), note);
+    let submission = base.submission(key, VersionSource::Rollback, proposal, note);
     submit(&shared, router.as_ref(), &caller, submission).await.map(Json)
 }
 
@@ -161,7 +162,7 @@ async fn reapply_config(
         Problem::malformed("version", "`version` must be an applied file that followed console versions")
     })?;
     let note = if note.is_empty() { format!("Restore what version {version} overwrote") } else { note };
-    let submission = base.submission(key, (VersionSource::Reapply, Proposal::Reapply(overwrite)), note);
+    let submission = base.submission(key, VersionSource::Reapply, Proposal::Reapply(overwrite), note);
     submit(&shared, router.as_ref(), &caller, submission).await.map(Json)
 }
 
@@ -227,7 +228,7 @@ async fn reset_passwords(
     let versions = Versions { shared: &shared, router: router.as_ref() };
     let (edits, passwords): (Vec<_>, Vec<_>) =
         versions.run(move || agents.into_iter().map(reset).unzip()).await?;
-    let submission = base.submission(key, (VersionSource::Console, Proposal::Edits(edits)), note);
+    let submission = base.submission(key, VersionSource::Console, Proposal::Edits(edits), note);
     let outcome = submit(&shared, router.as_ref(), &caller, submission).await?;
     Ok(Json(PasswordResetOutcome {
         passwords: if outcome.applied { passwords } else { Vec::new() },

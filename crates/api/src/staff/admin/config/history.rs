@@ -44,7 +44,8 @@ struct ConfigVersion {
 
 impl From<&VersionInfo> for ConfigVersion {
     fn from(VersionInfo { version, row }: &VersionInfo) -> Self {
-        let (row, text) = (row.as_ref(), |text: &String| Some(text.clone()).filter(|text| !text.is_empty()));
+        let row = row.as_ref();
+        let text = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         Self {
             version: *version,
             time: row.map(|row| Moment(row.time)),
@@ -118,7 +119,8 @@ async fn get_config_changes(
     let versions = Versions { shared: &shared, router: router.as_ref() };
     let version = number.parse().map_err(|_| Problem::malformed("version", "`version` must be a number"))?;
     let info = versions.info(version).await?.ok_or_else(|| no_version(version))?;
-    let (old, new) = (versions.get(version - 1).await?, versions.get(version).await?);
+    let old = versions.get(version - 1).await?;
+    let new = versions.get(version).await?;
     let overwrite = versions.overwrite(&info).await?;
     let detail = versions.run(move || {
         let overwritten = overwrite.map(|(console, overwrite)| OverwrittenChanges {

@@ -138,7 +138,8 @@ pub async fn submit(
         Proposal::Edits(edits) => hash_passwords(shared, edits, dry_run).await?,
         Proposal::Rollback(_) | Proposal::Reapply(_) => Vec::new(),
     };
-    let (proposal, old) = (Arc::new(proposal), versions.get(base).await?);
+    let proposal = Arc::new(proposal);
+    let old = versions.get(base).await?;
     let Review { mut report, result } = versions.review(&proposal, &old, caller).await?;
     report.errors.splice(0..0, password_errors);
     if !dry_run && !report.errors.is_empty() {
@@ -162,7 +163,8 @@ pub async fn submit(
 
 impl Submission {
     fn provenance(&self, caller: &Staff) -> Result<Provenance, Problem> {
-        let (author, note) = (caller.name(), line(&self.note).into_owned());
+        let author = caller.name();
+        let note = line(&self.note).into_owned();
         if note.len() > NOTE_BYTES {
             return Err(Problem::too_large("note", NOTE_BYTES as u64));
         }
@@ -244,7 +246,8 @@ impl Versions<'_> {
             Actor::Integration(key) => Caller::Key(key.to_string()),
             Actor::Party(_) | Actor::System => return Err(Code::NotAllowed.into()),
         };
-        let (work, old) = (proposal.clone(), old.clone());
+        let work = proposal.clone();
+        let old = old.clone();
         let review = self.run(move || {
             let review = work.review(&old, &caller);
             (review.result.as_ref().map(|new| new.center().clone()), review)

@@ -49,7 +49,8 @@ pub(super) fn by_email(center: &Center, sheet: &Sheet, mut options: Options) -> 
 /// Skips the rows of inactive accounts, and adds the display name, queues, unit and role that a new agent's row
 /// leaves out. Returns warnings.
 pub(super) fn fill_defaults(center: &Center, rows: &mut Vec<Planned>, unit: &str) -> Vec<String> {
-    let (teams, mut warnings) = (teams(center), Warnings::default());
+    let teams = teams(center);
+    let mut warnings = Warnings::default();
     for Planned { row, .. } in rows.extract_if(.., |planned| planned.row.is_inactive()) {
         let exists = row.get("name").is_some_and(|name| center.agents.contains_key(&AgentId(fold(name))));
         let advice = if exists {
@@ -63,7 +64,8 @@ pub(super) fn fill_defaults(center: &Center, rows: &mut Vec<Planned>, unit: &str
         if row.get("name").is_none_or(|name| center.agents.contains_key(&AgentId(fold(name)))) {
             continue;
         }
-        let (mut units, mut queues) = (Vec::new(), Vec::new());
+        let mut units = Vec::new();
+        let mut queues = Vec::new();
         let listed = row.get("teams").filter(|_| row.get("queues").is_none()).unwrap_or_default();
         let names = listed.split([',', ';', '|', '\n']).map(str::trim).filter(|name| !name.is_empty());
         for name in names.take(AGENT_QUEUES_MAX) {
@@ -107,7 +109,8 @@ fn teams(center: &Center) -> BTreeMap<String, Team<'_>> {
     let queues = center.queues.iter().map(|(name, queue)| {
         (name, queue.title.as_ref(), Team { unit: &queue.unit, queue: Some(name.as_str()) })
     });
-    let (mut names, mut titles) = (BTreeMap::new(), BTreeMap::new());
+    let mut names = BTreeMap::new();
+    let mut titles = BTreeMap::new();
     for (name, title, team) in units.chain(queues) {
         names.insert(header_key(name), team);
         if let Some(title) = title {

@@ -150,7 +150,8 @@ pub(super) fn edits(
     hash: impl Fn(&str) -> String,
 ) -> Vec<(usize, Edit)> {
     reject_duplicate_names(rows);
-    let (mut references, mut edits) = (References::default(), Vec::new());
+    let mut references = References::default();
+    let mut edits = Vec::new();
     for (index, planned) in rows.iter_mut().enumerate() {
         let Some(usable) = planned.row.usable() else { continue };
         let name = fold(planned.row.get("name").unwrap_or_default());

@@ -73,7 +73,8 @@ pub(super) async fn preview(
     unit: &str,
     passwords: ImportPasswords,
 ) -> Result<Plan, Problem> {
-    let (center, unit) = (newest(import).await, unit.to_owned());
+    let center = newest(import).await;
+    let unit = unit.to_owned();
     let placeholder = temporary(import.shared.runtime.random()).hash;
     let work = move || {
         let warnings = fill_defaults(&center, &mut rows, &unit);
@@ -104,8 +105,10 @@ fn describe(Finding { path, message, .. }: Finding) -> String {
 }
 
 async fn attempt(import: &Import, request: &Arc<Request>) -> Result<Attempt, Problem> {
-    let (center, shared) = (newest(import).await, import.shared.clone());
-    let (request, author) = (request.clone(), import.caller.name());
+    let center = newest(import).await;
+    let shared = import.shared.clone();
+    let request = request.clone();
+    let author = import.caller.name();
     let work = move || {
         let derive = |name: &str| {
             temporary(
@@ -116,10 +119,12 @@ async fn attempt(import: &Import, request: &Arc<Request>) -> Result<Attempt, Pro
         };
         let mut rows: Vec<Planned> = request.rows.iter().cloned().map(Planned::new).collect();
         let edits = edits(&center, &mut rows, request.passwords, |name| derive(name).hash);
-        let (mut passwords, mut active) = (Vec::new(), 0);
+        let mut passwords = Vec::new();
+        let mut active = 0;
         for planned in rows.iter().filter(|planned| planned.row.is_valid()) {
             let name = planned.row.get("name").unwrap_or_default();
-            let (own, agent) = (derive(name), center.agents.get(&AgentId(name.to_owned())));
+            let own = derive(name);
+            let agent = center.agents.get(&AgentId(name.to_owned()));
             let is_active = agent.is_some_and(|agent| agent.password == own.hash);
             active += usize::from(is_active);
             if is_active || (center.version == request.base && request.passwords.applies_to(agent)) {

@@ -38,8 +38,11 @@ type Checked = (Plan, Vec<(usize, ContactRow)>);
 /// Everything that needs no stored contact.
 fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked {
     let units: Vec<String> = center.units.keys().cloned().collect();
-    let (mut sanitizers, mut references, mut contacts) = (BTreeMap::new(), References::default(), Vec::new());
-    let (mut warnings, order) = (Warnings::default(), &center.contact_rules().identify);
+    let mut sanitizers = BTreeMap::new();
+    let mut references = References::default();
+    let mut contacts = Vec::new();
+    let mut warnings = Warnings::default();
+    let order = &center.contact_rules().identify;
     for (index, planned) in rows.iter_mut().enumerate() {
         let Some(usable) = planned.row.usable() else { continue };
         let unit = usable.get("unit").map_or_else(|| default_unit.to_owned(), fold);
@@ -82,7 +85,8 @@ fn person_name(row: &Row) -> Option<String> {
 
 /// A row without a person's name is named after its company.
 fn attributes(row: &Row) -> BTreeMap<String, String> {
-    let (person, company) = (person_name(row), row.get("company").filter(|name| !is_placeholder(name)));
+    let person = person_name(row);
+    let company = row.get("company").filter(|name| !is_placeholder(name));
     let named = |name| (NAME_ATTRIBUTE, name);
     let all =
         company.map(named).into_iter().chain(row.family("attribute.")).chain(person.as_deref().map(named));
@@ -115,7 +119,8 @@ fn reject(planned: &mut Planned, error: &ContactError) {
     match error {
         ContactError::Ambiguous => planned.row.reject(RowProblem::new(None, Cause::SeveralContacts, "")),
         ContactError::TooLarge { field: "attributes" | "set", .. } => {
-            let (count, kib) = (limits::ATTRIBUTES, limits::ATTRIBUTE_BYTES >> 10);
+            let count = limits::ATTRIBUTES;
+            let kib = limits::ATTRIBUTE_BYTES >> 10;
             planned.reject(
                 None,
                 format!("a contact can have at most {count} attributes, of {kib} KiB together"),
@@ -183,7 +188,8 @@ pub(super) async fn preview(
     rows: Vec<Planned>,
     (unit, is_unit_chosen): (&str, bool),
 ) -> Result<Plan, Problem> {
-    let (center, unit) = (import.shared.center(), unit.to_owned());
+    let center = import.shared.center();
+    let unit = unit.to_owned();
     let rules = center.clone();
     let (mut plan, contacts) = import.compute(move || check(&rules, rows, &unit)).await?;
     let contacts = without_held(import, &mut plan, contacts).await?;
@@ -192,7 +198,8 @@ pub(super) async fn preview(
         let reader = reader.clone();
         async move { reader.holders(&row.identifiers).await.map(|holders| (index, row, holders)) }
     };
-    let (mut found, mut matched) = (stream::iter(contacts).map(look_up).buffered(IN_FLIGHT), BTreeMap::new());
+    let mut found = stream::iter(contacts).map(look_up).buffered(IN_FLIGHT);
+    let mut matched = BTreeMap::new();
     while let Some((index, row, holders)) = found.try_next().await.map_err(unavailable)? {
         match compare(&mut plan.rows[index], row, &holders, (&*center, is_unit_chosen))
             .map(|id| id.map(|id| *matched.entry(id).or_insert(index)))
@@ -238,7 +245,8 @@ async fn without_held(
         let holds = holds.clone();
         async move { holds.forbids(&Change::ImportRow(row.clone())).await.map(|is_held| (index, row, is_held)) }
     };
-    let (mut checked, mut allowed) = (stream::iter(contacts).map(check).buffered(IN_FLIGHT), Vec::new());
+    let mut checked = stream::iter(contacts).map(check).buffered(IN_FLIGHT);
+    let mut allowed = Vec::new();
     while let Some((index, row, is_held)) = checked.try_next().await? {
         if is_held {
             plan.rows[index]
@@ -265,7 +273,8 @@ async fn store(
     key: &str,
 ) -> Result<(), Problem> {
     let contacts = without_held(import, plan, contacts).await?;
-    let (batch, author) = (import.shared.signer.derive("contact import", &[key]), import.caller.name());
+    let batch = import.shared.signer.derive("contact import", &[key]);
+    let author = import.caller.name();
     let send = |(index, row): (usize, ContactRow)| {
         let id = MessageId(format!("import-{batch:032x}-{index}"));
         let written = import.router.change_contact(ChangeRequest {

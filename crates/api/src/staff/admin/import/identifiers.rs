@@ -35,7 +35,8 @@ pub(super) fn read(
         row.reject(RowProblem::invalid(None, "", too_many()));
         return Vec::new();
     }
-    let (mut identifiers, mut skipped) = (Vec::new(), Vec::new());
+    let mut identifiers = Vec::new();
+    let mut skipped = Vec::new();
     let mut cells: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (field, kind, typed) in entries {
         let cell = cells.entry(field).or_default();

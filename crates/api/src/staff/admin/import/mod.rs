@@ -135,7 +135,8 @@ async fn preview_import(
     params: Params,
     RawBody(file): RawBody<BYTES_MAX>,
 ) -> Result<Response, Problem> {
-    let (center, kind) = (import.shared.center(), import.kind);
+    let center = import.shared.center();
+    let kind = import.kind;
     let unit = import.unit(&center, params.text("unit"))?;
     let passwords = params.choice("passwords", &PASSWORDS)?.unwrap_or_default();
     let encoding =
@@ -145,7 +146,8 @@ async fn preview_import(
         .map(|(letter, field)| (letter.to_owned(), field.form.trim().to_owned()))
         .collect();
     let turn = import.admit(&file).await?;
-    let (options, known) = (Options { encoding, columns }, center.clone());
+    let options = Options { encoding, columns };
+    let known = center.clone();
     let chosen = params.words("sheet").map(str::to_owned);
     let read = move || {
         let read =
@@ -209,7 +211,8 @@ async fn apply_import(
     headers: HeaderMap,
     RawBody(bytes): RawBody<ROWS_BYTES>,
 ) -> Result<Json<ImportResult>, Problem> {
-    let (kind, is_json) = (import.kind, body::is_json(&headers));
+    let kind = import.kind;
+    let is_json = body::is_json(&headers);
     import.admit(&bytes).await?;
     let (rows, passwords) = import.compute(move || read_rows(kind, &bytes, is_json)).await??;
     let result = match kind {

@@ -28,7 +28,9 @@ fn plan(
 ) -> (Plan, Option<String>) {
     reject_duplicate_names(&mut rows);
     let folded: BTreeMap<String, &String> = existing.keys().map(|name| (fold(name), name)).collect();
-    let (mut references, mut edits, mut bytes) = (References::default(), Vec::new(), 0);
+    let mut references = References::default();
+    let mut edits = Vec::new();
+    let mut bytes = 0;
     for planned in &mut rows {
         let Some(usable) = planned.row.usable() else { continue };
         let typed = planned.row.get("name").unwrap_or_default().to_owned();

@@ -46,12 +46,14 @@ fn partition() -> Bytes {
 
 /// Stores this node's health whenever it has changed. It never ends.
 pub async fn publish(outbound: Arc<Outbound>, source: Arc<dyn JournalSource>, node: String) {
-    let (runtime, health) = (source.runtime(), outbound.health());
+    let runtime = source.runtime();
+    let health = outbound.health();
     // The first write replaces the row of the previous process, whose failures may be long over.
     let mut stored = None;
     loop {
         runtime.sleep(PUBLISH_INTERVAL).await;
-        let (revision, center) = (Some(health.revision()), source.center());
+        let revision = Some(health.revision());
+        let center = source.center();
         if revision == stored || center.level < LEVEL || configured(&center).is_empty() {
             continue;
         }
@@ -138,7 +140,8 @@ async fn list_integrations(
     router: AdminAccess,
 ) -> Result<Json<IntegrationList>, Problem> {
     let (outbound, log) = shared.outbound.get().zip(shared.audit_log.get()).ok_or(Code::Closing)?;
-    let (center, now) = (shared.center(), shared.runtime.now());
+    let center = shared.center();
+    let now = shared.runtime.now();
     let mut nodes = published(&*router.journals().rows(), now).await.map_err(unavailable)?;
     nodes.insert(log.node().to_owned(), outbound.health().snapshot());
     let describe = |(kind, name): (Kind, &str)| {

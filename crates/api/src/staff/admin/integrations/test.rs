@@ -70,9 +70,10 @@ async fn test_integration(
     let kind = find(&center, &word, &name)?;
     let _permit = RUNNING.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, 2_000))?;
     shared.audit_access(&caller.event("integration_test").object(format!("{word}:{name}")), true);
-    let (started, mut findings) = (shared.runtime.monotonic(), Vec::new());
+    let started = shared.runtime.monotonic();
+    let mut findings = Vec::new();
     let result = tokio::select! {
-        result = run(&shared, outbound, &center, (kind, &name), &mut findings) => result,
+        result = run(&shared, outbound, &center, kind, &name, &mut findings) => result,
         () = shared.runtime.sleep(TIMEOUT) => Err(TestFailure::new(Stage::Connection, "timed out waiting for a response")),
     };
     // The test of Web Push contacts nobody, so passing it says nothing about deliveries.
@@ -117,7 +118,8 @@ async fn run(
     shared: &ApiState,
     outbound: &Outbound,
     center: &Center,
-    (kind, name): (Kind, &str),
+    kind: Kind,
+    name: &str,
     findings: &mut Vec<Finding>,
 ) -> Result<&'static str, TestFailure> {
     let unreadable = || TestFailure::new(Stage::Configuration, "this node cannot read the secret files");

@@ -64,7 +64,8 @@ async fn request_erasure(
     LargeBody(body): LargeBody<NewErasure, BODY_BYTES>,
 ) -> Result<Response, Problem> {
     require_level(&shared.center())?;
-    let (privacy, name) = (shared.privacy(router.as_ref()), caller.name());
+    let privacy = shared.privacy(router.as_ref());
+    let name = caller.name();
     let object = audited_id([&body.contact_id, &body.session]).unwrap_or_default();
     if is_dry_run {
         let preview = privacy.preview(&body).await;

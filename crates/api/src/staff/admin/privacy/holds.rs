@@ -45,7 +45,8 @@ async fn place_hold(
     IdempotencyKey(key): IdempotencyKey,
     Body(body): Body<NewLegalHold>,
 ) -> Result<(StatusCode, Json<PlacedHold>), Problem> {
-    let (center, name) = (shared.center(), caller.name());
+    let center = shared.center();
+    let name = caller.name();
     require_level(&center)?;
     let service = body.service.as_ref().filter(|service| center.services.contains_key(*service));
     let object =

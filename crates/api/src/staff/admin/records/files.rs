@@ -114,8 +114,9 @@ fn damaged() -> Problem {
 }
 
 async fn receive(upload: &mut Upload, body: Body, id: FileId, size: u64) -> Result<(), Problem> {
-    let (mut chunks, mut hash, mut left) =
-        (body.into_data_stream(), digest::Context::new(&digest::SHA256), size);
+    let mut chunks = body.into_data_stream();
+    let mut hash = digest::Context::new(&digest::SHA256);
+    let mut left = size;
     while let Some(chunk) = chunks.next().await {
         let chunk = chunk.map_err(|_| Code::BodyIncomplete)?;
         left = left.checked_sub(chunk.len() as u64).ok_or_else(damaged)?;

@@ -120,7 +120,8 @@ async fn update(
     change: impl Fn(&mut StoreStatus) + Send,
 ) -> Result<Json<StoreReport>, Problem> {
     require(shared, status::LEVEL)?;
-    let (cell, rows) = (router.journals().status(), router.journals().rows());
+    let cell = router.journals().status();
+    let rows = router.journals().rows();
     let work = async { cell.update(&*rows, shared.runtime.now(), change).await.map_err(unavailable) };
     shared.audit_change(event, work).await?;
     Ok(report(shared, router))
@@ -191,7 +192,8 @@ async fn pause_for_backup(
         Problem::malformed("expires", "`expires` must be a duration from 0s to 12h, such as \"2h\".")
     })?;
     require(&shared, status::BACKUP_LEVEL)?;
-    let (now, event) = (shared.runtime.now(), caller.event("backup_pause").detail(write_duration(millis)));
+    let now = shared.runtime.now();
+    let event = caller.event("backup_pause").detail(write_duration(millis));
     update(&shared, &router, event, move |status: &mut StoreStatus| status.pause_for(now, millis)).await
 }
 

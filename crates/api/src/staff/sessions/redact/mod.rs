@@ -220,7 +220,8 @@ impl Redactor<'_> {
         let originals: Vec<Planned> = selection
             .of_message()
             .map_or_else(|| selection.fields.iter().map(of_field).collect(), |one| vec![one]);
-        let (mut finder, mut is_id_used) = (CopyFinder::new(&scan.state, &originals), false);
+        let mut finder = CopyFinder::new(&scan.state, &originals);
+        let mut is_id_used = false;
         let visits = scan.for_each(|event| {
             is_id_used |= event.id.as_ref() == Some(id) && event.by == self.permit.who().by;
             finder.visit(event);
@@ -242,7 +243,8 @@ impl Redactor<'_> {
         for value in profile_values {
             self.permit.redact_profile(value).await?;
         }
-        let (last, mut is_complete) = (steps.pop().ok_or(Code::Internal)?, !has_too_many_copies);
+        let last = steps.pop().ok_or(Code::Internal)?;
+        let mut is_complete = !has_too_many_copies;
         for step in steps {
             match self.submit(step, self.shared.draw_id()).await {
                 Err(problem) if problem.code == Code::TooLarge => is_complete = false,

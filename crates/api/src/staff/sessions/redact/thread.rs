@@ -40,7 +40,8 @@ impl Redactor<'_> {
         let sources = if Inheritable::may_be_in(&selection.event) { others.len() } else { 0 };
         others.truncate(sources);
         others.extend(later);
-        let (mut values, mut found) = (Values::from([(self.permit.session(), own)]), Vec::new());
+        let mut values = Values::from([(self.permit.session(), own)]);
+        let mut found = Vec::new();
         for (position, permit) in others.iter().enumerate() {
             let other = Redactor { shared: self.shared, permit };
             match other.find(&mut values, position < sources).await {
@@ -73,7 +74,9 @@ impl Redactor<'_> {
     /// The fields to redact in this conversation. Adds them and their copies to
     /// `values`. A source may have received a value at any time, and an heir only at its start.
     async fn find(&self, values: &mut Values, is_source: bool) -> Result<Vec<Match>, Problem> {
-        let (scan, center, mut matches) = (self.permit.scan().await?, self.shared.center(), Vec::new());
+        let scan = self.permit.scan().await?;
+        let center = self.shared.center();
+        let mut matches = Vec::new();
         let masks =
             center.services.get(scan.state.service()).map(|it| center.masks_of(it)).unwrap_or_default();
         let visits = scan.for_each(|event| {

@@ -98,7 +98,8 @@ impl Link<'_> {
             StaffLanguage::En => ("Hello", "Your sign-in name"),
             StaffLanguage::De => ("Guten Tag", "Ihr Anmeldename"),
         };
-        let (nick, name) = (&self.account.nick, &self.agent.0);
+        let nick = &self.account.nick;
+        let name = &self.agent.0;
         Some(Email {
             by: mail?.clone(),
             to: self.account.email_address(self.agent)?.to_owned(),

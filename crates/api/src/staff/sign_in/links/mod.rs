@@ -111,9 +111,11 @@ async fn create_account_link(
     let purpose = if account.must_change_password() { Purpose::Invitation } else { Purpose::Reset };
     let expires = shared.runtime.now().plus(purpose.lifetime());
     let link = Link { agent, account, generation: row.link_generation, expires };
-    let (url, language) = (link.url(&shared, base), StaffLanguage::of(&row).or(body.language));
+    let url = link.url(&shared, base);
+    let language = StaffLanguage::of(&row).or(body.language);
     let email = link.email(center.mail.as_ref(), &url, purpose, language.unwrap_or_default());
-    let (mut emailed_to, mut email_error) = (None, None);
+    let mut emailed_to = None;
+    let mut email_error = None;
     if let Some((email, outbound)) = email.zip(shared.outbound.get()) {
         let to = email.to.clone();
         match outbound.email_staff(email, ADMIN_WAIT).await {
@@ -174,7 +176,8 @@ async fn request_password_reset(
     if body.agent.len() > CREDENTIAL_BYTES {
         return Err(Problem::too_large("agent", CREDENTIAL_BYTES as u64));
     }
-    let (name, now) = (format!("reset {}", fold(&body.agent)), shared.runtime.monotonic());
+    let name = format!("reset {}", fold(&body.agent));
+    let now = shared.runtime.monotonic();
     shared.attempts.begin(Who { agent: &name, device: None, address: origin.address }, now)?.wrong(now);
     // In the background, so that the response time reveals nothing.
     let runtime = Arc::clone(&shared.runtime);
@@ -209,7 +212,8 @@ async fn email_reset(
     let account = center.agents.get(agent).filter(|account| can_request_reset(&center, agent, account))?;
     let expires = now.plus(Purpose::Reset.lifetime());
     let link = Link { agent, account, generation: row.link_generation, expires };
-    let (url, language) = (link.url(shared, center.staff_url()?), StaffLanguage::of(&row).or(body.language));
+    let url = link.url(shared, center.staff_url()?);
+    let language = StaffLanguage::of(&row).or(body.language);
     let email = link.email(center.mail.as_ref(), &url, Purpose::Reset, language.unwrap_or_default())?;
     shared.audit_access(&origin.anonymous(ACTION).object(format!("agent:{}", agent.0)), true);
     shared.outbound.get()?.email_staff(email, BACKGROUND_WAIT).await.ok()
@@ -270,7 +274,8 @@ async fn use_account_link(
 ) -> Result<StatusCode, Problem> {
     validate_new(&new)?;
     let old = verify(&shared, &roster, &origin, &link).await?.effective_password().to_owned();
-    let (agent, new) = (AgentId(link.account), shared.passwords.hash(new).await?);
+    let agent = AgentId(link.account);
+    let new = shared.passwords.hash(new).await?;
     let change = async {
         // Of concurrent uses, only one replaces the hash.
         if !roster.change_password(agent.clone(), old, new).await? {
@@ -294,7 +299,8 @@ async fn verify(
     origin: &Origin,
     given: &AccountLinkKey,
 ) -> Result<Agent, Problem> {
-    let (agent, expires) = (AgentId(given.account.clone()), Time(given.expires));
+    let agent = AgentId(given.account.clone());
+    let expires = Time(given.expires);
     if !is_sign_in_name(&agent.0) || expires <= shared.runtime.now() {
         return Err(Code::LinkInvalid.into());
     }

@@ -89,8 +89,9 @@ impl Format for Duration {
     fn read(&self, input: &mut Input<'_>) -> Option<u64> {
         let text = input.value.as_str().unwrap_or_default();
         let Some(millis) = read_duration(text).filter(|millis| self.0.contains(millis)) else {
-            let (from, to, found) =
-                (write_duration(*self.0.start()), write_duration(*self.0.end()), input.excerpt());
+            let from = write_duration(*self.0.start());
+            let to = write_duration(*self.0.end());
+            let found = input.excerpt();
             let examples = "\"30s\", \"5m\", \"24h\" or \"1h30m\"";
             return input
                 .invalid(format!("must be a duration from {from} to {to}, such as {examples}, not {found}"));
@@ -118,7 +119,9 @@ impl Format for Size {
 
     fn read(&self, input: &mut Input<'_>) -> Option<u64> {
         input.value.as_str().and_then(read_size).filter(|bytes| self.0.contains(bytes)).or_else(|| {
-            let (from, to, found) = (write_size(*self.0.start()), write_size(*self.0.end()), input.excerpt());
+            let from = write_size(*self.0.start());
+            let to = write_size(*self.0.end());
+            let found = input.excerpt();
             input.invalid(format!("must be a size from {from} to {to}, such as \"10MiB\", not {found}"))
         })
     }

@@ -143,7 +143,8 @@ impl Format for Localized {
                 .collect(),
             _ => return input.expected("a string, or a table with one for each language"),
         };
-        let (count, limit) = (given.len(), self.0);
+        let count = given.len();
+        let limit = self.0;
         let valid = given.into_iter().filter_map(|(language, text)| {
             let text = text.as_str().filter(|text| !text.trim().is_empty() && text.len() <= limit)?;
             Some((language, text.to_owned()))

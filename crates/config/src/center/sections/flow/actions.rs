@@ -70,7 +70,8 @@ fn select_action(table: &mut Table<'_>) -> &'static str {
         "bot" => table.has("bot") && !table.has("queue"),
         action => table.has(action),
     });
-    let (action, other) = (present.next().unwrap_or("pass"), present.next());
+    let action = present.next().unwrap_or("pass");
+    let other = present.next();
     if let Some(other) = other {
         table.at(other).error(format!("cannot be combined with `{action}`: a step has one action"));
     }
@@ -319,7 +320,8 @@ impl Format for Assignments {
     fn read(&self, input: &mut Input<'_>) -> Option<SetValues> {
         let mut data = Map(Scalar(limits::SAID_MAX).then(assignment)).read(input)?;
         let mut timer = |key| data.remove(key).and_then(|text| idle_timer(key, &text));
-        let (idle_alert_after, idle_close_after) = (timer("idle_alert_after"), timer("idle_close_after"));
+        let idle_alert_after = timer("idle_alert_after");
+        let idle_close_after = timer("idle_close_after");
         Some(SetValues { disposition: data.remove("disposition"), idle_alert_after, idle_close_after, data })
     }
 
@@ -345,7 +347,8 @@ fn idle_timer(key: &str, text: &str) -> Option<u64> {
 }
 
 fn assignment(value: String, input: &mut Input<'_>) -> Option<String> {
-    let (key, special) = (input.name, ["disposition", "idle_alert_after", "idle_close_after"]);
+    let key = input.name;
+    let special = ["disposition", "idle_alert_after", "idle_close_after"];
     if !special.contains(&key) && !is_userdata_key(key) {
         input.error(format!(
             "must be a userdata key such as \"customer.topic\", or one of {}",

@@ -63,7 +63,9 @@ impl Hours {
     /// The moment at which it has been open for `millis` since `from`; `None` if that is over a year later.
     #[must_use]
     pub fn after_open_time(&self, from: Time, millis: u64) -> Option<Time> {
-        let (mut date, mut counted_to, mut left) = (self.local(from)?.date(), from, millis);
+        let mut date = self.local(from)?.date();
+        let mut counted_to = from;
+        let mut left = millis;
         for _ in 0..SEARCH_DAYS {
             for (start, end) in self.ranges_on(date) {
                 // Ranges may overlap.
@@ -84,7 +86,8 @@ impl Hours {
     pub fn open_time(&self, from: Time, to: Time) -> u64 {
         let (Some(first), Some(last)) = (self.local(from), self.local(to)) else { return 0 };
         let dates = first.date().series(1.day()).take_while(|date| *date <= last.date());
-        let (mut counted_to, mut open) = (from, 0);
+        let mut counted_to = from;
+        let mut open = 0;
         for (start, end) in dates.flat_map(|date| self.ranges_on(date)) {
             // Ranges may overlap.
             open += end.min(to).since(start.max(counted_to));
@@ -95,7 +98,8 @@ impl Hours {
 
     /// The start and end of each range of this day, in the order of their starts.
     fn ranges_on(&self, date: Date) -> impl Iterator<Item = (Time, Time)> {
-        let (weekday, is_closed) = (number(date.weekday()), self.closed.contains(&date.to_string()));
+        let weekday = number(date.weekday());
+        let is_closed = self.closed.contains(&date.to_string());
         let ranges = self.open.iter().filter(move |(day, _, _)| *day == weekday && !is_closed);
         ranges.filter_map(move |(_, from, to)| {
             let end =
@@ -114,7 +118,8 @@ impl Hours {
     }
 
     fn moment(&self, date: Date, minute: u16) -> Option<Time> {
-        let (hour, minute) = (i8::try_from(minute / 60).ok()?, i8::try_from(minute % 60).ok()?);
+        let hour = i8::try_from(minute / 60).ok()?;
+        let minute = i8::try_from(minute % 60).ok()?;
         let local = date.at(hour, minute, 0, 0).to_zoned(self.time_zone()).ok()?;
         u64::try_from(local.timestamp().as_millisecond()).ok().map(Time)
     }

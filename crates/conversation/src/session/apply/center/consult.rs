@@ -47,7 +47,8 @@ impl Session {
 
     fn apply_consult_offered(&mut self, offered: &ConsultOffered) {
         if let Some(consult) = self.consult_mut(offered.consult) {
-            let (agent, reservation) = (offered.agent.clone(), offered.reservation);
+            let agent = offered.agent.clone();
+            let reservation = offered.reservation;
             consult.colleague = Some(Colleague { agent, reservation, deadline: Some(offered.deadline) });
         }
     }
@@ -71,7 +72,8 @@ impl Session {
 
     fn apply_consult_accepted(&mut self, event: &Event, accepted: &ConsultAccepted) {
         let Some(consult) = self.consult_mut(accepted.consult) else { return };
-        let (agent, reservation) = (accepted.agent.clone(), accepted.reservation);
+        let agent = accepted.agent.clone();
+        let reservation = accepted.reservation;
         consult.colleague = Some(Colleague { agent: agent.clone(), reservation, deadline: None });
         self.add_to_outbox(event, reservation, agent, ReservationCommand::Engage);
     }

@@ -25,7 +25,8 @@ impl Session {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern deadlines")]
     fn track_deadline_event(&mut self, event: &Event) {
         let is_from_agent = self.is_agents_message(event);
-        let (deadlines, counts_from) = (&mut self.deadlines, &mut self.waits.counts_from);
+        let deadlines = &mut self.deadlines;
+        let counts_from = &mut self.waits.counts_from;
         deadlines.unanswered &= !is_from_agent;
         match &event.what {
             EventKind::Queued { .. } if self.closed.is_none() => {

@@ -117,7 +117,8 @@ impl Session {
     }
 
     fn mark_pending(&mut self, index: usize, event: &Event) {
-        let (joinable_bytes, author) = (self.joinable_bytes(event), self.email_author(&event.by));
+        let joinable_bytes = self.joinable_bytes(event);
+        let author = self.email_author(&event.by);
         let state = &mut self.messaging.delivery.targets[index];
         let before = std::mem::replace(&mut state.pending_seq, event.seq);
         match (state.target.kind, &mut self.messaging.delivery.outbox) {
@@ -205,7 +206,8 @@ impl Session {
 
     fn note_failure(&mut self, event: &Event, id: TargetId) {
         let Some(TargetState { target, .. }) = self.target(id) else { return };
-        let (kind, name) = (target.kind, target.name.clone());
+        let kind = target.kind;
+        let name = target.name.clone();
         if matches!(kind, TargetKind::Channel | TargetKind::Webhook) {
             self.messaging.delivery.undelivered.retain(|known| known.name != name);
             self.messaging.delivery.undelivered.push(Undelivered { name, recorded: event.seq });
@@ -242,7 +244,8 @@ impl Outbox {
 
     fn record(&mut self, event: &Event, record: &DeliveryRecorded) {
         let Some(index) = self.queue.iter().position(|queued| queued.message == record.seq) else { return };
-        let (queued, before) = (self.queue[index], self.head);
+        let queued = self.queue[index];
+        let before = self.head;
         let mut head = HeadProgress::starting_at(event);
         head.is_started = before.is_started && !record.outcome.is_final();
         match record.outcome {
@@ -323,7 +326,9 @@ impl Outbox {
 impl QueuedMessage {
     fn of(event: &Event) -> Self {
         let cc = event.what.meta().and_then(|meta| meta.cc.as_ref()).map(|cc| xxh3_64(cc.as_bytes()));
-        let (message, position, at) = (event.seq, event.seq, event.at);
+        let message = event.seq;
+        let position = event.seq;
+        let at = event.at;
         Self {
             message,
             position,

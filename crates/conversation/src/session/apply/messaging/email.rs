@@ -39,7 +39,8 @@ impl Session {
     }
 
     fn apply_received_email(&mut self, event: &Event, meta: &MessageMeta) {
-        let (party, emailed) = (self.emailed_party(), self.last_emailed());
+        let party = self.emailed_party();
+        let emailed = self.last_emailed();
         for customer in self.messaging.notify.customers.iter_mut().filter(|it| Some(it.party) == party) {
             customer.seen = customer.seen.max(emailed);
         }

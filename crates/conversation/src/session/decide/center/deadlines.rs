@@ -108,7 +108,8 @@ impl DecisionBuilder<'_> {
     /// `settle` then concludes the assignment and queues the customer, as for any agent who is lost.
     fn remove_silent_agent(&mut self) {
         if let Some(party) = self.state.removable_agent() {
-            let (reason, then) = (LeaveReason::Removed, AfterLeave::Keep);
+            let reason = LeaveReason::Removed;
+            let then = AfterLeave::Keep;
             self.party_event(party, EventKind::Left { party, reason, then });
         }
     }

@@ -25,8 +25,8 @@ impl Session {
         if self.phase == Phase::Unborn {
             return Err(Refusal::NoSession);
         }
-        let (mut builder, is_stopped) =
-            (DecisionBuilder::new(self, rules, now), self.phase == Phase::Stopped);
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        let is_stopped = self.phase == Phase::Stopped;
         for state in self.targets().filter(|state| !is_stopped || state.target.kind == TargetKind::Webhook) {
             builder.remove_target(state.id, TargetRemoval::Requested);
         }

@@ -105,7 +105,9 @@ impl DecisionBuilder<'_> {
     fn release_staff(&mut self, caller: &Caller<'_>) {
         self.end_consults();
         if let Some(work) = self.state.line.work.clone() {
-            let (reservation, agent, why) = (work.reservation, work.agent, ConcludeWhy::Parked);
+            let reservation = work.reservation;
+            let agent = work.agent;
+            let why = ConcludeWhy::Parked;
             self.push(caller.by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, why });
         }
         let serving = self.state.present.iter().filter(|here| here.serves());

@@ -49,7 +49,8 @@ impl DecisionBuilder<'_> {
         };
         let Some(reservation) = pull.reservation else {
             let Handover { to: agent, allowance, .. } = handover;
-            let (queue, weight) = (self.queue_name(), self.conversation_weight());
+            let queue = self.queue_name();
+            let weight = self.conversation_weight();
             return Err(Refusal::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance })));
         };
         self.assign_directly(&caller.by_name(), handover, reservation)
@@ -136,7 +137,8 @@ impl DecisionBuilder<'_> {
     }
 
     pub(in crate::session::decide) fn leave_transferred(&mut self, party: PartyId) {
-        let (reason, then) = (LeaveReason::Transferred, AfterLeave::Keep);
+        let reason = LeaveReason::Transferred;
+        let then = AfterLeave::Keep;
         self.party_event(party, EventKind::Left { party, reason, then });
     }
 

@@ -39,7 +39,8 @@ impl Session {
             }
             selected
         };
-        let (add, remove) = (select(&change.add, false), select(&change.remove, true));
+        let add = select(&change.add, false);
+        let remove = select(&change.remove, true);
         let kept = if is_contact { 0 } else { self.tags.names.len() - remove.len() };
         (TagChange { of: change.of, add, remove }, TAGS_MAX.saturating_sub(kept))
     }

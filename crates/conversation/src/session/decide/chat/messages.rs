@@ -193,7 +193,8 @@ impl Caller<'_> {
         drafts.push(Draft { by: self.by.clone(), audience, id: None, what, hidden: Hidden::default() });
         if let Some(here) = self.here.filter(|here| here.away.is_some()) {
             let what = EventKind::Back(here.party.id);
-            let (audience, hidden) = (here.party.audience, Hidden::default());
+            let audience = here.party.audience;
+            let hidden = Hidden::default();
             drafts.push(Draft { by: Actor::System, audience, id: None, what, hidden });
         }
         Decision { drafts, ..Decision::default() }

@@ -172,7 +172,8 @@ impl DecisionBuilder<'_> {
 
     pub(crate) fn leave(&mut self, caller: &Caller<'_>, then: AfterLeave) -> Result<(), Refusal> {
         let here = caller.here.ok_or(Refusal::NotInSession)?;
-        let (party, audience) = (here.party.id, here.party.audience);
+        let party = here.party.id;
+        let audience = here.party.audience;
         // Neither a hidden party nor an invited colleague can end the chat by leaving.
         let may_end = caller.is_visible() && !self.state.is_colleague(caller);
         // The inbox keeps a conversation that has no agent in it.

@@ -148,7 +148,8 @@ impl<'a> DecisionBuilder<'a> {
     /// Enters the queue, unless it is full or the service is closed. A customer who has waited before is never
     /// turned away here.
     fn queue_up(&mut self, line: &QueueStep) {
-        let (is_new, world) = (self.state.line.place.is_none(), self.state.world(self.rules));
+        let is_new = self.state.line.place.is_none();
+        let world = self.state.world(self.rules);
         let is_async = self.state.is_asynchronous(self.rules.service);
         if let Some(why) = self.state.deferral_due(self.rules) {
             self.defer(why);

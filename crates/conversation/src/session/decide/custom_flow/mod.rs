@@ -250,7 +250,8 @@ impl<'a> DecisionBuilder<'a> {
     /// in the built-in flow.
     fn advance(&mut self) {
         let Some(position) = self.state.flow_position(self.rules) else { return self.start_after_chat(None) };
-        let (flow, is_online) = (position.flow, self.state.phase == Phase::Online);
+        let flow = position.flow;
+        let is_online = self.state.phase == Phase::Online;
         let next = match position.place {
             place if !is_online && !place.is_some_and(|place| flow.is_after(place)) => {
                 return self.start_after_chat(Some(position));
@@ -288,7 +289,8 @@ impl<'a> DecisionBuilder<'a> {
     /// Ends the current step with `result`, and continues at the service's `wake_step`. Returns false if the
     /// active configuration has no such step.
     pub(super) fn enter_wake_step(&mut self, result: &str) -> bool {
-        let (service, flows) = (self.rules.service, &self.rules.center.flows);
+        let service = self.rules.service;
+        let flows = &self.rules.center.flows;
         let Some((name, flow)) = service.flow.as_ref().and_then(|name| flows.get_key_value(name)) else {
             return false;
         };

@@ -81,7 +81,8 @@ impl DecisionBuilder<'_> {
     pub(crate) fn on_step_response(
         &mut self,
         caller: &Caller<'_>,
-        (seq, result): (Seq, &str),
+        seq: Seq,
+        result: &str,
         keep: &BTreeMap<String, String>,
     ) -> Result<(), Refusal> {
         if caller.rank != Rank::Program {
@@ -100,7 +101,8 @@ impl DecisionBuilder<'_> {
     pub(crate) fn on_bot_turn(
         &mut self,
         caller: &Caller<'_>,
-        (party, seq): (PartyId, Seq),
+        party: PartyId,
+        seq: Seq,
         acts: &[BotAct],
         done: Option<&str>,
     ) -> Result<(), Refusal> {

@@ -32,7 +32,8 @@ impl<'a> DecisionBuilder<'a> {
         if !self.state.has_customer() {
             return Err(Refusal::NoParty);
         }
-        let (by, target) = (caller.by_name(), Target::Step { step: step.to_owned(), returns });
+        let by = caller.by_name();
+        let target = Target::Step { step: step.to_owned(), returns };
         self.push(by.clone(), Audience::Staff, EventKind::Transferred(target));
         self.withdraw(OfferEnd::Withdrawn);
         self.end_consults();

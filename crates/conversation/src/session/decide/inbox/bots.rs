@@ -131,14 +131,16 @@ impl DecisionBuilder<'_> {
         }
         // A queue entry would start a wait. Without one, the whole unit is its team.
         if self.state.customers_wait(self.rules).is_some() {
-            let (queue, priority) = (self.rules.service.queue.clone(), self.rules.queue.priority);
+            let queue = self.rules.service.queue.clone();
+            let priority = self.rules.queue.priority;
             self.system(
                 Audience::Staff,
                 EventKind::Queued { queue, priority, since: self.now, requirements: None },
             );
         }
         if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
-            let (party, why) = (self.state.party_of(&agent), ConcludeWhy::Transferred);
+            let party = self.state.party_of(&agent);
+            let why = ConcludeWhy::Transferred;
             self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why });
             party.into_iter().for_each(|party| self.leave_transferred(party));
         }

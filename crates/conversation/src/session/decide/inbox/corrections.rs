@@ -21,8 +21,8 @@ impl Session {
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<Result<Decision, Refusal>> {
-        let (mut builder, caller) =
-            (DecisionBuilder::new(self, rules, now), || self.caller(&request.by, rules));
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        let caller = || self.caller(&request.by, rules);
         let amended = match correction {
             Correction::Complete { .. } => return None,
             _ if !rules.has_level(CORRECTIONS_LEVEL) => {

@@ -254,7 +254,8 @@ impl DecisionBuilder<'_> {
     /// Adds the wait, and whether it is unattended. Once its assignee has let it become so, it stays so until
     /// a person replies.
     fn push_inbox(&mut self, by: Actor, mut changed: InboxChanged) {
-        let (state, rules) = (&self.state, self.rules);
+        let state = &self.state;
+        let rules = self.rules;
         changed.wait = state.inbox_wait(changed.wait, changed.why, rules).filter(|_| changed.is_open);
         let was_neglected = changed.is_unattended
             && changed.why != InboxWhy::Replied

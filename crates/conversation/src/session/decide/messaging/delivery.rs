@@ -41,7 +41,8 @@ impl Session {
     /// The same for its report that a target no longer exists.
     pub(super) fn drop_target(
         &self,
-        (id, why): (TargetId, TargetRemoval),
+        id: TargetId,
+        why: TargetRemoval,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Decision {
@@ -141,7 +142,8 @@ impl DecisionBuilder<'_> {
         if !creates || !self.rules.has_level(MESSAGING_LEVEL) {
             return;
         }
-        let (center, service) = (self.rules.center, self.state.service());
+        let center = self.rules.center;
+        let service = self.state.service();
         let subscribed = center.subscriptions().filter(|(_, subscription)| subscription.covers(service));
         let targets = subscribed.take(WEBHOOKS_MAX).map(|(name, subscription)| DeliveryTarget {
             events: subscription.events.clone(),

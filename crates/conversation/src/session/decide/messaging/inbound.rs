@@ -51,7 +51,8 @@ impl Session {
                 builder.external_message(&request.id, event, message)?;
             }
             (ChannelEventKind::Echo { correlation, .. }, None) => {
-                let (status, correlation) = (ReceiptStatus::Sent, *correlation);
+                let status = ReceiptStatus::Sent;
+                let correlation = *correlation;
                 let receipt = ChannelReceipt {
                     status,
                     of: None,
@@ -126,7 +127,8 @@ impl DecisionBuilder<'_> {
     ) -> Result<(), Refusal> {
         let is_new = self.state.phase == Phase::Unborn;
         self.open_on_channel(&Actor::System, event)?;
-        let (by, meta) = (Actor::Integration(event.channel.clone()), meta_of(event));
+        let by = Actor::Integration(event.channel.clone());
+        let meta = meta_of(event);
         let meta = MessageMeta { external: true, ..meta };
         let mut events = content(&message.text, None, &message.files, meta);
         mark_new_text(&mut events, event, &message.text);

@@ -53,7 +53,7 @@ impl Session {
         } else if let Act::RemoveDeliveryTarget(RemoveDeliveryTarget { id: Some(id), why, .. }) = &request.act
             && request.by == Actor::System
         {
-            Some(Ok(self.drop_target((*id, *why), rules, now)))
+            Some(Ok(self.drop_target(*id, *why, rules, now)))
         } else if let Act::RemoveDeliveryTarget(removal) = &request.act {
             Some(self.stop_notifying(&request.by, removal, rules, now))
         } else if let Act::ResolveFollowUp(resolved) = &request.act {

@@ -143,7 +143,8 @@ impl Session {
         if text.len() > limits::TEXT_BYTES {
             return Err(Refusal::TooLarge { field: "text", limit: limits::TEXT_BYTES as u64 });
         }
-        let (name, language) = (template.name.clone(), template.language.clone());
+        let name = template.name.clone();
+        let language = template.language.clone();
         Ok((text, Template { key: asked.key.clone(), values, name, language }))
     }
 

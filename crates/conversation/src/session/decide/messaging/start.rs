@@ -94,7 +94,9 @@ impl DecisionBuilder<'_> {
 
     fn assign_reserved(&mut self, agent: &AgentId, reserved: Option<PullReservation>) -> Result<(), Refusal> {
         let Some(reserved) = reserved else {
-            let (agent, queue, weight) = (agent.clone(), self.queue_name(), self.conversation_weight());
+            let agent = agent.clone();
+            let queue = self.queue_name();
+            let weight = self.conversation_weight();
             return Err(Refusal::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance: 0 })));
         };
         if self.now >= reserved.deadline {

@@ -71,7 +71,8 @@ impl Session {
         queue: &str,
         rules: &DecisionContext<'_>,
     ) -> bool {
-        let (current, default) = (requirements(rules.center, rules.service, queue), Requirements::default());
+        let current = requirements(rules.center, rules.service, queue);
+        let default = Requirements::default();
         let stored = self.line.requirements.as_deref().unwrap_or(&default);
         !rules.has_level(3) || (stored.weight == current.weight && stored.tiers == current.tiers)
     }

@@ -25,7 +25,7 @@ impl Session {
                 deadline,
                 terms: Terms { purpose: Purpose::Consult(consult), .. },
                 ..
-            } => builder.offer_consult(*consult, (*reservation, agent), *deadline),
+            } => builder.offer_consult(*consult, *reservation, agent, *deadline),
             FromAgent::Reserved { reservation, agent, queue, deadline, terms } => {
                 builder.reserved(*reservation, agent, queue, *deadline, terms)
             }

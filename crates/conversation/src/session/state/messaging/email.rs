@@ -103,7 +103,8 @@ impl Session {
 
     /// The email of the last waiting message.
     pub(crate) fn last_batch(&self) -> Option<Batch> {
-        let (delay, mut last) = (self.email_delay()?, None::<Batch>);
+        let delay = self.email_delay()?;
+        let mut last = None::<Batch>;
         for next in &self.messaging.delivery.outbox.as_ref()?.queue {
             last = last.and_then(|batch| batch.with(next)).or_else(|| Batch::start(next, delay));
         }

@@ -51,7 +51,8 @@ impl Play {
             return self.input(&first);
         }
         let reservation = PullReservation { id: self.fresh_reservation(), deadline: self.now.plus(10_000) };
-        let (before, act) = (self.events.len(), act.with_capacity(Some(reservation)));
+        let before = self.events.len();
+        let act = act.with_capacity(Some(reservation));
         self.input(&Input::Request(ActRequest { by, id, after: None, act }));
         expect_retry_is_recognized(&first, &self.events[before]);
     }
@@ -62,7 +63,9 @@ impl Play {
 
     /// Runs a line of a script if it has one of these verbs. They raise the storage level.
     pub fn collaborate(&mut self, who: &str, verb: &str, word: &str) -> bool {
-        let (by, agent, other) = (self.by(who), AgentId(who.into()), AgentId(word.into()));
+        let by = self.by(who);
+        let agent = AgentId(who.into());
+        let other = AgentId(word.into());
         let own = self.session.colleagues().filter(|colleague| colleague.agent == agent).last();
         let reservation = own.map_or(ReservationId(0), |colleague| colleague.reservation);
         let act = match verb {
@@ -146,7 +149,8 @@ fn in_use(play: &Play) -> BTreeSet<ReservationId> {
 
 /// The reservations that the session has taken, and for which it has never issued a release.
 fn unreleased(play: &Play) -> BTreeSet<ReservationId> {
-    let (mut session, mut held) = (super::super::play::replay(&[]), BTreeSet::new());
+    let mut session = super::super::play::replay(&[]);
+    let mut held = BTreeSet::new();
     for event in &play.events {
         session.apply(event);
         if let EventKind::Offered { reservation, .. } | EventKind::Assigned { reservation, .. } = &event.what

@@ -23,7 +23,7 @@ pub(super) fn after(setup: &str, script: &str, expected: &str) -> Play {
             holdfast_config::center::Agent { nick: name.to_uppercase(), ..adam },
         );
     }
-    play.script(setup).said.clear();
+    play.script(setup).output.clear();
     let before = play.transcript();
     play.script(script).assert(&format!("{before}{expected}"));
     play
@@ -269,7 +269,7 @@ fn parking_ends_a_conference_without_a_promotion() {
     let mut play = after(CONFERRING, "", "");
     play.service.asynchronous.enabled = true;
     play.ask(play.by("eve"), Act::Park(Park::default()));
-    assert!(play.session.is_parked(), "{}", play.said);
+    assert!(play.session.is_parked(), "{}", play.output);
     assert_eq!((play.session.consults(), play.session.assigned()), (&[][..], None));
     assert_eq!(released(&play), ["adam", "eve"]);
 }

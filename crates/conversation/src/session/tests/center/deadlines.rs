@@ -14,7 +14,8 @@ const MINUTE: u64 = 60_000;
 fn with_deadlines(start: Start, on_missed: OnMissed) -> Play {
     let mut play = Play::at(start);
     play.center.level = 3;
-    let (first_reply, next_reply) = (Some(2 * MINUTE), Some(5 * MINUTE));
+    let first_reply = Some(2 * MINUTE);
+    let next_reply = Some(5 * MINUTE);
     play.service.deadlines = ReplyDeadlines { first_reply, next_reply, on_missed: Some(on_missed) };
     play
 }

@@ -115,7 +115,7 @@ fn only_what_needs_an_answer_wakes_it() {
     for (notice, wakes) in notices {
         let mut play = parked();
         play.ask(play.by("customer"), Act::Notice { notice: notice.clone(), audience: Audience::All });
-        assert_eq!((play.session.is_parked(), play.said.as_str()), (!wakes, ""), "{notice:?}");
+        assert_eq!((play.session.is_parked(), play.output.as_str()), (!wakes, ""), "{notice:?}");
     }
     let mut play = parked();
     play.script("1:00 customer types Hel\n1:01 customer sets customer.cart 3\n1:02 crm says It has shipped");
@@ -155,7 +155,8 @@ fn an_alert_ends_at_once_if_the_agent_is_signed_out() {
     let mut play = parked();
     play.service.asynchronous.alert_for = 900_000;
     play.script("1:00 customer says Hello?");
-    let (agent, alert) = (AgentId("eve".into()), play.session.seq());
+    let agent = AgentId("eve".into());
+    let alert = play.session.seq();
     play.input(&Input::Agent(FromAgent::Absent { agent: agent.clone(), alert: Seq(1) }));
     assert_eq!(play.session.queue(), None, "the reply to an earlier alert");
     play.input(&Input::Agent(FromAgent::Absent { agent, alert }));
@@ -207,11 +208,13 @@ fn parking_fails_if_the_customer_has_written_since() {
     let read = play.session.seq();
     play.script("0:03 customer says One more thing\n0:04 eve says Bye");
     for (after, is_parked) in [(read, false), (read.next(), true)] {
-        let (by, id, act) = (play.by("eve"), MessageId(after.to_string()), Act::Park(Park::default()));
+        let by = play.by("eve");
+        let id = MessageId(after.to_string());
+        let act = Act::Park(Park::default());
         play.input(&Input::Request(ActRequest { by, id, after: Some(after), act }));
         assert_eq!(play.session.is_parked(), is_parked);
     }
-    assert!(play.said.contains(&Refusal::UnreadMessages.to_string()), "{}", play.said);
+    assert!(play.output.contains(&Refusal::UnreadMessages.to_string()), "{}", play.output);
 }
 
 #[test]
@@ -230,12 +233,16 @@ fn invalid_requests_change_nothing() {
     for (who, request, error) in requests {
         let mut play = served();
         park(&mut play, who, request);
-        assert!(play.said.contains(error) && play.transcript().is_empty(), "{who}, {error}: {}", play.said);
+        assert!(
+            play.output.contains(error) && play.transcript().is_empty(),
+            "{who}, {error}: {}",
+            play.output
+        );
     }
     let mut play = served();
     play.service.asynchronous.enabled = false;
     park(&mut play, "eve", Park::default());
-    assert!(play.said.contains(&Refusal::NotAsync.to_string()), "{}", play.said);
+    assert!(play.output.contains(&Refusal::NotAsync.to_string()), "{}", play.output);
 }
 
 #[test]
@@ -273,7 +280,7 @@ fn a_program_parks_a_queued_conversation_without_a_workbin() {
     let mut play = asynchronous(Play::at(Start::Waiting));
     play.script("0:01 eve reserved");
     park(&mut play, "sam", Park::default());
-    assert!(play.said.contains("workbin: is required"), "{}", play.said);
+    assert!(play.output.contains("workbin: is required"), "{}", play.output);
     park(&mut play, "crm", Park::default());
     play.answer();
     assert_eq!((play.session.is_parked(), workbin(&play), play.session.effects()), (true, None, Vec::new()));
@@ -296,7 +303,8 @@ fn the_customer_neither_leaves_by_absence_nor_waits_too_long() {
 fn outside_opening_hours_the_customer_is_told_once_and_queued() {
     let told = |play: &Play| play.transcript().matches("Closed.").count();
     let mut new = asynchronous(Play::at(Start::Unborn));
-    let (mut written, mut due) = (parked(), parked());
+    let mut written = parked();
+    let mut due = parked();
     for play in [&mut new, &mut written, &mut due] {
         (play.open, play.staffed, play.closed_at) = (false, false, play.now);
     }
@@ -326,7 +334,7 @@ fn a_parked_or_woken_customer_may_send_files_that_need_an_agent() {
             Notice::File { file, name: "photo".into(), bytes: 1, mime: "image/jpeg".into(), meta: None };
         play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
     }
-    assert_eq!((play.session.files_sent().count, play.said.as_str()), (2, ""));
+    assert_eq!((play.session.files_sent().count, play.output.as_str()), (2, ""));
 }
 
 const FLOW: &str = r#"
@@ -349,7 +357,8 @@ fn parked_in_flow(wake_step: Option<&str>) -> Play {
 
 #[test]
 fn a_custom_flow_continues_at_the_wake_step() {
-    let (message, due) = ("1:00 customer says Hello?\n99:00:00 clock", "99:00:00 clock");
+    let message = "1:00 customer says Hello?\n99:00:00 clock";
+    let due = "99:00:00 clock";
     let cases = [
         (Some("back"), message, "billing", true),
         (Some("back"), due, "billing", false),

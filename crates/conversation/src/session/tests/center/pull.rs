@@ -61,7 +61,7 @@ fn a_pull_needs_a_reservation_that_has_neither_expired_nor_been_used() {
     play.script("0:10 clock");
     play.ask(play.by("eve"), pull(2));
     assert_eq!(
-        play.said,
+        play.output,
         "0:00 refused: the agent's capacity must be reserved first\n0:01 told Held\n\
          0:02 refused: there is no such offer, or it has ended\n\
          0:10 refused: there is no such offer, or it has ended\n"
@@ -150,7 +150,7 @@ fn served_in_flow() -> Play {
     let mut play = with(PAYMENT);
     play.script("0:00 customer creates hi\n0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer");
     play.center.level = 3;
-    play.said.clear();
+    play.output.clear();
     play
 }
 
@@ -198,7 +198,7 @@ fn only_a_step_with_a_title_is_a_target() {
     let mut play = served_in_flow();
     play.script("0:10 eve sends agent\n0:10 eve sends nowhere\n0:10 adam sends payment");
     assert_eq!(
-        play.said,
+        play.output,
         "0:10 refused: there is no such queue or agent\n0:10 refused: there is no such queue or agent\n\
          0:10 refused: the caller has no assignment in this session\n"
     );

@@ -95,7 +95,7 @@ fn a_conversation_has_at_most_sixteen_tags() {
     tag(&mut play, "eve", &all.join(" "), "");
     tag(&mut play, "eve", "vip", "");
     tag(&mut play, "eve", "refund", "t0");
-    assert_eq!(play.said, "0:02 refused: tags is over its limit of 16\n");
+    assert_eq!(play.output, "0:02 refused: tags is over its limit of 16\n");
     assert_eq!(play.session.head().tags, [&all[1..], &["refund".to_owned()]].concat());
 }
 
@@ -108,7 +108,7 @@ fn a_tag_outlives_its_configuration_and_can_change_until_the_stop() {
     tag(&mut play, "eve", "", "vip");
     play.script("1:10 eve concludes\n1:10 journals answer");
     tag(&mut play, "crm", "", "refund");
-    assert_eq!(play.said, "1:10 refused: the interaction is over\n");
+    assert_eq!(play.output, "1:10 refused: the interaction is over\n");
     assert_eq!(play.session.head().tags, ["refund"]);
 }
 

@@ -62,7 +62,7 @@ fn a_message_waits_over_a_weekend_for_every_reason_with_or_without_a_flow() {
             play.script("+1s eve reserved\n+1s eve accepts\n+1s eve says Tomorrow\n+3600s clock");
             assert!(play.session.assigned().is_some() && play.session.phase() == Phase::Online);
             play.ask(play.by("eve"), Act::Park(Park::default()));
-            assert!(outlook(&play).is_parked, "{}", play.said);
+            assert!(outlook(&play).is_parked, "{}", play.output);
         }
     }
 }
@@ -106,7 +106,7 @@ fn a_message_is_queued_when_the_menu_is_ignored() {
         play.script("0:00 customer creates Where is my parcel?").script(script).script("4:59 clock");
         assert_eq!((play.session.queue(), outlook(&play).leave_after), (None, None));
         play.script("5:00 clock");
-        assert_eq!(play.session.queue(), Some("support"), "{}", play.said);
+        assert_eq!(play.session.queue(), Some("support"), "{}", play.output);
         play.take_over();
         play.script("72:00:00 clock");
         assert_eq!(play.session.queue(), Some("support"));
@@ -332,7 +332,8 @@ fn a_bot_and_a_flow_that_checks_the_hours_work_outside_them() {
     play.open = false;
     play.script("0:00 customer creates Hi");
     assert_eq!(replies(&play), ["Welcome"]);
-    let (party, seq) = (play.session.flow_bot().unwrap(), play.session.seq());
+    let party = play.session.flow_bot().unwrap();
+    let seq = play.session.seq();
     play.ask(Actor::System, Act::Turn { party, seq, acts: Vec::new(), done: Some("agent".into()) });
     assert_eq!((replies(&play), play.session.queue()), (vec!["Welcome", CLOSED], Some("support")));
 

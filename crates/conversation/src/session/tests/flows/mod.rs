@@ -179,7 +179,8 @@ fn a_message_written_before_the_question_does_not_answer_it() {
     play.script("0:00 customer creates");
     let say = |after: u64, id: &str, text: &str| {
         let act = Act::say(text, Audience::All);
-        let (by, id) = (Actor::Party(PartyId(1)), MessageId(id.into()));
+        let by = Actor::Party(PartyId(1));
+        let id = MessageId(id.into());
         Input::Request(ActRequest { by, id, after: Some(Seq(after)), act })
     };
     play.input(&say(2, "early", "parcel"));

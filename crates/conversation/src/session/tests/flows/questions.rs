@@ -144,7 +144,9 @@ fn an_optional_email_address_can_be_declined() {
 }
 
 pub(in crate::session::tests) fn send_file(play: &mut Play) {
-    let (file, name, mime) = ("https://example.com/1".into(), "receipt.pdf".into(), "application/pdf".into());
+    let file = "https://example.com/1".into();
+    let name = "receipt.pdf".into();
+    let mime = "application/pdf".into();
     let notice = Notice::File { file, name, bytes: 9, mime, meta: None };
     play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
 }

@@ -128,7 +128,8 @@ fn served_on_channel(automatic: DeliveryOutcome) -> Play {
 
 #[test]
 fn a_customer_who_is_turned_away_or_gives_up_is_listed() {
-    let (mut closed, mut full) = (new(), new());
+    let mut closed = new();
+    let mut full = new();
     (closed.open, full.waiting) = (false, 100);
     for play in [closed, full, new()] {
         assert_eq!(ending(play, "+0s customer creates my parcel is late"), UNANSWERED);
@@ -269,13 +270,16 @@ fn a_retracted_reply_answers_nothing() {
 fn a_file_or_a_form_can_be_the_question() {
     let mut play = new();
     play.script("+0s customer creates");
-    let (file, name, mime) = ("f".into(), "a.pdf".into(), "application/pdf".into());
+    let file = "f".into();
+    let name = "a.pdf".into();
+    let mime = "application/pdf".into();
     let notice = Notice::File { file, name, bytes: 1, mime, meta: None };
     play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
     assert_eq!(ending(play, ""), UNANSWERED);
     for (key, expected) in [("details", UNANSWERED), ("subject", UNANSWERED), ("language", None)] {
         let mut play = new();
-        let (name, label) = ("details".into(), "Details".into());
+        let name = "details".into();
+        let label = "Details".into();
         play.service.fields.push(FormField {
             name,
             label,
@@ -366,10 +370,8 @@ fn staff_resolve_a_follow_up_once_even_after_the_stop() {
     play.open = false;
     play.script("+0s customer creates hello");
     assert_eq!((play.session.phase(), reason(&play)), (Phase::Stopped, UNANSWERED));
-    let (end, dismiss) = (
-        play.session.seq(),
-        Act::ResolveFollowUp(FollowUpResolved { replied_in: None, is_other_thread: false }),
-    );
+    let end = play.session.seq();
+    let dismiss = Act::ResolveFollowUp(FollowUpResolved { replied_in: None, is_other_thread: false });
     play.ask(play.by("customer"), dismiss.clone());
     assert_eq!(reason(&play), UNANSWERED);
     play.ask(play.by("eve"), dismiss.clone());

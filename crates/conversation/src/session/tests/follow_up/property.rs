@@ -155,19 +155,19 @@ fn step(play: &mut Play, is_on_channel: bool, step: &str) {
     }
 }
 
-fn says(event: &Event, words: &str) -> bool {
+fn has_text(event: &Event, words: &str) -> bool {
     event.audience == Audience::All && matches!(&event.what, EventKind::Message { text, .. } if text == words)
 }
 
 fn answers(event: &Event) -> bool {
-    says(event, ANSWER) || says(event, BOT_ANSWER)
+    has_text(event, ANSWER) || has_text(event, BOT_ANSWER)
 }
 
 /// The oracle for a question that only a bot has answered.
 fn after_bot(events: &[Event], since_question: &[Event], is_promised: bool) -> Option<bool> {
     let since_answer = &since_question[since_question.iter().position(answers)?..];
-    let has_met_person = events.iter().any(|event| says(event, ANSWER) || says(event, PROMISE));
-    if is_promised && !has_met_person && !since_answer.iter().any(|event| says(event, THANKS)) {
+    let has_met_person = events.iter().any(|event| has_text(event, ANSWER) || has_text(event, PROMISE));
+    if is_promised && !has_met_person && !since_answer.iter().any(|event| has_text(event, THANKS)) {
         return Some(true);
     }
     let texts: Vec<_> = events.iter().filter_map(|event| event.what.main_text()).collect();
@@ -184,12 +184,12 @@ fn after_bot(events: &[Event], since_question: &[Event], is_promised: bool) -> O
 /// Whether a bot failed at one request, the customer went on to the other for good, and no person wrote.
 fn has_dropped_request(seen: &[Event]) -> bool {
     [(QUESTION, REQUEST), (REQUEST, QUESTION)].into_iter().any(|(first, second)| {
-        let Some(asked) = seen.iter().rposition(|event| says(event, first)) else { return false };
+        let Some(asked) = seen.iter().rposition(|event| has_text(event, first)) else { return false };
         let since = &seen[asked..];
-        let Some(next) = since.iter().position(|event| says(event, second)) else { return false };
-        since[..next].iter().any(|event| MISSES.iter().any(|miss| says(event, miss)))
+        let Some(next) = since.iter().position(|event| has_text(event, second)) else { return false };
+        since[..next].iter().any(|event| MISSES.iter().any(|miss| has_text(event, miss)))
             && !since[..next].iter().any(answers)
-            && !seen.iter().any(|event| says(event, ANSWER) || says(event, PROMISE))
+            && !seen.iter().any(|event| has_text(event, ANSWER) || has_text(event, PROMISE))
     })
 }
 
@@ -216,8 +216,8 @@ fn oracle(events: &[Event], setup: &Setup) -> Option<bool> {
         return Some(true);
     }
     let since_question =
-        &seen[seen.iter().rposition(|event| says(event, QUESTION) || says(event, REQUEST))?..];
-    if !since_question.iter().any(|event| says(event, ANSWER)) {
+        &seen[seen.iter().rposition(|event| has_text(event, QUESTION) || has_text(event, REQUEST))?..];
+    if !since_question.iter().any(|event| has_text(event, ANSWER)) {
         if since_question.iter().any(answers) {
             return after_bot(events, since_question, setup.promises_reply());
         }
@@ -225,7 +225,7 @@ fn oracle(events: &[Event], setup: &Setup) -> Option<bool> {
             events[close].what,
             EventKind::Closed { why: CloseWhy::Asked | CloseWhy::AfterLeave, .. }
         );
-        let is_withdrawn = is_deliberate && since_question.iter().any(|event| says(event, PROMISE));
+        let is_withdrawn = is_deliberate && since_question.iter().any(|event| has_text(event, PROMISE));
         return (!is_withdrawn).then_some(true);
     }
     let is_served = seen.iter().rposition(|event| matches!(event.what, EventKind::Assigned { .. }));
@@ -233,13 +233,13 @@ fn oracle(events: &[Event], setup: &Setup) -> Option<bool> {
         EventKind::Message { text, .. } => ["Agent", "Note", QUESTION, REQUEST].contains(&text.as_str()),
         kind => matches!(kind, EventKind::Transferred(_) | EventKind::Assigned { .. }),
     };
-    let answer = seen.iter().rposition(|event| says(event, ANSWER))?;
+    let answer = seen.iter().rposition(|event| has_text(event, ANSWER))?;
     let is_settled = is_served.is_some_and(|assigned| assigned < answer)
         && !events[answer..].iter().any(reopens)
         && !seen[..answer]
             .iter()
             .any(|event| matches!(event.what, EventKind::Away { party, .. } if party == customer))
-        && !events.iter().any(|event| says(event, PROMISE) || has_failed(events, event));
+        && !events.iter().any(|event| has_text(event, PROMISE) || has_failed(events, event));
     is_settled.then_some(false)
 }
 
@@ -269,7 +269,8 @@ fn played(setup: &Setup, script: Vec<(u64, &str)>) -> Result<Play, TestCaseError
 
 #[test]
 fn every_question_is_dealt_with_still_open_or_listed() {
-    let (rng_seed, failure_persistence) = (RngSeed::Fixed(63), None);
+    let rng_seed = RngSeed::Fixed(63);
+    let failure_persistence = None;
     let config = ProptestConfig { cases: 1_200, rng_seed, failure_persistence, ..ProptestConfig::default() };
     // Random steps alone would rarely get as far as a delivered reply.
     let served = "serves eve,eve says answer,delivers";
@@ -284,7 +285,7 @@ fn every_question_is_dealt_with_still_open_or_listed() {
     let result = TestRunner::new(config).run(&(setup(), scripts), |(setup, (first, then))| {
         let Play { session, events, .. } = played(&setup, [first, then].concat())?;
         let expected = oracle(&events, &setup);
-        if events.iter().any(|event| says(event, BOT_ANSWER)) && session.closed.is_some() {
+        if events.iter().any(|event| has_text(event, BOT_ANSWER)) && session.closed.is_some() {
             *endings.borrow_mut().entry(format!("true bot {expected:?}")).or_default() += 1;
         }
         let ending = (expected, session.open_follow_up().map(|entry| entry.reason));

@@ -25,7 +25,8 @@ fn add_pending(play: &mut Play) -> Seq {
     let media = MediaRef { location: "media-1".into(), ..MediaRef::default() };
     let what =
         EventKind::AttachmentPending(Box::new(AttachmentPending { media, meta: MessageMeta::default() }));
-    let (seq, by) = (play.session.seq().next(), play.by("customer"));
+    let seq = play.session.seq().next();
+    let by = play.by("customer");
     let event = Event { seq, at: play.now, by, audience: Audience::All, id: None, masked: 0, what };
     play.session.apply(&event);
     play.events.push(event);
@@ -34,7 +35,8 @@ fn add_pending(play: &mut Play) -> Seq {
 
 fn stored(attachment: Seq, mime: &str) -> Act {
     let file = FileId { key: attachment.0.into(), sha256: [1; 32], scanned: true }.to_string();
-    let (name, mime) = ("photo.jpg".to_owned(), mime.to_owned());
+    let name = "photo.jpg".to_owned();
+    let mime = mime.to_owned();
     Act::AttachmentStored(Box::new(AttachmentStored { attachment, file, name, bytes: 10, mime }))
 }
 
@@ -107,8 +109,8 @@ fn the_file_rules_apply_and_an_album_gets_one_notice() {
     let later = add_pending(&mut play);
     play.ask(Actor::System, stored(later, "image/png"));
     assert_eq!(rejection_notices(&play), 2);
-    let said = |event: &EventKind| matches!(event, EventKind::Message { text, .. } if text.ends_with("conversation: 1"));
-    assert!(play.events.iter().any(|event| said(&event.what)), "the last notice names the limit");
+    let output = |event: &EventKind| matches!(event, EventKind::Message { text, .. } if text.ends_with("conversation: 1"));
+    assert!(play.events.iter().any(|event| output(&event.what)), "the last notice names the limit");
 }
 
 #[test]

@@ -85,7 +85,8 @@ fn receipt(
     status: ReceiptStatus,
     subject: Result<Seq, Time>,
 ) -> Option<(Seq, ReceiptStatus)> {
-    let (correlation, watermark) = (subject.ok().map(|seq| Correlation { seq, part: 0 }), subject.err());
+    let correlation = subject.ok().map(|seq| Correlation { seq, part: 0 });
+    let watermark = subject.err();
     let before = play.events.len();
     let receipt =
         ChannelReceipt { status, of: None, correlation, watermark, reason: None, code: None, retries: 0 };
@@ -109,7 +110,8 @@ fn a_channel_receives_only_what_its_customer_sees_and_did_not_write() {
     play.script("+1s eve tells staff aside\n+1s eve notes later\n+1s eve sets customer.a 1");
     assert_eq!(play.session.next_send(), None);
     play.script("+1s eve whispers customer private");
-    let (first, second) = (play.session.seq(), say(&mut play, "public"));
+    let first = play.session.seq();
+    let second = say(&mut play, "public");
     record(&mut play, second, DeliveryOutcome::Sent);
     assert_eq!(play.session.next_send().unwrap().message, first, "a record out of turn changes nothing");
     record(&mut play, first, DeliveryOutcome::Sent);
@@ -149,7 +151,8 @@ fn a_status_only_advances_and_a_watermark_covers_what_was_sent_before_it() {
 #[test]
 fn only_staff_resend_and_only_a_failed_message() {
     let mut play = on_channel();
-    let (sent, failed) = (say(&mut play, "sent"), say(&mut play, "failed"));
+    let sent = say(&mut play, "sent");
+    let failed = say(&mut play, "failed");
     record(&mut play, sent, DeliveryOutcome::Sent);
     record(&mut play, failed, DeliveryOutcome::Failed);
     let before = play.session.seq();
@@ -236,7 +239,8 @@ fn stopped_waits_for_the_channel() {
 #[test]
 fn post_max_fails_the_remaining_deliveries() {
     let mut play = on_channel();
-    let (one, two) = (say(&mut play, "one"), say(&mut play, "two"));
+    let one = say(&mut play, "one");
+    let two = say(&mut play, "two");
     play.script("+1s eve concludes solved\n+1s journals answer");
     play.pass(play.now.plus(24 * HOUR));
     let ending = format!(

@@ -71,15 +71,17 @@ fn only_a_node_submits_channel_events() {
     let before = play.session.seq();
     play.ask(Actor::Party(PartyId(1)), message("Forged"));
     play.ask(Actor::Integration("crm".into()), message("Forged"));
-    assert_eq!((play.session.seq(), play.said.matches("may not").count()), (before, 2));
+    assert_eq!((play.session.seq(), play.output.matches("may not").count()), (before, 2));
 }
 
 #[test]
 fn an_invitation_does_not_open_a_conversation_on_a_channel() {
     let mut play = with_bot();
-    let (before, role, audience) = (play.session.seq(), Role::Customer, Audience::All);
+    let before = play.session.seq();
+    let role = Role::Customer;
+    let audience = Audience::All;
     play.ask(Actor::System, Act::Join { role, nick: "Guest".into(), agent: None, audience, holder: None });
-    assert_eq!((play.session.seq(), play.said.matches("may not").count()), (before, 1));
+    assert_eq!((play.session.seq(), play.output.matches("may not").count()), (before, 1));
 }
 
 #[test]
@@ -90,7 +92,7 @@ fn a_conversation_whose_customer_was_removed_makes_way_for_the_next() {
     play.script("0:01 sam joins");
     play.ask(Actor::System, Act::Remove { party: PartyId(1) });
     play.ask(Actor::System, message("Hello?"));
-    assert!(play.said.contains("belongs to another conversation"), "{}", play.said);
+    assert!(play.output.contains("belongs to another conversation"), "{}", play.output);
     play.ask(Actor::System, act(ChannelEventKind::Supersede));
     assert!(play.session.phase() > Phase::Online && play.session.is_final_on_channel());
 }

@@ -27,9 +27,9 @@ fn retract(play: &mut Play, who: &str, seq: Seq) {
 
 #[track_caller]
 fn expect_rejection(play: &mut Play, who: &str, seq: Seq, refusal: &Refusal) {
-    play.said.clear();
+    play.output.clear();
     retract(play, who, seq);
-    assert!(play.said.contains(&refusal.to_string()), "{}", play.said);
+    assert!(play.output.contains(&refusal.to_string()), "{}", play.output);
 }
 
 #[test]
@@ -53,7 +53,8 @@ fn a_retracted_message_is_withheld_from_the_customer_but_not_from_staff() {
 #[test]
 fn only_the_author_retracts_and_only_in_time() {
     let mut play = served();
-    let (own, theirs) = (say(&mut play, "0:03 eve says one"), say(&mut play, "0:03 customer says two"));
+    let own = say(&mut play, "0:03 eve says one");
+    let theirs = say(&mut play, "0:03 customer says two");
     play.script("0:04 sam joins all");
     for (who, seq) in [("eve", theirs), ("customer", theirs), ("sam", own), ("crm", own), ("eve", Seq(999))] {
         expect_rejection(&mut play, who, seq, &Refusal::NotAllowed);

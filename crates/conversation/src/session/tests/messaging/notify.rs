@@ -175,7 +175,7 @@ fn only_a_customer_adds_and_removes_their_own_devices() {
     add(&mut play, "crm", device("crm", "c"));
     add(&mut play, "customer", DeliveryTarget { kind: TargetKind::Email, ..device("mail", "d") });
     remove(&mut play, "eve", TargetKind::Push, Some("phone"));
-    assert_eq!(play.said.matches("refused").count(), 4, "{}", play.said);
+    assert_eq!(play.output.matches("refused").count(), 4, "{}", play.output);
     play.script("+1s crm invites");
     remove(&mut play, "customer", TargetKind::Push, Some("phone"));
     assert_eq!(addresses(&play), ["a"], "a guest cannot remove it");
@@ -213,9 +213,11 @@ fn a_pending_notification_covers_a_retraction() {
     let mut play = with_device();
     go_away(&mut play);
     play.script("+1s eve says oops");
-    let (message, by) = (play.session.seq(), play.by("eve"));
+    let message = play.session.seq();
+    let by = play.by("eve");
     let what = EventKind::MessageDeleted(MessageDeleted { seq: message, retracted: true });
-    let (seq, audience) = (message.next(), Audience::All);
+    let seq = message.next();
+    let audience = Audience::All;
     play.session.apply(&Event { seq, at: play.now, by, audience, id: None, masked: 0, what });
     assert_eq!(play.session.target(TargetId(1)).map(|state| state.pending_seq), Some(seq));
 }

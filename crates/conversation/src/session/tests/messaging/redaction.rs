@@ -24,7 +24,7 @@ fn with_message(text: &str) -> (Play, Event) {
 }
 
 fn redact(play: &mut Play, who: &str, redaction: MessageRedacted) {
-    play.said.clear();
+    play.output.clear();
     play.ask(play.by(who), Act::Redact { redaction, audience: Audience::All });
 }
 
@@ -72,27 +72,27 @@ fn messages_edits_and_notes_are_redacted_and_structured_content_is_dropped() {
 fn redactions_are_bounded_and_duplicates_do_not_count() {
     let (mut play, message) = with_message("secret");
     redact(&mut play, "sam", redaction(message.seq, &[(0, 1); RANGES_MAX + 1]));
-    assert!(play.said.contains("ranges is over its limit of 16"), "{}", play.said);
+    assert!(play.output.contains("ranges is over its limit of 16"), "{}", play.output);
     for end in (1..).take(REDACTIONS_MAX) {
         redact(&mut play, "sam", redaction(message.seq, &[(0, end)]));
         redact(&mut play, "sam", redaction(message.seq, &[(0, end)]));
-        assert_eq!(play.said, "");
+        assert_eq!(play.output, "");
     }
     assert_eq!(play.session.seq().0, message.seq.0 + REDACTIONS_MAX as u64);
     redact(&mut play, "sam", redaction(message.seq, &[]));
-    assert!(play.said.contains("redactions is over its limit of 100"), "{}", play.said);
+    assert!(play.output.contains("redactions is over its limit of 100"), "{}", play.output);
 }
 
 #[test]
 fn a_customer_cannot_redact_and_nothing_is_appended_once_archiving_may_have_begun() {
     let (mut play, message) = with_message("secret");
     redact(&mut play, "customer", redaction(message.seq, &[]));
-    assert!(play.said.contains("may not"), "{}", play.said);
+    assert!(play.output.contains("may not"), "{}", play.output);
     redact(&mut play, "sam", redaction(Seq(999), &[]));
-    assert!(play.said.contains("no such message"), "{}", play.said);
+    assert!(play.output.contains("no such message"), "{}", play.output);
     play.ask(play.by("eve"), Act::Conclude { disposition: None, note: None });
     play.script("0:05 journals answer");
     assert_eq!(play.session.phase(), Phase::Stopped);
     redact(&mut play, "sam", redaction(message.seq, &[]));
-    assert!(play.said.contains("the interaction is over"), "{}", play.said);
+    assert!(play.output.contains("the interaction is over"), "{}", play.output);
 }

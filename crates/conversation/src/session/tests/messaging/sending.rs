@@ -94,7 +94,7 @@ fn served(channel: &str) -> Play {
     let mut play = with_channels("");
     play.service.timers.idle_alert_after = holdfast_config::center::Timers::OFF;
     customer_writes(&mut play, channel);
-    play.script("0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer").said.clear();
+    play.script("0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer").output.clear();
     play
 }
 
@@ -105,12 +105,12 @@ pub(super) fn template(key: &str, values: &[&str]) -> Option<Box<Rich>> {
 
 fn send_template(play: &mut Play, rich: Option<Box<Rich>>, audience: Audience) -> String {
     play.ask(play.by("eve"), Act::Send { text: String::new(), rich, audience, reply_to: None });
-    std::mem::take(&mut play.said)
+    std::mem::take(&mut play.output)
 }
 
 /// The rejections of a script; empty if there were none.
 fn rejections(play: &mut Play, script: &str) -> String {
-    std::mem::take(&mut play.script(script).said)
+    std::mem::take(&mut play.script(script).output)
 }
 
 /// The texts of all messages but the customer's, each with the reason why it is skipped.
@@ -148,7 +148,8 @@ fn the_window_rejects_only_what_goes_to_the_customer_and_reopens_when_they_write
 fn the_window_counts_from_the_providers_time_unless_that_is_in_the_future() {
     let mut play = served("wa");
     play.script("30:00:00 clock");
-    let (now, day) = (play.now, 24 * HOUR);
+    let now = play.now;
+    let day = 24 * HOUR;
     receive(&mut play, ChannelEvent { sent_at: Some(Time(now.0 - day)), ..message("wa") });
     assert!(rejections(&mut play, "+0s eve says Late").contains(WINDOW_CLOSED));
     receive(&mut play, ChannelEvent { sent_at: Some(now.plus(day)), ..message("wa") });
@@ -186,7 +187,9 @@ fn a_template_is_sent_outside_the_window_with_defaults_and_collapsed_values() {
         send_template(&mut play, template("news", &[" ", " it\n\thas   shipped "]), Audience::All),
         ""
     );
-    let (key, name, language) = ("news".into(), "news_v2".into(), "en".into());
+    let key = "news".into();
+    let name = "news_v2".into();
+    let language = "en".into();
     let values = vec!["Ann".into(), "it has shipped".into()];
     let rich = Some(Box::new(Rich::Template(Template { key, values, name, language })));
     let stored = EventKind::Message { text: "Hello Ann, it has shipped".into(), rich, meta: None };
@@ -236,13 +239,13 @@ fn a_failed_message_is_resent_only_if_it_could_be_sent_now() {
     while let Some(next) = play.session.next_send() {
         let failed = DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Failed);
         play.ask(Actor::System, Act::RecordDelivery(failed));
-        assert_eq!(play.said, "");
+        assert_eq!(play.output, "");
     }
     play.script("25:00:00 clock")
         .ask(Actor::Staff(holdfast_base::types::AgentId("eve".into())), Act::Resend { seq: text });
-    assert!(std::mem::take(&mut play.said).contains(WINDOW_CLOSED));
+    assert!(std::mem::take(&mut play.output).contains(WINDOW_CLOSED));
     play.ask(play.by("eve"), Act::Resend { seq: latest });
-    assert_eq!(play.said, "");
+    assert_eq!(play.output, "");
 }
 
 #[test]
@@ -324,7 +327,7 @@ fn a_message_quotes_only_an_earlier_event() {
             Act::Send { text: "Yes".into(), rich: None, audience: Audience::All, reply_to },
         );
         let stored = play.events.last().unwrap().what.meta().and_then(|meta| meta.reply_to);
-        assert_eq!((stored == reply_to, std::mem::take(&mut play.said).is_empty()), (is_valid, is_valid));
+        assert_eq!((stored == reply_to, std::mem::take(&mut play.output).is_empty()), (is_valid, is_valid));
     }
 }
 

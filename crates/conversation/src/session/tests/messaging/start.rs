@@ -12,7 +12,8 @@ const FLOW: &str = r#"{ step = "topic", ask = "What is it about?" }, { step = "q
 
 fn start(channel: &str, text: &str, rich: Option<Box<Rich>>) -> Act {
     let birth = birth_on(channel, SendHistory::default());
-    let (nick, text) = ("Ann".into(), text.into());
+    let nick = "Ann".into();
+    let text = text.into();
     Act::StartOnChannel(Box::new(StartOnChannel {
         birth,
         nick,
@@ -33,7 +34,7 @@ fn an_agent_needs_capacity_and_gets_the_conversation_without_a_greeting() {
         let mut play = with_channels(flow);
         play.service.greeting = Some("Welcome".into());
         play.ask(play.by("eve"), start("sms", "Hello", None));
-        assert!(play.said.contains("capacity must be reserved"), "{}", play.said);
+        assert!(play.output.contains("capacity must be reserved"), "{}", play.output);
         let reservation = |deadline| Some(PullReservation { id: ReservationId(9), deadline });
         play.ask(play.by("eve"), start("sms", "Hello", None).with_capacity(reservation(play.now)));
         assert_eq!(play.session.phase(), Phase::Unborn, "the reservation has expired");
@@ -79,10 +80,10 @@ fn an_invalid_start_creates_nothing_and_reserves_nothing() {
         (Actor::Party(PartyId(1)), start("sms", "Hello", None), "may not"),
     ] {
         play.ask(by, act);
-        assert!(std::mem::take(&mut play.said).contains(expected), "{expected}");
+        assert!(std::mem::take(&mut play.output).contains(expected), "{expected}");
     }
     assert_eq!(play.session.phase(), Phase::Unborn);
     customer_writes(&mut play, "sms");
     play.ask(play.by("crm"), start("sms", "Hello", None));
-    assert!(play.said.contains("still open"), "{}", play.said);
+    assert!(play.output.contains("still open"), "{}", play.output);
 }

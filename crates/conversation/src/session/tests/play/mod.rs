@@ -39,7 +39,7 @@ pub struct Play {
     /// The number of setup events, which transcripts omit.
     from: usize,
     /// A log of what leaves no event: rejections, replies to agents' journals, and typing.
-    pub said: String,
+    pub output: String,
     customer: Option<PartyId>,
     inputs: u64,
     reservations: u128,
@@ -127,7 +127,7 @@ impl Play {
             events: Vec::new(),
             now: Time(START),
             from: 0,
-            said: String::new(),
+            output: String::new(),
             customer: None,
             inputs: 0,
             reservations: 0,
@@ -150,7 +150,7 @@ impl Play {
                 );
             }
         }
-        play.said.clear();
+        play.output.clear();
         play.from = play.events.len();
         play
     }
@@ -160,7 +160,8 @@ impl Play {
         let tidy = |text: &str| {
             text.lines().map(str::trim).filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n")
         };
-        let (is, wanted) = (tidy(&(self.transcript() + &self.said)), tidy(expected));
+        let is = tidy(&(self.transcript() + &self.output));
+        let wanted = tidy(expected);
         assert!(is == wanted, "--- is\n{is}\n--- wanted\n{wanted}");
     }
 
@@ -168,7 +169,10 @@ impl Play {
         for line in script.lines().map(str::trim).filter(|line| !line.is_empty()) {
             let mut words = line.splitn(4, ' ');
             let mut word = || words.next().unwrap_or_default().to_owned();
-            let (when, who, verb, rest) = (word(), word(), word(), word());
+            let when = word();
+            let who = word();
+            let verb = word();
+            let rest = word();
             self.pass(self.moment(&when));
             if who != "clock" {
                 self.line(&who, &verb, &rest);
@@ -256,7 +260,7 @@ impl Play {
     }
 
     fn log(&mut self, line: &str) {
-        let _ = writeln!(self.said, "{} {line}", stamp(self.now));
+        let _ = writeln!(self.output, "{} {line}", stamp(self.now));
     }
 
     /// A party that joins stays connected until the script disconnects it.
@@ -393,8 +397,8 @@ impl Play {
                 self.input(&Input::Agent(FromAgent::Done { reservation, errand }));
             }
         }
-        self.said = self
-            .said
+        self.output = self
+            .output
             .lines()
             .filter(|line| !line.ends_with("told Noted"))
             .map(|l| format!("{l}\n"))

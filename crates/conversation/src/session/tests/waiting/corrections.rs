@@ -14,7 +14,8 @@ use crate::session::{Phase, Refusal, SPAM};
 const AS_SPAM: usize = 1;
 
 fn decide(world: &World, after: Seq, correction: Correction) -> Result<(), Refusal> {
-    let (play, act) = (&world.play, Act::Correct(correction));
+    let play = &world.play;
+    let act = Act::Correct(correction);
     let request = ActRequest { by: play.by("eve"), id: MessageId("a".into()), after: Some(after), act };
     play.session
         .decide(&mut play.presence.clone(), &Input::Request(request), &play.rules(), play.now)
@@ -80,7 +81,8 @@ fn an_undo_keeps_the_assignee_and_the_wait_and_is_no_snooze() {
 #[test]
 fn a_source_stays_open_unless_its_whole_wait_has_moved_and_no_link_has_followed() {
     let mut world = played(INBOX, &[]);
-    let (read, since) = (world.play.session.seq(), world.play.session.born_at());
+    let read = world.play.session.seq();
+    let since = world.play.session.born_at();
     let merge = |waiting_since: Option<Time>| {
         Correction::Merge(Merge { into: SessionId([9; 16]), waiting_since, is_dry_run: false })
     };

@@ -115,7 +115,8 @@ fn level_5_stores_nothing_newer_and_level_6_is_read_back() {
 fn a_checkpoint_without_the_fold_keeps_the_wait() {
     for steps in [&[][..], &[Answer], &[Answer, Ask], &[Answer, Thank], &[Answer, Cancel]] {
         let World { mut play, .. } = played(Setup { level: 5, ..INBOX }, steps);
-        let (expected, mut checkpoint) = (play.session.waiting_since(&play.service), Vec::new());
+        let expected = play.session.waiting_since(&play.service);
+        let mut checkpoint = Vec::new();
         play.session.waits = Default::default();
         encode_session(&play.session, &mut checkpoint);
         let restored = decode_session(&checkpoint).unwrap();

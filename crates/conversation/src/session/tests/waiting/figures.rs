@@ -9,7 +9,8 @@ use crate::session::{Phase, Session, WaitHistory};
 
 /// The history of the latest conversation. Each answer's author is its `seq`.
 fn history(world: &World) -> WaitHistory<Seq> {
-    let (mut session, mut history) = (Session::new(world.play.session.id()), WaitHistory::default());
+    let mut session = Session::new(world.play.session.id());
+    let mut history = WaitHistory::default();
     for event in &world.play.events {
         session.apply(event);
         history.observe(&session, Some(&world.play.service), event.seq);
@@ -24,7 +25,8 @@ fn backlog(world: &World) -> Option<Time> {
 
 /// Checks a conversation in the inbox, a workbin or the follow-ups. A live chat is not in the stored backlog.
 pub fn check_backlog(world: &World) -> Result<(), &'static str> {
-    let (session, wait) = (&world.play.session, world.oracle.wait());
+    let session = &world.play.session;
+    let wait = world.oracle.wait();
     let is_live = session.phase() == Phase::Online && session.head().inbox.is_none() && !session.is_parked();
     let is_late = |since: Time| wait.latest.is_some_and(|latest| since.since(latest) > THREAD_ORDER);
     match backlog(world) {
@@ -38,7 +40,8 @@ pub fn check_backlog(world: &World) -> Result<(), &'static str> {
 
 /// Checks the latest conversation after it has closed.
 pub fn check_reports(world: &World) -> Result<(), &'static str> {
-    let (history, entries) = (history(world), &world.oracle.entries);
+    let history = history(world);
+    let entries = &world.oracle.entries;
     let own = || entries.iter().filter(|entry| entry.key.0 == world.earlier.len() && entry.exists);
     let is_request = |entry: &&Entry| entry.kind == Kind::Request && entry.key.1 > Seq(0);
     if own().find(is_request).is_some_and(|request| history.own_request().is_none_or(|at| at > request.at)) {

@@ -124,7 +124,8 @@ fn check_team(world: &World) -> Result<(), &'static str> {
 
 /// `paused` is how long nothing has happened, if an agent was expected all that time.
 fn check_deadlines(world: &World, paused: u64) -> Result<(), &'static str> {
-    let (session, now) = (&world.play.session, world.play.now);
+    let session = &world.play.session;
+    let now = world.play.now;
     let is_overdue = session.overdue().is_some_and(|kind| kind != DeadlineKind::Idle);
     let Expected { earliest, latest } = world.oracle.silence();
     let must_be_overdue = match session.inbox() {
@@ -160,7 +161,8 @@ fn check_close(world: &World, was_served: bool) -> Result<(), &'static str> {
 
 /// Makes a change, and checks the result.
 fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'static str> {
-    let (session, began) = (&world.play.session, world.play.now);
+    let session = &world.play.session;
+    let began = world.play.now;
     let was_open = session.phase() == Phase::Online && world.is_settled();
     let expected_agent = session.expects_agent();
     let was_served = session.has_customer()
@@ -197,7 +199,8 @@ fn play(world: &mut World, history: &[Move], mut observe: impl FnMut(&World)) ->
 #[test]
 fn every_view_agrees_with_the_customer_on_whether_they_wait() {
     let cases = if std::env::var_os("FULL_SWEEPS").is_some() { 10_000 } else { 400 };
-    let (rng_seed, failure_persistence) = (RngSeed::Fixed(14), None);
+    let rng_seed = RngSeed::Fixed(14);
+    let failure_persistence = None;
     let config = ProptestConfig { cases, rng_seed, failure_persistence, ..ProptestConfig::default() };
     let places = RefCell::new(BTreeSet::new());
     let result = TestRunner::new(config).run(&(setups(), histories()), |(setup, history)| {

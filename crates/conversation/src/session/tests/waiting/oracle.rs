@@ -59,7 +59,8 @@ impl Oracle {
 
     /// The oldest entry of a kind in `starts` that none of a kind in `ends` follows.
     fn oldest(&self, starts: &[Kind], ends: &[Kind]) -> Option<Time> {
-        let (mut oldest, mut is_thanked) = (None, false);
+        let mut oldest = None;
+        let mut is_thanked = false;
         for entry in self.entries.iter().rev().filter(|entry| entry.exists) {
             is_thanked |= entry.kind == Kind::Thanks;
             let is_confirmed = is_thanked && entry.kind == Kind::UnconfirmedAnswer;

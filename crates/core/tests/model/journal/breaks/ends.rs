@@ -36,7 +36,8 @@ fn the_journal_is_deleted_before_the_record_is_stored() {
 
 #[test]
 fn a_found_record_is_not_stored_again() {
-    let (model, broken) = (Journal::of(3, 1).with_archiving(), [Break::FoundRecordTrusted]);
+    let model = Journal::of(3, 1).with_archiving();
+    let broken = [Break::FoundRecordTrusted];
     assert_violates("a found record is not stored again, unlisted", model.clone(), &broken, &[LISTED]);
     assert_violates("a found record is not stored again, lost", model.clone(), &broken, &[KEPT, ALIKE]);
     // Read repair stores the record again, which hides this mutation.

@@ -334,8 +334,8 @@ impl Dialog<'_> {
 
     /// The last choice rejects the titles and hands over. When the bot is unsure, it is labeled accordingly.
     fn offer(&self, found: &Found) -> Reply {
-        let (hits, last) =
-            (found.offered(), if found.passes() { self.texts.none } else { self.texts.person });
+        let hits = found.offered();
+        let last = if found.passes() { self.texts.none } else { self.texts.person };
         let ids: Vec<_> =
             hits.iter().map(|hit| format!("{}.{}", hit.article().handle(), hit.best_passage())).collect();
         let titles = ids.iter().zip(hits).map(|(id, hit)| (id.as_str(), hit.article().title.as_str()));

@@ -66,8 +66,8 @@ pub(super) async fn sign_in(shared: &Shared, mailbox: &Mailbox) -> Result<Sessio
 
 async fn connect(url: &str) -> Result<Client<Stream>, Reason> {
     let url = Url::parse(url).map_err(|_| unavailable("the URL is invalid"))?;
-    let (host, is_implicit) =
-        (url.host_str().unwrap_or_default().trim_matches(['[', ']']), url.scheme() == "imaps");
+    let host = url.host_str().unwrap_or_default().trim_matches(['[', ']']);
+    let is_implicit = url.scheme() == "imaps";
     let port = url.port().unwrap_or(if is_implicit { 993 } else { 143 });
     let socket = TcpStream::connect((host, port)).await.map_err(unavailable)?;
     socket.set_nodelay(true).map_err(unavailable)?;

@@ -48,7 +48,8 @@ pub(super) fn media(arrival: &Arrival<'_>, headers: &Headers, body: &Body, file:
     let is_signature = !body.text.is_empty()
         && file.size <= SIGNATURE_FILE_BYTES
         && (file.is_inline || file.mime.ends_with("vcard"));
-    let (listed, id) = (arrival.listed, headers.message_id.as_deref().unwrap_or_default());
+    let listed = arrival.listed;
+    let id = headers.message_id.as_deref().unwrap_or_default();
     MediaRef {
         location: format!("{} {} {} <{id}> {}", arrival.validity, listed.uid, listed.size, file.location),
         details: present([
@@ -69,7 +70,8 @@ impl Locator {
     fn parse(text: &str) -> Option<Self> {
         let fields: Vec<&str> = text.splitn(5, ' ').collect();
         let [validity, uid, size, id, part] = fields[..] else { return None };
-        let (size, id) = (size.parse::<u32>().ok()?, id.trim_matches(['<', '>']));
+        let size = size.parse::<u32>().ok()?;
+        let id = id.trim_matches(['<', '>']);
         let criteria = if id.is_empty() || id.contains(['"', '\\', '\r', '\n']) {
             format!("LARGER {} SMALLER {}", size.saturating_sub(1), size.saturating_add(1))
         } else {

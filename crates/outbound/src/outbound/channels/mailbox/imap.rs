@@ -146,7 +146,8 @@ impl Connection {
     }
 
     pub(super) async fn move_to(&mut self, uids: &[u32], folder: &str) -> Result<(), Reason> {
-        let (mut uids, path) = (uids.to_vec(), self.path(folder));
+        let mut uids = uids.to_vec();
+        let path = self.path(folder);
         if self.supports("MOVE") {
             match self.run(&format!("UID MOVE {} {path}", set(&uids))).await {
                 Err(error) if error == invalid_response() => self.reconnect_without_move().await?,
@@ -185,7 +186,8 @@ impl Connection {
 
     /// Adds an email that counts as read and as decades old.
     pub(super) async fn append_old(&mut self, folder: &str, email: &str) -> Result<(), Reason> {
-        let (flags, date) = (Some("(\\Seen)"), Some("\"01-Jan-1990 00:00:00 +0000\""));
+        let flags = Some("(\\Seen)");
+        let date = Some("\"01-Jan-1990 00:00:00 +0000\"");
         let appending = self.session.append(folder.to_owned(), flags, date, email.to_owned());
         let result = self.shared.timeout(COMMAND_TIMEOUT, appending).await.ok_or_else(timed_out)?;
         result.map_err(|_| rejection("APPEND"))
@@ -271,7 +273,9 @@ fn found(response: &Response<'_>) -> Option<Vec<u32>> {
 
 fn listed(response: &Response<'_>) -> Option<Listed> {
     let Response::Fetch(_, attributes) = response else { return None };
-    let (mut uid, mut date, mut size) = (None, None, 0);
+    let mut uid = None;
+    let mut date = None;
+    let mut size = 0;
     for attribute in attributes {
         match attribute {
             AttributeValue::Uid(value) => uid = Some(*value),

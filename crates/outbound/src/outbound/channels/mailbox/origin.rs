@@ -37,7 +37,8 @@ impl Arrival<'_> {
     /// `None` without a usable `From`.
     pub(super) fn origin<'e>(&self, email: &'e Email, key: &TokenKey) -> Option<Origin<'e>> {
         let headers = &email.headers;
-        let (from, dmarc) = (headers.from.as_ref()?, headers.dmarc(trusted_server(self.mailbox)));
+        let from = headers.from.as_ref()?;
+        let dmarc = headers.dmarc(trusted_server(self.mailbox));
         let submitter =
             headers.relay.original_sender.as_ref().filter(|_| self.is_relay(headers, &from.address));
         let author = headers.relay.original_from.as_ref().or(submitter).unwrap_or(from);
@@ -111,7 +112,8 @@ impl Arrival<'_> {
 
     /// The other person whom the author names: in a forward, in `Reply-To`, or in a field of a contact form.
     fn named_origin<'e>(&self, email: &'e Email, author: &str) -> Option<(Sender, Option<&'e Forward>)> {
-        let (headers, body) = (&email.headers, email.body.as_ref().ok());
+        let headers = &email.headers;
+        let body = email.body.as_ref().ok();
         let is_form = self.is_form_email(email, author);
         let is_person =
             |it: &&Sender| self.is_person(headers, &it.address) && !(is_form && is_same(&it.address, author));
@@ -132,7 +134,8 @@ impl Arrival<'_> {
     /// The first outside sender in a colleague's forward. Without one, an agent forwards a colleague's request,
     /// or anyone a form's email.
     fn forwarded<'e>(&self, email: &'e Email, author: &str) -> Option<(&'e Sender, &'e Forward)> {
-        let (headers, forwards) = (&email.headers, &email.body.as_ref().ok()?.forwards);
+        let headers = &email.headers;
+        let forwards = &email.body.as_ref().ok()?.forwards;
         // An unlisted form in our domain has its user in `Reply-To`.
         let is_colleague = self.mailbox.colleague_forwards
             && self.is_internal(author)

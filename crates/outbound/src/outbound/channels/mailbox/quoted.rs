@@ -34,7 +34,8 @@ impl Channels {
         let token = self.reply_key(name).latest(&email.tokens, None);
         let body = email.body.as_mut().ok().filter(|body| body.has_unmarked_quote());
         let Some((token, body)) = token.zip(body) else { return Some(email) };
-        let (session, from) = (SessionId(token.session), u64::from(token.seq).saturating_sub(EARLIER_EVENTS));
+        let session = SessionId(token.session);
+        let from = u64::from(token.seq).saturating_sub(EARLIER_EVENTS);
         let page = match self.router.page(system(), session, Seq(from), PAGE_EVENTS).await {
             Ok(page) => page,
             Err(RequestError::Refused(_)) => return Some(email),

@@ -75,7 +75,8 @@ pub(super) struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     pub(super) fn new(channels: &'a Channels, name: &'a str, mailbox: &'a Mailbox) -> Self {
-        let (emails, delayed) = (BTreeMap::new(), BTreeSet::new());
+        let emails = BTreeMap::new();
+        let delayed = BTreeSet::new();
         Self {
             channels,
             name,
@@ -190,8 +191,11 @@ impl<'a> Reader<'a> {
             Some(email) => self.channels.compare_quote(self.name, self.mailbox, email).await,
             None => None,
         };
-        let (center, secret) = (self.channels.router.center(), self.channels.router.secret());
-        let (channel, mailbox, validity) = (self.name, self.mailbox, self.validity);
+        let center = self.channels.router.center();
+        let secret = self.channels.router.secret();
+        let channel = self.name;
+        let mailbox = self.mailbox;
+        let validity = self.validity;
         let arrival = Arrival { center: &center, channel, mailbox, secret, validity, listed };
         let mut intake =
             email.map_or_else(|| Review::Malformed.into(), |mut email| arrival.intake(&mut email));
@@ -209,8 +213,9 @@ impl<'a> Reader<'a> {
     async fn store(&mut self, intake: Intake) -> Progress {
         let Intake { event, fallback, note, relays, review, unmatched, test_phrase } = intake;
         let Some(event) = event else { return self.finish(review) };
-        let (sender, is_bounce) = (event.addresses.clone(), matches!(event.kind, InboundKind::Receipt(_)));
-        let Some((acknowledged, files)) = self.submit_email(event, (fallback, note), &relays).await else {
+        let sender = event.addresses.clone();
+        let is_bounce = matches!(event.kind, InboundKind::Receipt(_));
+        let Some((acknowledged, files)) = self.submit_email(event, fallback, note, &relays).await else {
             // A bounce has no sender, and needs no order.
             self.delayed.extend((!is_bounce).then_some(sender));
             return Progress::Waiting { failed_fetches: 0 };
@@ -240,7 +245,8 @@ impl<'a> Reader<'a> {
     async fn submit_email(
         &mut self,
         event: InboundEvent,
-        (fallback, note): (Option<InboundEvent>, Option<InboundEvent>),
+        fallback: Option<InboundEvent>,
+        note: Option<InboundEvent>,
         relays: &[String],
     ) -> Option<(Acknowledged, usize)> {
         for relay in relays {

@@ -160,7 +160,8 @@ impl Arrival<'_> {
     }
 
     pub(super) fn message(&self, email: &Email, origin: &Origin<'_>) -> Intake {
-        let (headers, address) = (&email.headers, ascii_address(&origin.sender.address));
+        let headers = &email.headers;
+        let address = ascii_address(&origin.sender.address);
         let content = match &email.body {
             Ok(body) => self.content(email, body, origin),
             Err(why) => InboundKind::Unsupported(why.to_string()),

@@ -83,7 +83,8 @@ impl Channels {
         let Some(mut email) = self.blocking(move || Email::read(&raw, listed.size)).await else {
             return Ok(Unread { reason: Review::Malformed.label(), ..unread });
         };
-        let (center, secret) = (self.router.center(), self.router.secret());
+        let center = self.router.center();
+        let secret = self.router.secret();
         let arrival = Arrival { center: &center, channel, mailbox, secret, validity: 0, listed };
         let intake = arrival.intake(&mut email);
         let reason = match intake.review.or(intake.unmatched) {

@@ -86,8 +86,8 @@ impl Channels {
         center: &Center,
         message: &OutgoingMessage,
     ) -> Result<(Reply, bool), Outcome> {
-        let (conversation, (to, is_verified)) =
-            (&message.conversation, ChannelAddress::split_email(&message.address));
+        let conversation = &message.conversation;
+        let (to, is_verified) = ChannelAddress::split_email(&message.address);
         let has_inbox =
             center.services.get(conversation.service()).is_some_and(|it| center.features(it).inbox);
         let list = message.event.what.meta().and_then(|meta| meta.cc.as_deref());
@@ -234,7 +234,8 @@ impl Channels {
 
 /// The HTML of a message. It also reduces a rating to one sentence.
 fn formatted(outgoing: &mut Outgoing, message: &OutgoingMessage) -> Vec<String> {
-    let (mut source, mut quote) = (outgoing.text.clone(), None);
+    let mut source = outgoing.text.clone();
+    let mut quote = None;
     if let EventKind::Message { text, rich, .. } = &message.event.what {
         let (own, quoted) = own_and_quoted(&message.conversation, text);
         own.clone_into(&mut source);

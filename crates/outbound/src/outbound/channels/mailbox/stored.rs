@@ -64,7 +64,8 @@ impl Channels {
         session: SessionId,
         email: &InboundEvent,
     ) -> Result<Option<Userdata>, RequestError> {
-        let (mut userdata, mut from) = (Userdata::new(), Seq(0));
+        let mut userdata = Userdata::new();
+        let mut from = Seq(0);
         for _ in 0..PAGES_MAX {
             let page = self.router.page(system(), session, from, PAGE_EVENTS).await?;
             for event in &page.events {

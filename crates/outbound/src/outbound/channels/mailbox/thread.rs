@@ -20,7 +20,8 @@ impl Arrival<'_> {
         email: &Email,
         origin: &Origin<'_>,
     ) -> InboundEvent {
-        let (key, headers) = (TokenKey::new(&self.secret, self.channel), &email.headers);
+        let key = TokenKey::new(&self.secret, self.channel);
+        let headers = &email.headers;
         // A thread continues after `inbox` is switched off.
         let cited = origin.token.or_else(|| key.latest(&email.tokens, None)).filter(|it| it.topic.is_some());
         event.facts.extend(present([

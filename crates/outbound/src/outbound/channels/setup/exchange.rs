@@ -86,7 +86,8 @@ async fn reply(
     progress: &mut TestProgress,
 ) -> Result<(), RequestError> {
     let who = system();
-    let (id, act) = (MessageId(format!("channel-try-{since}")), Act::say(REPLY, Audience::All));
+    let id = MessageId(format!("channel-try-{since}"));
+    let act = Act::say(REPLY, Audience::All);
     let request = ActRequest { by: Actor::System, id, after: None, act };
     let seq = match channels.router().ask(who.clone(), session, request).await {
         Ok(receipt) => receipt.seq,

@@ -143,7 +143,8 @@ impl Checked {
     /// A template that is approved in several languages gets one table for each.
     #[doc(hidden)]
     pub fn template_tables(&self) -> Vec<TemplateTable> {
-        let (mut tables, mut keys) = (Vec::new(), BTreeSet::new());
+        let mut tables = Vec::new();
+        let mut keys = BTreeSet::new();
         let plain = self.templates.iter().map(|template| (template.clone(), Vec::new(), None));
         for ((name, language, text), parameters, header) in plain.chain(self.further_templates.clone()) {
             let short = table_name(&name);

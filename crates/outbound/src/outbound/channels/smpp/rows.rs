@@ -42,7 +42,8 @@ impl<'a> ChannelRows<'a> {
 
     /// The hour is inverted: at equal timestamps the larger value wins, and so the earlier hour.
     fn put_cursor(&self, hour: u64, timestamp: i64) -> Mutation {
-        let (partition, value) = (self.partition(CURSOR), Bytes::copy_from_slice(&(!hour).to_be_bytes()));
+        let partition = self.partition(CURSOR);
+        let value = Bytes::copy_from_slice(&(!hour).to_be_bytes());
         Mutation::Put { table: TABLE, partition, clustering: Bytes::from_static(CURSOR), value, timestamp }
     }
 

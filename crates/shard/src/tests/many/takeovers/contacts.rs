@@ -15,7 +15,7 @@ use xxhash_rust::xxh3::xxh3_64;
 use super::super::fleet::SHARDS;
 use super::super::{fleet, play};
 use crate::directory::tests::{email, identify, phone};
-use crate::tests::life::session;
+use crate::tests::harness::session;
 
 const CONVERSATIONS: u64 = 240;
 const CALLERS: u64 = 24;
@@ -23,7 +23,8 @@ const CALLERS: u64 = 24;
 /// One of 48 people, with an email, their family's phone, or both.
 fn identifiers(number: u64) -> Vec<Identifier> {
     let random = xxh3_64(&number.to_be_bytes());
-    let (mail, family) = (email(&(random % 48).to_string()), phone(random % 48 / 3));
+    let mail = email(&(random % 48).to_string());
+    let family = phone(random % 48 / 3);
     match (random >> 32) % 3 {
         0 => vec![mail],
         1 => vec![family],
@@ -32,7 +33,9 @@ fn identifiers(number: u64) -> Vec<Identifier> {
 }
 
 async fn identified(router: &dyn StaffRouter, number: u64) -> ContactId {
-    let (session, unit, identifiers) = (session(number), "demo".into(), identifiers(number));
+    let session = session(number);
+    let unit = "demo".into();
+    let identifiers = identifiers(number);
     let conversation = Conversation { session, unit, started: Time(number), identifiers, name: None };
     loop {
         match identify(
@@ -74,7 +77,8 @@ fn concurrent_identifications_under_a_takeover_equal_a_serial_replay() {
         let (fleet, _store, members) = fleet(&["a", "b", "c"]).await;
         let owner = fleet.owner(shard_of_directory(SHARDS)).unwrap();
         let (lost, others): (Vec<_>, Vec<_>) = members.iter().partition(|member| member.name == owner);
-        let (done, others) = (&AtomicU64::new(0), &others);
+        let done = &AtomicU64::new(0);
+        let others = &others;
         let callers = join_all((0..CALLERS).map(|caller| async move {
             let mut acknowledged = Vec::new();
             for number in (caller..CONVERSATIONS).step_by(CALLERS as usize) {
@@ -92,7 +96,8 @@ fn concurrent_identifications_under_a_takeover_equal_a_serial_replay() {
             fleet.depose(&owner);
         };
         let (acknowledged, ()) = join(callers, takeover).await;
-        let (reader, mut decisions) = (others[0].router.contacts(), BTreeMap::new());
+        let reader = others[0].router.contacts();
+        let mut decisions = BTreeMap::new();
         for (number, contact) in acknowledged.into_iter().flatten() {
             let link = reader.link(session(number)).await.unwrap().expect("an acknowledged link is stored");
             assert_eq!(link.contact, contact);

@@ -11,7 +11,7 @@ use holdfast_shard_api::api::RequestError;
 use super::super::super::delivery::{
     CHANNEL, Call, Receiver, WEBHOOK, configure, open_on_channel, records, until,
 };
-use super::super::super::life::{Node, auditor};
+use super::super::super::harness::{Node, auditor};
 use super::super::{fleet_with, node, play};
 
 const CONVERSATIONS: u64 = 24;
@@ -45,7 +45,8 @@ fn check(id: SessionId, seqs: &[u64], calls: &[Call], records: &[DeliveryRecorde
         let is_reply = |call: &&Call| call.attempt.session == id && seqs.contains(&call.seq);
         calls.iter().filter(is_reply).filter(|call| call.attempt.payload.kind() == kind).collect()
     };
-    let (sent, posted) = (of_kind(TargetKind::Channel), of_kind(TargetKind::Webhook));
+    let sent = of_kind(TargetKind::Channel);
+    let posted = of_kind(TargetKind::Webhook);
     assert_eq!(first_attempts(&posted), seqs.iter().map(|seq| format!("{id}.{seq}")).collect::<Vec<_>>());
     let parts: Vec<_> = seqs.iter().flat_map(|seq| [0, 1].map(|part| format!("{id}.{seq}.{part}"))).collect();
     assert_eq!(first_attempts(&sent), parts);

@@ -10,7 +10,7 @@ use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::parking::Paging;
 
 use super::super::super::delivery::until;
-use super::super::super::life::{Node, accepted, auditor, customer, session};
+use super::super::super::harness::{Node, accepted, auditor, customer, session};
 use super::super::{fleet, node, play};
 
 /// Waits until the node lists and counts exactly these conversations.

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use futures_util::future::{join, join_all};
 
-use super::super::life::{accepted, session};
+use super::super::harness::{accepted, session};
 use super::{Acked, even, fleet, node, play, talk, talk_everywhere};
 
 const SESSIONS: u64 = 12;
@@ -21,9 +21,10 @@ fn every_node_reaches_every_session() {
             let id = session(number);
             let [first, second, third] = [0, 1, 2].map(|member| node(&members[member], &store));
             accepted(&first.create(id).await);
-            let sent = second.say(&super::life::customer(), id, ("m", None, "hello")).await;
-            let again = third.say(&super::life::customer(), id, ("m", None, "hello")).await;
-            let ((seq, repeated), (same, known)) = (accepted(&sent), accepted(&again));
+            let sent = second.say(&super::harness::customer(), id, ("m", None, "hello")).await;
+            let again = third.say(&super::harness::customer(), id, ("m", None, "hello")).await;
+            let (seq, repeated) = accepted(&sent);
+            let (same, known) = accepted(&again);
             assert_eq!((repeated, known, seq), (false, true, same), "once, whichever node is asked");
             assert_eq!(first.all(id).await, third.all(id).await);
         }
@@ -79,7 +80,7 @@ fn an_isolated_owner_acknowledges_nothing_that_is_lost() {
             acked.grows_by(200).await;
             members[1].cut(false);
         };
-        talk_everywhere((&members, &store), (&sessions, 60), &acked, cutting).await;
+        talk_everywhere(&members, &store, &sessions, 60, &acked, cutting).await;
         acked.holds(&node(&members[0], &store), &sessions).await;
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
         assert!(!members[1].gave_up(), "the node rejoins and continues");

@@ -134,7 +134,8 @@ impl Worker {
     pub(in crate::worker) fn on_marker_found(
         &mut self,
         journals: &mut Journals,
-        (id, marker): (JournalId, Marker),
+        id: JournalId,
+        marker: Marker,
         waiting: Vec<PendingInput>,
     ) {
         self.forget_wakeups(&id, None);
@@ -158,7 +159,8 @@ impl Worker {
         }
         let places = self.listing.begin_end(&id);
         let unlists = self.unlists(&id, places);
-        let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
+        let rows = self.shared.rows.clone();
+        let runtime = self.shared.runtime.clone();
         self.wait(async move {
             store(&*rows, &*runtime, vec![marker.put(&id)]).await;
             store(&*rows, &*runtime, unlists).await;

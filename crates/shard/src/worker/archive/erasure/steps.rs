@@ -58,7 +58,8 @@ impl Erasure {
     async fn keep_message_ids(&self, inventory: &Inventory) {
         let has_level = self.shared.centers.current().level >= message_ids::LEVEL;
         let Some(head) = inventory.heads.first().filter(|_| has_level) else { return };
-        let (thread, now) = (head.thread.unwrap_or(head.id), self.shared.runtime.now());
+        let thread = head.thread.unwrap_or(head.id);
+        let now = self.shared.runtime.now();
         for ids in inventory.channel_ids.chunks(IDS_PER_WRITE) {
             let rows = ids.iter().filter_map(|id| message_ids::put(thread, id, now)).collect();
             self.store(rows).await;
@@ -67,7 +68,8 @@ impl Erasure {
 
     /// What is stored; `None` if the journal may not be erased yet. The record is read last (rule 5).
     async fn inventory(&self, is_quarantined: bool) -> Result<Option<Inventory>, ReadError> {
-        let (rows, id) = (&*self.shared.rows, &self.request.journal);
+        let rows = &*self.shared.rows;
+        let id = &self.request.journal;
         let is_empty = match journals::unarchived(rows, id).await {
             Ok(Unarchived::Empty) => true,
             Ok(Unarchived::Final(_) | Unarchived::Undecided) | Err(SourceError::Unreadable(_)) => false,
@@ -132,7 +134,8 @@ impl Prepared {
         let mut rows = vec![stub.put(session)];
         if imported.is_some() {
             // An export finds markers through these lists.
-            let (id, month) = (JournalId::Session(session), month(head.started));
+            let id = JournalId::Session(session);
+            let month = month(head.started);
             let names = index_names(&head, None);
             let entries = names.iter().map(|name| record::index(name, &month, head.started, &id, 1));
             rows.extend(self.erasure.shared.list_writer.place(entries));
@@ -152,7 +155,8 @@ impl Prepared {
 
     async fn announce(&self, unit: String) {
         let Erasure { shared, request, .. } = &self.erasure;
-        let (subject, seq) = (Subject::Journal(request.journal.clone()), Seq(self.marker.events));
+        let subject = Subject::Journal(request.journal.clone());
+        let seq = Seq(self.marker.events);
         let change = Change { at: Time(0), subject, seq, state: ChangeState::Erased, unit };
         changes::announce(&*shared.rows, &*shared.runtime, change).await;
     }

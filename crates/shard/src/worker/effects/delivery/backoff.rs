@@ -68,7 +68,8 @@ mod tests {
     const DAY: u64 = 86_400_000;
 
     fn range(age: u64, outcome: &Outcome) -> [u64; 2] {
-        let (backoff, now) = (Backoff { since: Time(5), retry_for: DAY, max: BACKOFF_MAX }, Time(5 + age));
+        let backoff = Backoff { since: Time(5), retry_for: DAY, max: BACKOFF_MAX };
+        let now = Time(5 + age);
         [0, u128::MAX].map(|random| backoff.next_attempt(outcome, now, random).since(now))
     }
 

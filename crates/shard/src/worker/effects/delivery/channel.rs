@@ -128,7 +128,7 @@ async fn send(
         None => None,
     };
     let customer = Reader::of_webhook(false);
-    let authors = source.authors((&conversation, &customer), &events).await?;
+    let authors = source.authors(&conversation, &customer, &events).await?;
     let author_of =
         |by: &Actor| if let Actor::Party(party) = by { authors.get(party).cloned() } else { None };
     // An email counts as an agent's if any of its messages is.
@@ -137,7 +137,8 @@ async fn send(
             || author_of(&event.by)
                 .is_some_and(|author| matches!(author.role, Role::Agent | Role::Supervisor))
     });
-    let (author, by_agent) = (author_of(&agents_event.unwrap_or(&event).by), agents_event.is_some());
+    let author = author_of(&agents_event.unwrap_or(&event).by);
+    let by_agent = agents_event.is_some();
     let is_by_flow = |event: &Arc<Event>| {
         event.by == Actor::System
             || author_of(&event.by).is_some_and(|author| matches!(author.role, Role::Flow | Role::System))
@@ -326,7 +327,8 @@ impl Worker {
         let target = session.channel_target().map(|state| &state.target);
         let Some(target) = target.filter(|target| target.party != Some(typing.party)) else { return };
         let Some(run) = journal.deliveries.channel() else { return };
-        let (now, shown) = (self.now(), run.channel.typing_since);
+        let now = self.now();
+        let shown = run.channel.typing_since;
         let is_news = if typing.on {
             shown.is_none_or(|since| now >= since.plus(TYPING_EVERY))
         } else {

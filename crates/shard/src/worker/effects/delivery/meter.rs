@@ -36,7 +36,8 @@ impl PendingGauges {
 
     /// Adds or updates the target's entry if it has something to send, and returns since when.
     fn update(&mut self, at: &Situation<'_>, run: &Run, clock_offset: i64) -> Option<Time> {
-        let (key, target) = ((at.session.id(), run.target), &at.state.target);
+        let key = (at.session.id(), run.target);
+        let target = &at.state.target;
         let (state, not_before) =
             at.session.pending_deliveries().find(|(state, _)| state.id == run.target)?;
         // The run is new after dormancy, but the entry is not.

@@ -187,7 +187,8 @@ impl Worker {
 
     fn situation<'a>(&self, journal: &'a OpenJournal, target: TargetId) -> Option<Situation<'a>> {
         let session = journal.session()?;
-        let (center, now) = (self.shared.centers.current(), self.now());
+        let center = self.shared.centers.current();
+        let now = self.now();
         Some(Situation { journal, session, state: session.target(target)?, center, now })
     }
 
@@ -228,7 +229,8 @@ impl Worker {
             TargetKind::Webhook => self.attempt_webhook(&at, run, sender)?,
             TargetKind::Push | TargetKind::Email => self.attempt_notification(&at, sender)?,
         };
-        let (key, target) = (journal.key(), run.target);
+        let key = journal.key();
+        let target = run.target;
         self.wait(
             async move { Completion::Delivery(key, Box::new(Finished { target, result: attempt.await })) },
         );

@@ -54,14 +54,15 @@ fn delay_cause(outcome: Outcome) -> Option<Cause> {
 /// Adds the events above `after` that the reader sees, and their authors.
 async fn fill(
     notification: &mut Notification,
-    (source, reader): (&EventSource, Option<&Reader>),
+    source: &EventSource,
+    reader: Option<&Reader>,
     after: Seq,
 ) -> Result<(), ReadError> {
     let Some(reader) = reader else { return Ok(()) };
     let last = notification.pending_seq;
     let mut events = source.range((after.max(Seq(last.0.saturating_sub(NOTIFICATION_EVENTS))), last)).await?;
     events.retain(|event| reader.may_see(event));
-    notification.authors = source.authors((&notification.conversation, reader), &events).await?;
+    notification.authors = source.authors(&notification.conversation, reader, &events).await?;
     notification.events = events;
     Ok(())
 }
@@ -72,7 +73,8 @@ impl Worker {
         at: &Situation<'_>,
         sender: Sender,
     ) -> Option<Pending<AttemptResult>> {
-        let (state, source) = (at.state, self.event_source(at.journal));
+        let state = at.state;
+        let source = self.event_source(at.journal);
         let reader = at.session.reader(&Actor::Party(state.target.party?), false).ok();
         let after = at.session.unread_after(state);
         let mut notification = Box::new(Notification {
@@ -92,7 +94,7 @@ impl Worker {
                 .unwrap_or(self.shared.secret),
         });
         Some(Box::pin(async move {
-            let filled = fill(&mut notification, (&source, reader.as_ref()), after).await;
+            let filled = fill(&mut notification, &source, reader.as_ref(), after).await;
             let oldest = notification.events.iter().find(|event| event.seq > notification.sent_seq);
             let range = Range { last: notification.pending_seq, since: oldest.map(|event| event.at) };
             let outcome = match filled {

@@ -37,7 +37,9 @@ impl Worker {
             Item::Session(event) => Some(event.clone()),
             Item::Agent(_) => None,
         });
-        let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
+        let rows = self.shared.rows.clone();
+        let id = journal.id.clone();
+        let chain = journal.chain.clone();
         EventSource { rows, id, chain, redactions: journal.redactions(), recent: recent.collect(), published }
     }
 }
@@ -82,7 +84,8 @@ impl EventSource {
     /// The present parties that the reader sees, and the authors of these events.
     pub(super) async fn authors(
         &self,
-        (session, reader): (&Session, &Reader),
+        session: &Session,
+        reader: &Reader,
         events: &[Arc<Event>],
     ) -> Result<BTreeMap<PartyId, Author>, ReadError> {
         let present = session.parties().map(|(party, _)| party).filter(|party| reader.admits(party.audience));

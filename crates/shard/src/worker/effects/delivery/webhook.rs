@@ -83,9 +83,11 @@ fn failure(at: &Situation<'_>, seq: Seq, Cause { reason, code }: Cause) -> Box<I
 
 impl Worker {
     pub(super) fn plan_webhook(&self, at: &Situation<'_>, run: &Run) -> Plan {
-        let (state, progress) = (at.state, &run.webhook);
+        let state = at.state;
+        let progress = &run.webhook;
         let cursor = progress.cursor.max(state.sent_seq);
-        let (is_complete, is_waiting) = (cursor >= state.pending_seq, at.now < run.retry_at);
+        let is_complete = cursor >= state.pending_seq;
+        let is_waiting = at.now < run.retry_at;
         let has_news = cursor > state.sent_seq;
         let silent_at = progress.last_attempt.plus(RECORD_AFTER);
         let is_ending = self.stopping.is_some()
@@ -117,7 +119,8 @@ impl Worker {
         run: &mut Run,
         sender: Sender,
     ) -> Option<Pending<AttemptResult>> {
-        let (target, progress) = (&at.state.target, &mut run.webhook);
+        let target = &at.state.target;
+        let progress = &mut run.webhook;
         if progress.cursor <= at.state.sent_seq {
             (progress.cursor, progress.unrecorded) = (at.state.sent_seq, 0);
         }

@@ -114,7 +114,8 @@ impl Owner {
         let journal = self.journal(id);
         let published = journal.window.published();
         let last = if self.rules.record_of_published { published } else { journal.window.last() };
-        let (mut parts, mut at) = (Parts::default(), Seq(0));
+        let mut parts = Parts::default();
+        let mut at = Seq(0);
         while at < last {
             let read = || reading::rows(&*self.rows, id, &journal.chain, (at, last), limits::PAGE_EVENTS);
             let mut page = read().await;

@@ -21,7 +21,8 @@ pub struct Covers {
 impl Owner {
     /// Rule 7: prepares this epoch's claim, at most once, without sending it.
     pub fn take(&mut self, id: &JournalId) {
-        let (epoch, rewrites) = (self.epoch, self.rules.rewrite_tail);
+        let epoch = self.epoch;
+        let rewrites = self.rules.rewrite_tail;
         let Some(adopted) = self.journal_mut(id).adopted.take() else { return };
         let (cuts, tail): (Vec<_>, Vec<_>) = claim::claim(id, epoch, &adopted)
             .into_iter()

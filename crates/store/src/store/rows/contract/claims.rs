@@ -9,7 +9,8 @@ use crate::store::rows::{FenceKey, FenceState, Swap, Table, fences};
 /// A compare-and-set succeeds only against the expected value, and otherwise returns the current one.
 pub async fn won_and_lost(ground: &Ground) {
     for table in [Table::Cluster, Table::Config] {
-        let (one, two) = (Bytes::from_static(b"one"), Bytes::from_static(b"two"));
+        let one = Bytes::from_static(b"one");
+        let two = Bytes::from_static(b"two");
         let claim = |expected: Option<&Bytes>, value: &Bytes| {
             let key = (ground.partition("claim"), Bytes::from_static(b"c"));
             ground.rows.compare_and_set(table, key, expected.cloned(), value.clone())

@@ -16,7 +16,8 @@ const READ: [u16; 7] = [0, 1, 7, 63, 64, 65, 300];
 pub async fn read_your_writes(ground: &Ground) {
     let partition = ground.partition("own");
     for i in 0..50_u16 {
-        let (key, value) = (i.to_be_bytes(), format!("value {i}"));
+        let key = i.to_be_bytes();
+        let value = format!("value {i}");
         ground.write(vec![put(Table::Journal, &partition, &key, value.as_bytes())]).await;
         let rows = ground.rows_of(Table::Journal, &partition).await;
         assert_eq!(

@@ -39,7 +39,8 @@ pub async fn bounds(ground: &Ground) {
     ];
     for (from, to, expected) in cases {
         for reverse in [false, true] {
-            let (from, to) = (Bytes::from(vec![from]), to.map(|to| Bytes::from(vec![to])));
+            let from = Bytes::from(vec![from]);
+            let to = to.map(|to| Bytes::from(vec![to]));
             let page = ground.read(Slice { from, to, reverse, ..whole(Table::Journal, &partition) }).await;
             let mut keys: Vec<u8> = expected.clone().collect();
             if reverse {
@@ -130,7 +131,8 @@ pub async fn big_values(ground: &Ground) {
 
 /// A partition delete removes all its rows, affects no other partition, and is idempotent.
 pub async fn partition_delete(ground: &Ground) {
-    let (gone, kept) = (ground.partition("delete"), ground.partition("delete-not"));
+    let gone = ground.partition("delete");
+    let kept = ground.partition("delete-not");
     for chunk in 0_u16..6 {
         let puts = (0..1_000).map(|i| put(Table::Journal, &gone, &(chunk * 1_000 + i).to_be_bytes(), b"row"));
         ground.write(puts.collect()).await;

@@ -108,7 +108,8 @@ impl Rows for Memory {
             Some(Row { clustering: key.clone(), value: value.clone()? })
         };
         let limit = slice.limit.min(self.page_rows.unwrap_or(usize::MAX));
-        let (live, one_more) = (wanted.filter_map(row), limit.saturating_add(1));
+        let live = wanted.filter_map(row);
+        let one_more = limit.saturating_add(1);
         let mut rows: Vec<_> =
             if slice.reverse { live.rev().take(one_more).collect() } else { live.take(one_more).collect() };
         let more = rows.len() > limit;

@@ -114,7 +114,8 @@ impl Group {
             let outcome = match job {
                 Job::Write { batch, .. } => write(view, batch, &mut budget)?,
                 Job::CompareAndSet { at, values, .. } => {
-                    let (at, values) = ((at.0, &at.1[..], &at.2[..]), (values.0.as_deref(), &values.1[..]));
+                    let at = (at.0, &at.1[..], &at.2[..]);
+                    let values = (values.0.as_deref(), &values.1[..]);
                     Outcome::CompareAndSet(view.compare_and_set(at, values)?)
                 }
             };

@@ -55,7 +55,8 @@ pub(super) enum Taken<T> {
 
 impl<T> Queue<T> {
     pub(super) fn new(bound: Weight) -> Self {
-        let (entries, weight) = (VecDeque::new(), Weight::default());
+        let entries = VecDeque::new();
+        let weight = Weight::default();
         let state = State { entries, weight, waiters: 0, wanted: 1, closed: false };
         Self { state: Mutex::new(state), filled: Condvar::new(), bound }
     }

@@ -141,7 +141,8 @@ fn page(
             page.more = true;
             return Ok(Walk::Stop);
         }
-        let (clustering, value) = (Bytes::copy_from_slice(clustering), Bytes::copy_from_slice(value));
+        let clustering = Bytes::copy_from_slice(clustering);
+        let value = Bytes::copy_from_slice(value);
         page.rows.push(Row { clustering, value });
         Ok(Walk::On)
     })?;

@@ -168,7 +168,8 @@ impl DecisionBuilder<'_> {
         };
         let consult = self.state.consult_of(reservation, agent);
         let consult = consult.or_else(|| self.state.consults().iter().find(is_rejected))?;
-        let (seq, deadline) = (consult.seq, consult.colleague.as_ref().map(|known| known.deadline));
+        let seq = consult.seq;
+        let deadline = consult.colleague.as_ref().map(|known| known.deadline);
         match deadline {
             Some(Some(_)) => self.end_consult_offer(&Actor::System, seq, OfferEnd::AgentGone),
             // The agent's journal has confirmed the engagement, so this message is outdated.

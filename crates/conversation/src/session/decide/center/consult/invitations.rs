@@ -64,7 +64,9 @@ impl DecisionBuilder<'_> {
 
     /// Checks the target, and returns whether the invitation would replace the invitee's consult.
     fn check_invitee(&self, caller: &Caller<'_>, consult: &Consult) -> Result<bool, Refusal> {
-        let (center, unit, open) = (self.rules.center, self.state.unit(), self.state.consults());
+        let center = self.rules.center;
+        let unit = self.state.unit();
+        let open = self.state.consults();
         let agent = match &consult.target {
             ConsultTarget::Queue(queue) => {
                 center.queues.get(queue).filter(|queue| queue.unit == unit).ok_or(Refusal::NoTarget)?;
@@ -97,7 +99,8 @@ impl DecisionBuilder<'_> {
     pub(in crate::session::decide) fn offer_consult(
         &mut self,
         consult: Seq,
-        (reservation, agent): (ReservationId, &AgentId),
+        reservation: ReservationId,
+        agent: &AgentId,
         deadline: Time,
     ) -> ReservationReply {
         let state = &self.state;
@@ -134,7 +137,8 @@ impl DecisionBuilder<'_> {
                 self.state.party_of(agent).map_or(Receipt::None, |party| Receipt::Joined { party });
             return Ok(());
         }
-        let (seq, mode) = (self.open_offer(consult)?, consult.mode);
+        let seq = self.open_offer(consult)?;
+        let mode = consult.mode;
         let replaced = self.state.active_consult(agent).map(|consult| consult.seq);
         let by = Actor::Staff(agent.clone());
         let accepted = ConsultAccepted { consult: seq, reservation, agent: agent.clone() };

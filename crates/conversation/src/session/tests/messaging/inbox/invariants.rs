@@ -37,7 +37,8 @@ fn history() -> impl Strategy<Value = History> {
 
 fn perform(play: &mut Play, step: &str) {
     let (who, verb) = step.split_once(' ').unwrap();
-    let (by, from) = (play.by(who), play.session.inbox_assignee().cloned());
+    let by = play.by(who);
+    let from = play.session.inbox_assignee().cloned();
     match verb {
         "asks" => play.ask(by, Act::say(QUESTION, Audience::All)),
         "replies" => play.ask(by, Act::say(REPLY, Audience::All)),
@@ -92,9 +93,9 @@ fn run(history: &History, check: impl FnMut(&Session, &str, &Play)) -> Play {
 
 /// The first question that has had neither a reply nor a snooze, judged from the journal alone.
 fn open_question(play: &Play) -> Option<&Event> {
-    let says = |event: &Event, wanted: &str| matches!(&event.what, EventKind::Message { text, .. } if text == wanted);
-    let is_open = |event: &&Event| !says(event, REPLY) && !matches!(event.what, EventKind::Parked(_));
-    play.events.iter().rev().take_while(is_open).filter(|event| says(event, QUESTION)).last()
+    let has_text = |event: &Event, wanted: &str| matches!(&event.what, EventKind::Message { text, .. } if text == wanted);
+    let is_open = |event: &&Event| !has_text(event, REPLY) && !matches!(event.what, EventKind::Parked(_));
+    play.events.iter().rev().take_while(is_open).filter(|event| has_text(event, QUESTION)).last()
 }
 
 /// Sends the same act with the same `after` as each agent, and counts those who caused an event.
@@ -102,7 +103,8 @@ fn race(play: &mut Play, agents: &[&str], act: &Act) -> usize {
     let after = Some(play.session.seq());
     let mut winners = 0;
     for who in agents {
-        let (before, id) = (play.session.seq(), MessageId(format!("race-{}", play.events.len())));
+        let before = play.session.seq();
+        let id = MessageId(format!("race-{}", play.events.len()));
         play.input(&Input::Request(ActRequest { by: play.by(who), id, after, act: act.clone() }));
         winners += usize::from(play.session.seq() > before);
     }
@@ -156,7 +158,7 @@ proptest! {
                 _ => inbox.assignee.clone(),
             };
             // The thread's next conversation inherits this field.
-            assert_eq!(play.session.head().last_agent, expected, "{step}\n{}", play.said);
+            assert_eq!(play.session.head().last_agent, expected, "{step}\n{}", play.output);
         });
     }
 

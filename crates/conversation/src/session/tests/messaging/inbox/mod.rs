@@ -26,7 +26,7 @@ fn answered() -> Play {
 }
 
 fn inbox(play: &Play) -> &Inbox {
-    play.session.inbox().unwrap_or_else(|| panic!("not in the inbox:\n{}{}", play.transcript(), play.said))
+    play.session.inbox().unwrap_or_else(|| panic!("not in the inbox:\n{}{}", play.transcript(), play.output))
 }
 
 fn assignee(play: &Play) -> Option<&str> {
@@ -106,7 +106,9 @@ fn a_preferred_agent_fills_an_empty_assignee_and_a_step_returns_to_the_assignee(
 #[test]
 fn an_agent_starts_a_conversation_without_capacity() {
     let mut play = with_inbox("");
-    let (birth, nick, text) = (birth_on("sms", SendHistory::default()), "Ann".into(), "Hello".into());
+    let birth = birth_on("sms", SendHistory::default());
+    let nick = "Ann".into();
+    let text = "Hello".into();
     let start = StartOnChannel { birth, nick, text, rich: None, reservation: None, is_follow_up: false };
     play.ask(play.by("eve"), Act::StartOnChannel(Box::new(start)));
     assert_eq!((assignee(&play), inbox(&play).wait, inbox(&play).unread), (Some("eve"), None, None));
@@ -120,7 +122,7 @@ fn the_earliest_staff_party_makes_room_for_a_33rd() {
         play.center.agents.insert(AgentId(format!("a{number}")), eve.clone());
         play.script(&format!("+1s a{number} says Hello"));
     }
-    assert_eq!((play.said.as_str(), play.session.parties().count()), ("", 32));
+    assert_eq!((play.output.as_str(), play.session.parties().count()), ("", 32));
     assert_eq!((assignee(&play), play.session.party_of(&AgentId("eve".into()))), (Some("eve"), None));
 }
 

@@ -37,10 +37,12 @@ impl World {
         if self.play.session.phase() <= Phase::Online || self.setup.level < 6 || !is_member {
             return;
         }
-        let (birth, nick, text) = (Box::new(self.continue_thread()), "Ann".into(), String::new());
+        let birth = Box::new(self.continue_thread());
+        let nick = "Ann".into();
+        let text = String::new();
         let start = StartOnChannel { birth, nick, text, rich: None, reservation: None, is_follow_up: true };
         let reopen = Correction::Reopen { start: Box::new(start), tags: Vec::new() };
-        assert!(self.staff(Act::Correct(reopen)), "{}", self.play.said);
+        assert!(self.staff(Act::Correct(reopen)), "{}", self.play.output);
         self.is_connected = self.setup.channel.is_some();
         let resolved = FollowUpResolved { replied_in: Some(self.play.session.id()), is_other_thread: false };
         let previous = self.earlier.last_mut().expect("the reopened conversation");
@@ -67,10 +69,11 @@ impl World {
 
     /// The wait leaves this thread, which is like a dismissal.
     pub(super) fn merge_away(&mut self) {
-        let (waiting_since, before) =
-            (self.play.session.waiting_since(&self.play.service), self.play.session.seq());
+        let waiting_since = self.play.session.waiting_since(&self.play.service);
+        let before = self.play.session.seq();
         let act = Act::Correct(Correction::Merge(Merge { into: OTHER, waiting_since, is_dry_run: false }));
-        let (by, id) = (Actor::Staff(self.worker()), MessageId(format!("merge-{before}")));
+        let by = Actor::Staff(self.worker());
+        let id = MessageId(format!("merge-{before}"));
         self.play.input(&Input::Request(ActRequest { by, id, after: Some(before), act }));
         if self.play.session.seq() > before && waiting_since.is_some() {
             self.resolve_earlier(false);

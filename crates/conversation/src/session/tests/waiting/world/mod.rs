@@ -34,7 +34,8 @@ fn file() -> Notice {
 
 impl World {
     pub fn new(setup: Setup) -> Self {
-        let (play, oracle) = (new_play(setup), Oracle::default());
+        let play = new_play(setup);
+        let oracle = Oracle::default();
         Self { setup, play, earlier: Vec::new(), oracle, has_snoozed: false, is_connected: true }
     }
 
@@ -203,7 +204,9 @@ impl World {
             Phase::Offline | Phase::Stopped if self.setup.level < 6 => return,
             Phase::Offline | Phase::Stopped => Some(Box::new(self.continue_thread())),
         };
-        let (before, by, is_new) = (self.play.session.seq(), self.play.by("customer"), birth.is_some());
+        let before = self.play.session.seq();
+        let by = self.play.by("customer");
+        let is_new = birth.is_some();
         if self.setup.channel.is_some() {
             let files = if text.is_none() { vec![MediaRef::default()] } else { Vec::new() };
             let message = ChannelMessage { text: text.unwrap_or_default().into(), files, reply_to: None };
@@ -248,7 +251,8 @@ impl World {
     fn amend(&mut self, step: Step, pick: usize) {
         let seq = self.pick_message(&[Kind::Request, Kind::Thanks], pick);
         let Some(seq) = seq.filter(|_| self.setup.channel.is_some()) else { return };
-        let (of, is_open) = (MessageId("own".into()), self.play.session.phase() == Phase::Online);
+        let of = MessageId("own".into());
+        let is_open = self.play.session.phase() == Phase::Online;
         let kind = match step {
             Step::Edit => ChannelEventKind::Edit { of, text: QUESTION.into() },
             _ => ChannelEventKind::Unsend { of },
@@ -357,7 +361,7 @@ impl World {
         while let Some(next) = self.play.session.next_send() {
             let before = self.play.session.seq();
             let record = DeliveryRecorded::new(next.target, next.message, outcome);
-            assert!(self.act(Actor::System, Act::RecordDelivery(record)), "{}", self.play.said);
+            assert!(self.act(Actor::System, Act::RecordDelivery(record)), "{}", self.play.output);
             self.note_outcomes(before);
         }
     }
@@ -413,7 +417,8 @@ impl World {
 
     fn transfer(&mut self, pick: usize) {
         let targets = [Target::Queue("support".into()), Target::Agent(AgentId("adam".into()))];
-        let (session, is_new) = (&self.play.session, self.oracle.wait().earliest.is_none());
+        let session = &self.play.session;
+        let is_new = self.oracle.wait().earliest.is_none();
         // A customer does not learn of an assignment in the inbox.
         let is_visible = session.listing().is_none() && session.has_customer();
         if self.staff(Act::Transfer { target: targets[pick % 2].clone() }) && is_visible {
@@ -446,7 +451,8 @@ impl World {
             return;
         }
         let (text, kind) = [(ANSWER, Kind::Answer), ("Let me check", Kind::Promise)][pick % 2];
-        let (birth, nick) = (Box::new(self.continue_thread()), "Ann".into());
+        let birth = Box::new(self.continue_thread());
+        let nick = "Ann".into();
         let start = StartOnChannel {
             birth,
             nick,
@@ -455,7 +461,7 @@ impl World {
             reservation: None,
             is_follow_up: true,
         };
-        assert!(self.staff(Act::StartOnChannel(Box::new(start))), "{}", self.play.said);
+        assert!(self.staff(Act::StartOnChannel(Box::new(start))), "{}", self.play.output);
         self.is_connected = self.setup.channel.is_some();
         let seq = self.message_after(Seq(0), Some(text)).expect("the reply");
         self.note(kind, seq, self.setup.channel.is_none());

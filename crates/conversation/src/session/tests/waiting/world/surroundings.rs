@@ -51,13 +51,14 @@ impl World {
         let since = previous.session.late_follow_up(before).expect("a failed answer is listed").since;
         let resolved = FollowUpResolved { replied_in: Some(self.play.session.id()), is_other_thread: false };
         previous.ask(Actor::System, Act::ResolveFollowUp(resolved));
-        assert!(self.act(Actor::System, return_wait(since)), "{}", self.play.said);
+        assert!(self.act(Actor::System, return_wait(since)), "{}", self.play.output);
         self.oracle.find(key).for_each(|entry| entry.exists = false);
     }
 
     /// Acts that must neither start nor end a wait.
     pub(super) fn housekeep(&mut self, pick: usize) {
-        let (adam, last) = (AgentId("adam".into()), self.play.session.seq());
+        let adam = AgentId("adam".into());
+        let last = self.play.session.seq();
         let redaction = MessageRedacted { seq: Seq(3), ranges: Vec::new(), field: None, state: Vec::new() };
         let target = ConsultTarget::Agent(adam.clone());
         let acts = [

@@ -48,7 +48,7 @@ pub fn compact(options: Options, progress: &mut dyn FnMut(u64, u64)) -> Result<C
     let (shared, mut log) = Shared::open(Box::new(Directory::take(&dir)?), options)?;
     log.clear().map_err(Error::from)?;
     let old = shared.database.write().take().ok_or(Error::DatabaseClosed)?;
-    let replaced = replace(&old, (&dir, &before), progress);
+    let replaced = replace(&old, &dir, &before, progress);
     if replaced.is_err() {
         // If this fails too, the next start removes the temporary file.
         let _ = std::fs::remove_file(dir.join(DRAFT));
@@ -59,7 +59,8 @@ pub fn compact(options: Options, progress: &mut dyn FnMut(u64, u64)) -> Result<C
 
 fn replace(
     old: &Database,
-    (dir, before): (&Path, &std::fs::Metadata),
+    dir: &Path,
+    before: &std::fs::Metadata,
     progress: &mut dyn FnMut(u64, u64),
 ) -> Result<u64, CompactError> {
     use std::os::unix::fs::{MetadataExt, fchown};
@@ -77,11 +78,14 @@ fn replace(
 
 fn copy(old: &Database, new: &Database, progress: &mut dyn FnMut(u64, u64)) -> Result<u64, Error> {
     let source = old.begin_read()?.open_table(ROWS)?;
-    let (total, mut rows, mut copied) = (source.len()?, source.iter()?.peekable(), 0);
+    let total = source.len()?;
+    let mut rows = source.iter()?.peekable();
+    let mut copied = 0;
     while rows.peek().is_some() {
         let mut transaction = new.begin_write()?;
         transaction.set_durability(Durability::Immediate)?;
-        let (mut target, mut bytes) = (transaction.open_table(ROWS)?, 0);
+        let mut target = transaction.open_table(ROWS)?;
+        let mut bytes = 0;
         while bytes < TRANSACTION_BYTES
             && let Some(row) = rows.next()
         {

@@ -12,7 +12,8 @@ use crate::store::rows::{Batch, Mutation, Rows, Table};
 const PARTITION: Bytes = Bytes::from_static(b"p");
 
 fn put(key: &str, value: &str, timestamp: i64) -> Mutation {
-    let (clustering, value) = (key.to_owned().into(), value.to_owned().into());
+    let clustering = key.to_owned().into();
+    let value = value.to_owned().into();
     Mutation::Put { table: Table::Contacts, partition: PARTITION, clustering, value, timestamp }
 }
 

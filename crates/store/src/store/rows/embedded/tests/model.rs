@@ -23,7 +23,8 @@ fn expected(model: &Model, slice: &Slice) -> Page {
     if slice.reverse {
         rows.reverse();
     }
-    let (mut page, mut bytes) = (Page::default(), 0);
+    let mut page = Page::default();
+    let mut bytes = 0;
     for (key, value) in rows {
         bytes += key.len() + value.len();
         if page.rows.len() == slice.limit || (!page.rows.is_empty() && bytes > slice.bytes) {
@@ -61,7 +62,9 @@ async fn reads_match_an_in_memory_model() {
     for seed in 0..6 {
         let mut dice = Dice::new(seed);
         let store = open_at(Box::new(Disk::new()), options()).unwrap();
-        let (ground, partition, mut model) = (ground(&store), Bytes::from_static(b"p"), Model::new());
+        let ground = ground(&store);
+        let partition = Bytes::from_static(b"p");
+        let mut model = Model::new();
         for step in 0..500 {
             write(&ground, &mut model, &mut dice, &partition).await;
             let slice = Slice {

@@ -133,7 +133,9 @@ impl Run {
     fn peek(&mut self, process: &Process) -> Arc<Mutex<Vec<Shown>>> {
         let shown = Arc::new(Mutex::new(Vec::new()));
         let (table, partition) = self.partition();
-        let (store, out, disk) = (process.store.clone(), shown.clone(), self.disk.clone());
+        let store = process.store.clone();
+        let out = shown.clone();
+        let disk = self.disk.clone();
         self.disk.peek(Some(Box::new(move || {
             if let Some(found) = read(&store, table, partition).filter(|_| !disk.dead()) {
                 out.lock().push((table, partition, found));
@@ -162,7 +164,8 @@ impl Run {
     }
 
     fn batch(&mut self) -> (Batch, Vec<Sent>) {
-        let (mut mutations, mut sent) = (Vec::new(), Vec::new());
+        let mut mutations = Vec::new();
+        let mut sent = Vec::new();
         for _ in 0..=self.dice.below(3) {
             let (table, partition) = self.partition();
             let at = (table, partition, u8::try_from(self.dice.below(40)).unwrap());
@@ -243,7 +246,8 @@ fn run(seed: u64, rounds: u64, break_it: impl Fn(&Disk)) -> Result<Run, String> 
 
 #[test]
 fn a_thousand_power_failures_lose_nothing() {
-    let (mut acked, mut cuts) = (0, 0);
+    let mut acked = 0;
+    let mut cuts = 0;
     for seed in 0..60 {
         let run = run(seed, 20, |_| ()).unwrap_or_else(|e| panic!("{e}"));
         acked += run.acked;

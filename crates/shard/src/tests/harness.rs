@@ -58,7 +58,8 @@ pub struct Clock {
 impl Clock {
     /// A clock that starts at the real time.
     pub fn new() -> Arc<Self> {
-        let (ahead, set) = (AtomicU64::new(0), AtomicI64::new(0));
+        let ahead = AtomicU64::new(0);
+        let set = AtomicI64::new(0);
         Arc::new(Self { real: Real::start(), ahead, set, moved: tokio::sync::Notify::new() })
     }
 
@@ -199,7 +200,8 @@ impl Node {
 
     /// All events of a session that a supervisor can see.
     pub async fn all(&self, session: SessionId) -> Result<Vec<Arc<Event>>, RequestError> {
-        let (mut events, mut from) = (Vec::new(), Seq(0));
+        let mut events = Vec::new();
+        let mut from = Seq(0);
         loop {
             let page = self.router.page(auditor(), session, from, 500).await?;
             from = page.next;

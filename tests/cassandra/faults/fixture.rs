@@ -37,7 +37,7 @@ pub fn of_claims() -> Vec<Fault> {
 }
 
 /// A store behind proxies.
-pub struct Ground {
+pub struct Fixture {
     /// One per server.
     pub proxies: Vec<Proxy>,
     /// The store under test.
@@ -47,7 +47,7 @@ pub struct Ground {
     runtime: Arc<dyn Runtime>,
 }
 
-impl Ground {
+impl Fixture {
     /// Connects with write coalescing disabled, so that a fault affects only one write. Returns `None` if the
     /// test is skipped.
     pub async fn new() -> Option<Self> {
@@ -64,7 +64,8 @@ impl Ground {
         through.contact_points = proxies.iter().map(|proxy| proxy.address().to_string()).collect();
         through.write_requests = write_requests;
         let open = |options| Cassandra::open(Real::start(), options, unchecked());
-        let (store, truth) = (open(through), open(prepared));
+        let store = open(through);
+        let truth = open(prepared);
         store.reachable().await;
         truth.reachable().await;
         Some(Self { proxies, store, truth, runtime: Real::start() })

@@ -6,7 +6,7 @@ use holdfast_cluster::transport::local::Network;
 use holdfast_cluster::transport::{Lane, Pipe};
 use tokio::time::timeout;
 
-use crate::ground::{Members, Wire};
+use crate::fixture::{Members, Wire};
 
 /// Encodes a pipe's first frame, the greeting: version, cluster, member, purpose (0 entries, 1 snapshot, 2
 /// calls).

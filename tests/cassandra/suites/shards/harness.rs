@@ -29,9 +29,9 @@ use crate::keyspace;
 pub type Answer = Result<Receipt, RequestError>;
 
 /// Constants shared by all nodes.
-pub struct Life;
+pub struct Harness;
 
-impl Life {
+impl Harness {
     /// The number of shards. It is small, so that each shard has several sessions.
     pub const SHARDS: u16 = 4;
 }
@@ -74,8 +74,8 @@ impl Run {
     }
 
     /// Runs a node until the closure returns, then drops all its tasks.
-    pub fn live<T>(&self, life: impl AsyncFnOnce(Node) -> T) -> T {
-        runtime().block_on(async { life(self.node().await).await })
+    pub fn live<T>(&self, test_body: impl AsyncFnOnce(Node) -> T) -> T {
+        runtime().block_on(async { test_body(self.node().await).await })
     }
 
     /// Starts a node.
@@ -98,10 +98,11 @@ impl Run {
         store.reachable().await;
         let rows = Arc::new(Corner { store, salt: self.salt });
         self.found(&*rows).await;
-        let how = holdfast::shard::Options { shards: Life::SHARDS, fence_checks };
-        let told = Arc::new(TestRuntime { real: Real::start(), gave_up: AtomicBool::new(false) });
-        let shards = started(&told, &over(rows.clone()), how).await;
-        let (router, generation) = (shards.router, shards.generation);
+        let how = holdfast::shard::Options { shards: Harness::SHARDS, fence_checks };
+        let test_runtime = Arc::new(TestRuntime { real: Real::start(), gave_up: AtomicBool::new(false) });
+        let shards = started(&test_runtime, &over(rows.clone()), how).await;
+        let router = shards.router;
+        let generation = shards.generation;
         // Retry after an unknown outcome, until some node has applied the configuration.
         while router.center().version == 0 {
             let applied = router.apply_center(0, CENTER.into()).await;
@@ -110,13 +111,15 @@ impl Run {
                 "the configuration is invalid: {applied:?}"
             );
         }
-        Node { router, generation, rows, told }
+        Node { router, generation, rows, test_runtime }
     }
 
     /// Starts this run at a generation derived from the salt, because fence keys are not salted.
     async fn found(&self, rows: &dyn Rows) {
         let generation = 1 + (u32::try_from(self.salt >> 100).expect("28 bits fit in u32") & 0x7_ffff);
-        let (shards, secret, replication) = (Life::SHARDS, [7; 32], None);
+        let shards = Harness::SHARDS;
+        let secret = [7; 32];
+        let replication = None;
         let cluster = Cluster { generation, fenced_below: generation, shards, secret, replication };
         let key = (Bytes::from_static(KEY.0), Bytes::from_static(KEY.1));
         // A retry either finds the row or creates it.
@@ -125,9 +128,13 @@ impl Run {
 }
 
 /// Starts the shards. If claiming a generation times out on a busy server, retries with the next one.
-async fn started(told: &Arc<TestRuntime>, rows: &Arc<dyn Rows>, how: holdfast::shard::Options) -> Shards {
+async fn started(
+    test_runtime: &Arc<TestRuntime>,
+    rows: &Arc<dyn Rows>,
+    how: holdfast::shard::Options,
+) -> Shards {
     loop {
-        match holdfast::shard::start_with(told.clone(), rows.clone(), how).await {
+        match holdfast::shard::start_with(test_runtime.clone(), rows.clone(), how).await {
             Ok(shards) => return shards,
             Err(StartError::Generation(GenerationError::Store(_)) | StartError::Config(_)) => {}
             Err(error) => panic!("the node failed to start: {error}"),
@@ -143,7 +150,7 @@ pub struct Node {
     pub generation: u32,
     /// Its store.
     pub rows: Arc<Corner>,
-    told: Arc<TestRuntime>,
+    test_runtime: Arc<TestRuntime>,
 }
 
 impl Node {
@@ -178,7 +185,7 @@ impl Node {
     }
 
     /// Runs a query, and retries if a busy server times out.
-    pub async fn told<T>(&self, ask: impl AsyncFn(&dyn StaffRouter) -> Result<T, RequestError>) -> T {
+    pub async fn query<T>(&self, ask: impl AsyncFn(&dyn StaffRouter) -> Result<T, RequestError>) -> T {
         loop {
             match ask(self.router.as_ref()).await {
                 Ok(answer) => return answer,
@@ -192,28 +199,28 @@ impl Node {
 
     /// A session's first events.
     pub async fn page(&self, session: SessionId) -> EventPage {
-        self.told(async |router| router.page(auditor(), session, Seq(0), 500).await).await
+        self.query(async |router| router.page(auditor(), session, Seq(0), 500).await).await
     }
 
     /// The customer's messages, in order.
     pub async fn texts(&self, session: SessionId) -> Vec<String> {
         let page = self.page(session).await;
-        let said = page.events.iter().filter(|event| event.id.is_some());
-        let said = said.filter_map(|event| match &event.what {
+        let messages = page.events.iter().filter(|event| event.id.is_some());
+        let messages = messages.filter_map(|event| match &event.what {
             EventKind::Message { text, .. } => Some(text.clone()),
             _ => None,
         });
-        said.collect()
+        messages.collect()
     }
 
     /// Whether the node has requested its own exit.
     pub fn gave_up(&self) -> bool {
-        self.told.gave_up.load(Ordering::SeqCst)
+        self.test_runtime.gave_up.load(Ordering::SeqCst)
     }
 
     /// Sleeps on the node's runtime.
     pub async fn pause(&self, time: Duration) {
-        self.told.sleep(time).await;
+        self.test_runtime.sleep(time).await;
     }
 }
 

@@ -24,7 +24,7 @@ use super::turns::{Player, Turns};
 use super::verdict::History;
 use crate::corner::Corner;
 use crate::proxy::{Action, On, Proxy, before};
-use crate::suites::shards::life::Run;
+use crate::suites::shards::harness::Run;
 
 /// Attempts per operation, because an isolated server takes a while to reconnect.
 const TRIES: usize = 20;
@@ -48,38 +48,40 @@ struct Replica {
 }
 
 /// The three servers and a keyspace.
-pub struct Stage {
+pub struct Testbed {
     replicas: Vec<Replica>,
     options: Options,
     /// Limits the traces that run full nodes, which would otherwise slow each other down.
-    lives: Semaphore,
+    full_nodes: Semaphore,
 }
 
-impl Stage {
+impl Testbed {
     /// Connects to each server.
     pub async fn new(servers: &[SocketAddr], options: &Options) -> Self {
         let mut replicas = Vec::new();
         for server in servers {
-            let (strong, weak) = (before(&[*server]).await.remove(0), before(&[*server]).await.remove(0));
+            let strong = before(&[*server]).await.remove(0);
+            let weak = before(&[*server]).await.remove(0);
             weak.always(On::ours(), Action::Weaken);
             let open = |proxy: &Proxy| {
                 let alone = Options { contact_points: vec![proxy.address().to_string()], ..options.clone() };
                 Cassandra::open(Real::start(), alone, cassandra::unchecked())
             };
-            let (by_quorum, by_one) = (open(&strong), open(&weak));
+            let by_quorum = open(&strong);
+            let by_one = open(&weak);
             replicas.push(Replica { _proxies: [strong, weak], strong: by_quorum, weak: by_one });
         }
         for replica in &replicas {
             replica.strong.reachable().await;
             replica.weak.reachable().await;
         }
-        Self { replicas, options: options.clone(), lives: Semaphore::new(MAX_NODE_RUNS) }
+        Self { replicas, options: options.clone(), full_nodes: Semaphore::new(MAX_NODE_RUNS) }
     }
 }
 
 /// One run of a trace, with its own keys and generations.
 pub struct Play<'s> {
-    stage: &'s Stage,
+    testbed: &'s Testbed,
     player: Player<'s>,
     salt: u128,
     /// The trace's session.
@@ -92,7 +94,7 @@ pub struct Play<'s> {
 
 impl<'s> Play<'s> {
     /// Sets up trace `number` of a test run.
-    pub fn new(stage: &'s Stage, turns: &'s Turns, (run, number): (u128, u16)) -> Self {
+    pub fn new(testbed: &'s Testbed, turns: &'s Turns, (run, number): (u128, u16)) -> Self {
         let id = JournalId::Session(SessionId((run ^ u128::from(number)).to_be_bytes()));
         // The generation has 30 bits, derived from `run` and `number`. The lowest four bits are left free for
         // the trace's later generations.
@@ -101,7 +103,7 @@ impl<'s> Play<'s> {
         // Full nodes derive their generation from the salt's high bits. Mix `number` into those bits, so that
         // each trace's nodes get different generations.
         let salt = run ^ (u128::from(number) << 104);
-        Self { stage, player: turns.join(), salt, id, generation, history: History::default() }
+        Self { testbed, player: turns.join(), salt, id, generation, history: History::default() }
     }
 
     /// Delivers the writes to these replicas, one at a time.
@@ -139,7 +141,7 @@ impl<'s> Play<'s> {
         }
         let turn = self.player.turn(links).await;
         turn.writes();
-        let replica = &self.stage.replicas[via];
+        let replica = &self.testbed.replicas[via];
         let rows = self.corner(if weakly { &replica.weak } else { &replica.strong });
         let mut outcome = Ok(());
         for _ in 0..TRIES {
@@ -164,7 +166,7 @@ impl<'s> Play<'s> {
 
     /// Reads a partition from one replica, to simulate a quorum read whose responses are far apart in time.
     pub async fn read_one(&self, table: Table, partition: Bytes, server: usize) -> Vec<Row> {
-        let rows = [&self.stage.replicas[server].weak];
+        let rows = [&self.testbed.replicas[server].weak];
         let read =
             async |rows: &dyn Rows| reading::partition(rows, table, partition.clone(), Bytes::new()).await;
         self.asked(Links::Without(server), &rows, read).await
@@ -177,7 +179,7 @@ impl<'s> Play<'s> {
 
     /// Runs a production read function on `pair`.
     pub async fn ask<T>(&self, pair: Pair, read: impl AsyncFn(&dyn Rows) -> Result<T, ReadError>) -> T {
-        let rows = pair.map(|server| &self.stage.replicas[server].strong);
+        let rows = pair.map(|server| &self.testbed.replicas[server].strong);
         self.asked(without(&pair), &rows, read).await
     }
 
@@ -202,7 +204,7 @@ impl<'s> Play<'s> {
     pub async fn whole<T>(&self, act: impl AsyncFnOnce(Arc<dyn Rows>) -> T) -> T {
         let turn = self.player.turn(Links::Whole).await;
         turn.writes();
-        let rows = self.corner(&self.stage.replicas[0].strong);
+        let rows = self.corner(&self.testbed.replicas[0].strong);
         for _ in 0..TRIES {
             if rows.check_fence(FenceKey { generation: self.generation, number: 1 }).await.is_ok() {
                 break;
@@ -212,12 +214,12 @@ impl<'s> Play<'s> {
     }
 
     /// Runs full nodes on the trace's keys, with the cluster fully connected.
-    pub async fn lives<T: Send + 'static>(&self, live: impl FnOnce(Run) -> T + Send + 'static) -> T {
+    pub async fn full_nodes<T: Send + 'static>(&self, live: impl FnOnce(Run) -> T + Send + 'static) -> T {
         let turn = self.player.turn(Links::Whole).await;
         turn.writes();
         // Acquire the permit within the turn. Holding it while waiting for a turn could deadlock.
-        let _leave = self.stage.lives.acquire().await.expect("the semaphore is never closed");
-        let run = Run::on(self.stage.options.clone(), self.salt);
+        let _leave = self.testbed.full_nodes.acquire().await.expect("the semaphore is never closed");
+        let run = Run::on(self.testbed.options.clone(), self.salt);
         let (sender, receiver) = oneshot::channel();
         Real::start().beside(Box::new(move || {
             let _ = sender.send(live(run));

@@ -11,9 +11,9 @@ pub struct Rng(Arc<Mutex<u64>>);
 impl Rng {
     /// A generator with this seed.
     pub fn new(seed: u64) -> Self {
-        let chance = Self(Arc::new(Mutex::new(seed ^ 0x5851_f42d_4c95_7f2d)));
-        chance.draw();
-        chance
+        let rng = Self(Arc::new(Mutex::new(seed ^ 0x5851_f42d_4c95_7f2d)));
+        rng.draw();
+        rng
     }
 
     /// An independent generator, whose use does not affect this one.

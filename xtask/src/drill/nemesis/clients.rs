@@ -17,20 +17,20 @@ const TIMEOUTS: Timeouts = Timeouts::seconds(1, 4);
 
 /// The results of a group of clients.
 #[derive(Debug, Default)]
-pub struct Told {
+pub struct ClientResults {
     /// The timelines of their conversations.
     pub talks: Vec<Talk>,
     /// The number of acknowledged requests that were compared with the stored events.
-    pub said: usize,
+    pub compared: usize,
     /// The violations found.
     pub findings: Vec<String>,
 }
 
-impl Told {
+impl ClientResults {
     /// Merges another group's results into these.
     pub fn add(&mut self, other: Self) {
         self.talks.extend(other.talks);
-        self.said += other.said;
+        self.compared += other.compared;
         self.findings.extend(other.findings);
     }
 }
@@ -59,13 +59,13 @@ impl PublicEndpoints {
 }
 
 /// The running client threads.
-pub struct Voices {
+pub struct ClientThreads {
     is_over: Arc<AtomicBool>,
-    threads: Vec<JoinHandle<Told>>,
+    threads: Vec<JoinHandle<ClientResults>>,
 }
 
-impl Voices {
-    /// Starts a thread for each share. `speak` must return its results once the flag is set.
+impl ClientThreads {
+    /// Starts a thread for each share. `run_client` must return its results once the flag is set.
     #[expect(
         clippy::disallowed_methods,
         reason = "the clients run concurrently with the drill, and never in a simulation"
@@ -73,21 +73,22 @@ impl Voices {
     pub fn begin<T: Send + 'static>(
         shares: impl IntoIterator<Item = T>,
         endpoints: &PublicEndpoints,
-        speak: fn(T, &PublicEndpoints, &AtomicBool) -> Told,
+        run_client: fn(T, &PublicEndpoints, &AtomicBool) -> ClientResults,
     ) -> Self {
         let is_over = Arc::new(AtomicBool::new(false));
         let thread = |share| {
-            let (endpoints, is_over) = (endpoints.clone(), is_over.clone());
-            std::thread::spawn(move || speak(share, &endpoints, &is_over))
+            let endpoints = endpoints.clone();
+            let is_over = is_over.clone();
+            std::thread::spawn(move || run_client(share, &endpoints, &is_over))
         };
         let threads = shares.into_iter().map(thread).collect();
         Self { is_over, threads }
     }
 
     /// Stops the threads, waits for their final checks, and merges the results.
-    pub fn end(self) -> anyhow::Result<Told> {
+    pub fn end(self) -> anyhow::Result<ClientResults> {
         self.is_over.store(true, Ordering::Relaxed);
-        let mut outcome = Told::default();
+        let mut outcome = ClientResults::default();
         for thread in self.threads {
             outcome.add(thread.join().map_err(|_| anyhow!("a client thread panicked"))?);
         }

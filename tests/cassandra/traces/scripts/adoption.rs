@@ -11,12 +11,14 @@ use holdfast::store::rows::Table;
 use holdfast::types::Seq;
 
 use super::super::owner::Owner;
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::{A, AB, AC, B, BC, C};
 
 /// Rule 6: without epoch starts, the highest epoch wins at each seq, and a retried message appears twice.
 pub async fn no_cut(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     let m = e0.bear("m");
     let n = e0.append("n");
     play.fence(e0.incarnation, AB).await;
@@ -34,8 +36,10 @@ pub async fn no_cut(play: &Play<'_>, kept: bool) {
 
 /// Trace F3: an owner stores its epoch start before publishing anything, even if it appends nothing.
 pub async fn a_lazy_cut(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
-    let (mut e2, mut e3) = (Owner::new(play, 3), Owner::new(play, 4));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
+    let mut e3 = Owner::new(play, 4);
     let m = e0.bear("m");
     play.fence(e0.incarnation, BC).await;
     e1.open(BC).await;
@@ -57,7 +61,9 @@ pub async fn a_lazy_cut(play: &Play<'_>, kept: bool) {
 
 /// Trace F4: adopted rows reach a quorum before they are published.
 pub async fn adopted_rows_are_not_repeated(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     let m = e0.bear("m");
     play.land_all(&m, &[C]).await;
     play.fence(e0.incarnation, AB).await;
@@ -74,7 +80,9 @@ pub async fn adopted_rows_are_not_repeated(play: &Play<'_>, kept: bool) {
 
 /// Rule 8: publishing waits for the epoch start.
 pub async fn the_cut_is_not_awaited(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     play.land_all(&e0.bear("m"), &AB).await;
     e0.look(AB).await;
     play.fence(e0.incarnation, AB).await;
@@ -91,7 +99,9 @@ pub async fn the_cut_is_not_awaited(play: &Play<'_>, kept: bool) {
 /// Trace F15: a checkpoint covers only published events. Otherwise it would preserve events that a later
 /// epoch start excludes.
 pub async fn a_checkpoint_is_not_published(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     play.land_all(&e0.bear("m"), &AB).await;
     e0.look(AB).await;
     let n = e0.append("n");
@@ -114,7 +124,8 @@ pub async fn a_checkpoint_is_not_published(play: &Play<'_>, kept: bool) {
 /// Rules 8 and 14: creating a session also requires a claim. Here the successor reads the events first, and
 /// then the epoch-start rows.
 pub async fn the_cut_of_a_birth_is_not_awaited(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let [_nowhere, m] = e0.bear("m");
     e0.waits_for_heads = kept;
     play.land(&m, &AB).await;
@@ -128,7 +139,9 @@ pub async fn the_cut_of_a_birth_is_not_awaited(play: &Play<'_>, kept: bool) {
 /// Rule 8: publishing also waits for the rewritten rows. E1's epoch start is stored, but its rewrite is not.
 /// Here every owner reads the journal first.
 pub async fn the_repeats_are_not_awaited(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     let [epoch_start, m] = e0.bear("m");
     play.fence(e0.incarnation, AB).await;
     play.land(&m, &[A]).await;
@@ -151,7 +164,9 @@ pub async fn the_repeats_are_not_awaited(play: &Play<'_>, kept: bool) {
 /// responds when it has E2's checkpoint but not its epoch start. The checkpoint's epoch tells E1 that it was
 /// superseded.
 pub async fn a_newer_owners_checkpoint_is_used(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     let [epoch_start, _nowhere] = e0.bear("l");
     play.land(&epoch_start, &[A]).await;
     play.fence(e0.incarnation, AB).await;
@@ -174,7 +189,9 @@ pub async fn a_newer_owners_checkpoint_is_used(play: &Play<'_>, kept: bool) {
 /// Rule 9: adopted rows count toward the limit on unpublished events. Otherwise the number of rows that a
 /// claim must rewrite could grow with every takeover.
 pub async fn adopted_rows_do_not_count(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     let mut flights = e0.bear("message 0").to_vec();
     flights.extend((1..window::EVENTS).map(|number| e0.append(&format!("message {number}"))));
     play.land_together(&flights, &AB).await;
@@ -195,7 +212,8 @@ pub async fn adopted_rows_do_not_count(play: &Play<'_>, kept: bool) {
 
 /// Trace F11: the protocol assumes that a replica keeps what it acknowledges. Here A does not.
 pub async fn a_replica_forgets(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     if kept {
         play.land_all(&m, &AB).await;

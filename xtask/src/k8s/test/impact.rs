@@ -56,9 +56,9 @@ impl Done {
             // election.
             let each = if self.step.is_planned() { 1.0 } else { 2.0 };
             let most = Bound::Most(each * NODES as f64);
-            report.bounded(format!("{name}: elections"), *elections, ("", most));
+            report.bounded(format!("{name}: elections"), *elections, "", most);
             let label = format!("{name}: unexpected or missing alerts: {}", wrong.join(", "));
-            report.bounded(label.trim_end_matches([':', ' ']), wrong.len() as f64, ("", Bound::Most(0.0)));
+            report.bounded(label.trim_end_matches([':', ' ']), wrong.len() as f64, "", Bound::Most(0.0));
         }
         Ok(())
     }

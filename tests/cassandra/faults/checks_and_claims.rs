@@ -5,36 +5,36 @@ use bytes::Bytes;
 use futures_util::future::join_all;
 use holdfast::store::rows::{FenceKey, FenceState, Rows, Swap, Table, WriteError, fences};
 
-use super::ground::{Ground, of_claims, of_reads, promised};
+use super::fixture::{Fixture, of_claims, of_reads, promised};
 use crate::proxy::{Action, Fault, On};
 
-fn incarnation(ground: &Ground) -> FenceKey {
-    let key = ground.key("look");
+fn incarnation(fixture: &Fixture) -> FenceKey {
+    let key = fixture.key("look");
     let generation = u32::try_from(xxhash_rust::xxh3::xxh3_64(&key) >> 33).expect("31 bits fit in u32");
     FenceKey { generation, number: 3 }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn failed_fence_check_is_not_clean() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     let answers =
         of_reads().into_iter().flat_map(|fault| [Action::Answer(fault), Action::AnswerAfter(fault)]);
     let actions = answers.chain([Action::Swallow, Action::DropAnswer]).collect::<Vec<_>>();
     join_all(actions.iter().map(async |action| {
         for fenced in [false, true] {
-            let of = incarnation(&ground);
+            let of = incarnation(&fixture);
             if fenced {
-                ground.truth.fence(of).await.expect("the direct connection should store the fence");
+                fixture.truth.fence(of).await.expect("the direct connection should store the fence");
             }
             let on = On::statement("from fences").carrying(&fences::partition(of));
-            let rules = ground.always(&on, action);
-            let result = promised("a fence check", ground.store.check_fence(of)).await;
+            let rules = fixture.always(&on, action);
+            let result = promised("a fence check", fixture.store.check_fence(of)).await;
             assert!(result.is_err(), "{action:?}, fenced {fenced}: {result:?}");
             assert!(rules.count() > 0, "{action:?}: the fault was not injected");
             rules.end();
             let expected = if fenced { FenceState::Fenced } else { FenceState::Clean };
             assert_eq!(
-                promised("a fence check", ground.store.check_fence(of)).await,
+                promised("a fence check", fixture.store.check_fence(of)).await,
                 Ok(expected),
                 "the check should succeed once the fault is removed"
             );
@@ -45,14 +45,14 @@ async fn failed_fence_check_is_not_clean() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn retried_fence_check_sees_fence() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     let faults = of_reads().into_iter().chain([Fault::Unprepared]).map(Action::Answer).collect::<Vec<_>>();
     join_all(faults.iter().map(async |action| {
-        let of = incarnation(&ground);
-        ground.truth.fence(of).await.expect("the direct connection should store the fence");
+        let of = incarnation(&fixture);
+        fixture.truth.fence(of).await.expect("the direct connection should store the fence");
         let on = On::statement("from fences").carrying(&fences::partition(of));
-        let rules = ground.proxies[0].once(on, action.clone());
-        let result = promised("a fence check", ground.store.check_fence(of)).await;
+        let rules = fixture.proxies[0].once(on, action.clone());
+        let result = promised("a fence check", fixture.store.check_fence(of)).await;
         assert!(result.is_err() || result == Ok(FenceState::Fenced), "{action:?}: {result:?}");
         rules.end();
     }))
@@ -62,30 +62,31 @@ async fn retried_fence_check_sees_fence() {
 /// Covers both statements: the insert of an absent row and the update of an existing one.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn cas_without_definite_response_is_unknown() {
-    let Some(ground) = Ground::new().await else { return };
+    let Some(fixture) = Fixture::new().await else { return };
     let answers = of_claims()
         .into_iter()
         .flat_map(|fault| [(Action::Answer(fault), false), (Action::AnswerAfter(fault), true)]);
     let silences = [(Action::Swallow, false), (Action::DropAnswer, true)];
     for (action, lands) in answers.chain(silences) {
         for before in [None, Some(Bytes::from_static(b"before"))] {
-            let key = (ground.key("claim"), Bytes::from_static(b"c"));
+            let key = (fixture.key("claim"), Bytes::from_static(b"c"));
             if let Some(before) = before.clone() {
-                let won = ground.truth.compare_and_set(Table::Config, key.clone(), None, before).await;
+                let won = fixture.truth.compare_and_set(Table::Config, key.clone(), None, before).await;
                 assert_eq!(won, Ok(Swap::Won), "the compare-and-set succeeds on the direct connection");
             }
             let on = On::statement(" config ").carrying(&key.0);
-            let rules = ground.always(&on, &action);
+            let rules = fixture.always(&on, &action);
             let mine = Bytes::from_static(b"mine");
             let claim =
-                ground.store.compare_and_set(Table::Config, key.clone(), before.clone(), mine.clone());
+                fixture.store.compare_and_set(Table::Config, key.clone(), before.clone(), mine.clone());
             let result = promised("a compare-and-set", claim).await;
             assert!(matches!(result, Err(WriteError::Unknown(_))), "{action:?}: {result:?}");
             assert_eq!(rules.count(), 1, "{action:?}: the request must not be retried");
             rules.end();
-            let there = ground.rows(Table::Config, &key.0).await.into_iter().next().map(|row| row.value);
+            let stored_value =
+                fixture.rows(Table::Config, &key.0).await.into_iter().next().map(|row| row.value);
             let expected = if lands { Some(mine) } else { before };
-            assert_eq!(there, expected, "{action:?}: unexpected stored value");
+            assert_eq!(stored_value, expected, "{action:?}: unexpected stored value");
         }
     }
 }

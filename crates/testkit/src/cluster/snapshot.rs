@@ -9,13 +9,13 @@ use crate::http::{Response, probe};
 
 /// A snapshot of a node's readiness and metrics.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Look {
+pub struct Snapshot {
     /// Whether it accepts traffic.
     pub is_ready: bool,
     page: Vec<(String, f64)>,
 }
 
-impl Look {
+impl Snapshot {
     /// Queries the node with this ops address.
     pub fn at(ops: SocketAddr) -> anyhow::Result<Self> {
         let Response { status, body: page } = probe(ops, "/metrics", None)?;
@@ -83,10 +83,10 @@ mod tests {
 
     #[test]
     fn metrics_are_summed_by_name_and_label() {
-        let look = Look::of(PAGE, true);
-        assert!((look.sum("holdfast_links", "connected") - 2.0).abs() < 1e-9);
-        assert!((look.sum("holdfast_links", "") - 3.0).abs() < 1e-9);
-        assert!(look.leads());
-        assert_eq!(look.owned(), 0);
+        let snapshot = Snapshot::of(PAGE, true);
+        assert!((snapshot.sum("holdfast_links", "connected") - 2.0).abs() < 1e-9);
+        assert!((snapshot.sum("holdfast_links", "") - 3.0).abs() < 1e-9);
+        assert!(snapshot.leads());
+        assert_eq!(snapshot.owned(), 0);
     }
 }

@@ -4,12 +4,13 @@
 //! Each script obeys its rule if `kept` is true. E0, E1, etc. are successive owners; A, B and C are replicas.
 
 use super::super::owner::Owner;
-use super::super::stage::Play;
+use super::super::testbed::Play;
 use super::{A, AB, AC, BC, C};
 
 /// Rule 11: a stored event may be published only after a clean fence check.
 pub async fn without_a_look(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
@@ -23,7 +24,8 @@ pub async fn without_a_look(play: &Play<'_>, kept: bool) {
 
 /// Rule 11: a fence check covers only writes that were acknowledged before it was sent.
 pub async fn the_look_begins_early(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     let before = e0.publishable();
     let clean = e0.glance(AB).await;
@@ -36,7 +38,8 @@ pub async fn the_look_begins_early(play: &Play<'_>, kept: bool) {
 
 /// Rule 5: the journal is read after the last fence is stored.
 pub async fn the_journal_is_read_early(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     let early = e1.read_journal(BC).await;
     play.land_all(&m, &AC).await;
@@ -49,7 +52,8 @@ pub async fn the_journal_is_read_early(play: &Play<'_>, kept: bool) {
 
 /// Rule 5: the epoch starts are read after the last fence is stored.
 pub async fn the_heads_are_read_early(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     let early = e1.read_heads(BC).await;
     play.land_all(&m, &AC).await;
@@ -62,7 +66,9 @@ pub async fn the_heads_are_read_early(play: &Play<'_>, kept: bool) {
 
 /// Trace F2: E1, unaware that it is fenced, adopts a row that E2 did not see.
 pub async fn what_was_adopted_is_not_looked_for(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     let m = e0.bear("m");
     play.fence(e0.incarnation, AB).await;
     play.fence(e1.incarnation, AB).await;
@@ -79,7 +85,8 @@ pub async fn what_was_adopted_is_not_looked_for(play: &Play<'_>, kept: bool) {
 
 /// Trace F6: a reader that does not own the shard returns only final events.
 pub async fn a_reader_shows_the_store(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
@@ -94,7 +101,8 @@ pub async fn a_reader_shows_the_store(play: &Play<'_>, kept: bool) {
 /// Trace F6: a reader that does not own the shard reads the events first, and then the epoch-start rows, so
 /// that those rows are at least as recent as the events.
 pub async fn a_reader_reads_the_heads_first(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let [epoch_start, late] = e0.bear("m");
     play.land(&epoch_start, &[A]).await;
     play.fence(e0.incarnation, AB).await;
@@ -115,7 +123,8 @@ pub async fn a_reader_reads_the_heads_first(play: &Play<'_>, kept: bool) {
 /// Rule 3: an evicted node stops its workers before it rejoins, because a fence check is valid for only one
 /// incarnation.
 pub async fn another_incarnation_looks(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1) = (Owner::new(play, 1), Owner::new(play, 2));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
     let m = e0.bear("m");
     play.fence(e0.incarnation, AB).await;
     e1.open(AB).await;
@@ -129,7 +138,9 @@ pub async fn another_incarnation_looks(play: &Play<'_>, kept: bool) {
 /// Trace F13: reporting that a message is absent requires a claim and a fence check. Here E1 is unaware that
 /// it is fenced.
 pub async fn not_found_without_a_look(play: &Play<'_>, kept: bool) {
-    let (mut e0, mut e1, mut e2) = (Owner::new(play, 1), Owner::new(play, 2), Owner::new(play, 3));
+    let mut e0 = Owner::new(play, 1);
+    let mut e1 = Owner::new(play, 2);
+    let mut e2 = Owner::new(play, 3);
     let m = e0.bear("m");
     play.fence(e0.incarnation, AB).await;
     play.fence(e1.incarnation, AB).await;
@@ -140,6 +151,6 @@ pub async fn not_found_without_a_look(play: &Play<'_>, kept: bool) {
     e2.look(AB).await;
     play.land_all(&e1.take(), &BC).await;
     if !kept || e1.glance(AB).await {
-        play.history.told("m", e1.all().iter().any(|message| message == "m"));
+        play.history.record_response("m", e1.all().iter().any(|message| message == "m"));
     }
 }

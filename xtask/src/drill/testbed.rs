@@ -7,10 +7,10 @@ use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::{
     self, Cluster as Servers, ClusterLayout, Compilers, Settings, VARIABLE, Version,
 };
+use holdfast_testkit::cluster::control::{Cluster, Guard};
 use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::plan::Plan;
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::{Cluster, Guard};
 
 use super::address::Address;
 use super::cut::Cuts;
@@ -20,7 +20,7 @@ use super::observe::logs;
 use super::observe::timeline::Timeline;
 use super::play::{People, Play};
 use super::report::analysis::RoundAnalysis;
-use super::scenario::{Ground, Scenario};
+use super::scenario::{Scenario, Setup};
 use super::scene::clock::{micros, unix};
 use super::scene::round::Round;
 use super::scene::side::Side;
@@ -39,15 +39,15 @@ const NAME: &str = "drill";
 
 /// Scenarios that can run on the same setup.
 #[derive(Debug)]
-pub struct Stage {
+pub struct Testbed {
     /// The setup that they need.
-    pub ground: Ground,
+    pub setup: Setup,
     /// In the order in which they were requested.
     pub scenarios: Vec<Scenario>,
 }
 
 /// The results of a stage.
-pub struct Played {
+pub struct Results {
     /// The analysis of each round.
     pub analyses: Vec<RoundAnalysis>,
     /// What the load run's clients recorded.
@@ -65,52 +65,52 @@ pub struct Played {
     pub broken: Option<anyhow::Error>,
 }
 
-impl Stage {
+impl Testbed {
     /// Groups scenarios by the setup that they need.
     pub fn all(scenarios: &[Scenario]) -> Vec<Self> {
-        let mut grounds: Vec<Ground> = scenarios.iter().map(|scenario| scenario.ground()).collect();
-        grounds.sort_unstable();
-        grounds.dedup();
-        let of = |ground| scenarios.iter().copied().filter(move |scenario| scenario.ground() == ground);
-        grounds.into_iter().map(|ground| Self { ground, scenarios: of(ground).collect() }).collect()
+        let mut setups: Vec<Setup> = scenarios.iter().map(|scenario| scenario.setup()).collect();
+        setups.sort_unstable();
+        setups.dedup();
+        let of = |setup| scenarios.iter().copied().filter(move |scenario| scenario.setup() == setup);
+        setups.into_iter().map(|setup| Self { setup, scenarios: of(setup).collect() }).collect()
     }
 
     /// The directory for its logs and results.
     pub fn folder(&self) -> PathBuf {
-        folder().join(self.ground.name())
+        folder().join(self.setup.name())
     }
 
     /// Runs all rounds of its scenarios.
-    pub fn play(&self, args: &Takeover, (binary, next): (&Path, Option<&Path>)) -> anyhow::Result<Played> {
+    pub fn play(&self, args: &Takeover, binary: &Path, next: Option<&Path>) -> anyhow::Result<Results> {
         let folder = self.folder();
         std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
-        let least = if self.ground == Ground::Zone { ZONES } else { args.cassandra };
+        let least = if self.setup == Setup::Zone { ZONES } else { args.cassandra };
         // Dropping `servers` kills them. That happens after the nodes have been dropped.
         let (store, servers) = store(least, Duration::from_secs(args.warm_up))?;
         store.prepare(binary, true)?;
         let people = &self.people(&args.people);
         let mut plan = self.plan(args, (binary.to_owned(), store))?;
-        plan.apart = matches!(self.ground, Ground::Cuts | Ground::Address);
+        plan.apart = matches!(self.setup, Setup::Cuts | Setup::Address);
         let cuts = plan.apart.then(|| Cuts::begin(&plan)).transpose()?;
         let history = folder.join("history.jsonl");
-        if self.ground == Ground::Silence {
+        if self.setup == Setup::Silence {
             let (guard, key) = self.settle(plan, people, "")?;
             return Ok(silence(args, &guard.0, &key));
         }
-        if self.ground == Ground::Load {
+        if self.setup == Setup::Load {
             let (guard, _) = self.settle(plan, people, "")?;
             return Ok(load(args, &guard.0, people, &history));
         }
         let side = Side::start(&args.program.simulator()?, binary, &folder)?;
-        let tables = (self.ground == Ground::Crowd).then(|| crowd::configuration(binary, args.desks));
+        let tables = (self.setup == Setup::Crowd).then(|| crowd::configuration(binary, args.desks));
         let tables = side.configuration.clone() + &tables.transpose()?.unwrap_or_default();
         let (guard, key) = self.settle(plan, people, &tables)?;
         let servers = servers.as_deref().cloned();
         ensure!(
-            servers.is_some() || self.ground != Ground::Zone,
+            servers.is_some() || self.setup != Setup::Zone,
             "this scenario kills Cassandra servers, so it must start its own: unset {VARIABLE}"
         );
-        let one = self.ground == Ground::Address;
+        let one = self.setup == Setup::Address;
         let address = one.then(|| Address::open(&guard.0.plan, &folder)).transpose()?;
         let play = Play::start(&guard.0, (people, address.as_ref()), &history)?;
         let window = Duration::from_secs(args.window);
@@ -146,19 +146,19 @@ impl Stage {
             timeline.explain((&name, round.fault, round.new_terms), &history, &pressure)
         };
         let slow_rounds = rounds.iter().filter_map(explain).collect();
-        Ok(Played { slow_rounds, analyses, history, servers: least, verdict, skipped: side.skipped, broken })
+        Ok(Results { slow_rounds, analyses, history, servers: least, verdict, skipped: side.skipped, broken })
     }
 
     /// The requested load, adjusted for this setup.
     fn people(&self, requested: &People) -> People {
         let mut people = requested.clone();
-        if self.ground == Ground::Crowd {
+        if self.setup == Setup::Crowd {
             people.sessions = requested.crowd;
             // A socket watches at most 256 conversations.
             people.agents = requested.agents.max(requested.crowd.div_ceil(250));
             people.talkers = requested.talkers.or(Some(requested.crowd.div_ceil(20)));
         }
-        if self.ground == Ground::Load {
+        if self.setup == Setup::Load {
             people.rate = requested.full_rate;
         }
         people
@@ -170,7 +170,7 @@ impl Stage {
         let mut all = || -> anyhow::Result<()> {
             let people = self.people(&args.people);
             let talkers = people.talkers.unwrap_or(people.sessions);
-            if self.ground == Ground::Crowd {
+            if self.setup == Setup::Crowd {
                 scene.play.gathers(&scene.guard.0, f64::from(people.sessions))?;
             }
             scene.play.acknowledges(&scene.guard.0, f64::from(talkers) * 2.0)?;
@@ -212,8 +212,8 @@ impl Stage {
     /// Starts the cluster, with `tables` added to the contact center.
     fn settle(&self, plan: Plan, people: &People, tables: &str) -> anyhow::Result<(Guard, String)> {
         let file = plan.folder.with_file_name("center.toml");
-        match self.ground {
-            Ground::Silence => silent::center(&plan.binary, &file)?,
+        match self.setup {
+            Setup::Silence => silent::center(&plan.binary, &file)?,
             _ => center::write(&plan.binary, &file, (people.sessions, people.agents))?,
         }
         std::fs::write(&file, std::fs::read_to_string(&file)? + tables)?;
@@ -263,7 +263,7 @@ pub fn store(servers: u8, until: Duration) -> anyhow::Result<(Store, Option<cass
 
 /// Runs the rounds of the `silent` scenario. The warm-up uses the same rounds, because no other load makes
 /// Cassandra's JIT compile these code paths.
-fn silence(args: &Takeover, cluster: &Cluster, key: &str) -> Played {
+fn silence(args: &Takeover, cluster: &Cluster, key: &str) -> Results {
     let warm = unix() + micros(Duration::from_secs(args.warm_up));
     let (mut analyses, mut cold) = (Vec::new(), 0);
     let mut all = || -> anyhow::Result<()> {
@@ -280,7 +280,7 @@ fn silence(args: &Takeover, cluster: &Cluster, key: &str) -> Played {
         Ok(())
     };
     let broken = all().err();
-    Played {
+    Results {
         analyses,
         history: History::default(),
         servers: args.cassandra,
@@ -293,8 +293,10 @@ fn silence(args: &Takeover, cluster: &Cluster, key: &str) -> Played {
 
 /// Runs the rounds of the scenario without a fault. Each has its own verdict, and the first failing one is
 /// reported.
-fn load(args: &Takeover, cluster: &Cluster, people: &People, history: &Path) -> Played {
-    let (mut analyses, mut verdict, mut broken) = (Vec::new(), (true, String::new()), None);
+fn load(args: &Takeover, cluster: &Cluster, people: &People, history: &Path) -> Results {
+    let mut analyses = Vec::new();
+    let mut verdict = (true, String::new());
+    let mut broken = None;
     for number in 1..=args.rounds {
         eprintln!("--- {}, round {number} of {}", Scenario::FullLoad.name(), args.rounds);
         match growth::round((cluster, number), (people, history), Duration::from_secs(args.window)) {
@@ -308,7 +310,7 @@ fn load(args: &Takeover, cluster: &Cluster, people: &People, history: &Path) -> 
             }
         }
     }
-    Played {
+    Results {
         analyses,
         history: History::default(),
         servers: args.cassandra,
