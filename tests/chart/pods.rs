@@ -11,9 +11,10 @@ fn for_each_pod(mut check: impl FnMut(&super::support::Pod<'_>)) {
 }
 
 #[test]
-fn every_pod_keeps_the_restricted_standard() {
+fn every_pod_meets_the_restricted_security_standard() {
     for_each_pod(|pod| {
-        let (spec, own) = (&pod.spec["securityContext"], &pod.container()["securityContext"]);
+        let spec = &pod.spec["securityContext"];
+        let own = &pod.container()["securityContext"];
         assert_eq!(spec["runAsNonRoot"], true, "{}", pod.of);
         assert_eq!(spec["seccompProfile"]["type"], "RuntimeDefault", "{}", pod.of);
         assert_eq!(own["allowPrivilegeEscalation"], false, "{}", pod.of);
@@ -25,13 +26,13 @@ fn every_pod_keeps_the_restricted_standard() {
 
 /// The names of Kubernetes' service variables can have the same prefix as Holdfast's settings.
 #[test]
-fn no_pod_is_given_variables_of_services() {
+fn service_links_are_disabled_in_every_pod() {
     for_each_pod(|pod| assert_eq!(pod.spec["enableServiceLinks"], false, "{}", pod.of));
 }
 
 /// Helm 4 uses server-side apply, which rejects duplicate names.
 #[test]
-fn names_in_a_pod_stand_once() {
+fn names_within_a_pod_are_unique() {
     for_each_pod(|pod| {
         let container = pod.container();
         let lists = [
@@ -48,7 +49,7 @@ fn names_in_a_pod_stand_once() {
 }
 
 #[test]
-fn what_is_mounted_is_there_and_what_is_there_is_mounted() {
+fn every_mount_has_a_volume_and_every_volume_is_mounted() {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| {
         let objects = tools.render(shape);
@@ -58,18 +59,18 @@ fn what_is_mounted_is_there_and_what_is_there_is_mounted() {
                 .find(|set| pod.of.ends_with(set["metadata"]["name"].as_str().unwrap()));
             let claims = claims.map_or(&[][..], |set| list(&set["spec"]["volumeClaimTemplates"]));
             let claimed = claims.iter().filter_map(|claim| claim["metadata"]["name"].as_str());
-            let there: BTreeSet<&str> =
+            let declared: BTreeSet<&str> =
                 each(&pod.spec["volumes"], "name").into_iter().chain(claimed).collect();
             let mounted: BTreeSet<&str> =
                 each(&pod.container()["volumeMounts"], "name").into_iter().collect();
-            assert_eq!(there, mounted, "{shape:?} {}", pod.of);
+            assert_eq!(declared, mounted, "{shape:?} {}", pod.of);
         }
     });
 }
 
 /// Kubernetes kills a process after the grace period, even if it still owns conversations.
 #[test]
-fn kubernetes_waits_longer_than_the_process_takes_to_end() {
+fn the_grace_period_exceeds_the_shutdown_time() {
     for_each_pod(|pod| {
         let env = list(&pod.container()["env"]);
         let Some(deadline) = env.iter().find(|set| set["name"] == "HOLDFAST_STOP__DEADLINE") else { return };
@@ -81,7 +82,7 @@ fn kubernetes_waits_longer_than_the_process_takes_to_end() {
 
 /// A restart does not help if Cassandra is unavailable or the quorum is lost.
 #[test]
-fn a_process_is_restarted_only_when_it_does_not_answer() {
+fn liveness_depends_only_on_the_process_responding() {
     for_each_pod(|pod| {
         let container = pod.container();
         if pod.is_ours() && !container["ports"].is_null() {
@@ -94,7 +95,7 @@ fn a_process_is_restarted_only_when_it_does_not_answer() {
 
 /// With its API access, a compromised pod can only patch the status of pods.
 #[test]
-fn only_nodes_of_a_cluster_speak_to_kubernetes_and_only_of_readiness() {
+fn only_cluster_nodes_get_kubernetes_api_access_and_only_to_pod_status() {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| {
         let objects = tools.render(shape);
@@ -105,10 +106,10 @@ fn only_nodes_of_a_cluster_speak_to_kubernetes_and_only_of_readiness() {
         }
         for pod in objects.pods().iter().filter(|pod| pod.is_ours()) {
             let env = list(&pod.container()["env"]);
-            let tells = env.iter().any(|set| set["name"] == "HOLDFAST_CLUSTER__PODS");
+            let watches_pods = env.iter().any(|set| set["name"] == "HOLDFAST_CLUSTER__PODS");
             let signs_in = env.iter().any(|set| set["name"] == "HOLDFAST_ENCRYPTION__VAULT__ROLE");
             let account = pod.spec["serviceAccountName"].as_str();
-            assert_eq!(account.is_some(), tells || signs_in, "{shape:?} {}", pod.of);
+            assert_eq!(account.is_some(), watches_pods || signs_in, "{shape:?} {}", pod.of);
             assert!(account.is_none_or(|name| objects.one("ServiceAccount", name).is_object()), "{}", pod.of);
         }
     });

@@ -16,7 +16,15 @@ const RELEASED: u32 = 5;
 /// Declarations without a higher level that were added since that release, and why each is safe. An entry is
 /// a type, or a type and a field number.
 const EXEMPT: &[(&str, &str)] = &[
+    ("Completing", "part of an event of level 6"),
+    ("CompleteAs", "part of an event of level 6"),
+    ("Linked", "part of an event of level 6"),
+    ("LinkKind", "part of an event of level 6"),
+    ("CorrectionState", "part of Session 160, which has level 6"),
+    ("Completion", "part of Session 160, which has level 6"),
     ("Session 140", "a checkpoint field; it is derived again after 0.5.0 has dropped it"),
+    ("Past 7", "a checkpoint field; without it, a duplicate read receipt is stored"),
+    ("Past 8", "a checkpoint field that counts for a limit"),
     ("Waits", "part of Session 140"),
     ("Turn", "part of Session 140"),
     ("TurnKind", "part of Session 140"),
@@ -56,7 +64,9 @@ impl Inventory {
         let member = pattern(r"#\[(?:store|row)\((\d+)(?:[^\]]*level = (\d+))?");
         let guard = pattern(r"(\w*LEVEL): u32 = (\d+)|(require_level|has_level)\((\d+)\)");
         let number = |text: &str| text.parse::<u32>().expect("digits");
-        let (mut inventory, mut owner, mut outer) = (Self::default(), String::new(), (String::new(), 0));
+        let mut inventory = Self::default();
+        let mut owner = String::new();
+        let mut outer = (String::new(), 0);
         let is_relevant = |line: &&str| {
             ["struct ", "enum ", "#[store(", "#[row(", "LEVEL", "_level("]
                 .iter()
@@ -104,7 +114,8 @@ impl Inventory {
 
 #[test]
 fn a_released_level_gains_nothing() {
-    let (tree, path) = (Tree::repository(), format!("tests/golden/level_{RELEASED}.txt"));
+    let tree = Tree::repository();
+    let path = format!("tests/golden/level_{RELEASED}.txt");
     let mut inventory = Inventory::of_sources(tree);
     inventory.add_keys("center", &center::keys());
     for table in Table::ALL {

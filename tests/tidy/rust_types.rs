@@ -15,6 +15,18 @@ const RELEASED: &str = "0.5.0";
 /// The types that could not avoid growing since that release, and why. The changelog must name each.
 const GROWN: &[(&str, &str)] = &[
     ("config Mailbox", "a section of the configuration, which only its reader builds, has a new key"),
+    ("conversation Head", "the backlog needs a snoozed customer's wait; `Session::head` builds it"),
+    ("conversation Act", "it carries the corrections, which are variants of the new `Correction`"),
+    ("conversation EmailLinks", "a head stores its merges; its `Default` still works"),
+    ("conversation EventKind", "the journal stores undoable completions and links"),
+    ("conversation Redirect", "a merged conversation sends its email to the target"),
+    ("conversation Refusal", "an undo can be too late"),
+    ("outbound Code", "undo and merge have their own errors"),
+    ("config Agent", "a section of the configuration has new keys; its `Default` still works"),
+    ("conversation InboxWhy", "an event reports that a conversation is with the bot"),
+    ("conversation Reopened", "the first event stores the inherited wait; `Reopened::new` builds it"),
+    ("conversation Verdict", "the close stores the start of the wait"),
+    ("shard-api Staffing", "only a conversation's owner builds it; its `Default` still works"),
     ("holdfast Convert", "the command line, which callers parse, has new subcommands"),
     ("store Restore", "only the metrics registry builds it"),
 ];

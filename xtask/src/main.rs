@@ -17,7 +17,6 @@ mod report;
 mod test;
 
 use clap::Parser;
-use holdfast_testkit::step;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -107,11 +106,12 @@ mod tests {
     use std::path::{Path, PathBuf};
 
     use clap::CommandFactory as _;
+    use holdfast_testkit::step;
 
     use super::*;
 
     #[test]
-    fn the_command_line_fits_together() {
+    fn the_command_line_definition_is_valid() {
         Task::command().debug_assert();
     }
 
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn every_command_in_the_documents_is_taken() {
+    fn every_command_in_the_documents_parses() {
         let program = ["cargo", "xtask"];
         let refused = |name: &str, text: &str| shell::refused::<Task>(&program, (name, text));
         let paths = documents(&step::root());

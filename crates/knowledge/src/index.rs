@@ -100,6 +100,13 @@ pub fn passes(hits: &[Hit], threshold: u32) -> bool {
     hits.first().is_some_and(|best| best.percent() >= threshold)
 }
 
+/// The article that reaches the threshold, if no other does.
+#[must_use]
+pub fn only_match(hits: &[Hit], threshold: u32) -> Option<&Hit> {
+    let mut matches = hits.iter().filter(|hit| hit.percent() >= threshold);
+    matches.next().filter(|_| matches.next().is_none())
+}
+
 /// The articles whose titles the bot shows: the best ones, or none if no article is near the threshold.
 #[must_use]
 pub fn offered(hits: &[Hit], threshold: u32) -> &[Hit] {
@@ -122,7 +129,8 @@ impl Index {
     /// The best articles within the query's scope.
     pub fn search(&self, query: &Query<'_>) -> Result<Vec<Hit>, IndexError> {
         let text = &query.text[..query.text.floor_char_boundary(QUERY_BYTES)];
-        let (weighted, candidates) = (self.keywords.weigh(text)?, self.candidates(query));
+        let weighted = self.keywords.weigh(text)?;
+        let candidates = self.candidates(query);
         let articles: Vec<_> =
             candidates.iter().map(|(position, entry)| (*position, &entry.article)).collect();
         let scores = self.keywords.scores(text, &weighted, &articles)?;

@@ -74,7 +74,8 @@ fn decode_as(bytes: &[u8], label: &str) -> Option<String> {
 /// Decodes the 7-bit form of an encoding, which omits the high bit between two marks. The libraries replace the
 /// whole of such a text with one character.
 fn unshift(mut bytes: &[u8], [open, close]: [&[u8]; 2], encoding: &'static Encoding) -> String {
-    let (mut wide, mut is_shifted) = (Vec::new(), false);
+    let mut wide = Vec::new();
+    let mut is_shifted = false;
     while let [first, rest @ ..] = bytes {
         if let Some(after) = bytes.strip_prefix(if is_shifted { close } else { open }) {
             (bytes, is_shifted) = (after, !is_shifted);

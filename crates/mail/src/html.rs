@@ -4,6 +4,8 @@
 mod history;
 mod marks;
 
+use std::collections::BTreeSet;
+
 pub use holdfast_knowledge::html::HtmlError;
 use htmd::node::Node;
 
@@ -58,19 +60,23 @@ struct Writer {
     preformatted: usize,
     /// Where the cells of the innermost row start; `None` in a row that contains another.
     cells: Option<Vec<usize>>,
+    images: BTreeSet<String>,
 }
 
 /// The text of an HTML document.
+#[derive(Default)]
 pub struct PlainText {
     pub text: String,
     /// Whether it reached 256 KiB, after which the rest is omitted.
     pub is_cut: bool,
+    /// The `src` of each image, which the text lacks. Emoji and tracking pixels do not count.
+    pub images: BTreeSet<String>,
 }
 
 /// Converts a document or a fragment.
 pub fn to_text(html: &str) -> Result<PlainText, HtmlError> {
     let writer = convert(html, Writer::default())?;
-    Ok(PlainText { is_cut: writer.text.len() >= TEXT_BYTES, text: writer.text })
+    Ok(PlainText { is_cut: writer.text.len() >= TEXT_BYTES, text: writer.text, images: writer.images })
 }
 
 /// The text of an email with a mark for whatever it omits, and the previous email within it.
@@ -123,10 +129,20 @@ impl Writer {
             Some("blockquote") => self.cells = None,
             Some("td" | "th") => self.has_space = true,
             Some("pre") => self.preformatted += 1,
-            // Some programs send an emoji as a picture.
-            Some("img") => node.attr("alt").iter().for_each(|alt| self.write(alt)),
+            Some("img") => self.image(node),
             Some(_) => {}
             None => node.text().iter().for_each(|text| self.write(text)),
+        }
+    }
+
+    fn image(&mut self, node: &Node<'_>) {
+        let alt = node.attr("alt");
+        let alt = alt.as_deref().unwrap_or_default();
+        self.write(alt);
+        // Some programs send an emoji as a picture.
+        let is_emoji = !alt.is_ascii() && !alt.contains(char::is_alphanumeric);
+        if !is_emoji && node.attr("width").is_none_or(|width| !matches!(&*width, "0" | "1")) {
+            self.images.extend(node.attr("src").as_deref().map(str::to_owned));
         }
     }
 

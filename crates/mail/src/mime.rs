@@ -90,7 +90,8 @@ impl<'a> Walk<'a> {
         if depth > DEPTH_MAX || self.header_bytes > ALL_HEADER_BYTES {
             return Err(Unreadable::TooComplex);
         }
-        let (mime, mut children) = (head.mime(), Vec::new());
+        let mime = head.mime();
+        let mut children = Vec::new();
         if mime.starts_with("multipart/") {
             let boundary = head.parameter("boundary").ok_or(Unreadable::Malformed)?;
             for child in self.split(offset..range.end, format!("--{}", boundary.trim_end()).as_bytes())? {
@@ -109,7 +110,8 @@ impl<'a> Walk<'a> {
 
     /// The ranges between the delimiters. The closing one may be missing.
     fn split(&mut self, range: Range<usize>, delimiter: &[u8]) -> Result<Vec<Range<usize>>, Unreadable> {
-        let (mut ranges, mut open) = (Vec::new(), None);
+        let mut ranges = Vec::new();
+        let mut open = None;
         for (at, line) in lines(&self.raw[range.clone()]) {
             self.lines += 1;
             if self.lines > LINES_MAX || self.parts > PARTS_MAX {
@@ -197,10 +199,12 @@ impl Part<'_> {
 
     /// The text in the first `limit` bytes of its content.
     pub(crate) fn text(&self, limit: usize) -> Result<String, Unreadable> {
-        let (content, encoding) = (&self.content[..self.content.len().min(limit)], self.encoding());
+        let content = &self.content[..self.content.len().min(limit)];
+        let encoding = self.encoding();
         let footer = (encoding == Encoding::Base64).then(|| footer_start(content)).flatten();
         let (encoded, footer) = content.split_at(footer.unwrap_or(content.len()));
-        let (bytes, is_html) = (encoding.decode(encoded)?, self.mime == "text/html");
+        let bytes = encoding.decode(encoded)?;
+        let is_html = self.mime == "text/html";
         let declared = self.head.parameter("charset");
         let is_unknown =
             declared.is_none_or(|it| it.eq_ignore_ascii_case("us-ascii") || it.contains("unknown"));
@@ -253,7 +257,8 @@ impl Encoding {
 /// Where the plain text starts that a list or a scanner has appended to Base64 without encoding it.
 fn footer_start(content: &[u8]) -> Option<usize> {
     let is_foreign = |byte: &u8| !byte.is_ascii_alphanumeric() && !b"+/=".contains(byte);
-    let (mut has_data, mut gap) = (false, None);
+    let mut has_data = false;
+    let mut gap = None;
     for (at, line) in lines(content) {
         let line = line.trim_ascii();
         if line.is_empty() {

@@ -51,13 +51,14 @@ impl Wait {
         self.poll(what, || Ok(attempt()))
     }
 
-    /// The outer error of `check` ends the wait, and the inner one says what is still missing.
+    /// An outer error from `check` ends the wait. An inner error describes the condition that is not met yet.
     pub fn poll<T>(
         self,
         what: &str,
         mut check: impl FnMut() -> anyhow::Result<anyhow::Result<T>>,
     ) -> anyhow::Result<T> {
-        let (began, mut printed) = (now(), now());
+        let began = now();
+        let mut printed = now();
         loop {
             let missing = match check()? {
                 Ok(value) => return Ok(value),

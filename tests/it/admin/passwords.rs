@@ -1,4 +1,4 @@
-//! Own and temporary passwords, and signing an agent out everywhere.
+//! Passwords that agents choose, temporary passwords, and signing an agent out everywhere.
 
 use holdfast::edge::auth::password::{TemporaryPassword, temporary};
 use serde_json::json;
@@ -37,11 +37,12 @@ async fn apply(node: &Node, old: &str, new: &str) {
 }
 
 #[tokio::test]
-async fn an_own_password_ends_old_tokens_and_lasts_until_an_admin_configures_another() {
+async fn a_chosen_password_revokes_old_tokens_and_lasts_until_an_admin_configures_another() {
     let mut node = start("").await;
-    let (desk, phone) =
-        (Agent::sign_in(&node, "ann").await, sign_in(&node, ("ann", "phone"), PASSWORD).await);
-    let (phone, ben) = (agent(&node, &phone), Agent::sign_in(&node, "ben").await);
+    let desk = Agent::sign_in(&node, "ann").await;
+    let phone = sign_in(&node, ("ann", "phone"), PASSWORD).await;
+    let phone = agent(&node, &phone);
+    let ben = Agent::sign_in(&node, "ben").await;
     let mut socket = phone.socket().await.expect("a socket");
     let long = "x".repeat(5_000);
     let invalid = [

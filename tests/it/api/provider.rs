@@ -1,4 +1,4 @@
-//! Sign-in by the company's identity provider, to the first answer to a customer.
+//! Single sign-on through an identity provider, up to the agent's first reply to a customer.
 
 use serde_json::{Value, json};
 
@@ -45,7 +45,7 @@ async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restar
         (&signed["agent"], &signed["nick"], &signed["roles"]),
         (&json!("lea@example.com"), &json!("Lea"), &json!(["agent"]))
     );
-    assert_eq!(back(&node, &code, drawn).await.code(), "sign_in_failed", "a code is good once");
+    assert_eq!(back(&node, &code, drawn).await.code(), "sign_in_failed", "a code is valid only once");
 
     node.kill();
     node.start_again().await;
@@ -62,7 +62,7 @@ async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restar
 }
 
 #[tokio::test]
-async fn who_is_not_proved_or_in_no_group_stays_outside() {
+async fn unverified_users_and_users_without_a_group_are_rejected() {
     let provider = Provider::start().await;
     let node = Plan::new().center(&center(&provider)).start().await;
     let drawn = ("verifier-of-the-page", "nonce-of-the-page");
@@ -84,7 +84,7 @@ async fn who_is_not_proved_or_in_no_group_stays_outside() {
 
     let body = json!({"agent": "ann", "password": "holdfast-demo"});
     let refused = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await;
-    assert_eq!(refused.code(), "sign_in_failed", "passwords are for admins here");
+    assert_eq!(refused.code(), "sign_in_failed", "only admins may sign in with a password");
     Agent::sign_in(&node, "sue").await;
 }
 
@@ -141,7 +141,8 @@ async fn an_account_belongs_to_one_subject_until_an_admin_rebinds_it() {
 async fn user_info_completes_a_thin_token_and_errors_name_their_cause() {
     let provider = Provider::start().await;
     let node = Plan::new().center(&center(&provider)).start().await;
-    let (thin, email) = (json!({"sub": "1"}), "sean.o'brien+cc@example.com");
+    let thin = json!({"sub": "1"});
+    let email = "sean.o'brien+cc@example.com";
     let info = json!({"sub": "1", "email": email, "groups": ["CC Support"]});
     let signed = sign_in(&node, &provider, &thin, &info).await;
     assert_eq!(signed.good()["agent"], email);
@@ -168,7 +169,8 @@ async fn provider_settings_apply_at_once_and_a_wrong_secret_is_logged() {
         let version = node.admin("GET", "/v1/config").send().await.tag;
         node.admin("PUT", "/v1/config").header("if-match", &version).text(text).send().await.good();
     };
-    let (ann, sue) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "sue").await);
+    let ann = Agent::sign_in(&node, "ann").await;
+    let sue = Agent::sign_in(&node, "sue").await;
     let claims = |verified: Option<bool>| json!({"sub": "1", "email": "lea@example.com", "email_verified": verified, "groups": ["CC Support"]});
     for (policy, statuses) in
         [("required", [200, 401, 401]), ("if_present", [200, 200, 401]), ("ignored", [200; 3])]
@@ -197,7 +199,8 @@ async fn provider_settings_apply_at_once_and_a_wrong_secret_is_logged() {
 
 #[tokio::test]
 async fn single_sign_on_over_http_needs_no_root_certificates() {
-    let (provider, empty) = (Provider::start().await, tempfile::tempdir().expect("a directory"));
+    let provider = Provider::start().await;
+    let empty = tempfile::tempdir().expect("a directory");
     let path = empty.path().to_str().expect("a path");
     let plan = Plan::new().set("SSL_CERT_DIR", path).set("SSL_CERT_FILE", "/dev/null");
     let node = plan.center(&center(&provider)).start().await;

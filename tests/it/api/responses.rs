@@ -1,5 +1,5 @@
-//! Standard responses: found while one types, in the customer's language; changed at one place, there for every desk within a second, and
-//! without a new version of the contact center.
+//! Standard responses: search while typing, selection by the customer's language, and changes that reach
+//! every desk within a second without a new configuration version.
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ const FIRST: &str = "[response.refund]\nshortcut = \"ref\"\ntext.en = \"Dear {{ 
                      text.de = \"Guten Tag {{ nick }}, Ihr Geld kommt.\"\n";
 
 #[tokio::test]
-async fn a_changed_response_reaches_every_desk_and_leaves_the_center_as_it_was() {
+async fn a_changed_response_reaches_every_desk_without_a_new_configuration_version() {
     let node = Node::start().await;
     let url = format!("{}/v1/responses", node.staff());
     let put = |base: &str, text: &str| {
@@ -93,7 +93,7 @@ async fn each_version_of_a_response_keeps_the_bytes_of_its_file() {
         write("terms.txt", terms);
         responses(&["apply", "r.toml"]).await.expect("applied");
         let first = sent(terms).await;
-        assert_eq!((first.1.as_str(), &sent(terms).await), (terms, &first), "a repeat adds nothing");
+        assert_eq!((first.1.as_str(), &sent(terms).await), (terms, &first), "a retry adds nothing");
         write("r.toml", &responses(&["show"]).await.expect("shown"));
     }
     std::fs::remove_file(node.scratch().join("terms.txt")).expect("removed");
@@ -119,7 +119,8 @@ async fn a_supervisor_cannot_read_or_take_the_responses_and_files_of_another_uni
     let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
     let key = format!("[key.lead]\nkey_sha256 = \"{hash}\"\nroles = [\"supervisor\"]\nunits = [\"demo\"]\n");
     let node = Plan::new().center(&format!("{}{key}[unit.bank]\ntitle = \"Bank\"\n", center())).start().await;
-    let (secret, terms) = (format!("{:032x}-5", 0xbad), format!("{:032x}-5", 0x600d));
+    let secret = format!("{:032x}-5", 0xbad);
+    let terms = format!("{:032x}-5", 0x600d);
     let all = format!(
         "files = {{ \"rates.pdf\" = \"{secret}\", \"terms.pdf\" = \"{terms}\" }}\n\
          # Bank only.\n[response.rates]\nunits = [\"bank\"]\ntext.en = \"Bank rates\"\nfile = \"rates.pdf\"\n\
@@ -148,7 +149,8 @@ async fn a_supervisor_cannot_read_or_take_the_responses_and_files_of_another_uni
     assert_eq!(ask("DELETE", &entry).bearer(SUPERVISOR).header("if-match", "1").send().await.status, 403);
 
     put_document(&node, SUPERVISOR, 1, &adding("terms.pdf")).await.good();
-    let (before, mut after) = (read("r", &all).unwrap(), read("r", &get(KEY, "").await).unwrap());
+    let before = read("r", &all).unwrap();
+    let mut after = read("r", &get(KEY, "").await).unwrap();
     assert!(after.remove("mine").is_some());
     assert_eq!(after, before, "the other unit keeps its response and its file");
 }

@@ -82,7 +82,8 @@ async fn records_are_listed_by_filter_and_page() {
     let count = |page: &Value| page["records"].as_array().expect("records").len();
     // Record heads are written after the events are published, so the last one may be late.
     until("all records", || async { (count(&list("limit=500".into()).await) == 6).then_some(()) }).await;
-    let (mut all, mut cursor) = (Vec::new(), None::<String>);
+    let mut all = Vec::new();
+    let mut cursor = None::<String>;
     loop {
         let at = cursor.as_ref().map_or(String::new(), |cursor| format!("&cursor={cursor}"));
         let page = list(format!("limit=2{at}")).await;
@@ -139,7 +140,7 @@ async fn a_reconnected_agent_receives_the_missed_events() {
     drop(desk);
 
     let mut desk = ann.back(1).await.expect("a socket");
-    // This gives the server time to replay the conversation too early, if it would.
+    // This request gives a faulty server time to replay the conversation too early.
     known.send("c1", "Are you there?").await.good();
     assert!(desk.send(&json!({"op": "watch", "session": known.session, "from": seq})).await);
     // The two conversations' events arrive in any order.

@@ -40,7 +40,7 @@ async fn a_stop_is_graceful_and_loses_nothing() {
 }
 
 #[tokio::test]
-async fn sockets_and_polls_that_wait_do_not_hold_up_the_stop() {
+async fn open_sockets_and_long_polls_do_not_delay_shutdown() {
     let mut node = Plan::new().set("HOLDFAST_STOP__DEADLINE", "15s").start().await;
     let customer = Customer::create(&node, "support").await;
     let ann = Agent::sign_in(&node, "ann").await;
@@ -95,7 +95,8 @@ async fn a_keep_alive_connection_gets_its_response_with_connection_close() {
 /// The test's runtime has one thread, so the socket's task cannot start between the response and the shutdown.
 #[tokio::test]
 async fn a_shutdown_waits_for_a_socket_whose_task_has_not_started() {
-    let (inner, session) = (InProcess::start().await, SessionId([5; 16]));
+    let inner = InProcess::start().await;
+    let session = SessionId([5; 16]);
     let api = inner.api();
     let (token, _) = api.customer_token(session, PartyId(1), false);
     let handshake = Request::get(format!("/v1/sessions/{session}/ws"))
@@ -147,7 +148,7 @@ async fn probes_report_draining_before_the_listeners_close() {
         (answer.status == 503 && answer.json()["phase"] == "draining").then_some(())
     })
     .await;
-    // During the notice everything still works.
+    // The node keeps serving during the shutdown notice period.
     Customer::create(&node, "support").await.send("m1", "still served").await.good();
     assert_eq!(ask("GET", &format!("{}/livez", node.ops())).send().await.status, 200);
     // A second signal stops the node immediately.

@@ -9,8 +9,8 @@ use regex::Regex;
 use crate::access::openapi::Api;
 use crate::access::script::Request;
 
-const OPTIONS: [&str; 9] =
-    ["each", "after_step", "weight", "on", "then", "covers", "until", "may_fail", "header"];
+const OPTIONS: [&str; 10] =
+    ["name", "each", "after_step", "weight", "on", "then", "covers", "until", "may_fail", "header"];
 
 /// The enums whose variants are acts or kinds of outbound requests.
 const ENUMS: [(&str, &str); 5] = [
@@ -35,6 +35,10 @@ pub struct Line {
 impl Line {
     pub fn has(&self, option: &str) -> bool {
         !self.request.option(option).is_empty()
+    }
+
+    pub fn name(&self) -> Option<&str> {
+        self.request.option("name").first().copied()
     }
 
     pub fn weight(&self) -> usize {
@@ -100,7 +104,8 @@ fn every_route_act_and_outbound_request_is_tested_or_exempt() {
             assert!(listed.insert(name.to_owned()), "{name} is already listed; remove it from exempt.txt");
         }
     }
-    let (missing, unknown) = (&all - &listed, &listed - &all);
+    let missing = &all - &listed;
+    let unknown = &listed - &all;
     assert!(
         missing.is_empty(),
         "add to operations.txt, outputs.txt or exempt.txt in tests/it/disclosure: {missing:#?}"

@@ -48,7 +48,8 @@ async fn record() {
     }
     super::unfinished::record(&folder).await;
     let requests = Story::read(&folder, "requests.jsonl");
-    let (mut node, other) = (plan(&folder).start().await, plan(&folder).start().await);
+    let mut node = plan(&folder).start().await;
+    let other = plan(&folder).start().await;
     let mut known = names();
     let first = requests.play(node.addresses(), &mut known).await;
     let second = requests.play(other.addresses(), &mut names()).await;
@@ -59,7 +60,7 @@ async fn record() {
     let log: Vec<_> = log.lines().filter(|line| line.contains(r#""level":"INFO""#)).collect();
     write(&folder, "log-fields.txt", lists::log_fields(&log.join("\n")));
 
-    // The store gets the rows of a restore. The next story releases it.
+    // Adds the rows of a restore to the store. The next story releases the restore's hold.
     assert!(node.stop().await.success());
     restore(&node.data(), &[]).await;
     node.start_again().await;

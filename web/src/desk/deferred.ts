@@ -11,8 +11,11 @@ export const KeyList = deferred(async () => (await import("./commands/KeyList.ts
 export const Palette = deferred(async () => (await import("./commands/Palette.tsx")).Palette);
 
 export const ParkDialog = deferred(async () => (await import("./parking/ParkDialog.tsx")).ParkDialog);
+export const AwayDialog = deferred(async () => (await import("./list/AwayDialog.tsx")).AwayDialog);
 export const BulkBar = deferred(async () => (await import("./inbox/BulkActions.tsx")).BulkBar);
 export const Reply = deferred(async () => (await import("./followUps/Reply.tsx")).Reply);
+export const AfterClose = deferred(async () => (await import("./corrections/AfterClose.tsx")).AfterClose);
+export const MergeDialog = deferred(async () => (await import("./corrections/MergeDialog.tsx")).MergeDialog);
 export const Routing = deferred(async () => (await import("../routing/Routing.tsx")).Routing);
 export const Finder = deferred(async () => (await import("./search/index.ts")).Finder);
 export const ItemSheet = deferred(async () => (await import("./search/index.ts")).ItemSheet);

@@ -25,15 +25,16 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use anyhow::Context as _;
+use holdfast_testkit::step;
 
 use crate::binaries::Profile;
 use crate::report::Report;
-use crate::{machine, providers, step};
+use crate::{machine, providers};
 
 /// The value of `--binary`.
 static BINARY: OnceLock<PathBuf> = OnceLock::new();
 
-/// Measure what the node takes of this machine.
+/// Measure a node's throughput, latency and resource use on this machine.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Each benchmark builds the release binary, prints a summary and writes all figures to target/bench/NAME.json.

@@ -1,4 +1,4 @@
-//! `bench sends`: durable sends per second, beside what the disk gives and what PostgreSQL makes of it, round by round.
+//! `bench sends`: durable sends per second, compared in each round with the raw disk and with PostgreSQL.
 
 use std::process::{Child, Stdio};
 use std::time::Duration;
@@ -12,7 +12,7 @@ use super::{folder, machine};
 use crate::machine::cpu;
 use crate::report::{Bound, Report, median};
 
-/// Agents that listen.
+/// The number of agents who receive the messages.
 const AGENTS: u32 = 10;
 /// The node's own count of acknowledged sends.
 const SENDS: &str = "holdfast_sends_acknowledged_total";
@@ -40,7 +40,7 @@ pub struct Args {
     no_postgres: bool,
 }
 
-/// One round of the node.
+/// Holdfast's results in one round.
 pub struct Measured {
     /// The figures that other systems have too.
     pub round: Round,
@@ -51,7 +51,7 @@ pub struct Measured {
     memory: f64,
 }
 
-/// Measures.
+/// Runs the benchmark.
 pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut report = Report::new("sends");
     machine::note_load(&mut report)?;
@@ -62,7 +62,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     if !with_postgres {
         report.note("skipping PostgreSQL (apt package postgresql)");
     }
-    let (mut rounds, mut disk, mut inserts) = (Vec::new(), Vec::new(), Vec::new());
+    let mut rounds = Vec::new();
+    let mut disk = Vec::new();
+    let mut inserts = Vec::new();
     for number in 1..=args.rounds {
         let server = Server::start(&folder().join("sends"), &center, true)?;
         let node = measure(&server, workload, args.outstanding)?;
@@ -84,9 +86,9 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     }
     let middle = |of: fn(&Measured) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
     let rate = middle(|node| node.round.rate);
-    report.bounded("acknowledged sends", rate, ("1/s", Bound::Least(10_000.0)));
+    report.bounded("acknowledged sends", rate, "1/s", Bound::Least(10_000.0));
     report.headline("send to acknowledgement, p50", middle(|node| node.round.p50), "ms");
-    report.bounded("send to acknowledgement, p99", middle(|node| node.round.p99), ("ms", Bound::Most(20.0)));
+    report.bounded("send to acknowledgement, p99", middle(|node| node.round.p99), "ms", Bound::Most(20.0));
     report.figure("send to acknowledgement, p99.9", middle(|node| node.p999), "ms");
     report.figure("send to acknowledgement, max", middle(|node| node.max), "ms");
     report.figure("server CPU per send", middle(|node| node.round.cost.server), "us");
@@ -126,8 +128,10 @@ pub fn measure(server: &Server, workload: Workload, outstanding: u32) -> anyhow:
     if watched.is_err() {
         client.kill()?;
     }
-    let (printed, see_log) = (outcome(client), || format!("see {}", log.display()));
-    let ((cost, memory), printed) = (watched.with_context(see_log)?, printed.with_context(see_log)?);
+    let printed = outcome(client);
+    let see_log = || format!("see {}", log.display());
+    let (cost, memory) = watched.with_context(see_log)?;
+    let printed = printed.with_context(see_log)?;
     let rate = after(&printed, "acknowledged sends per second ")?;
     let line =
         printed.lines().find(|line| line.starts_with("send to acknowledgement")).context("no latencies")?;
@@ -144,7 +148,7 @@ pub fn outcome(client: Child) -> anyhow::Result<String> {
     Ok(stdout)
 }
 
-/// The number behind a label.
+/// Parses the number that follows `label` in `text`.
 pub fn after(text: &str, label: &str) -> anyhow::Result<f64> {
     let (_, rest) =
         text.split_once(label).with_context(|| format!("no {label:?} in the output of the load run"))?;

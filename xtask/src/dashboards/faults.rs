@@ -9,21 +9,23 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use holdfast_testkit::cassandra::{Cluster as Servers, ClusterLayout, Settings, Version};
+use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::cluster::ready;
 use holdfast_testkit::cluster::store::Store;
-use holdfast_testkit::cluster::whole::Cluster;
+use holdfast_testkit::step;
 use holdfast_testkit::wait::{Wait, now, pause};
 
 use super::live::prometheus::Prometheus;
 use crate::cluster::Program;
 use crate::drill::play::{People, Play};
-use crate::drill::stage;
+use crate::drill::testbed;
 use crate::load::center;
-use crate::step;
 
 /// The last number of its Cassandra server's address.
 const FIRST: u8 = 186;
 const WAIT: Wait = Wait::within(Duration::from_secs(480)).every(2_000);
+/// The time in which a total outage must page.
+const OUTAGE_SECONDS: u64 = 60;
 /// The alerts of a healthy new cluster.
 const EXPECTED: [&str; 2] = ["HoldfastWatchdog", "HoldfastBackupMissing"];
 
@@ -35,6 +37,7 @@ enum Fault {
     Learner,
     Voter,
     Cassandra,
+    Outage,
 }
 
 /// The options.
@@ -45,7 +48,7 @@ pub struct Args {
     healthy: u64,
     /// Faults to inject, in order
     #[arg(long, value_enum, value_delimiter = ',')]
-    #[arg(default_value = "disk,edges,decision-log,learner,voter,cassandra")]
+    #[arg(default_value = "disk,edges,decision-log,learner,voter,cassandra,outage")]
     fault: Vec<Fault>,
     #[command(flatten)]
     program: Program,
@@ -53,11 +56,13 @@ pub struct Args {
 
 /// Starts four nodes, two edges, Cassandra and Prometheus, and injects each fault under a light load.
 pub fn run(args: &Args) -> Result<()> {
-    let (binary, folder) = (args.program.get()?, std::path::absolute(step::target().join("alerts"))?);
+    let binary = args.program.get()?;
+    let folder = std::path::absolute(step::target().join("alerts"))?;
     if folder.exists() {
         fs::remove_dir_all(&folder)?;
     }
-    let (log, file) = (folder.join("decisions"), folder.join("center.toml"));
+    let log = folder.join("decisions");
+    let file = folder.join("center.toml");
     fs::create_dir_all(&log)?;
     let (_mount, disk) = small_disk(&folder.join("disk"))?;
     let servers = Servers::ours(ClusterLayout { first: FIRST }, Settings::of(1, Version::V5_0))?;
@@ -65,14 +70,15 @@ pub fn run(args: &Args) -> Result<()> {
     store.prepare(&binary, true)?;
     let people = People { sessions: 4, rate: 1.0, agents: 1, ..super::live::people() };
     center::write(&binary, &file, (people.sessions, people.agents))?;
-    let mut plan = stage::draw(folder.join("cluster"), (binary, store), 3)?;
+    let mut plan = testbed::draw(folder.join("cluster"), (binary, store), 3)?;
     plan.put_in_front(2);
     plan.variables.push(("HOLDFAST_DECISION_LOG__URL", log.display().to_string()));
-    let (mut guard, key) = stage::settle(plan, &file)?;
+    let (mut guard, key) = testbed::settle(plan, &file)?;
     // With the key, the load would poll every node for its shards.
     guard.0.plan.key = None;
     let number = guard.0.plan.add()?.number;
-    let (cluster, learner) = (&guard.0, guard.0.node(number)?);
+    let cluster = &guard.0;
+    let learner = guard.0.node(number)?;
     fs::create_dir_all(learner.data())?;
     std::os::unix::fs::symlink(&disk, learner.raft())?;
     cluster.up()?;
@@ -142,14 +148,19 @@ impl Scene<'_> {
     fn check(&self, fault: Fault) -> Result<bool> {
         eprintln!("--- fault: {fault:?}");
         let firing = || self.alerts("ALERTS{alertstate=\"firing\"}");
-        let (before, began) = (firing()?, now());
+        let before = firing()?;
+        let began = now();
         let (alert, detail) = self.inject(fault)?;
         let first =
             WAIT.until("an alert", || Ok(Some(&firing()? - &before).filter(|new| !new.is_empty())))?;
-        let (seconds, (is_served, status)) = (began.elapsed().as_secs(), self.status()?);
-        let is_named =
-            first.iter().all(|name| name == alert) && status.contains(alert) && status.contains(&detail);
-        let is_ok = is_named && is_served == (fault != Fault::Cassandra);
+        let seconds = began.elapsed().as_secs();
+        let (is_served, status) = self.status()?;
+        let is_reported = if fault == Fault::Outage {
+            !is_served && seconds <= OUTAGE_SECONDS
+        } else {
+            status.contains(alert) && status.contains(&detail) && is_served == (fault != Fault::Cassandra)
+        };
+        let is_ok = is_reported && first.iter().all(|name| name == alert);
         self.repair(fault)?;
         WAIT.until("the alert to clear", || Ok((!firing()?.contains(alert)).then_some(())))?;
         ready::wait(self.cluster)?;
@@ -164,8 +175,9 @@ impl Scene<'_> {
             Fault::Voter | Fault::Learner => {
                 let votes = usize::from(fault == Fault::Voter);
                 let mut nodes = self.cluster.nodes().skip(1);
-                let node = nodes
-                    .find(|node| node.look().is_ok_and(|look| look.count("holdfast_raft_votes") == votes));
+                let node = nodes.find(|node| {
+                    node.snapshot().is_ok_and(|snapshot| snapshot.count("holdfast_raft_votes") == votes)
+                });
                 let node = node.context("no node has this role")?;
                 node.kill()?;
                 ("HoldfastTargetDown", format!("cannot scrape {}", node.slot.name()))
@@ -177,6 +189,10 @@ impl Scene<'_> {
             Fault::Cassandra => {
                 self.servers.kill_all()?;
                 ("HoldfastStoreAway", "store: UNAVAILABLE".to_owned())
+            }
+            Fault::Outage => {
+                self.cluster.nodes().try_for_each(|node| node.kill())?;
+                ("HoldfastAbsent", String::new())
             }
             Fault::DecisionLog => {
                 fs::rename(&self.log, self.log.with_extension("moved"))?;
@@ -196,8 +212,8 @@ impl Scene<'_> {
     /// The action of the alert's runbook entry.
     fn repair(&self, fault: Fault) -> Result<()> {
         match fault {
-            Fault::Voter | Fault::Learner | Fault::Edges => self.cluster.up().map(drop),
-            Fault::Cassandra => self.servers.mend(),
+            Fault::Voter | Fault::Learner | Fault::Edges | Fault::Outage => self.cluster.up().map(drop),
+            Fault::Cassandra => self.servers.clear_faults(),
             Fault::DecisionLog => {
                 fs::remove_file(&self.log)?;
                 Ok(fs::rename(self.log.with_extension("moved"), &self.log)?)

@@ -15,8 +15,8 @@ mod tests;
 use std::path::PathBuf;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
-use crate::step;
 pub use promtool::{PROMTOOL, rules as test_rules};
 
 /// Write the dashboards of Grafana and the objectives of Prometheus, and try them on a real cluster.
@@ -42,7 +42,7 @@ enum Action {
     Rules,
     /// Run every panel's query against a real cluster under load, with one node killed
     Live(live::Args),
-    /// Inject six faults into a real cluster, and check the first alert of each; takes 45 minutes
+    /// Inject seven faults into a real cluster, and check the first alert of each; takes 45 minutes
     Alerts(faults::Args),
 }
 

@@ -10,10 +10,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, ensure};
+use holdfast_testkit::step;
 
 use crate::binaries::{self, Profile};
 use crate::providers::{self, Simulator};
-use crate::step;
 
 /// Instructions for trying the example flows.
 const FLOWS: &str = "
@@ -35,7 +35,7 @@ text = "Hello {{1}}, we have news about your request."
 values = ["{{ nick }}"]
 "#;
 
-/// Build Holdfast, start one node with demo agents, and print where to chat.
+/// Build Holdfast, start one node with demo agents, and print its URLs.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "A new store gets a sample inbox and two weeks of history.
 Conversations are kept across runs; --fresh starts again.

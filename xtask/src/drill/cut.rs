@@ -15,7 +15,7 @@ const CQL: u16 = 9042;
 /// Matches a port as the source and as the destination.
 const BOTH: [&str; 2] = ["sport", "dport"];
 
-/// What a node is cut off from.
+/// The destination that a partition makes unreachable for a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum From {
     /// The other nodes.
@@ -118,7 +118,8 @@ fn replace_table(table: &str, chain: &str) -> String {
 /// Starts the process that removes both tables when its standard input closes, which happens at the latest
 /// when this process exits. It runs in a new session, so that Ctrl-C does not reach it.
 fn cleanup(table: &str) -> anyhow::Result<Child> {
-    let (one, two) = (replace_table(table, ""), replace_table(&format!("{table}_cut"), ""));
+    let one = replace_table(table, "");
+    let two = replace_table(&format!("{table}_cut"), "");
     let gone = format!("{one}delete table inet {table}\n{two}delete table inet {table}_cut\n");
     ensure!(is_root(), "cutting links needs root");
     let script = format!("cat > /dev/null; printf '%s' \"$RULES\" | {} -f -", nft::program()?);

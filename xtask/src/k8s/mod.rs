@@ -12,7 +12,7 @@ use std::path::PathBuf;
 
 use cluster::node::Node;
 
-/// Build, start and break a real Kubernetes on this machine.
+/// Manage a Kubernetes cluster on this machine, and inject faults.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Each node is a set of Linux namespaces with its own containerd, kubelet and kube-proxy; etcd and the control
@@ -106,7 +106,7 @@ struct Which {
 }
 
 /// Whether a cluster exists.
-pub fn is_there() -> bool {
+pub fn is_running() -> bool {
     !Node::all().is_empty()
 }
 

@@ -16,8 +16,8 @@ use super::links::Recipient;
 use super::token::Claim;
 use super::{bearer, keys};
 use crate::ApiState;
-use crate::http::Address;
 use crate::http::layers::REQUEST_ID;
+use crate::http::{Address, Params};
 use crate::policy::Backend;
 use holdfast_base::types::{AgentId, PartyId, Seq, SessionId, Time};
 pub use holdfast_shard_api::password_mark;
@@ -50,6 +50,12 @@ impl Customer {
     #[must_use]
     pub const fn who(&self) -> Principal {
         Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() }
+    }
+
+    /// The identity for following the session, with the parameter `background`.
+    pub(crate) fn follower(&self, params: &Params) -> Result<Principal, Problem> {
+        let is_background = params.choice("background", &[("true", true), ("false", false)])?;
+        Ok(if is_background == Some(true) { Principal::in_background(self.party) } else { self.who() })
     }
 }
 
@@ -168,7 +174,8 @@ impl Origin {
     /// An action of this request, for the audit log.
     #[must_use]
     pub fn event(&self, actor: impl Into<String>, action: &'static str) -> holdfast_audit::Event {
-        let (address, request_id) = (self.address, self.request_id.clone());
+        let address = self.address;
+        let request_id = self.request_id.clone();
         holdfast_audit::Event { address, request_id, ..holdfast_audit::Event::new(actor, action) }
     }
 
@@ -205,11 +212,12 @@ impl Renewal {
         Self { mark: way_mark(name), until, is_short: true }
     }
 
-    /// Whether that password is still accepted, or that identity provider still configured.
+    /// Whether that password is still accepted, or that identity provider still configured. Neither counts for a
+    /// disabled account.
     #[must_use]
     pub fn counts(&self, center: &Center, agent: &Agent) -> bool {
         let by_password = center.takes_password(agent) && self.is_by_password(agent);
-        by_password || center.sign_in.keys().any(|name| self.mark == way_mark(name))
+        by_password || !agent.disabled && center.sign_in.keys().any(|name| self.mark == way_mark(name))
     }
 
     /// Whether the sign-in used the agent's current password.

@@ -36,7 +36,7 @@ pub enum Claim {
         /// A fingerprint of the password or other sign-in method, so that changing it invalidates older
         /// tokens.
         password: u64,
-        /// The deadline for renewals, for a token that is shorter than a working day.
+        /// If the token is shorter-lived than a working day, the time until which it can be renewed.
         until: Option<Time>,
     },
     /// The right to join one session as its customer.
@@ -254,7 +254,7 @@ fn detached(staff: &hmac::Key, kind: Credential, parts: &[&str], expires: Time) 
 }
 
 fn derive_with(staff: &hmac::Key, purpose: &str, parts: &[&str]) -> u128 {
-    // No token begins with this text, so the key is not the tag of one.
+    // No token begins with this text, so the derived key cannot equal a token's signature.
     let own = hmac::sign(staff, format!("holdfast derived {purpose}").as_bytes());
     let mut context = hmac::Context::with_key(&hmac::Key::new(hmac::HMAC_SHA256, own.as_ref()));
     for part in parts {
@@ -346,12 +346,14 @@ fn write_grant(out: &mut Vec<u8>, grant: &Grant) {
 }
 
 fn read_grant(rest: &mut &[u8]) -> Option<Grant> {
-    let (rights, mark) = (u64::from_be_bytes(take(rest)?), u64::from_be_bytes(take(rest)?));
+    let rights = u64::from_be_bytes(take(rest)?);
+    let mark = u64::from_be_bytes(take(rest)?);
     let name = take_text(rest)?;
     if rest.is_empty() {
         return Some(Grant { holder: Holder::Key { name, mark }, rights, expires: None });
     }
-    let (device, until) = (take_text(rest)?, Time(u64::from_be_bytes(take(rest)?)));
+    let device = take_text(rest)?;
+    let until = Time(u64::from_be_bytes(take(rest)?));
     let renewal = Renewal { mark, until, is_short: take::<1>(rest)? == [1] };
     Some(Grant {
         holder: Holder::Agent { agent: AgentId(name), device, renewal },
@@ -370,8 +372,8 @@ fn read(kind: Credential, mut rest: &[u8]) -> Option<(Claim, Time)> {
     let expires = Time(u64::from_be_bytes(take(&mut rest)?));
     let claim = match kind {
         Credential::Customer | Credential::Resume | Credential::Resumed | Credential::Unsubscribe => {
-            let (session, party) =
-                (SessionId(take(&mut rest)?), PartyId(u32::from_be_bytes(take(&mut rest)?)));
+            let session = SessionId(take(&mut rest)?);
+            let party = PartyId(u32::from_be_bytes(take(&mut rest)?));
             match kind {
                 Credential::Resume => Claim::Resume { session, party },
                 Credential::Resumed => Claim::Resumed { session, party },

@@ -207,7 +207,8 @@ pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64
     const BLOCK_BYTES: usize = 1 << 20;
     const MARGIN_BYTES: u64 = 4096;
     Body::from_stream(stream::iter((from..to).step_by(BLOCK_BYTES)).then(move |start| {
-        let (first, end) = (start.saturating_sub(MARGIN_BYTES), to.min(start + BLOCK_BYTES as u64));
+        let first = start.saturating_sub(MARGIN_BYTES);
+        let end = to.min(start + BLOCK_BYTES as u64);
         let pieces = files.read(copy, (first, size.min(end + MARGIN_BYTES)));
         let files = files.clone();
         async move {
@@ -342,7 +343,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_range_is_read_as_browsers_and_players_ask() {
+    fn range_headers_of_browsers_and_players_are_parsed() {
         for (range, read) in [
             ("bytes=0-", Some(Some((0, 100)))),
             ("bytes=10-19", Some(Some((10, 20)))),
@@ -359,7 +360,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_stays_text_in_a_header() {
+    fn a_file_name_is_escaped_in_its_header() {
         let header = disposition("Rechnung \"März\"\r\nX: 1.pdf", false);
         assert_eq!(
             header,

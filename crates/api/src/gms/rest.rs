@@ -69,7 +69,7 @@ impl Route {
         *self == Self::Files || self.is_upload(&Form::default())
     }
 
-    /// Whether this form, sent here, is an upload.
+    /// Whether this form is an upload when it is sent to this route.
     pub fn is_upload(&self, form: &Form) -> bool {
         OfFile::of(self.operation(form), form) == Some(OfFile::Upload)
     }
@@ -184,7 +184,7 @@ fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
 /// ones by their key.
 fn belongs_upstream(shared: &ApiState, old: &Upstream, route: &Route, form: &Form) -> bool {
     if matches!(route, Route::Create(_)) {
-        return upstream::begins_there(shared, old);
+        return upstream::starts_upstream(shared, old);
     }
     upstream::owns_key(shared, form.get("secureKey").unwrap_or_default())
 }

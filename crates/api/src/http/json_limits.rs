@@ -13,7 +13,7 @@ pub struct JsonLimits {
 }
 
 impl JsonLimits {
-    /// Above what the 20,000 edits of the largest valid request need.
+    /// Enough for the largest valid request, which has 20,000 edits.
     pub const DEFAULT: Self = Self { containers: 150_000, values: 1_500_000 };
 
     /// Stops at the first excess, and allocates nothing. Syntax errors are left to the parser.
@@ -21,7 +21,9 @@ impl JsonLimits {
         if text.len() / 2 <= self.containers.min(self.values) {
             return Ok(());
         }
-        let (mut containers, mut commas, mut in_string) = (0, 0, false);
+        let mut containers = 0;
+        let mut commas = 0;
+        let mut in_string = false;
         let mut bytes = text.iter();
         while let Some(byte) = bytes.next() {
             match (in_string, *byte) {

@@ -111,7 +111,8 @@ impl Params {
             if let Some(name) = resolve(known, &name) {
                 self.add(name, Given { typed: typed.into_owned(), form: form.into_owned() });
             } else if let Some(meant) = near_miss(known, &name).filter(|_| !typed.is_empty()) {
-                let (name, all) = (shown(&name), known.join(", "));
+                let name = shown(&name);
+                let all = known.join(", ");
                 let detail = format!("unknown parameter `{name}`; did you mean `{meant}`? Expected: {all}");
                 return Err(reject(&name, detail));
             } else {
@@ -173,7 +174,7 @@ impl Params {
         self.given.iter().filter_map(move |(name, given)| Some((name.strip_prefix(prefix)?, given)))
     }
 
-    /// One of a few words.
+    /// Parses a parameter whose value must be one of `allowed`.
     pub fn choice<T: Copy>(&self, name: &str, allowed: &[(&'static str, T)]) -> Result<Option<T>, Problem> {
         self.text(name).map(|word| choice(name, word, allowed)).transpose()
     }
@@ -210,7 +211,7 @@ impl Params {
     }
 }
 
-/// The value of a word that must be one of a few.
+/// The value that `allowed` gives for `word`, or an error that names the parameter.
 pub fn choice<T: Copy>(name: &str, word: &str, allowed: &[(&'static str, T)]) -> Result<T, Problem> {
     let found = allowed.iter().find(|(known, _)| *known == fold(word));
     found.map(|(_, choice)| *choice).ok_or_else(|| {

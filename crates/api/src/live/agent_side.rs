@@ -35,7 +35,7 @@ pub struct AgentSide {
 /// What the socket must do after an event of the agent's journal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Follows {
-    /// Show an offer: its session must be looked up.
+    /// Load the session's summary, and show the offer.
     Offer(ReservationId, SessionId),
     /// An offer is over.
     OfferEnded(ReservationId, OfferOutcome),
@@ -79,7 +79,8 @@ impl AgentSide {
     /// Applies the summary, and then the events that arrived while it was pending.
     pub fn arrived(&mut self, summary: AgentSummary) -> Vec<Follows> {
         let mut follows = vec![Follows::State];
-        let (shown, stopped) = (std::mem::take(&mut self.shown), std::mem::take(&mut self.stopped));
+        let shown = std::mem::take(&mut self.shown);
+        let stopped = std::mem::take(&mut self.stopped);
         for (reservation, held) in &shown {
             if held.stage == Stage::Offered && !summary.held.contains_key(reservation) {
                 follows.push(Follows::OfferEnded(*reservation, OfferOutcome::Withdrawn));
@@ -127,7 +128,8 @@ impl AgentSide {
         if self.alerts.len() > ALERTS_MAX {
             self.alerts.pop_first();
         }
-        let (session, workbin) = (session.to_string(), format!("agent:{}", self.agent.0));
+        let session = session.to_string();
+        let workbin = format!("agent:{}", self.agent.0);
         Some(WorkbinAlertJson {
             session,
             workbin,
@@ -137,7 +139,7 @@ impl AgentSide {
         })
     }
 
-    /// A reservation that is held now.
+    /// The reservation with this id, if the agent currently holds it.
     #[must_use]
     pub fn held(&self, reservation: ReservationId) -> Option<&Held> {
         self.view.as_ref()?.held.get(&reservation)
@@ -207,7 +209,7 @@ fn stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> O
     Some(held.session)
 }
 
-/// A pull was never shown as an offer, so no offer ends.
+/// Marks the reservation as engaged. A pull was never shown as an offer, so there is no offer to end.
 fn engaged(view: &mut AgentSummary, reservation: ReservationId) -> Vec<Follows> {
     let Some(session) = stage(view, reservation, Stage::Engaged) else { return Vec::new() };
     let was_offered = view.held.get(&reservation).is_some_and(|held| held.terms.purpose != Purpose::Pull);
@@ -234,7 +236,8 @@ pub fn state(view: &AgentSummary) -> AgentState {
         (false, true) => Availability::Ready,
         (false, false) => Availability::NotReady,
     };
-    let (reason, busy) = (view.reason.clone(), view.held.len());
+    let reason = view.reason.clone();
+    let busy = view.held.len();
     let work = (view.work.iter())
         .map(|(work, details)| ExternalWorkJson {
             work: work.clone(),

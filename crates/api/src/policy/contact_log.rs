@@ -66,7 +66,8 @@ impl ContactLog<'_> {
             Change::DeleteNote { note, .. } => ContactChange::NoteDeleted { note: *note },
             Change::Block { conversation, until } => {
                 let is_verified = reader.link(conversation.session).await?.is_some_and(|link| link.verified);
-                let (unit, visitor) = (conversation.unit.clone(), self.visitor(conversation, is_verified));
+                let unit = conversation.unit.clone();
+                let visitor = self.visitor(conversation, is_verified);
                 ContactChange::Blocked { unit, visitor, until: *until }
             }
             Change::Edit { .. }
@@ -95,7 +96,7 @@ impl ContactLog<'_> {
         }
     }
 
-    /// Repeats a change as far as the restored store has its subjects.
+    /// Replays a logged change, skipping the parts whose subjects the restored store lacks.
     pub async fn repeat(&self, id: ContactId, logged: &ContactChange) -> Result<(), Problem> {
         let found = self.router.contacts().contact(id).await.map_err(unavailable)?;
         let change = match (logged, found) {
@@ -118,7 +119,8 @@ impl ContactLog<'_> {
                         .into_iter()
                         .any(|scope| identifiers.contains(&self.hash(held, scope)))
                 });
-                let (remove, remove_tags) = (attributes.clone(), tags.clone());
+                let remove = attributes.clone();
+                let remove_tags = tags.clone();
                 let edit = Edit { remove, remove_identifiers, remove_tags, ..Edit::default() };
                 if !removes(&edit) {
                     return Ok(());

@@ -3,9 +3,9 @@
 
 use std::time::Duration;
 
-use holdfast_base::types::{AgentId, MessageId, SessionId};
+use holdfast_base::types::{AgentId, MessageId, SessionId, Time};
 use holdfast_conversation::session::Refusal;
-use holdfast_conversation::session::event::{Actor, FOLLOW_UP_LEVEL, FollowUpResolved};
+use holdfast_conversation::session::event::{Actor, EventKind, FOLLOW_UP_LEVEL, FollowUpResolved};
 use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::parking::{Paging, UnitList};
@@ -88,7 +88,8 @@ impl Caller {
     pub async fn follow_ups(&self, paging: Paging) -> Result<(RecordPage, u32), Problem> {
         self.require_follow_ups()?;
         self.audit_list("follow-ups");
-        let (router, units) = (&self.router, &self.who.units);
+        let router = &self.router;
+        let units = &self.who.units;
         Ok(tokio::try_join!(router.follow_ups(units.clone(), paging), router.follow_up_count(units.clone()))?)
     }
 
@@ -155,7 +156,8 @@ impl ListedConversation<'_> {
 
     /// Takes it off the list without a reply.
     pub async fn dismiss(&self) -> Result<(), Problem> {
-        let (caller, session) = (self.caller, self.summary.head.id);
+        let caller = self.caller;
+        let session = self.summary.head.id;
         let work = async { Ok(caller.resolve(session, None).await?) };
         caller.shared.audit_change(caller.event("follow_up_dismiss").object(session), work).await
     }
@@ -187,6 +189,31 @@ impl ListedConversation<'_> {
         Err(Code::ReopenExpired.into())
     }
 
+    /// The conversation into which the end of its thread was merged, unless that was erased.
+    pub async fn merge_target(&self, end: &ThreadEnd) -> Result<Option<SessionId>, Problem> {
+        let Some(target) = end.last.head.merged_into() else { return Ok(None) };
+        match self.caller.router.summary(reader(self.caller), target).await {
+            Err(RequestError::Refused(Refusal::Erased | Refusal::NoSession)) => Ok(None),
+            found => Ok(found.map(|_| Some(target))?),
+        }
+    }
+
+    /// The start of the wait, if staff dismissed it. Only the journal tells that from an answer elsewhere.
+    pub async fn dismissed_wait(&self) -> Result<Option<Time>, Problem> {
+        let head = &self.summary.head;
+        let Some(entry) = head.follow_up.as_deref().filter(|entry| !entry.is_open) else { return Ok(None) };
+        let scan = self.caller.router.journals().scan(head.id).await.map_err(|_| Code::Unknown)?;
+        let scan = scan.ok_or(Code::SessionErased)?;
+        let mut is_dismissed = false;
+        let visits = scan.for_each(|event| {
+            if let EventKind::FollowUpResolved(resolved) = &event.what {
+                is_dismissed = resolved.replied_in.is_none();
+            }
+        });
+        visits.await.map_err(|_| Code::Unknown)?;
+        Ok(is_dismissed.then_some(entry.since))
+    }
+
     /// The agent who chose the customer of the thread, unless that customer has written since.
     pub async fn started_by(&self, end: &ThreadEnd) -> Result<Option<AgentId>, Problem> {
         let initiator = Initiator::of(&self.caller.shared, end.last.head.id).await?;
@@ -198,7 +225,8 @@ impl ListedConversation<'_> {
         let router = &self.caller.router;
         let (head, _) = router.contacts().stored_head_and_link(session).await.map_err(unavailable)?;
         let Some(head) = head else { return Ok(router.successor(session).ok_or(Code::ReopenExpired)?) };
-        let (rows, hasher) = (router.journals().rows(), Hasher::new(&router.secret()));
+        let rows = router.journals().rows();
+        let hasher = Hasher::new(&router.secret());
         thread_following(&*rows, &hasher, &head).await.map_err(unavailable)
     }
 

@@ -2,6 +2,8 @@
 //! customer, so a thread that they started opens no history to them until that customer writes in it. The
 //! rule reads only the journals, so it also covers the conversations of earlier releases.
 
+use std::sync::Arc;
+
 use holdfast_base::limits::PAGE_EVENTS;
 use holdfast_base::types::{AgentId, Role, Seq, SessionId};
 use holdfast_config::center::Center;
@@ -30,7 +32,9 @@ pub enum Initiator {
 impl Initiator {
     /// Follows reopenings and follow-up replies back to the customer's message or the start of the thread.
     pub async fn of(shared: &ApiState, session: SessionId) -> Result<Self, Problem> {
-        let (center, mut current, mut has_customer_returned) = (shared.center(), session, false);
+        let center = shared.center();
+        let mut current = session;
+        let mut has_customer_returned = false;
         for _ in 0..CONVERSATIONS_MAX {
             let first =
                 read(shared, current, Seq(0), 1).await?.and_then(|page| page.events.into_iter().next());
@@ -78,6 +82,37 @@ impl Initiator {
     }
 }
 
+/// Reads a page of events for a client. The `identified` event of a reopened conversation can hold the
+/// contact's tags and previous conversation, so these are removed for an agent to whom it opens no history. The
+/// owner answers an agent's attach with `Behind` in order to send such an event through here.
+pub async fn client_page(
+    shared: &ApiState,
+    who: Principal,
+    session: SessionId,
+    from: Seq,
+    limit: usize,
+) -> Result<EventPage, RequestError> {
+    let agent = who.plain_agent().cloned();
+    let mut page = shared.sessions().page(who, session, from, limit).await?;
+    let Some(agent) = agent.filter(|_| page.events.iter().any(|event| event.shows_contact_data())) else {
+        return Ok(page);
+    };
+    // The directory has withheld them from the first conversation of a thread.
+    let is_first = matches!(&page.events[0].what, EventKind::Created(birth) if birth.reopened.is_none());
+    if is_first {
+        return Ok(page);
+    }
+    let initiator = Box::pin(Initiator::of(shared, session)).await.map_err(|_| RequestError::Unknown)?;
+    if !initiator.admits(&agent) {
+        for event in &mut page.events {
+            if let Some(cleared) = event.without_contact_data() {
+                *event = Arc::new(cleared);
+            }
+        }
+    }
+    Ok(page)
+}
+
 /// Whether a message proves that the customer takes part. In a web chat it does not, because the creator
 /// holds the invitation. On a channel it proves only the address, and not an identifier that was typed beside
 /// it.
@@ -100,7 +135,8 @@ fn earlier(birth: &SessionInit) -> Option<SessionId> {
 }
 
 async fn has_customer_written(shared: &ApiState, session: SessionId) -> Result<bool, Problem> {
-    let (mut customer, mut from) = (None, Seq(0));
+    let mut customer = None;
+    let mut from = Seq(0);
     while let Some(page) = read(shared, session, from, PAGE_EVENTS).await? {
         for event in &page.events {
             if let EventKind::Joined(party) = &event.what

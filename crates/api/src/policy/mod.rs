@@ -7,7 +7,9 @@
 //! The released ways around the policy stay public, but are deprecated, which is an error in the rest of `edge`.
 #![expect(deprecated, reason = "only the policy uses the raw router and the caller's roles")]
 
+mod absence;
 mod articles;
+mod backlog;
 mod blocks;
 mod boards;
 mod caller;
@@ -15,6 +17,7 @@ mod caller;
 pub mod contact_log;
 pub(crate) mod contacts;
 mod conversation;
+mod corrections;
 mod current;
 mod cursors;
 mod follow_ups;
@@ -40,9 +43,11 @@ pub(crate) use boards::{Boards, board_frame};
 pub use caller::permits;
 pub(crate) use caller::{AdminAccess, Backend, Caller};
 pub(crate) use conversation::{Conversation, Read, Redactable, admit_reader};
+pub(crate) use corrections::MergeRequest;
 pub(crate) use follow_ups::{ListedConversation, ThreadEnd, latest_follow_up_count};
 pub(crate) use forward::Forwarded;
 pub(crate) use inbox::{InboxRow, InboxView};
+pub(crate) use initiator::client_page;
 pub use orphans::OrphanCache;
 pub(crate) use records::{ListUse, Records, ScopedSearch};
 pub(crate) use reports::Contributor;

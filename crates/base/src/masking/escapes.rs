@@ -6,7 +6,7 @@ use std::ops::Range;
 /// How deep an escape may itself be escaped, as in a URL inside a URL (`%2520`).
 const NESTING: usize = 3;
 
-/// One way to read a text. Nothing says whether a text is encoded, so rules read it both ways.
+/// One interpretation of a text. It is unknown whether a text is encoded, so the rules try both.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reading {
     /// Every character stands for itself.
@@ -54,7 +54,8 @@ fn escape(text: &[u8], at: usize) -> Option<(usize, char)> {
 
 /// One percent-encoded UTF-8 character.
 fn percent(text: &[u8]) -> Option<(usize, char)> {
-    let (mut bytes, mut at) = ([0; 4], 0);
+    let mut bytes = [0; 4];
+    let mut at = 0;
     for length in 1..=bytes.len() {
         let (width, byte) = percent_byte(&text[at..])?;
         (bytes[length - 1], at) = (byte, at + width);

@@ -172,7 +172,8 @@ pub(super) fn consists_of<'a>(
     let names = names.into_iter().map(|name| (search_key(name), false));
     let names: Vec<_> = names.filter(|(name, _)| !name.is_empty()).collect();
     let key = search_key(text);
-    let (mut rest, mut has_courtesy) = (key.as_str(), false);
+    let mut rest = key.as_str();
+    let mut has_courtesy = false;
     while !rest.is_empty() {
         let found =
             phrases.candidates(rest.bytes().next()).chain(&names).find_map(|(phrase, is_courtesy)| {
@@ -186,7 +187,7 @@ pub(super) fn consists_of<'a>(
     has_courtesy
 }
 
-/// [`is_courtesy_to`] nobody in particular.
+/// Like [`is_courtesy_to`], without a name that the message may address.
 #[must_use]
 pub fn is_courtesy(text: &str) -> bool {
     is_courtesy_to(text, [])

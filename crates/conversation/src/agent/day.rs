@@ -203,7 +203,7 @@ impl AgentDay {
         self.all.ended.as_ref()
     }
 
-    /// What the next day begins with; nothing unless this one has ended.
+    /// The state that the next day inherits. It is empty until this day has ended.
     #[must_use]
     pub fn carried_over(&self) -> CarriedOver {
         let carried = |held: &BTreeMap<_, _>| CarriedOver { held: held.clone(), work: self.all.work.clone() };
@@ -290,7 +290,9 @@ impl AgentDay {
                 day.reason.clone_from(reason);
             }
             AgentEventKind::Reserved { reservation, session, queue, deadline, terms } => {
-                let (session, queue, deadline) = (*session, queue.clone(), *deadline);
+                let session = *session;
+                let queue = queue.clone();
+                let deadline = *deadline;
                 let held = Held { session, queue, deadline, stage: Stage::Reserved, terms: terms.clone() };
                 day.held.insert(*reservation, Reservation { held, by: event.seq });
             }

@@ -45,7 +45,8 @@ pub(crate) fn complete(plain: &str, formatted: &str) -> String {
     for line in lines.iter().filter(|line| line.is_found) {
         unmatched.take(&MARKUP.replace_all(line.content, " "));
     }
-    let (mut additions, mut line_end) = (Vec::new(), 0);
+    let mut additions = Vec::new();
+    let mut line_end = 0;
     for line in lines {
         let items = known.missing_items(&line);
         let is_known = line.is_found || unmatched.take(&MARKUP.replace_all(line.content, " "));
@@ -61,7 +62,8 @@ pub(crate) fn complete(plain: &str, formatted: &str) -> String {
         }
     }
     additions.sort_by_key(|(at, _)| *at);
-    let (mut text, mut copied) = (String::new(), 0);
+    let mut text = String::new();
+    let mut copied = 0;
     for (at, addition) in additions {
         text.extend([&plain[copied..at], &addition]);
         copied = at;
@@ -71,7 +73,8 @@ pub(crate) fn complete(plain: &str, formatted: &str) -> String {
 
 impl<'a> Plain<'a> {
     fn new(text: &'a str, search_bytes: usize) -> Self {
-        let (mut letters, mut ends) = (String::new(), vec![0]);
+        let mut letters = String::new();
+        let mut ends = vec![0];
         for (end, letter) in letters_of(text) {
             letters.push(letter);
             ends.resize(letters.len() + 1, end);
@@ -99,7 +102,8 @@ impl<'a> Plain<'a> {
 
     /// Whether these letters end a word, and follow the previous line or end a line themselves.
     fn is_whole(&self, at: usize, length: usize) -> bool {
-        let (end, next) = (self.ends[at + length], self.ends.get(at + length + 1));
+        let end = self.ends[at + length];
+        let next = self.ends.get(at + length + 1);
         let gap = &self.text[end..next.copied().unwrap_or(self.text.len())];
         let ends_line = next.is_none() || gap.contains('\n');
         !gap.starts_with(char::is_alphanumeric) && (at == self.cursor || ends_line)
@@ -107,14 +111,17 @@ impl<'a> Plain<'a> {
 
     /// The links and pictures of a line that the text lacks, each with the offset at which it belongs.
     fn missing_items<'l>(&mut self, line: &Line<'l>) -> Vec<(usize, &'l str)> {
-        let (mut items, mut at, mut read) = (Vec::new(), line.at, 0);
+        let mut items = Vec::new();
+        let mut at = line.at;
+        let mut read = 0;
         let is_quoted = line.whole.starts_with('>');
         for item in MARKUP.find_iter(line.content) {
             if line.is_found {
                 at += letters_of(&line.content[read..item.start()]).map(|(_, c)| c.len_utf8()).sum::<usize>();
             }
             read = item.end();
-            let (offset, item) = (self.ends[at.min(self.letters.len())], item.as_str());
+            let offset = self.ends[at.min(self.letters.len())];
+            let item = item.as_str();
             let is_missing = if item.starts_with('[') {
                 !self.has_pictures && !is_quoted && !self.has(item.trim_start_matches("[image:"))
             } else {
@@ -132,7 +139,8 @@ impl<'a> Plain<'a> {
             None if link.contains('@') || link.starts_with("tel:") => link.split('?').next().unwrap_or(link),
             None => return false,
         };
-        let (rest, host) = (&self.text[offset..], target.split('/').next().unwrap_or(target));
+        let rest = &self.text[offset..];
+        let host = target.split('/').next().unwrap_or(target);
         let has_variant =
             target.len() > TRACKED_BYTES && rest[..rest.floor_char_boundary(TRACKED_BYTES)].contains(host);
         !has_variant && !self.has(target)

@@ -35,7 +35,8 @@ pub(super) enum Marker {
 
 impl Marker {
     pub(super) fn of(node: &Node<'_>) -> Option<Self> {
-        let (tag, attribute) = (node.tag_name()?, |name| super::attribute(node, name));
+        let tag = node.tag_name()?;
+        let attribute = |name| super::attribute(node, name);
         let names = ["id", "class", "name"].map(attribute);
         let is = |value: &str| names.iter().any(|name| name == value);
         if super::is_quote(node) || tag == "div" && CONTAINERS.into_iter().any(is) {
@@ -67,7 +68,8 @@ pub(super) fn find(text: &str, mut markers: Vec<(Marker, Range<usize>)>) -> Opti
     // Joining the cells of a row moves their text.
     markers.retain(|(_, bytes)| text.get(bytes.clone()).is_some());
     markers.sort_by_key(|(_, bytes)| (bytes.start, usize::MAX - bytes.end));
-    let (mut quote, mut candidates) = (None::<Range<usize>>, 0);
+    let mut quote = None::<Range<usize>>;
+    let mut candidates = 0;
     for (at, (marker, bytes)) in markers.iter().enumerate() {
         if quote.as_ref().is_some_and(|quote| bytes.start < quote.end) {
             continue;

@@ -87,7 +87,8 @@ pub(super) fn opens(lines: &[&str]) -> bool {
 fn enclosed_length(lines: &[&str]) -> Option<usize> {
     let find =
         |mark| lines.iter().take(LINES_MAX).position(|it| it.trim().strip_prefix(PROOFPOINT) == Some(mark));
-    let (start, end) = (find("Start")?, find("End")?);
+    let start = find("Start")?;
+    let end = find("End")?;
     let letters = |lines: &[&str]| lines.concat().replace(|c: char| !c.is_alphanumeric(), "");
     letters(&lines[end + 1..]).starts_with(&letters(&lines[..start])).then_some(end + 1)
 }
@@ -99,7 +100,8 @@ fn wrapped_length(lines: &[&str]) -> usize {
         return last + 1;
     }
     let continues = |pair: &&[&str]| {
-        let (line, next) = (pair[0].trim_end(), pair[1].trim());
+        let line = pair[0].trim_end();
+        let next = pair[1].trim();
         let last_word = line.rsplit(' ').next().unwrap_or_default();
         WRAPPED_CHARS.contains(&line.chars().count())
             && !line.ends_with(['.', '!', '>', '*'])

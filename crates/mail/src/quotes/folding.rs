@@ -59,7 +59,8 @@ impl Body {
 
     /// Takes ranges of [`Self::own`]. A banner is always folded, and a remark never.
     pub(super) fn set_folding(&mut self, new: Option<Range<usize>>, main: Option<Range<usize>>) {
-        let (own, total) = (self.own_lines.clone(), self.text.split('\n').count());
+        let own = self.own_lines.clone();
+        let total = self.text.split('\n').count();
         let [new, main] = [new, main].map(|range| range.map(|it| own.start + it.start..own.start + it.end));
         let below_banner = Some(own.start..total).filter(|_| own.start > 0);
         (self.new_lines, self.main_lines) = if own.end < total {

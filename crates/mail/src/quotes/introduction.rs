@@ -113,8 +113,10 @@ pub(super) fn above_marks(lines: &[&str], headers: &Headers) -> Option<usize> {
     let is_recipient =
         address.as_ref().is_some_and(|it| headers.to.iter().any(|to| to.eq_ignore_ascii_case(it)));
     let undated = BRACKETED.replace_all(&text, "");
-    let (has_time, has_year) = (ANY_TIME.is_match(&undated), ANY_YEAR.is_match(&undated));
-    let (has_verb, words) = (WROTE.is_match(&text), plain_words(&WROTE.replace(&text, "")));
+    let has_time = ANY_TIME.is_match(&undated);
+    let has_year = ANY_YEAR.is_match(&undated);
+    let has_verb = WROTE.is_match(&text);
+    let words = plain_words(&WROTE.replace(&text, ""));
     // A name such as "Your Shop" reads like prose.
     let unnamed = DISPLAY_NAME.replace(&text, if has_year { "<" } else { "$0" });
     let is_attribution = match address {
@@ -130,12 +132,14 @@ pub(super) fn above_marks(lines: &[&str], headers: &Headers) -> Option<usize> {
 fn is_one_line(lines: &[&str]) -> bool {
     let [first, rest @ ..] = lines else { return false };
     let is_wrapped = |pair: &[&str]| {
-        let (line, next) = (pair[0].trim_end(), pair[1].trim_start());
+        let line = pair[0].trim_end();
+        let next = pair[1].trim_start();
         line.len() + next.split(' ').next().map_or(0, str::len) >= WIDTH_MIN
             || line.ends_with(['<', '>'])
             || next.starts_with('<')
     };
-    let (is_dated, rest) = (ANY_YEAR.is_match(first), rest.join(" "));
+    let is_dated = ANY_YEAR.is_match(first);
+    let rest = rest.join(" ");
     let ends_sentence = first.trim_end().rsplit(' ').next().is_some_and(|word| {
         word.ends_with(['!', '?', ':', '。']) || word.ends_with('.') && word.chars().count() > 5
     });
@@ -188,7 +192,8 @@ fn notes_lines(lines: &[&str]) -> Option<usize> {
 }
 
 fn attribution(lines: &[&str]) -> Option<Introduction> {
-    let (first, last) = (lines.first()?.trim(), lines.last()?.trim());
+    let first = lines.first()?.trim();
+    let last = lines.last()?.trim();
     let is_closed = ends_with_colon(last)
         || is_rule(last)
         || last.starts_with("20") && last.contains(" GMT")
@@ -211,7 +216,8 @@ fn attribution(lines: &[&str]) -> Option<Introduction> {
     let rest = WROTE.replace(&text, "");
     let words =
         rest.split([' ', ':']).filter(|word| word.len() > 2 && word.chars().all(char::is_lowercase)).count();
-    let (has_verb, has_address) = (rest.len() < text.len(), ADDRESS.is_match(&text));
+    let has_verb = rest.len() < text.len();
+    let has_address = ADDRESS.is_match(&text);
     let has_date = DATE.is_match(&text) || OPENING.is_match(first) && TIME.is_match(&text);
     match [has_verb, has_address, has_date].into_iter().filter(|it| *it).count() {
         _ if words > 6 => None,

@@ -4,6 +4,7 @@
 
 pub mod access;
 pub mod background;
+pub mod backlog;
 pub mod capacity;
 pub mod contacts;
 mod corrections;
@@ -16,6 +17,7 @@ pub mod overview;
 pub mod ownership;
 pub mod parking;
 pub mod place;
+mod principal;
 pub mod queues;
 pub mod request;
 pub mod staffing;
@@ -83,14 +85,15 @@ pub enum RequestError {
 
 /// The caller, as authenticated by the edge.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(reserved(7))]
 pub struct Principal {
     #[peer(1)]
     pub by: Actor,
     /// Empty for customers.
     #[peer(5)]
     pub roles: Vec<StaffRole>,
-    /// The units that staff or an integration may see. Ignored for customers.
-    #[peer(6)]
+    /// The units that staff or an integration may see. For a customer, see [`Self::in_background`].
+    #[peer(6, put = principal::put_units, get = principal::get_units)]
     pub units: Vec<String>,
 }
 
@@ -284,7 +287,8 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// which are the same in every retry.
     fn reserve_pull(&self, agent: AgentId, pull: Pull) -> Wait<Result<(ReservationId, Time), RequestError>> {
         let reservation = pull.reservation(&agent);
-        let (id, act) = (MessageId(reservation.to_string()), AgentAct::Pull(pull));
+        let id = MessageId(reservation.to_string());
+        let act = AgentAct::Pull(pull);
         let sent = self.send(Request::ChangeAgent { agent, id, act });
         Box::pin(async move { Ok((reservation, sent.await?.into_receipt()?.at)) })
     }

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use holdfast_base::types::{AgentId, SessionId, WorkbinId};
 
 use super::background::MaintenanceJob;
+use super::backlog::UnitBacklog;
 use super::overview::{Overview, SessionFilter};
 use super::{Principal, RecordPage, RecordQuery, RequestError, Wait};
 
@@ -107,12 +108,17 @@ pub trait ParkingLists {
         Box::pin(ready(Ok(Arc::default())))
     }
 
+    /// The customers who wait in a unit's lists. The result may be some minutes old if the lists are long.
+    fn backlog(&self, _unit: String) -> Wait<Result<Arc<UnitBacklog>, RequestError>> {
+        Box::pin(ready(Ok(Arc::default())))
+    }
+
     /// The counts that this node has read last, if any. It starts a new read in the background.
     fn latest_unit_counts(&self, _list: UnitList, _unit: &str) -> Option<Arc<ListCounts>> {
         None
     }
 
-    /// The job that shows the team what waits for an assignee whom a new configuration has removed.
+    /// The job that shows the team what waits for an assignee who is absent in a new configuration.
     fn absent_assignees_job(&self) -> Option<Arc<dyn MaintenanceJob>> {
         None
     }

@@ -26,7 +26,7 @@ impl World {
 
     fn does(&mut self, command: &Command) -> Answer {
         self.index += 1;
-        apply(&mut self.map, command, self.index).expect("the map takes it")
+        apply(&mut self.map, command, self.index).expect("the map should accept the command")
     }
 
     fn join(&mut self, name: &str) -> Incarnation {
@@ -45,7 +45,7 @@ impl World {
 
     fn give(&mut self, shard: Shard, to: Incarnation) {
         let held = self.map.holding(shard).expect("it exists");
-        let by = held.owner.expect("somebody has it");
+        let by = held.owner.expect("the shard should have an owner");
         self.does(&Command::Release { shard, epoch: held.epoch, by, to: Some(to) });
     }
 
@@ -56,11 +56,11 @@ impl World {
     /// Three nodes with two shards each.
     fn three() -> (Self, [Incarnation; 3]) {
         let mut world = Self::new();
-        let lives = ["a", "b", "c"].map(|name| world.join(name));
+        let incarnations = ["a", "b", "c"].map(|name| world.join(name));
         for (shard, to) in [(2, 1), (3, 1), (4, 2), (5, 2)] {
-            world.give(Shard(shard), lives[to]);
+            world.give(Shard(shard), incarnations[to]);
         }
-        (world, lives)
+        (world, incarnations)
     }
 }
 
@@ -93,8 +93,8 @@ fn a_takeover_has_all_its_phases() {
     book.acknowledged(shard, epoch, at(150));
     book.acknowledged(shard, epoch, at(170));
 
-    let told = book.settled(at(171));
-    let [entry] = &told[..] else { panic!("{told:?}") };
+    let logged = book.settled(at(171));
+    let [entry] = &logged[..] else { panic!("{logged:?}") };
     assert_eq!((entry.what, entry.node.0.as_str(), entry.life), (What::Takeover, "c", c));
     assert_eq!((entry.why, entry.found_here), (Some(Reason::PortRefuses), true));
     assert_eq!((entry.shards, entry.gained, entry.sessions), (2, 1, 7));
@@ -102,11 +102,11 @@ fn a_takeover_has_all_its_phases() {
     let Phases { deposed, fenced, read, acknowledged } = entry.phases;
     let phases = [deposed, fenced, read, acknowledged].map(millis);
     assert_eq!(phases, [Some(3), Some(8), Some(20), Some(50)]);
-    assert!(book.settled(at(99_999)).is_empty(), "each is told once");
+    assert!(book.settled(at(99_999)).is_empty(), "each entry is logged once");
 }
 
 #[test]
-fn a_phase_is_over_when_the_last_shard_is() {
+fn a_phase_ends_with_its_last_shard() {
     let (mut world, [a, b, c]) = World::three();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
@@ -117,7 +117,7 @@ fn a_phase_is_over_when_the_last_shard_is() {
     assert_eq!(gained.len(), 4);
     let phases = |book: &Takeovers, life| {
         let entries = book.entries();
-        let entry = entries.iter().find(|entry| entry.life == life).expect("it is there");
+        let entry = entries.iter().find(|entry| entry.life == life).expect("the entry should exist");
         (millis(entry.phases.fenced), millis(entry.phases.read))
     };
     for (step, (shard, epoch)) in gained.iter().enumerate() {
@@ -127,35 +127,36 @@ fn a_phase_is_over_when_the_last_shard_is() {
     for (step, (shard, epoch)) in gained.iter().enumerate() {
         book.read((*shard, *epoch), 1, at(40 + step as u64));
     }
-    let (last_b, last_c) = (phases(&book, b), phases(&book, c));
+    let last_b = phases(&book, b);
+    let last_c = phases(&book, c);
     assert_eq!(last_b, (Some(11), Some(31)), "the second of four");
     assert_eq!(last_c, (Some(13), Some(33)), "the last of four");
 }
 
 #[test]
-fn a_takeover_by_others_is_seen_and_told_at_once() {
+fn a_takeover_by_other_nodes_is_logged_immediately() {
     let (mut world, [_, b, _]) = World::three();
     let mut book = Takeovers::default();
     book.saw(&Arc::new(world.map.clone()), None, at(0));
     world.depose(b);
     book.saw(&Arc::new(world.map.clone()), None, at(5));
-    let told = book.settled(at(5));
-    assert_eq!(told.len(), 1, "{told:?}");
-    assert_eq!((told[0].life, told[0].shards, told[0].gained, told[0].found_here), (b, 2, 0, false));
-    assert_eq!(millis(told[0].phases.deposed), Some(0));
+    let logged = book.settled(at(5));
+    assert_eq!(logged.len(), 1, "{logged:?}");
+    assert_eq!((logged[0].life, logged[0].shards, logged[0].gained, logged[0].found_here), (b, 2, 0, false));
+    assert_eq!(millis(logged[0].phases.deposed), Some(0));
 }
 
 #[test]
-fn an_idle_takeover_is_told_after_a_while_without_an_acknowledgement() {
+fn an_idle_takeover_is_logged_after_a_timeout() {
     let (mut world, [a, _, c]) = World::three();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
     world.depose(c);
     see(&mut book, &world, a, 10);
     assert!(book.settled(at(limits::CHRONICLE_WAIT + 9)).is_empty());
-    let told = book.settled(at(limits::CHRONICLE_WAIT + 10));
-    assert_eq!(told.len(), 1);
-    assert_eq!(told[0].phases.acknowledged, None);
+    let logged = book.settled(at(limits::CHRONICLE_WAIT + 10));
+    assert_eq!(logged.len(), 1);
+    assert_eq!(logged[0].phases.acknowledged, None);
 }
 
 #[test]
@@ -165,7 +166,8 @@ fn shards_that_are_handed_over_one_by_one_are_one_entry() {
     see(&mut book, &world, a, 0);
     world.give(Shard(2), a);
     see(&mut book, &world, a, 10);
-    let (shard, epoch) = (Shard(2), world.map.holding(Shard(2)).expect("it exists").epoch);
+    let shard = Shard(2);
+    let epoch = world.map.holding(Shard(2)).expect("it exists").epoch;
     book.fenced(shard, epoch, at(11));
     book.read((shard, epoch), 3, at(12));
     world.give(Shard(3), a);
@@ -186,7 +188,7 @@ fn shards_that_are_handed_over_one_by_one_are_one_entry() {
 }
 
 #[test]
-fn a_shard_that_left_again_holds_nothing_up() {
+fn a_shard_that_moved_on_does_not_delay_the_entry() {
     let (mut world, [a, b, _]) = World::three();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);
@@ -204,7 +206,7 @@ fn a_shard_that_left_again_holds_nothing_up() {
 }
 
 #[test]
-fn a_wrong_suspicion_is_forgotten_and_the_book_stays_small() {
+fn a_withdrawn_suspicion_is_forgotten_and_the_log_is_bounded() {
     let (mut world, [a, ..]) = World::three();
     let mut book = Takeovers::default();
     see(&mut book, &world, a, 0);

@@ -11,7 +11,7 @@ use holdfast_conversation::session::event::Event;
 use holdfast_shard_api::api::{Delivery, Mailbox};
 use holdfast_store::store::rows::embedded::disk::{Dice, Disk};
 
-use super::life::{Clock, Node, auditor, customer, live, session};
+use super::harness::{Clock, Node, auditor, customer, live, session};
 
 const SESSIONS: u64 = 6;
 /// Power cuts per disk.
@@ -121,7 +121,9 @@ async fn verify(disk: &Disk, clock: &Arc<Clock>, known: &RefCell<Known>) -> Resu
 }
 
 fn run(seed: u64, cuts: u64, break_it: impl Fn(&Disk)) -> Result<usize, String> {
-    let (mut dice, disk, clock) = (Dice::new(seed), Disk::new(), Clock::new());
+    let mut dice = Dice::new(seed);
+    let disk = Disk::new();
+    let clock = Clock::new();
     let known = RefCell::new(Known::default());
     live(async { Node::start(&disk, &clock).await.map(|node| node.store.close()) })?;
     disk.kill();
@@ -139,7 +141,7 @@ fn run(seed: u64, cuts: u64, break_it: impl Fn(&Disk)) -> Result<usize, String> 
 }
 
 #[test]
-fn two_hundred_cuts_lose_nothing_acknowledged_or_shown() {
+fn two_hundred_power_cuts_lose_nothing_acknowledged_or_shown() {
     let acked: usize = (0..SEEDS).map(|seed| run(seed, CUTS, |_| ()).unwrap_or_else(|e| panic!("{e}"))).sum();
     println!("{} cuts, seeds 0 to {}, {acked} messages acknowledged", SEEDS * CUTS, SEEDS - 1);
     assert!(acked > 2_000, "only {acked} messages were acknowledged");

@@ -211,9 +211,8 @@ impl Worker {
                         follower.to.put(Delivery::Ended { session: id, resume: false });
                         stays = false;
                     }
-                    if let (false, Some(party)) = (stays, follower.party) {
-                        presence.handed(party, before);
-                        presence.gone(party, now);
+                    if !stays {
+                        follower.note_gone(presence, before, now);
                     }
                     stays
                 });
@@ -243,10 +242,10 @@ impl Worker {
                     reply.give(result);
                 }
                 // If the recipient's queue is full, the recipient asks again.
-                AfterPublish::ToAgent(agent, reservation, told) => {
+                AfterPublish::ToAgent(agent, reservation, agent_reply) => {
                     // The matchmaker evidently missed that no agent is needed, so it is notified again.
-                    journal.announced |= told == ReservationReply::Denied;
-                    self.shared.local_shards.tell_agent(&agent, ToAgent::Told(reservation, told));
+                    journal.announced |= agent_reply == ReservationReply::Denied;
+                    self.shared.local_shards.tell_agent(&agent, ToAgent::Told(reservation, agent_reply));
                 }
                 AfterPublish::ToSession(session, message) => {
                     let JournalId::Agent(agent, _) = &journal.id else { continue };
@@ -322,7 +321,7 @@ fn refresh_follower(follower: &mut Follower, session: &Session, presence: &mut P
     if follower.reader.is_none() {
         return;
     }
-    if let Ok(reader) = session.reader(&follower.who.by, super::read::is_supervisor(&follower.who)) {
+    if let Ok(reader) = session.reader(&follower.who.by, follower.who.is_supervisor()) {
         follower.reader = Some(reader);
     }
     let party = match &follower.who.by {

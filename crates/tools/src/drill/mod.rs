@@ -35,7 +35,7 @@ use crate::load::Playing;
 use holdfast_base::limits::DRILL_HOLD_EVERY;
 use nodes::status::{DrillStatus, Status};
 use nodes::{Nodes, margin};
-use report::{Measured, Report, Subject, files};
+use report::{Load, Measured, Report, Subject, files};
 use round::{Round, now};
 use scenario::Scenario;
 
@@ -104,7 +104,7 @@ impl DrillArgs {
             if self.urls.is_empty() { nodes.doors()? } else { (self.urls.clone(), self.staff_urls.clone()) };
         nodes.hold().await?;
         let started = async {
-            let subject = Subject::gather(self, &nodes).await?;
+            let subject = Subject::gather(self, &nodes, &listeners).await?;
             let folder = files::prepare(&self.report, self.keep, timestamp()?).context("--report")?;
             eprintln!("--- starting canary conversations");
             let history = folder.join(files::HISTORY);
@@ -120,17 +120,19 @@ impl DrillArgs {
     }
 
     async fn play(&self, Prepared { nodes, canaries, subject, folder }: Prepared) -> Result<ExitCode> {
-        let (began, scenarios) = (timestamp()?.to_string(), self.scenarios.clone());
+        let began = timestamp()?.to_string();
+        let scenarios = self.scenarios.clone();
         let mut report = Report { began, subject, scenarios, most: self.most, ..Report::default() };
-        let (mut terminate, mut interrupt) =
-            (signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
+        let mut terminate = signal(SignalKind::terminate())?;
+        let mut interrupt = signal(SignalKind::interrupt())?;
         let mut signalled = async || {
             tokio::select! {
                 _ = terminate.recv() => "interrupted by SIGTERM".to_owned(),
                 _ = interrupt.recv() => "interrupted by Ctrl-C".to_owned(),
             }
         };
-        let (mut rounds, mut patience) = (Vec::new(), self.patience().max(SIGNAL_GRACE));
+        let mut rounds = Vec::new();
+        let mut patience = self.patience().max(SIGNAL_GRACE);
         let drill = Drill { args: self, nodes: &nodes, canaries: &canaries };
         report.broken = tokio::select! {
             done = drill.scenarios(&mut rounds) => done.err().map(|error| format!("{error:#}")),
@@ -167,6 +169,7 @@ impl DrillArgs {
         let homes = nodes.endpoints.iter().filter(|_| self.urls.is_empty());
         let homes: Vec<_> = homes.map(|node| node.name.clone()).collect();
         report.rounds = rounds.into_iter().map(|round| Measured::of(round, &history, &homes)).collect();
+        report.load = Load::of(&history);
         report.ended = timestamp()?.to_string();
         report.evaluate()?;
         report.print(self.verbose);

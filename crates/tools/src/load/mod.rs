@@ -41,6 +41,8 @@ use run::{Counts, Run};
 
 /// The limit on concurrent sign-ins. It is low because password hashing is expensive for the server.
 const SIGN_INS_AT_ONCE: usize = 2;
+/// Short enough that an aborted drill still gets its verdict.
+const DISMISS_WITHIN: Duration = Duration::from_secs(5);
 /// Exit code of a run that was interrupted twice.
 const INTERRUPTED: i32 = 130;
 
@@ -64,9 +66,11 @@ pub struct Playing {
 /// The history cannot be written.
 pub fn start(options: Options) -> Result<Playing> {
     let run = Arc::new(Run::new(options)?);
-    let (seen, mut played) = (Arc::downgrade(&run), JoinSet::new());
+    let seen = Arc::downgrade(&run);
+    let mut played = JoinSet::new();
     played.spawn(async move {
-        let (history, expect) = (run.options.history.clone(), run.options.expect);
+        let history = run.options.history.clone();
+        let expect = run.options.expect;
         let played = play(&run).await;
         finish(run).await?;
         played?;
@@ -189,6 +193,23 @@ async fn stage(run: &Arc<Run>) -> Result<()> {
 
 async fn read_desk(run: &Arc<Run>, index: usize, mut log: ActorLog, token: String) {
     readback::agent(run, index, &mut log, &token).await;
+    if run.options.service == CANARY_SERVICE {
+        tokio::select! {
+            () = dismiss_follow_ups(run, index, &token) => {}
+            () = Clock::sleep(DISMISS_WITHIN) => eprintln!("some canary conversations may still need a follow-up"),
+        }
+    }
+}
+
+/// Canary agents never reply, so each of their conversations is listed for a follow-up.
+async fn dismiss_follow_ups(run: &Run, index: usize, token: &str) {
+    for opened in run.sessions_of(index) {
+        let dismiss = |base: &str| {
+            run.http.post(format!("{base}/v1/follow-ups/{}/dismiss", opened.id)).bearer_auth(token)
+        };
+        // A rejection means that it is not listed, or that the storage level has no follow-ups.
+        let _ = run.until_answered(&run.options.staff_urls, index, dismiss).await;
+    }
 }
 
 /// Runs all conversations, with the configured number in parallel.
@@ -197,7 +218,8 @@ async fn customers(run: &Arc<Run>) -> Result<()> {
     let count = run.options.sessions.min(run.options.conversations);
     let mut seats = JoinSet::new();
     for seat in 0..count {
-        let (run, next) = (Arc::clone(run), Arc::clone(&next));
+        let run = Arc::clone(run);
+        let next = Arc::clone(&next);
         let delay = run.options.ramp.mul_f64(seat as f64 / count as f64);
         seats.spawn(async move { seat_taken(&run, &next, delay).await });
     }

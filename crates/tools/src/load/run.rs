@@ -153,7 +153,8 @@ impl Run {
             .build()
             .context("cannot create an HTTP client")?;
         // Read both clocks together, because the setup below can take 100 ms.
-        let (clock, began_unix_ms) = (Clock::start(), Clock::unix_millis());
+        let clock = Clock::start();
+        let began_unix_ms = Clock::unix_millis();
         Ok(Self {
             history: HistoryWriter::create(&options.history, began_unix_ms)?,
             began_unix_ms,
@@ -249,6 +250,13 @@ impl Run {
     /// The number of `call_home` calls so far.
     pub fn calls_home(&self) -> u32 {
         self.calls_home.load(Ordering::Relaxed)
+    }
+
+    /// The sessions that the agent with this index handled last.
+    pub fn sessions_of(&self, index: usize) -> Vec<&Opened> {
+        let agent = u32::try_from(index).unwrap_or(u32::MAX).saturating_add(1);
+        let talks = self.talks.iter().filter(|talk| talk.agent.load(Ordering::Relaxed) == agent);
+        talks.filter_map(|talk| talk.session.get()).collect()
     }
 
     /// The nickname of the customer of conversation `number`.

@@ -7,7 +7,6 @@ use holdfast::edge::auth::token::Claim;
 use holdfast::types::{PartyId, Time};
 use holdfast_records::chats::session_id;
 use serde_json::{Value, json};
-use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpListener;
 
 use super::{admin, expect, expect_hits, expect_totals, get, post};
@@ -17,7 +16,7 @@ use crate::bad::expiry::signer;
 use crate::support::http::ask;
 use crate::support::node::{KEY, Plan, center, holdfast};
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Node};
+use crate::support::{Agent, Customer, Desk, Node};
 
 /// 2020-09-13.
 const START: u64 = 1_600_000_000;
@@ -76,6 +75,7 @@ async fn a_returning_customers_history_is_on_the_desk_and_nothing_waits_or_is_se
     for list in ["follow-ups", "inbox?view=waiting", "inbox?view=open", "inbox?view=unattended"] {
         assert_eq!(get(&node, &format!("/v1/{list}")).await["entries"], json!([]), "{list}");
     }
+    assert_eq!(get(&node, "/v1/statistics/backlog").await["total"]["waiting"], 0);
 
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -83,7 +83,8 @@ async fn a_returning_customers_history_is_on_the_desk_and_nothing_waits_or_is_se
     let returning = Customer::create_with(&node, &body).await;
     ann.accept(&mut desk, &returning.session).await;
     let contact = get(&node, "/v1/contacts?email=kim@example.com").await["contacts"][0]["contact_id"].clone();
-    let (old, through) = (session_id("old", "7", 1).to_string(), format!("?through={}", returning.session));
+    let old = session_id("old", "7", 1).to_string();
+    let through = format!("?through={}", returning.session);
     let history = format!("/v1/contacts/{}/history{through}", contact.as_str().unwrap());
     until("the history", || async {
         ann.ask("GET", &history).send().await.text.contains(&old).then_some(())
@@ -140,7 +141,7 @@ async fn a_later_run_adds_only_new_parts_and_restores_nothing_that_was_erased() 
     let mut changed = ticket(3);
     changed["messages"][1]["text"] = json!("Edited");
     convert(&node, &[changed]).await;
-    import(&node, 1, &["3 unchanged, 1 in conflict"]).await;
+    import(&node, 1, &["3 unchanged, 1 in conflict", r#"("7" in the source)"#, "give it a new id"]).await;
 }
 
 #[tokio::test]
@@ -171,16 +172,27 @@ async fn progress_is_shown_and_an_interrupted_import_continues_without_duplicate
     expect_hits(&node, "anyone&from=2020-01-01", 300).await;
 }
 
-/// Responds as clamd does, and finds a virus in every file that contains the word.
-async fn scan(clamd: TcpListener) {
-    while let Ok((mut wire, _)) = clamd.accept().await {
-        let (mut content, _) = (Vec::new(), wire.read_exact(&mut [0; b"zINSTREAM\0".len()]).await);
-        while let Ok(length @ 1..) = wire.read_u32().await {
-            let _ = (&mut wire).take(length.into()).read_to_end(&mut content).await;
-        }
-        let is_infected = String::from_utf8_lossy(&content).contains("virus");
-        let verdict = if is_infected { "stream: Test FOUND\0" } else { "stream: OK\0" };
-        let _ = wire.write_all(verdict.as_bytes()).await;
+#[tokio::test]
+async fn standard_input_is_read_and_without_a_valid_line_no_archive_is_written() {
+    let desk = Desk::new();
+    let convert = "holdfast records convert chats - --source old --service support --out archive";
+    for line in ["[]", r#"{"id": 1, "skip": "it is open"}"#] {
+        desk.runs(&format!("{convert} <<< '{line}' || code=$?; [[ $code == 1 && ! -e archive ]]")).await;
+    }
+    desk.runs(&format!("{convert} <<< '{}'; [[ -s archive/manifest.json ]]", unanswered(1))).await;
+    desk.runs("holdfast records convert schema | grep json-schema.org").await;
+}
+
+#[tokio::test]
+async fn a_file_past_its_retention_period_is_counted() {
+    let center = center().replace("[service.support]\n", "[service.support]\nfiles.keep = \"30d\"\n");
+    let node = Plan::new().center(&center).start().await;
+    fs::write(node.scratch().join("a.txt"), "A receipt").unwrap();
+    let mut chat = unanswered(1);
+    chat["messages"][0]["files"] = json!([{"name": "a.txt", "path": "a.txt"}]);
+    convert(&node, &[chat]).await;
+    for command in ["import --dry-run", "import"] {
+        expect(&node, &node.scratch().join("archive"), command, 0, &["past `files.keep`: 1"]).await;
     }
 }
 
@@ -202,6 +214,14 @@ async fn converted_files_are_subject_to_the_file_rules_and_the_scanner() {
         chat["messages"][0]["files"] = (0..5).map(file).collect();
         let (code, output) = convert(&node, &[chat]).await;
         assert!(code == Some(0) && output.contains("copied: 4") && output.contains("deleted: 1"), "{output}");
+        let warnings = [
+            "Files: 2 to add",
+            r#"("1" in the source): the file "a.txt" in "#,
+            "would be rejected: this file type is not allowed",
+            "would be rejected: a file must be at most 1048576 bytes",
+            "appear as deleted, because the archive lacks them: 1",
+        ];
+        expect(&node, &node.scratch().join("archive"), "import --dry-run", 1, &warnings).await;
         import(&node, 1, &["Files: 1 added", "Problems: 3", "virus", "415 Unsupported", "413 Payload"]).await;
 
         let link =
@@ -215,6 +235,6 @@ async fn converted_files_are_subject_to_the_file_rules_and_the_scanner() {
     };
     tokio::select! {
         () = test => {}
-        () = scan(clamd) => panic!("the scanner stopped"),
+        () = crate::files::scanning::scan(clamd, |file| String::from_utf8_lossy(file).contains("virus")) => panic!("the scanner stopped"),
     }
 }

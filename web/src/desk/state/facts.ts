@@ -86,13 +86,17 @@ export const NOTHING: Facts = {
 /** Whether the agent answers the customer as their own, rather than as a coach or an invited colleague. */
 export const isServing = ({ phase, audience, invitedAs }: Facts): boolean => phase === "open" && audience === "all" && !invitedAs;
 
+/** Whether its flow or a bot still has it, although the team can act on it. */
+export const isWithBot = ({ inbox, isClosed }: Facts): boolean => inbox?.why === "with_bot" && !isClosed;
+
 export const isOverdue = (facts: Facts): boolean => facts.overdue !== null && isServing(facts);
 
 export const isActive = ({ phase }: Facts): boolean => phase !== "done" && phase !== "reading";
 
 /** Everyone in the team can work on an inbox conversation without joining it. */
 export function withAccess(facts: Facts, isVisit: boolean): Facts {
-  if (facts.inbox) return { ...facts, phase: facts.isClosed ? "done" : "open", audience: "all", invitedAs: null };
+  if (facts.inbox)
+    return { ...facts, phase: facts.isClosed || facts.completing ? "done" : "open", audience: "all", invitedAs: null };
   return isVisit && (facts.phase === "taking" || facts.phase === "done") ? { ...facts, phase: "reading" } : facts;
 }
 
@@ -151,7 +155,7 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
       return { ...facts, disposition: event.code };
     case "closed": {
       const phase = facts.phase === "open" ? "wrap-up" : facts.phase;
-      return { ...facts, isClosed: true, phase, since: null, closesAt: null, parked: null, overdue: null };
+      return { ...facts, isClosed: true, phase, since: null, closesAt: null, parked: null, overdue: null, completing: null };
     }
     case "concluded": {
       const next = event.agent === facts.assigned ? { ...facts, assigned: "" } : facts;
@@ -169,6 +173,9 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "unparked":
     case "inbox_changed":
     case "seen":
+    case "completing":
+    case "completion_canceled":
+    case "linked":
     case "tags_changed":
     case "follow_up_resolved":
     case "reply_deadline_missed":

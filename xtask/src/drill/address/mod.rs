@@ -9,9 +9,8 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 use holdfast_testkit::cassandra::apt;
 use holdfast_testkit::cluster::plan::{NodeSlot, Plan};
+use holdfast_testkit::step::installed;
 use holdfast_testkit::wait::{now, pause};
-
-use crate::step::installed;
 
 const CONFIGURATION: &str = include_str!("haproxy.cfg");
 /// Debian's path.
@@ -22,9 +21,9 @@ const START_TIMEOUT: Duration = Duration::from_secs(10);
 /// A running HAProxy, which is killed on drop.
 pub struct Address {
     process: Child,
-    /// For customers.
+    /// The load balancer's address for customers.
     pub public: SocketAddr,
-    /// For staff.
+    /// The load balancer's address for staff.
     pub staff: SocketAddr,
 }
 
@@ -93,7 +92,7 @@ mod tests {
     use holdfast_testkit::cluster::store::Store;
 
     #[test]
-    fn customers_and_staff_begin_at_different_nodes() {
+    fn customers_and_staff_prefer_different_nodes() {
         let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");
         let plan = Plan::draw("a-folder".into(), ("holdfast".into(), store), 3).expect("free ports");
         let text = configuration(&plan, plan.one_address());

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::clock::unix;
 use super::round::Round;
-use super::{Scene, looks};
+use super::{Scene, snapshots};
 use crate::drill::observe::owners::{Owners, shard};
 use crate::report::Bound;
 
@@ -39,15 +39,18 @@ impl Scene {
         let shard = shard(&canary.session).context("an id names a shard")?;
         for _ in 0..TAKEOVERS {
             let asked = self.cluster().plan.nodes.first().context("a node")?.ops();
-            let owner = Owners::fetch(asked, &self.key)?.owner(shard).context("somebody owns it")?;
+            let owner =
+                Owners::fetch(asked, &self.key)?.owner(shard).context("the shard should have an owner")?;
             self.cluster().node(owner)?.kill()?;
             self.cluster().start(owner)?;
             ready::wait(self.cluster())?;
             round.victims.push(owner);
         }
         let (status, text) = canary.send(slot, "after")?;
-        let quarantined: f64 =
-            looks(self.cluster()).iter().map(|(_, look)| look.sum("holdfast_sessions_quarantined", "")).sum();
+        let quarantined: f64 = snapshots(self.cluster())
+            .iter()
+            .map(|(_, snapshot)| snapshot.sum("holdfast_sessions_quarantined", ""))
+            .sum();
         let is_rejected = status == 503 && text["code"] == "quarantined";
         round.fact(
             "sends rejected as quarantined",

@@ -2,13 +2,14 @@
 
 use std::process::Stdio;
 
+use holdfast_testkit::step;
+
 use super::{load, place, ready};
 use crate::k8s::image::Image;
-use crate::step;
 
 const MANIFEST: &str = include_str!("../machine/cassandra.yaml");
 
-/// Where and how much of it.
+/// The size and namespace of the Cassandra cluster.
 #[derive(Debug, clap::Args)]
 pub struct Store {
     /// Number of servers: 1, or 3 for a quorum

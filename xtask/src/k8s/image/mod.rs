@@ -11,12 +11,12 @@ mod sbom;
 
 use std::path::{Path, PathBuf};
 
+use holdfast_testkit::step;
 use serde_json::json;
 
-use crate::step;
 use archive::{Archive, Entry};
 
-/// Which image.
+/// The image to build.
 #[derive(Debug, Clone, clap::Subcommand)]
 pub enum Image {
     /// Holdfast: one static binary and its SBOM

@@ -10,6 +10,7 @@ use holdfast_base::types::AgentId;
 use holdfast_config::center::{Agent, Center};
 use holdfast_outbound::json::errors::Problem;
 use holdfast_outbound::json::responses::board::AgentRowState;
+use holdfast_outbound::json::time::Moment;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -53,6 +54,14 @@ pub(super) struct AgentChoice<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     workbin: Option<bool>,
+    /// When they return from an absence. A time in the past has no effect.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    away_until: Option<Moment>,
+    /// Set if the account is disabled.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    disabled: Option<bool>,
     #[serde(flatten)]
     status: ColleagueStatus<'a>,
 }
@@ -78,6 +87,8 @@ impl<'a> AgentChoice<'a> {
             units: &agent.units,
             queues: &agent.queues,
             workbin: None,
+            away_until: agent.returns_at().map(Moment),
+            disabled: agent.disabled.then_some(true),
             status,
         }
     }
@@ -118,7 +129,8 @@ impl Entries {
             let title = |queue: &String| center.queues.get(queue)?.title.clone();
             texts.extend(agent.queues.iter().map(|queue| title(queue).unwrap_or_else(|| queue.clone())));
             texts.extend(agent.skills.iter().map(|(skill, level)| format!("{skill} {level}")));
-            let (names, text) = ([searchable(&agent.nick), searchable(&id.0)], searchable(&texts.join(" ")));
+            let names = [searchable(&agent.nick), searchable(&id.0)];
+            let text = searchable(&texts.join(" "));
             entries.push(Entry { id: id.clone(), units: agent.units.clone(), names, text });
         }
         entries.sort_by(|one, other| one.names.cmp(&other.names));
@@ -169,7 +181,8 @@ async fn list_colleagues(
     let has_availability = params.choice("availability", &FLAG)? == Some(true);
     let index = roster.availability(&shared).await;
     let entries = Entries::current(&shared).await?;
-    let (center, found) = (&*entries.0, entries.find(caller.units(), &params));
+    let center = &*entries.0;
+    let found = entries.find(caller.units(), &params);
     let is_last = |&(id, is_exact): &(&AgentId, bool)| {
         has_availability && !is_exact && index.status(id).0 == AgentRowState::SignedOut
     };
@@ -180,7 +193,8 @@ async fn list_colleagues(
         let workbin = Some(caller.may_open_personal(id, agent));
         Some(AgentChoice { workbin, ..AgentChoice::new(id, agent, &index) })
     });
-    let (own, next) = (caller.rights().account(), skipped.saturating_add(limit));
+    let own = caller.rights().account();
+    let next = skipped.saturating_add(limit);
     let queues = center.queues.iter().filter(|(_, queue)| caller.units().contains(&queue.unit));
     let available = queues.map(|(queue, _)| (queue.clone(), index.available(queue, own)));
     let page = ColleaguePage {

@@ -67,7 +67,8 @@ struct Provider<'a> {
 #[utoipa::path(get, path = "/v1/sign-in", tag = "agents", security(()), operation_id = "ways",
     responses((status = 200, body = SignInMethods)))]
 async fn methods(shared: SharedState) -> Response {
-    let (center, shared) = (shared.center(), &shared);
+    let center = shared.center();
+    let shared = &shared;
     let mut pending = Vec::new();
     for (name, provider) in &center.sign_in {
         pending.push(async move {
@@ -113,6 +114,10 @@ pub async fn complete_sign_in(
     let identity = shared.providers.exchange(provider, &callback, &*shared.runtime).await;
     record_health(shared, name, identity.as_ref().err());
     let agent = accounts::resolve(roster, name, provider, identity?).await?;
+    if shared.center().agents.get(&agent).is_some_and(|known| known.disabled) {
+        let detail = "This account is disabled. Ask an admin to enable it.";
+        return Err(Problem { detail: detail.into(), ..Code::SignInFailed.into() });
+    }
     let until = sign_in_end(shared, roster, &agent, device).await?;
     Ok((agent, Renewal::by_way(name, until)))
 }

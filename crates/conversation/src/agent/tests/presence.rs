@@ -50,7 +50,7 @@ fn an_inactive_device_is_signed_out_unless_it_has_a_stream() {
 }
 
 #[test]
-fn a_takeover_is_not_absence() {
+fn a_takeover_does_not_count_as_absence() {
     let mut play = Play::ready(1);
     play.at(500);
     play.presence = DevicePresence::opened(play.now, &play.day);
@@ -67,12 +67,12 @@ fn a_sign_out_gives_up_offers_and_chats_but_only_their_sessions_release_them() {
     for id in 1..=3 {
         play.reserve(id, u8::try_from(id).unwrap());
     }
-    play.told(2, ReservationReply::Held);
+    play.replied(2, ReservationReply::Held);
     play.errand(3, ReservationCommand::Engage);
     assert_eq!(play.sign_out("desk"), "SignedOut(desk)");
     assert_eq!(play.wants(), "tell gave up 1, tell gave up 2, tell left 3, gone");
-    assert_eq!(play.told(1, ReservationReply::Noted), "", "a release will follow");
-    assert_eq!(play.told(1, ReservationReply::Denied), "Released(1, Denied)");
+    assert_eq!(play.replied(1, ReservationReply::Noted), "", "a release will follow");
+    assert_eq!(play.replied(1, ReservationReply::Denied), "Released(1, Denied)");
     assert_eq!(play.errand(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
     assert_eq!(play.wants(), "tell left 3, gone");
     assert_eq!(
@@ -106,7 +106,7 @@ fn losing_a_queue_gives_up_its_offers_but_keeps_its_chats() {
     play.reserve(1, 1);
     play.errand(1, ReservationCommand::Engage);
     play.reserve(2, 2);
-    play.told(2, ReservationReply::Held);
+    play.replied(2, ReservationReply::Held);
     let queues = vec!["other".into()];
     play.ask(AgentAct::SignIn { device: "desk".into(), capacity: 3, queues });
     assert_eq!(play.wants(), "tell gave up 2, announce free 1 idle since 0");
@@ -146,7 +146,7 @@ fn after_24_hours_reservations_and_sign_ins_carry_over_to_the_next_day() {
 }
 
 #[test]
-fn a_day_opened_for_a_sign_in_that_never_came_ends() {
+fn a_day_ends_if_its_sign_in_never_arrives() {
     let mut play = Play::opened();
     assert_eq!(play.clock(), "");
     assert_eq!(play.next_wake_second(), Some(60));
@@ -163,7 +163,7 @@ fn the_id_of_an_input_is_on_its_first_event_only() {
 }
 
 #[test]
-fn a_clock_that_is_behind_counts_as_the_last_event() {
+fn a_clock_that_is_behind_is_clamped_to_the_last_event() {
     let mut play = Play::ready(1);
     play.at(100);
     play.ask(AgentAct::State { ready: false, reason: None });

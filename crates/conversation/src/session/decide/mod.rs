@@ -123,10 +123,11 @@ impl Session {
                 presence.seen(here.party.id, now);
             }
             messages::check_rate(presence, &caller, &request.act, rules.service.rate, now)?;
-            let unreached = self
-                .unreached(presence, now)
-                .filter(|_| caller.rank != Rank::Customer && rules.features().leave_message);
+            let unreached = self.unreached(presence, rules, now).filter(|_| caller.rank != Rank::Customer);
             match caller.joining_for(&request.act) {
+                _ if self.is_taken_from_bot(&caller, &request.act) => {
+                    self.take_from_bot(request, rules, now)?
+                }
                 Some(agent) => DecisionBuilder::new(self, rules, now).join_and_reply(agent, request)?,
                 None => self.dispatch(&caller, request, unreached, rules, now)?,
             }
@@ -172,7 +173,7 @@ impl Session {
         if self.is_woken_by(&decision) {
             self.with_wake(decision, rules, now)
         } else if self.completes_message(&decision, rules) && !self.asks(rules.center)
-            || self.inbox().is_some() && !decision.drafts.is_empty()
+            || self.listing().is_some() && !decision.drafts.is_empty()
         {
             self.with_message(decision, rules, now)
         } else if self.may_answer(request, rules) && self.paused().is_none() {
@@ -185,7 +186,8 @@ impl Session {
     /// Extends the decision on a customer's message with its effect as an answer.
     fn with_answer(&self, decision: Decision, rules: &DecisionContext<'_>, now: Time) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
-        let (mut answer, mut file) = (None, None);
+        let mut answer = None;
+        let mut file = None;
         for Draft { by, audience, what, .. } in decision.drafts {
             if let EventKind::Message { text, .. } = &what {
                 answer = Some(text.clone());
@@ -295,9 +297,9 @@ impl Session {
                 builder.dismiss(caller, (disposition.as_deref(), note.as_deref()), *is_spam)?;
             }
             Act::Disposition { code } => builder.disposition(caller, code)?,
-            Act::Answer { seq, result, keep } => builder.on_step_response(caller, (*seq, result), keep)?,
+            Act::Answer { seq, result, keep } => builder.on_step_response(caller, *seq, result, keep)?,
             Act::Turn { party, seq, acts, done } => {
-                builder.on_bot_turn(caller, (*party, *seq), acts, done.as_deref())?;
+                builder.on_bot_turn(caller, *party, *seq, acts, done.as_deref())?;
             }
             Act::RemoveFile { file } => builder.remove_file(caller, *file)?,
             Act::Identified(link) => builder.identified(caller, link)?,
@@ -311,6 +313,7 @@ impl Session {
             Act::AttachmentStored(stored) => builder.attachment_stored(caller, stored)?,
             Act::AttachmentFailed(failed) => builder.attachment_failed(caller, failed)?,
             Act::Retract { seq } => builder.retract(caller, *seq)?,
+            Act::Correct(correction) => builder.correct(caller, correction, request.after)?,
             // Decided earlier.
             Act::Send { .. }
             | Act::Reply { .. }
@@ -392,12 +395,12 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> Result<(), Refusal> {
         match self.phase {
-            Phase::Stopped => Err(Refusal::Stopped),
+            Phase::Stopped => Err(self.refusal_after_close(act)),
             Phase::Offline if matches!(caller.rank, Rank::Customer | Rank::Bot) => Err(Refusal::Closed),
             Phase::Offline => match act.properties().after_close {
                 AfterClose::Allowed => Ok(()),
                 AfterClose::DuringFollowUp if self.follows_up(rules) => Ok(()),
-                AfterClose::DuringFollowUp | AfterClose::Rejected => Err(Refusal::Closed),
+                AfterClose::DuringFollowUp | AfterClose::Rejected => Err(self.refusal_after_close(act)),
             },
             Phase::Unborn | Phase::Online => Ok(()),
         }
@@ -450,7 +453,8 @@ impl<'a> Caller<'a> {
 
 impl<'a> DecisionBuilder<'a> {
     fn new(state: &'a Session, rules: &'a DecisionContext<'a>, now: Time) -> Self {
-        let (drafts, template_failures) = (Vec::new(), Vec::new());
+        let drafts = Vec::new();
+        let template_failures = Vec::new();
         Self {
             state: Cow::Borrowed(state),
             rules,

@@ -5,9 +5,9 @@ use holdfast_base::types::{Audience, Seq, Time};
 
 use super::bots::BotAnswer;
 use super::wording::Wording;
-use super::{Author, ClosedAs};
+use super::{Author, ClosedAs, FollowUp, FollowUpReason};
 use crate::session::event::{Actor, Event, EventKind, Notice, Verdict};
-use crate::session::waiting::{Loss, Trust, TurnKind};
+use crate::session::waiting::{Loss, RETURNED_WAIT, Trust, TurnKind, returned_wait};
 use crate::session::{Phase, Session};
 
 impl Session {
@@ -78,7 +78,16 @@ impl Session {
             {
                 self.waits.lose_or_restart(deleted.seq, Loss::Withdrawn, event.at);
             }
+            EventKind::Data { set, .. } if event.by == Actor::System => {
+                if let Some(since) = set.iter().find_map(|(key, value)| returned_wait(key, value)) {
+                    self.data.remove(RETURNED_WAIT);
+                    self.waits.inherit(since, event.at);
+                }
+            }
             EventKind::Closed { verdict, .. } => self.close_wait(event, *verdict),
+            EventKind::FollowUpResolved(resolved) if resolved.continuation().is_some() => {
+                self.waits.pass_on()
+            }
             EventKind::FollowUpResolved(_) => self.waits.dismiss(),
             _ => {}
         }
@@ -98,7 +107,8 @@ impl Session {
     /// Tracks a message of a bot or an API key, after the dialog has judged it.
     pub(super) fn track_program_reply(&mut self, event: &Event, reply: BotReply) {
         let exchange = &self.follow_up.exchange;
-        let (judged, has_only_greeted) = (exchange.bot.answer, exchange.has_only_greeted);
+        let judged = exchange.bot.answer;
+        let has_only_greeted = exchange.has_only_greeted;
         if judged.is_some()
             && exchange.has_asked
             && !self.waits.remembers_request()
@@ -177,6 +187,18 @@ impl Session {
             matches!(verdict, Some(Verdict::UnansweredSince(_) | Verdict::AnsweredSoFar));
     }
 
+    /// Its entry, if an event after the close and after `after` has listed it, so that its thread may have
+    /// continued without the wait.
+    #[doc(hidden)]
+    pub fn late_follow_up(&self, after: Seq) -> Option<&FollowUp> {
+        let is_late = |entry: &&FollowUp| {
+            entry.seq > after
+                && self.closed.is_some_and(|closed| closed.at < self.last_at)
+                && (entry.reason == FollowUpReason::Undelivered || self.is_final_on_channel())
+        };
+        self.open_follow_up().filter(is_late)
+    }
+
     /// The time by which the list shows and sorts the wait, from level 6 on. The conversation that it was inherited
     /// from is listed until a person writes, and stays ahead by a millisecond.
     pub(super) fn listed_since(&self) -> Option<Time> {
@@ -191,7 +213,8 @@ impl Session {
         if self.waits.is_tracked || self.follow_up.customer.is_none() {
             return;
         }
-        let (exchange, deadlines) = (&self.follow_up.exchange, &self.deadlines);
+        let exchange = &self.follow_up.exchange;
+        let deadlines = &self.deadlines;
         let inbox = self.inbox.current.as_deref();
         let in_inbox = inbox.and_then(|inbox| inbox.wait).filter(|wait| wait.is_customers);
         let otherwise = if self.follow_up.first_reply.is_some() { self.last_talk } else { self.born_at };

@@ -10,7 +10,7 @@ use holdfast_base::masking::{Keys, Masked, Masks};
 use super::{Text, TextField};
 use crate::session::event::Event;
 use crate::session::input::ActRequest;
-use crate::session::{Draft, email};
+use crate::session::{Draft, email, waiting};
 
 /// What was masked in an event.
 #[derive(Clone, Redacted, Default, PartialEq, Eq)]
@@ -35,7 +35,8 @@ pub(crate) fn apply<'a>(request: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActR
     if masks.is_empty() {
         return (Cow::Borrowed(request), MaskReport::default());
     }
-    let (mut masked, mut masker) = (request.clone(), Masker { masks, report: MaskReport::default() });
+    let mut masked = request.clone();
+    let mut masker = Masker { masks, report: MaskReport::default() };
     masked.act.texts_mut(|field, text| masker.visit(field, text));
     (Cow::Owned(masked), masker.report)
 }
@@ -98,7 +99,7 @@ impl Masker<'_> {
     fn map(&mut self, map: &mut BTreeMap<String, String>, of: impl Fn(&str) -> (TextField, usize)) {
         let mut keys = Keys::default();
         for (mut key, mut value) in std::mem::take(map) {
-            if email::is_link(&key, &value) {
+            if email::is_link(&key, &value) || waiting::returned_wait(&key, &value).is_some() {
                 map.insert(key, value);
                 continue;
             }

@@ -95,16 +95,19 @@ pub struct Head {
     #[store(70)]
     #[show]
     pub channel: Option<String>,
-    /// Set if it has an email topic or was forwarded.
+    /// Set if it has an email topic, or was forwarded or merged.
     #[store(150, level = 5)]
     pub email: Option<Box<EmailLinks>>,
     /// Its entry in the list "Needs follow-up", also after it is resolved.
     #[store(100)]
     pub follow_up: Option<Box<FollowUp>>,
-    /// Set while it is in the inbox.
+    /// Set while it is in the inbox, or [with the bot](Self::is_with_bot), and is not being completed.
     #[store(130)]
     #[show]
     pub inbox: Option<Box<Inbox>>,
+    /// Since when its customer waits, while it is in the inbox or parked. Stored from level 6 on.
+    #[store(160, level = 6)]
+    pub waiting_since: Option<Time>,
     /// The mentions that their agents have not seen.
     #[store(131)]
     #[show]
@@ -134,6 +137,25 @@ impl Head {
         self.email.as_ref()?.forwarded_from
     }
 
+    /// The conversation into which it was merged.
+    #[must_use]
+    pub fn merged_into(&self) -> Option<SessionId> {
+        self.email.as_ref()?.merged_into
+    }
+
+    /// Whether it is listed in the inbox while its flow runs. Entering the inbox pauses the flow.
+    #[must_use]
+    pub fn is_with_bot(&self) -> bool {
+        self.inbox.is_some() && !self.parking.as_deref().is_some_and(Parking::is_paused)
+    }
+
+    /// Whether staff would see a wait that it takes over: it is open, and not parked outside the inbox.
+    #[doc(hidden)]
+    pub fn can_show_wait(&self) -> bool {
+        let is_parked = self.parking.as_deref().is_some_and(Parking::is_paused);
+        self.ended.is_none() && !self.erased && (self.inbox.is_some() || !is_parked)
+    }
+
     /// What the next conversation of its thread inherits.
     #[must_use]
     pub fn continuation(&self) -> Reopened {
@@ -144,6 +166,15 @@ impl Head {
         }
     }
 
+    /// Since when its customer waits in the inbox, a workbin or the follow-ups. The inbox's own wait adds a form's
+    /// question, and is all that a head has below level 6.
+    #[must_use]
+    pub fn listed_wait(&self) -> Option<Time> {
+        let in_inbox = self.inbox.as_ref().and_then(|inbox| inbox.wait).filter(|wait| wait.is_customers);
+        let follow_up = self.open_follow_up().map(|entry| entry.since);
+        [self.waiting_since, in_inbox.map(|wait| wait.since), follow_up].into_iter().flatten().min()
+    }
+
     /// Its entry, if it is listed as needing a follow-up.
     #[must_use]
     pub fn open_follow_up(&self) -> Option<&FollowUp> {
@@ -152,6 +183,13 @@ impl Head {
 }
 
 impl Session {
+    /// See [`Head::waiting_since`].
+    #[must_use]
+    pub fn head_wait(&self) -> Option<Time> {
+        let is_listed = self.listing().is_some() || self.paused().is_some();
+        is_listed.then(|| self.folded_wait())?.map(|wait| wait.since)
+    }
+
     /// The record's head.
     #[must_use]
     pub fn head(&self) -> Head {
@@ -188,7 +226,8 @@ impl Session {
             missed_deadlines: self.deadlines.missed,
             channel: self.channel().map(|channel| channel.name.clone()),
             follow_up: self.follow_up.entry.clone(),
-            inbox: self.inbox().cloned().map(Box::new),
+            inbox: self.listing().filter(|_| self.completion().is_none()).cloned().map(Box::new),
+            waiting_since: self.head_wait(),
             mentions: self.inbox.mentions.clone(),
             excerpt: self.head_excerpt(),
             erased: false,

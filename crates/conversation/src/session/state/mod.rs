@@ -133,6 +133,9 @@ pub struct Session {
     #[store(140, default)]
     #[show]
     pub(crate) waits: Waits,
+    #[store(160, level = 6)]
+    #[show]
+    pub(crate) corrections: Option<Box<center::corrections::CorrectionState>>,
 }
 
 /// The idle times of one chat, in milliseconds.
@@ -172,6 +175,11 @@ pub(crate) struct Past {
     /// The last event that a customer who left may read; `None` if the customer stayed until the chat closed.
     #[store(6)]
     pub(crate) until: Option<Seq>,
+    /// The highest read receipt since it left.
+    #[store(7, default)]
+    pub(crate) late_read: Seq,
+    #[store(8, default)]
+    pub(crate) late_receipts: u32,
 }
 
 /// When and why the chat closed.
@@ -249,6 +257,7 @@ impl Session {
             inbox: center::inbox::InboxState::default(),
             excerpt: None,
             waits: Waits::default(),
+            corrections: None,
         }
     }
 

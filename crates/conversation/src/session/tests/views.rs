@@ -32,7 +32,7 @@ fn a_coach_is_seen_by_staff_only() {
     sees(&play, "eve", staff);
     sees(&play, "sam", staff);
     assert_eq!(
-        play.said,
+        play.output,
         "0:13 refused: this role may not do that\n0:15 refused: there is no such party in this session\n"
     );
 }
@@ -61,7 +61,7 @@ fn a_silent_supervisor_is_seen_by_supervisors_only() {
          0:40 - back 3 [Supervisors]
          0:41 3 left 3 Own [Supervisors]",
     );
-    assert_eq!(play.said, "0:13 refused: there is no such party in this session\n");
+    assert_eq!(play.output, "0:13 refused: there is no such party in this session\n");
 }
 
 #[test]
@@ -137,7 +137,7 @@ fn an_agent_may_read_only_while_the_offer_is_open() {
 }
 
 #[test]
-fn previews_are_for_staff_and_typing_is_for_the_others() {
+fn only_staff_see_previews_and_only_others_see_typing() {
     let play = Play::at(Start::Served);
     let typing = Ephemeral {
         party: PartyId(1),

@@ -113,7 +113,8 @@ pub struct ProblemJson<'a> {
 
 impl<'a> From<&'a Problem> for ProblemJson<'a> {
     fn from(problem: &'a Problem) -> Self {
-        let (spec, (line, column)) = (problem.code.spec(), problem.position.unzip());
+        let spec = problem.code.spec();
+        let (line, column) = problem.position.unzip();
         Self {
             r#type: format!("/problems/{}", spec.code),
             title: spec.title,
@@ -223,6 +224,7 @@ impl From<Refusal> for Problem {
             Refusal::NotAsync => Code::NotAsync,
             Refusal::UnreadMessages => Code::UnreadMessages,
             Refusal::AlreadyAnswered => Code::AlreadyAnswered,
+            Refusal::AlreadyClosed => Code::AlreadyClosed,
             Refusal::SessionOpen => Code::SessionOpen,
             Refusal::ReopenExpired => Code::ReopenExpired,
             Refusal::NoTag => Code::NoTag,

@@ -92,7 +92,8 @@ fn texts(conversation: &Conversation) -> Vec<&str> {
 
 /// Each assignment's agent and seconds.
 fn assignments(conversation: &Conversation) -> Vec<(&str, u64)> {
-    let (mut all, mut since) = (Vec::new(), conversation.events[0].at);
+    let mut all = Vec::new();
+    let mut since = conversation.events[0].at;
     for event in &conversation.events {
         match &event.what {
             EventKind::Assigned { .. } => since = event.at,
@@ -119,7 +120,8 @@ fn fields_become_contact_attributes_and_staff_userdata() {
         "messages": [customer(9, "Hi"), customer(0, "Earlier"), customer(10, " "), agent(20, 3, "Hello")],
     });
     let (conversations, report) = convert(&chat);
-    let (init, events) = (init(&conversations[0]), &conversations[0].events);
+    let init = init(&conversations[0]);
+    let events = &conversations[0].events;
     assert_eq!(init.service, "sales");
     assert_eq!(json!(init.contact), json!({"name": "Kim", "email": "kim@example.com", "customer": "4711"}));
     let data = json!({
@@ -195,6 +197,20 @@ fn long_texts_are_split_between_numbers_and_a_cut_is_reported() {
     assert_eq!((texts[..2].concat(), texts[1]), (text, " 4111 1111 1111 1111 end"));
     assert!(texts.iter().all(|text| text.len() <= limits::TEXT_BYTES));
     assert_eq!(report.cut_texts, 1);
+}
+
+#[test]
+fn an_image_that_is_not_among_the_files_appears_as_deleted() {
+    let html = "<img src='listed?a&amp;b'><img src='other'><img src='e' alt='👍'><img src='pixel' width='1'>";
+    let listed = json!({"at": START, "from": "customer", "html": html, "files": [{"name": "a.png", "url": "listed?a&b"}]});
+    let alone = json!({"at": START, "from": "customer", "html": "<img src='data:image/png;base64,AA=='>"});
+    let (parts, report) = convert(&json!({"id": 1, "messages": [listed, alone]}));
+    let names = parts[0].events.iter().filter_map(|event| match &event.what {
+        EventKind::Notice(Notice::File { name, .. }) => Some(name.as_str()),
+        _ => None,
+    });
+    assert_eq!(names.collect::<Vec<_>>(), ["a.png", "image", "image"]);
+    assert_eq!(report.summary.dropped, [(Dropped::FileContent, 3)].into());
 }
 
 #[test]

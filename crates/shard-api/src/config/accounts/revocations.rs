@@ -109,7 +109,8 @@ pub async fn put(
     let revision = Cell::single(REVISION);
     let old = revision.read(rows).await.map_err(unreadable)?;
     let next = old.as_ref().map_or(0, |bytes| number(bytes)) + 1;
-    // Losing is as good as winning: the revision has changed after the entry was stored, so every node reloads.
+    // A lost race needs no retry: the revision has still changed after the entry was stored, so every node
+    // reloads.
     revision.swap(rows, old, next.to_be_bytes().to_vec()).await.map(drop)
 }
 
@@ -186,7 +187,8 @@ mod tests {
 
     #[test]
     fn a_writer_whose_clock_is_ahead_revives_no_token() {
-        let (access, ann) = (Access::default(), AgentId("ann".into()));
+        let access = Access::default();
+        let ann = AgentId("ann".into());
         let entries = vec![entry("ann", 5), entry("ann", 9)];
         access.add(merge(entries, entry("ben", 100 * GRACE), Time(99 * GRACE)));
         assert_eq!(["d5", "d9"].map(|device| access.cutoff(&ann, device)), [Some(Time(9)); 2]);

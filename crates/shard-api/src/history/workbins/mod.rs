@@ -1,6 +1,7 @@
 //! Workbins and follow-up lists: the rows that a head needs, and pages of the conversations whose heads agree
 //! with their rows. Desks poll these lists, so the callers on a node share first pages and counts.
 
+mod backlog;
 mod copy;
 mod hints;
 mod unit_lists;
@@ -23,6 +24,7 @@ use holdfast_store::store::rows::{Mutation, ReadError, Rows};
 
 use super::list_rows::{DAYS_LEVEL, Key, List, Listed, PartitionCache, Wanted, delete_outdated, first};
 use super::recent_reads::RecentReads;
+use crate::api::backlog::UnitBacklog;
 use crate::api::parking::{FOLLOW_UPS_COUNTED, ListCounts, Paging, Selection, UnitList};
 use crate::api::{RecordPage, RequestError};
 
@@ -131,6 +133,10 @@ pub struct SharedLists {
     /// By list, and whether it is unused.
     unit_counts: RecentReads<(List, bool), Arc<ListCounts>>,
     latest_unit_counts: Mutex<BTreeMap<List, Arc<ListCounts>>>,
+    /// By unit.
+    backlogs: RecentReads<String, Arc<UnitBacklog>>,
+    /// The number of heads that each unit's latest backlog took.
+    backlog_heads: Mutex<BTreeMap<String, u64>>,
     partitions: PartitionCache,
     /// Whether the workbins are known to have been copied.
     is_copied: AtomicBool,
@@ -176,7 +182,8 @@ impl ListReader {
         paging: &Paging,
     ) -> Result<RecordPage, RequestError> {
         let (mut after, limit) = bounds(paging)?;
-        let (mut page, mut examined) = (RecordPage::default(), 0);
+        let mut page = RecordPage::default();
+        let mut examined = 0;
         loop {
             // One more than fits tells whether another page follows.
             let wanted = limit - page.heads.len() + 1;
@@ -219,7 +226,7 @@ impl ListReader {
             lists.iter().map(|list| self.keys(list, self.resume(list, after), limit + 1)).collect();
         let listed = try_join_all(reads).await.map_err(|_| RequestError::Unknown)?;
         let listed = lists.iter().cloned().zip(listed).collect();
-        self.merge(listed, units, (limit, None)).await.map_err(|_| RequestError::Unknown)
+        self.merge(listed, units, limit, None).await.map_err(|_| RequestError::Unknown)
     }
 
     /// The page of the first `limit` keys, up to where a read `stopped`.
@@ -227,7 +234,8 @@ impl ListReader {
         &self,
         listed: Vec<(List, Vec<Key>)>,
         units: &[String],
-        (limit, stopped): (usize, Option<Key>),
+        limit: usize,
+        stopped: Option<Key>,
     ) -> Result<RecordPage, ReadError> {
         let merged = first(listed.iter().flat_map(|(_, keys)| keys).copied().collect(), limit + 1);
         let last = (merged.len() > limit).then(|| merged[limit - 1]).into_iter().chain(stopped).min();
@@ -313,7 +321,8 @@ impl ListReader {
 
     /// The rows of a group workbin from before level 4.
     async fn undated_keys(&self, list: &List, from: Key, limit: usize) -> Result<Vec<Key>, ReadError> {
-        let (rows, age) = (&*self.rows, (self.runtime.monotonic(), UNDATED_AGE));
+        let rows = &*self.rows;
+        let age = (self.runtime.monotonic(), UNDATED_AGE);
         let probe = async { Ok(!list.read_undated(rows, self.start(list), 1).await?.is_empty()) };
         if matches!(list, List::Workbin(_)) && self.shared.has_undated.get(list.clone(), age, probe).await? {
             return list.read_undated(rows, from, limit).await;
@@ -324,7 +333,8 @@ impl ListReader {
     async fn verify(&self, list: &List, keys: Vec<Key>) -> Result<Found, ReadError> {
         let reads: Vec<_> = keys.iter().map(|key| self.heads.stored_head_and_link(key.session)).collect();
         let stored: Vec<_> = stream::iter(reads).buffered(CONCURRENT_HEADS).try_collect().await?;
-        let (mut found, mut deletes) = (Vec::new(), Vec::new());
+        let mut found = Vec::new();
+        let mut deletes = Vec::new();
         for (key, (head, _)) in keys.into_iter().zip(stored) {
             let current = head.as_ref().map(|head| keys_in(list, head)).unwrap_or_default();
             // A head that is older than the row may still be on its way.

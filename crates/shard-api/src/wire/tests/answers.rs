@@ -163,6 +163,7 @@ fn a_head() -> Head {
         tags: Vec::new(),
         missed_deadlines: 0,
         inbox: None,
+        waiting_since: None,
         mentions: Vec::new(),
         excerpt: None,
         undelivered: Vec::new(),
@@ -198,7 +199,8 @@ fn a_summary() -> Summary {
         audience: Audience::Staff,
         holder: None,
     };
-    let (data, files) = (BTreeMap::new(), FilesSent::default());
+    let data = BTreeMap::new();
+    let files = FilesSent::default();
     Summary {
         head: a_head(),
         parties: vec![party],

@@ -114,7 +114,8 @@ fn every_variant_has_a_sample() {
 fn a_delivery_round_trips() {
     for delivery in deliveries() {
         // `Delivery` has no `PartialEq`, and its `Debug` output omits text, so compare the encodings too.
-        let (printed, encoded) = (format!("{delivery:?}"), Down::from(delivery).encode());
+        let printed = format!("{delivery:?}");
+        let encoded = Down::from(delivery).encode();
         let after = Down::decode(&encoded).unwrap().into_delivery(SESSION).unwrap().expect("a delivery");
         assert_eq!(format!("{after:?}"), printed);
         assert_eq!(Down::from(after).encode(), encoded);
@@ -122,13 +123,13 @@ fn a_delivery_round_trips() {
 }
 
 #[test]
-fn the_answer_to_an_opening_is_no_delivery() {
+fn the_response_to_an_opening_is_not_a_delivery() {
     assert!(Down::Attached(Seq(1)).into_delivery(SESSION).unwrap().is_none());
     assert!(Down::Refused(PeerError::Stale { seq: Seq(1) }).into_delivery(SESSION).unwrap().is_none());
 }
 
 #[test]
-fn a_damaged_event_is_an_error_and_no_delivery() {
+fn a_damaged_event_is_an_error_and_is_not_delivered() {
     let Down::Event(body) = Down::event(&an_event()) else { panic!("an event") };
     let cut = Down::decode(&Down::Event(body.slice(..body.len() - 1)).encode()).unwrap();
     assert!(cut.into_delivery(SESSION).is_err());

@@ -11,6 +11,7 @@ use holdfast_shard_api::api::{Principal, RequestError, Summary};
 use holdfast_store::store::addresses::{AddressRows, AutomaticEmail, StoredFlags};
 
 use super::Inbox;
+use super::parent::Parent;
 use super::thread::Submission;
 
 pub(super) const UNMATCHED: Acknowledged = Acknowledged::Dropped(DropReason::Unmatched);
@@ -22,8 +23,9 @@ impl Inbox {
         &self,
         rows: &[AddressRows],
         message: &mut Submission,
+        parents: &[Parent],
     ) -> Result<Option<Acknowledged>, RequestError> {
-        if let Some(acknowledged) = self.join_parent(message).await? {
+        if let Some(acknowledged) = self.join_parent(message, parents).await? {
             return Ok(Some(acknowledged));
         }
         let web = message.event.facts.remove(email::WEB_SESSION).and_then(|id| SessionId::parse(&id));
@@ -36,8 +38,8 @@ impl Inbox {
             if acknowledged != UNMATCHED {
                 return Ok(Some(acknowledged));
             }
-            let (center, service) =
-                (self.node.centers.current(), self.service_and_unit(&message.event.address).0);
+            let center = self.node.centers.current();
+            let service = self.service_and_unit(&message.event.address).0;
             if center.services.get(&service).is_some_and(|service| center.features(service).inbox) {
                 let agent = self.summary_of(session).await?.and_then(|summary| summary.head.last_agent);
                 message.event.facts.extend(agent.map(|agent| (email::PREVIOUS_AGENT.to_owned(), agent.0)));

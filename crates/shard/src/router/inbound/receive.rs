@@ -3,6 +3,7 @@
 
 use holdfast_base::types::Time;
 use holdfast_conversation::contact::{Change, ChangeRequest, ContactRequest, Policy};
+use holdfast_conversation::session::email;
 use holdfast_conversation::session::event::ChannelEventKind;
 use holdfast_shard_api::api::RequestError;
 use holdfast_shard_api::api::messaging::inbound::{
@@ -12,6 +13,8 @@ use holdfast_shard_api::api::request::Request;
 use holdfast_store::store::addresses::{AddressRows, Latest, event_id};
 
 use super::consent::{self, Signal};
+use super::email::UNMATCHED;
+use super::parent::Parent;
 use super::thread::Submission;
 use super::{ADDRESSES_MAX, Inbox};
 
@@ -41,7 +44,8 @@ impl Inbox {
         let rows = self.read(&[&event.addresses[..], previous].concat()).await?;
         let flags = AddressFlags::of(&rows, self.node.runtime.now());
         let customer = Customer { addresses: event.addresses.clone(), rows, flags };
-        let (consent, is_blockable) = (self.consent_of(&event.kind), is_blockable(&event.kind));
+        let consent = self.consent_of(&event.kind);
+        let is_blockable = is_blockable(&event.kind);
         let mut submission = self.submission(event);
         submission.event.opted_out = customer.flags.opted_out;
         submission.event.consent_at = consent::last_consent(&customer.rows);
@@ -93,14 +97,41 @@ impl Inbox {
 
     async fn receive_message(
         &self,
-        mut customer: Customer,
+        customer: Customer,
         mut message: Submission,
     ) -> Result<Acknowledged, RequestError> {
-        if let Some(acknowledged) = self.divert_email(&customer.rows, &mut message).await? {
+        let parents = self.parents(&mut message).await?;
+        let answered = parents.first().filter(|_| !message.event.facts.contains_key(email::NO_CUSTOMER));
+        let Some((forward, source)) = answered.and_then(|parent| Some((parent, parent.source?))) else {
+            return self.store_message(customer, message, &parents).await;
+        };
+        let id = message.id.clone();
+        let is_automatic = message.event.is_automatic_reply();
+        let mut acknowledged = Box::pin(self.store_in_forward(forward, &message)).await?;
+        if acknowledged == UNMATCHED {
+            acknowledged = self.store_message(customer, message, &parents).await?;
+        }
+        if let Acknowledged::Stored(Some(session)) | Acknowledged::Duplicate(session) = acknowledged
+            && !is_automatic
+        {
+            self.report_answer(source, session, &id).await?;
+        }
+        Ok(acknowledged)
+    }
+
+    async fn store_message(
+        &self,
+        mut customer: Customer,
+        mut message: Submission,
+        parents: &[Parent],
+    ) -> Result<Acknowledged, RequestError> {
+        if let Some(acknowledged) = self.divert_email(&customer.rows, &mut message, parents).await? {
             return Ok(acknowledged);
         }
         let email_id = self.citable_id(&message);
-        let (id, at, sent_at) = (message.id.clone(), self.time_of(&message), message.event.sent_at);
+        let id = message.id.clone();
+        let at = self.time_of(&message);
+        let sent_at = message.event.sent_at;
         // Except on SMS, a customer who writes again wants replies.
         let opts_in = customer.flags.opted_out
             && !self.kind.is_sms()
@@ -175,7 +206,8 @@ impl Inbox {
         let known = customer.rows.iter().filter(|rows| rows.latest.is_some());
         let mut addresses: Vec<String> = known.map(|rows| rows.address.key().to_owned()).collect();
         addresses.extend_from_slice(&customer.addresses);
-        let (center, mut identifiers) = (self.node.centers.current(), Vec::new());
+        let center = self.node.centers.current();
+        let mut identifiers = Vec::new();
         Policy::new(&center, Some(&self.service)).add_addresses(&mut identifiers, &self.channel, &addresses);
         if identifiers.is_empty() {
             return Ok(());

@@ -14,7 +14,7 @@ use holdfast_shard_api::api::outbound::{Answer, OutboundPort, Request};
 use holdfast_store::store::rows::Pending;
 use parking_lot::Mutex;
 
-use super::super::life::{accepted, auditor, center, customer, session};
+use super::super::harness::{accepted, auditor, center, customer, session};
 use super::{Fleet, Member, Node, fleet_with, node, play};
 
 /// The numbers of killed owners and of conversations.
@@ -205,8 +205,8 @@ fn verify(events: &[Arc<Event>]) {
         });
         text.collect()
     };
-    let (asked, answered) =
-        (message(|text| !text.starts_with("re: ")), message(|text| text.starts_with("re: ")));
+    let asked = message(|text| !text.starts_with("re: "));
+    let answered = message(|text| text.starts_with("re: "));
     assert_eq!(asked[..answered.len()], answered, "each once, in order");
     assert!(answered.len() == MESSAGES || is_handed_over(events), "answered or handed over");
     let tickets = events.iter().filter(
@@ -256,9 +256,9 @@ fn count_received_calls(mock: &Mock, id: SessionId, events: &[Arc<Event>]) -> us
 async fn answered_twice(mock: &Mock, entry_node: &Node) {
     let again = mock.again.lock().clone();
     for (number, (id, party, seq)) in again.into_iter().enumerate() {
-        let before = entry_node.all(id).await.expect("it can be read").len();
+        let before = entry_node.all(id).await.expect("the read should succeed").len();
         let act = Act::Turn { party, seq, acts: vec![BotAct::Say("again".into())], done: None };
         accepted(&entry_node.ask(&auditor(), id, (&format!("again{number}"), None, act)).await);
-        assert_eq!(entry_node.all(id).await.expect("it can be read").len(), before);
+        assert_eq!(entry_node.all(id).await.expect("the read should succeed").len(), before);
     }
 }

@@ -11,7 +11,7 @@ use holdfast_conversation::session::input::{Act, ActRequest};
 use holdfast_shard_api::api::place::{shard_of_agent, shard_of_session};
 use holdfast_shard_api::api::{Delivery, Mailbox};
 
-use super::super::life::{Node, accepted, customer, session};
+use super::super::harness::{Node, accepted, customer, session};
 use super::fleet::SHARDS;
 use super::{fleet, node, play};
 
@@ -69,7 +69,8 @@ fn a_send_does_not_wait_for_the_same_connections_subscriptions() {
             store_link.until_held(asked).await;
             store_link.hold_openings(false);
         };
-        // The traffic ends with the hold, or it would throttle recovery until the followers time out.
+        // The traffic stops when the hold is released. Otherwise it would throttle recovery until the
+        // followers time out.
         let (attached, ()) = join(following, with_traffic(&owner, own, sending)).await;
         assert!(attached.iter().all(Result::is_ok), "every subscriber attaches: {attached:?}");
         loop {
@@ -191,7 +192,8 @@ fn reconnecting_desks_do_not_read_their_journals_ahead_of_a_sender() {
             let agents =
                 agents.filter(|agent| shard_of_agent(agent, SHARDS) == shard_of_session(asked, SHARDS));
             let summaries = join_all(agents.take(30).map(|agent| members[0].router.agent(agent)));
-            let (owner, who) = (node(&members[0], &store), customer());
+            let owner = node(&members[0], &store);
+            let who = customer();
             let opening = async {
                 store_link.until_held(asked).await;
                 members[0].pass(50).await;

@@ -2,8 +2,8 @@
 //! written when their content changes. This never delays messages, and no decision depends on it.
 
 use futures_util::future::OptionFuture;
-use holdfast_base::types::{JournalId, Seq, WorkbinEntry};
-use holdfast_conversation::session::event::INBOX_LEVEL;
+use holdfast_base::types::{JournalId, Seq, Time, WorkbinEntry};
+use holdfast_conversation::session::event::{INBOX_LEVEL, WAITING_LEVEL};
 use holdfast_conversation::session::{Head, Session, Undelivered};
 use holdfast_shard_api::history::list_rows::DAYS_LEVEL;
 use holdfast_shard_api::history::records::{index_names, month, undelivered_rows};
@@ -34,6 +34,8 @@ pub struct Projection {
     entry: Option<Box<WorkbinEntry>>,
     /// The same for the rows in the lists of its agents and its unit.
     hints: Box<[Hint]>,
+    /// The customer's wait in the head that was last written or adopted.
+    wait: Option<Time>,
     /// The hashed names of the record lists to which this owner has sent an entry. Entries never change.
     lists: Vec<u64>,
     /// How many of those, from the first, are known to be stored. They are not written again.
@@ -51,11 +53,11 @@ impl Projection {
         let confirmed = adopted.rows.iter().rev().find(vouches).map(|(_, _, row)| row.last_final);
         let entry = workbin_entry(journal).map(Box::new);
         let hints = journal.session().map(|session| Hint::of(&session.head())).unwrap_or_default().into();
+        let known =
+            Self { entry, hints, wait: journal.session().and_then(Session::head_wait), ..Self::default() };
         match confirmed.filter(|upto| journal.recent_covers(*upto)) {
-            Some(upto) => {
-                Self { upto, is_due: false, written: upto, is_stored: true, entry, hints, ..Self::default() }
-            }
-            None => Self { upto: journal.checkpoint, is_due: true, entry, hints, ..Self::default() },
+            Some(upto) => Self { upto, is_due: false, written: upto, is_stored: true, ..known },
+            None => Self { upto: journal.checkpoint, is_due: true, ..known },
         }
     }
 
@@ -99,8 +101,10 @@ impl Worker {
     pub(crate) fn head_rows(&mut self, journal: &mut OpenJournal) -> Vec<Mutation> {
         let Some(head) = journal.session().map(Session::head) else { return Vec::new() };
         let lists = journal.projection.unstored(self.list_names(&head), journal.window.published());
-        let (id, stamp) = (head.id, self.head_stamp(&head));
+        let id = head.id;
+        let stamp = self.head_stamp(&head);
         let hints = Hint::of(&head);
+        journal.projection.wait = head.waiting_since;
         let mut rows = self.stamped_rows(head, &lists, stamp, &[]);
         // Adopted rows may be newer than the previous owner's last write.
         let are_stored = journal.projection.is_stored && journal.projection.stored_lists > 0;
@@ -116,14 +120,16 @@ impl Worker {
 
     /// A record's head and index rows.
     pub(super) fn record_rows(&self, head: Head) -> Vec<Mutation> {
-        let (lists, stamp) = (self.list_names(&head), self.head_stamp(&head));
+        let lists = self.list_names(&head);
+        let stamp = self.head_stamp(&head);
         let hints = self.hint_rows((&[], false), &Hint::of(&head));
         [self.stamped_rows(head, &lists, stamp, &[]), hints].concat()
     }
 
     /// The same after an amendment of the record.
     pub(super) fn amended_rows(&mut self, before: &Head, after: Head) -> Vec<Mutation> {
-        let (lists, stamp) = (self.list_names(&after), self.stamps.draw_high());
+        let lists = self.list_names(&after);
+        let stamp = self.stamps.draw_high();
         let hints = self.hint_rows((&Hint::of(before), true), &Hint::of(&after));
         [self.stamped_rows(after, &lists, stamp, &before.undelivered), hints].concat()
     }
@@ -154,6 +160,7 @@ impl Worker {
     ) -> Vec<Mutation> {
         let id = JournalId::Session(head.id);
         head.last_agent.take_if(|_| self.center.level < holdfast_conversation::contact::LEVEL);
+        head.waiting_since.take_if(|_| self.center.level < WAITING_LEVEL);
         let mut rows = vec![record::put_head(&id, encode_head(&head), stamp)];
         let month = month(head.started);
         let level = self.shared.centers.current().level;
@@ -181,7 +188,10 @@ impl Worker {
         if published != journal.window.last() || upto == published || journal.stage.is_leaving() {
             return;
         }
-        journal.session().into_iter().for_each(|session| self.resolve_earlier(session, upto));
+        if let Some(session) = journal.session() {
+            self.resolve_earlier(session, upto);
+            self.pass_on_wait(session, upto);
+        }
         if !is_due && !has_changed(journal) {
             journal.projection.upto = published;
             return;
@@ -191,8 +201,10 @@ impl Worker {
         if mutations.is_empty() {
             return;
         }
-        let (rows, key) = (self.shared.rows.clone(), journal.key());
-        let (writer, first_month) = (self.writes.begin(&journal.id), self.shared.first_month.clone());
+        let rows = self.shared.rows.clone();
+        let key = journal.key();
+        let writer = self.writes.begin(&journal.id);
+        let first_month = self.shared.first_month.clone();
         self.wait(async move {
             let _held = (writer, permit.await);
             // A lost write is repeated at the next change, by the next owner, or when the session goes
@@ -233,6 +245,9 @@ impl OpenJournal {
 /// Whether more than the last activity has changed since the head was written.
 fn has_changed(journal: &OpenJournal) -> bool {
     if workbin_entry(journal).as_ref() != journal.projection.entry.as_deref() {
+        return true;
+    }
+    if journal.session().and_then(Session::head_wait) != journal.projection.wait {
         return true;
     }
     let since = journal.projection.upto;

@@ -129,7 +129,9 @@ impl Worker {
         journal.window.unlisted();
         let places = self.listing.remove_all(&journal.id);
         let deletes = self.unlists(&journal.id, places);
-        let (key, rows, runtime) = (journal.key(), self.shared.rows.clone(), self.shared.runtime.clone());
+        let key = journal.key();
+        let rows = self.shared.rows.clone();
+        let runtime = self.shared.runtime.clone();
         // Until they are deleted it is unknown whether the journal is listed, so inputs wait.
         self.wait(async move {
             archive::store(&*rows, &*runtime, deletes).await;
@@ -148,7 +150,7 @@ impl Worker {
             self.shared.overviews.sleeps((self.shard, self.epoch), *session);
         }
         let held = std::mem::take(&mut journal.held);
-        // Uncount it before it is opened again.
+        // Dropping the journal updates the count of open journals before it is opened again.
         drop(journal);
         for input in held {
             self.deliver(journals, key.clone(), input);

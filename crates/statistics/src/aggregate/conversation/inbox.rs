@@ -71,13 +71,15 @@ impl Tracker<'_> {
         }
         // Only this event has a wait's deadline, and the reason for its end.
         let changed = if let EventKind::InboxChanged(changed) = &event.what { Some(changed) } else { None };
+        let changed = changed.filter(|changed| changed.has_entered());
         let next =
             changed.map_or(state.and(self.inbox.current), |it| it.wait.filter(|wait| wait.is_customers));
         if let Some(next) = next.filter(|next| self.inbox.current.is_none_or(|it| next.since < it.since)) {
             self.inbox.start(next.since, changed.map(|changed| changed.why), self.now);
         }
         let Some(wait) = std::mem::replace(&mut self.inbox.current, next) else { return };
-        let (inbox, now) = (&mut self.inbox, self.now);
+        let inbox = &mut self.inbox;
+        let now = self.now;
         let cell = Cell { queue: self.queue, agent: inbox.agent, bot: None };
         // A late wait counts at once, or else never answering would improve the share.
         if !inbox.is_late && matches!(event.what, EventKind::ReplyDeadlineMissed(_)) {

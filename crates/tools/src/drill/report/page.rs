@@ -38,7 +38,9 @@ pub fn page(report: &Report, history: &History) -> String {
         // Writing to a String does not fail.
         let _ = writeln!(page, "<tr><th>{label}<td>{}", escape(&fact));
     }
-    page.push_str("</table>\n");
+    let untested: Vec<_> = prose::untested(report).iter().map(|line| escape(line)).collect();
+    let _ =
+        writeln!(page, "</table>\n<h2>What was not tested</h2>\n<ul><li>{}</ul>", untested.join("\n<li>"));
     for scenario in &report.scenarios {
         let lines: Vec<_> = prose::scenario(report, *scenario).iter().map(|line| escape(line)).collect();
         let _ =
@@ -66,7 +68,8 @@ fn rounds(page: &mut String, report: &Report) {
          requests<th>recovery ms<th>failover phases on the slowest node, ms\n",
     );
     for measured in &report.rounds {
-        let (round, [baseline, affected, others]) = (&measured.round, measured.pauses());
+        let round = &measured.round;
+        let [baseline, affected, others] = measured.pauses();
         let steps: Vec<String> = round.steps.iter().map(|(step, ms)| format!("{step} {ms:.0}")).collect();
         let _ = writeln!(
             page,

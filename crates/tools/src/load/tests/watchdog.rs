@@ -64,7 +64,7 @@ fn a_slow_store_causes_only_pings_and_does_not_lengthen_the_delay() {
 }
 
 #[test]
-fn a_node_that_accepts_connections_but_never_responds_is_tried_ever_more_rarely() {
+fn a_node_that_accepts_connections_but_never_responds_is_retried_with_backoff() {
     let (mut watchdog, mut moves) = (Watchdog::new(0.0), vec![0]);
     for _ in 0..7 {
         let now = moves[moves.len() - 1] * MS;
@@ -100,7 +100,8 @@ fn the_delay_has_a_ceiling() {
 
 #[test]
 fn a_flapping_connection_stays_within_the_budget() {
-    let (mut watchdog, mut seconds) = (Watchdog::new(0.0), 0);
+    let mut watchdog = Watchdog::new(0.0);
+    let mut seconds = 0;
     for at in (0..60).map(|n| n * 1_000) {
         seconds +=
             round_trip(&mut watchdog, at, 700).iter().filter(|(_, action)| *action == OpenSecond).count();

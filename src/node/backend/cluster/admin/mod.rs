@@ -25,6 +25,8 @@ use crate::node::ops::cluster::{Act, ClusterAdmin, Report, Store, Unable};
 const TIMEOUT: Duration = Duration::from_millis(limits::OPERATE_WITHIN);
 /// The longest wait for the test read.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(2);
+/// What to do while Cassandra is unavailable.
+const RUNBOOK: &str = "docs/runbook/alerts.md#holdfaststoreaway";
 
 /// Implements [`ClusterAdmin`] for a member of the Raft cluster.
 #[derive(Clone)]
@@ -65,14 +67,18 @@ impl ClusterAdmin for RaftAdmin {
             let mut store = admin.store();
             match read {
                 Ok(row) => store.replication = row.and_then(|row| row.replication),
-                Err(error) => store.error = Some(format!("a test read of Cassandra failed ({error})")),
+                Err(error) => {
+                    tracing::debug!(error, "a test read of Cassandra failed");
+                    store.error = Some(format!("a test read of Cassandra failed (see {RUNBOOK})"));
+                }
             }
             Report { store: Some(store), ..admin.report() }
         })
     }
 
     fn act(&self, act: Act, node: &str) -> Wait<Result<bool, Unable>> {
-        let (admin, node) = (self.clone(), NodeName::from(node));
+        let admin = self.clone();
+        let node = NodeName::from(node);
         Box::pin(async move {
             let map = admin.cluster.map().map.clone();
             match act {
@@ -88,7 +94,7 @@ impl ClusterAdmin for RaftAdmin {
 impl RaftAdmin {
     fn store(&self) -> Store {
         let error = self.rows.admits().map(|why| match why {
-            Refused::Busy => "Cassandra is unreachable or overloaded".to_owned(),
+            Refused::Busy => format!("Cassandra is unreachable or overloaded (see {RUNBOOK})"),
             Refused::Full | Refused::Closing => why.to_string(),
         });
         Store { keyspace: self.keyspace.clone(), replication: None, error }
@@ -106,7 +112,8 @@ impl RaftAdmin {
     }
 
     async fn remove(&self, node: &NodeName) -> Result<bool, Unable> {
-        let (map, status) = (self.cluster.map().map.clone(), self.cluster.status());
+        let map = self.cluster.map().map.clone();
+        let status = self.cluster.status();
         let is_member = status.voters.contains(node) || status.learners.contains(node);
         let removal = plan::remove(&map, (self.cluster.name(), node), is_member)?;
         if let Some(incarnation) = removal.fence {

@@ -29,7 +29,8 @@ use crate::providers::Simulator;
 use crate::report::Bound;
 use bot::Bot;
 
-/// Conversations that may be created to find one on each node. With eight nodes, this fails once in 10^10.
+/// The most conversations that are created to get one on each node. With eight nodes, the chance that this is
+/// not enough is 1 in 10^10.
 const ATTEMPTS: usize = 200;
 
 /// A kind of conversation.
@@ -69,7 +70,8 @@ impl Side {
     /// Starts the bot and the provider simulator. A kind of conversation that an older `binary` cannot
     /// configure is skipped.
     pub fn start(simulator: &Path, binary: &Path, folder: &Path) -> anyhow::Result<Self> {
-        let ((key, hash), bot) = (key::generate(binary)?, Bot::start()?);
+        let (key, hash) = key::generate(binary)?;
+        let bot = Bot::start()?;
         let configuration = format!(
             "\n[unit.side]\ntitle = \"Side traffic\"\n\n[queue.side]\nunit = \"side\"\n\n\
              [key.side]\nroles = [\"supervisor\"]\nunits = [\"side\"]\nkey_sha256 = \"{hash}\"\n"
@@ -144,7 +146,8 @@ impl Side {
             let threads: Vec<_> = self.kinds.iter().zip(opened).map(spawn).collect();
             let result = fault();
             clients.is_over.store(true, Relaxed);
-            let (result, mut facts) = (result?, Vec::new());
+            let result = result?;
+            let mut facts = Vec::new();
             for (kind, threads) in threads {
                 let all = Bound::Least(threads.len() as f64);
                 let correct =

@@ -35,7 +35,8 @@ pub(super) fn read(
         row.reject(RowProblem::invalid(None, "", too_many()));
         return Vec::new();
     }
-    let (mut identifiers, mut skipped) = (Vec::new(), Vec::new());
+    let mut identifiers = Vec::new();
+    let mut skipped = Vec::new();
     let mut cells: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (field, kind, typed) in entries {
         let cell = cells.entry(field).or_default();
@@ -123,7 +124,8 @@ pub(super) fn warn_of_shared_numbers(
     }
 }
 
-/// The addresses of people with different names, of whom one has no stronger identifier to keep them apart.
+/// The addresses that rows with different names share, where one of the rows has no stronger identifier to
+/// distinguish it.
 fn shared_addresses(contacts: &[(usize, ContactRow)]) -> HashSet<String> {
     let mut holders = HashMap::new();
     for (_, contact) in contacts {

@@ -142,7 +142,7 @@ impl Session {
         self.served_but(None) || self.line.waiting || self.line.offer.is_some() || self.line.work.is_some()
     }
 
-    /// Whether it waits in a queue that was taken out of the configuration.
+    /// Whether the session waits in a queue that was removed from the configuration.
     pub(super) fn is_queue_removed(&self, rules: &DecisionContext<'_>) -> bool {
         let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none());
         place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))
@@ -250,7 +250,8 @@ impl<'a> DecisionBuilder<'a> {
     /// in the built-in flow.
     fn advance(&mut self) {
         let Some(position) = self.state.flow_position(self.rules) else { return self.start_after_chat(None) };
-        let (flow, is_online) = (position.flow, self.state.phase == Phase::Online);
+        let flow = position.flow;
+        let is_online = self.state.phase == Phase::Online;
         let next = match position.place {
             place if !is_online && !place.is_some_and(|place| flow.is_after(place)) => {
                 return self.start_after_chat(Some(position));
@@ -288,7 +289,8 @@ impl<'a> DecisionBuilder<'a> {
     /// Ends the current step with `result`, and continues at the service's `wake_step`. Returns false if the
     /// active configuration has no such step.
     pub(super) fn enter_wake_step(&mut self, result: &str) -> bool {
-        let (service, flows) = (self.rules.service, &self.rules.center.flows);
+        let service = self.rules.service;
+        let flows = &self.rules.center.flows;
         let Some((name, flow)) = service.flow.as_ref().and_then(|name| flows.get_key_value(name)) else {
             return false;
         };
@@ -304,7 +306,7 @@ impl<'a> DecisionBuilder<'a> {
         true
     }
 
-    /// Enters the first step from `next` on whose condition holds.
+    /// Starting at `next`, enters the first step whose condition holds.
     fn enter_from(&mut self, position: FlowPosition<'a>, next: Option<usize>) {
         match self.first_that_holds(position.flow, next) {
             Some(place) => self.enter_step(position, place),
@@ -315,7 +317,8 @@ impl<'a> DecisionBuilder<'a> {
         }
     }
 
-    /// The first step from `next` on whose condition holds. During the chat, those after it do not count.
+    /// Starting at `next`, finds the first step whose condition holds. While the chat is open, the steps that
+    /// run after the chat are excluded.
     fn first_that_holds(&mut self, flow: &Flow, next: Option<usize>) -> Option<usize> {
         let is_online = self.state.phase == Phase::Online;
         let mut places = (next?..flow.steps.len()).take_while(|place| !is_online || !flow.is_after(*place));

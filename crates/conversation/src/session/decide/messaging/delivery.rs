@@ -15,7 +15,7 @@ use crate::session::{Decision, DecisionContext, NextSend, Phase, Refusal, Sessio
 
 /// Delivery targets of one conversation.
 const TARGETS_MAX: usize = 8;
-/// Of those, webhooks.
+/// The most webhooks among those targets.
 const WEBHOOKS_MAX: usize = 4;
 /// Messages that may wait for the channel. Further ones fail at once.
 const QUEUED_MESSAGES_MAX: usize = 1_000;
@@ -41,7 +41,8 @@ impl Session {
     /// The same for its report that a target no longer exists.
     pub(super) fn drop_target(
         &self,
-        (id, why): (TargetId, TargetRemoval),
+        id: TargetId,
+        why: TargetRemoval,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Decision {
@@ -141,7 +142,8 @@ impl DecisionBuilder<'_> {
         if !creates || !self.rules.has_level(MESSAGING_LEVEL) {
             return;
         }
-        let (center, service) = (self.rules.center, self.state.service());
+        let center = self.rules.center;
+        let service = self.state.service();
         let subscribed = center.subscriptions().filter(|(_, subscription)| subscription.covers(service));
         let targets = subscribed.take(WEBHOOKS_MAX).map(|(name, subscription)| DeliveryTarget {
             events: subscription.events.clone(),

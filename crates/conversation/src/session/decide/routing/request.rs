@@ -29,7 +29,7 @@ impl<'a> TierRules<'a> {
         Self { skills: &queue.skills, relax_every: queue.relax_every, overflow: &queue.overflow }
     }
 
-    /// The tiers in the order in which they open; none if every agent of the queue, and nobody else, will do.
+    /// The tiers, in the order in which they open. Empty if exactly the queue's agents are eligible.
     fn tiers(&self, queue: &str) -> Vec<Tier> {
         if self.skills.is_empty() && self.overflow.is_empty() {
             return Vec::new();
@@ -71,7 +71,8 @@ impl Session {
         queue: &str,
         rules: &DecisionContext<'_>,
     ) -> bool {
-        let (current, default) = (requirements(rules.center, rules.service, queue), Requirements::default());
+        let current = requirements(rules.center, rules.service, queue);
+        let default = Requirements::default();
         let stored = self.line.requirements.as_deref().unwrap_or(&default);
         !rules.has_level(3) || (stored.weight == current.weight && stored.tiers == current.tiers)
     }

@@ -103,7 +103,8 @@ impl Session {
 
     /// The email of the last waiting message.
     pub(crate) fn last_batch(&self) -> Option<Batch> {
-        let (delay, mut last) = (self.email_delay()?, None::<Batch>);
+        let delay = self.email_delay()?;
+        let mut last = None::<Batch>;
         for next in &self.messaging.delivery.outbox.as_ref()?.queue {
             last = last.and_then(|batch| batch.with(next)).or_else(|| Batch::start(next, delay));
         }
@@ -152,6 +153,8 @@ impl Session {
             topic: self.channel().and_then(|origin| origin.topic.clone()),
             forwarded_from: self.channel().and_then(|origin| origin.forwarded_from),
             forwards: self.messaging.forwards.clone(),
+            merged_into: self.merged_into(),
+            merged_from: self.merged_from().to_vec(),
         };
         (links != email::EmailLinks::default()).then(|| Box::new(links))
     }

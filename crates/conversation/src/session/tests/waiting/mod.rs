@@ -1,7 +1,9 @@
 //! Promise P14 from the customer's side: whenever the deliveries have settled, the lists, deadlines and surveys
 //! agree with an oracle that knows only what the customer sent and received, and what staff dismissed.
 
+mod corrections;
 mod examples;
+mod figures;
 mod oracle;
 mod setup;
 mod steps;
@@ -58,6 +60,7 @@ fn histories() -> impl Strategy<Value = Vec<Move>> {
 enum Place {
     FollowUp,
     NeedsReply,
+    WithBot,
     Snoozed,
     LiveChat,
 }
@@ -70,6 +73,7 @@ fn shown(world: &World) -> Vec<(Place, Time)> {
     let on_desk = session.waiting_since(&world.play.service);
     shown.extend(match session.head().inbox {
         _ if session.is_parked() => on_desk.map(|since| (Place::Snoozed, since)),
+        Some(inbox) if session.head().is_with_bot() => inbox.wait.map(|wait| (Place::WithBot, wait.since)),
         // The end of a snooze needs attention although the customer does not wait.
         Some(inbox) if world.has_snoozed && world.oracle.wait().latest.is_none() => {
             inbox.wait.filter(|wait| wait.is_customers).map(|wait| (Place::NeedsReply, wait.since))
@@ -96,9 +100,32 @@ fn check_lists(world: &World) -> Result<(), &'static str> {
     }
 }
 
+/// Whether the team sees what nobody else will answer.
+fn check_team(world: &World) -> Result<(), &'static str> {
+    let (Setup { channel, level, has_inbox, .. }, session) = (world.setup, &world.play.session);
+    let Some(inbox) = session.head().inbox else {
+        let must_be_listed = channel.is_some()
+            && has_inbox
+            && level >= 6
+            && session.has_customer()
+            && session.completion().is_none();
+        return if must_be_listed { Err("a channel conversation is not in the inbox") } else { Ok(()) };
+    };
+    let is_at_work = |agent| world.play.center.is_at_work(agent, "main", world.play.now);
+    if inbox.wait.is_some() && inbox.unattended.is_none() && !inbox.assignee.as_ref().is_some_and(is_at_work)
+    {
+        Err("the team does not see a wait that has no assignee at work")
+    } else if session.assigned().is_some() {
+        Err("an inbox conversation uses capacity")
+    } else {
+        Ok(())
+    }
+}
+
 /// `paused` is how long nothing has happened, if an agent was expected all that time.
 fn check_deadlines(world: &World, paused: u64) -> Result<(), &'static str> {
-    let (session, now) = (&world.play.session, world.play.now);
+    let session = &world.play.session;
+    let now = world.play.now;
     let is_overdue = session.overdue().is_some_and(|kind| kind != DeadlineKind::Idle);
     let Expected { earliest, latest } = world.oracle.silence();
     let must_be_overdue = match session.inbox() {
@@ -134,7 +161,8 @@ fn check_close(world: &World, was_served: bool) -> Result<(), &'static str> {
 
 /// Makes a change, and checks the result.
 fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'static str> {
-    let (session, began) = (&world.play.session, world.play.now);
+    let session = &world.play.session;
+    let began = world.play.now;
     let was_open = session.phase() == Phase::Online && world.is_settled();
     let expected_agent = session.expects_agent();
     let was_served = session.has_customer()
@@ -147,6 +175,10 @@ fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'s
     }
     if world.is_settled() {
         check_lists(world)?;
+        figures::check_backlog(world)?;
+    }
+    if is_open {
+        check_team(world)?;
     }
     if world.is_settled() && is_open {
         check_deadlines(world, if expected_agent { world.play.now.since(began) } else { 0 })?;
@@ -161,13 +193,14 @@ fn play(world: &mut World, history: &[Move], mut observe: impl FnMut(&World)) ->
         checked(world, |world| world.perform(*step, *pick))?;
         observe(world);
     }
-    Ok(())
+    figures::check_reports(world)
 }
 
 #[test]
 fn every_view_agrees_with_the_customer_on_whether_they_wait() {
     let cases = if std::env::var_os("FULL_SWEEPS").is_some() { 10_000 } else { 400 };
-    let (rng_seed, failure_persistence) = (RngSeed::Fixed(14), None);
+    let rng_seed = RngSeed::Fixed(14);
+    let failure_persistence = None;
     let config = ProptestConfig { cases, rng_seed, failure_persistence, ..ProptestConfig::default() };
     let places = RefCell::new(BTreeSet::new());
     let result = TestRunner::new(config).run(&(setups(), histories()), |(setup, history)| {
@@ -182,5 +215,5 @@ fn every_view_agrees_with_the_customer_on_whether_they_wait() {
         Ok(())
     });
     result.unwrap_or_else(|failure| panic!("{failure}"));
-    assert_eq!(places.into_inner().len(), 4, "every place must occur");
+    assert_eq!(places.into_inner().len(), 5, "every place must occur");
 }

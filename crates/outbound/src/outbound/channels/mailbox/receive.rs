@@ -171,7 +171,8 @@ impl Arrival<'_> {
     }
 
     pub(super) fn message(&self, email: &Email, origin: &Origin<'_>) -> Intake {
-        let (headers, address) = (&email.headers, ascii_address(&origin.sender.address));
+        let headers = &email.headers;
+        let address = ascii_address(&origin.sender.address);
         let content = match &email.body {
             Ok(body) => self.content(email, body, origin),
             Err(why) => InboundKind::Unsupported(why.to_string()),
@@ -292,6 +293,7 @@ fn forwarding_note(event: &InboundEvent, origin: &Origin<'_>, subject: &str) -> 
         facts: present([
             (keys::KIND, Some(keys::AUTOMATIC_REPLY.to_owned())),
             (keys::TOPIC, event.facts.get(keys::TOPIC).cloned()),
+            (keys::CITES, event.facts.get(keys::CITES).cloned()),
         ]),
         kind: InboundKind::Message(InboundMessage {
             text: text.trim_end().to_owned(),

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use futures_util::future::{join, join_all};
 
-use super::super::life::{accepted, session};
+use super::super::harness::{accepted, session};
 use super::{Acked, even, fleet, node, play, talk, talk_everywhere};
 
 const SESSIONS: u64 = 12;
@@ -21,9 +21,10 @@ fn every_node_reaches_every_session() {
             let id = session(number);
             let [first, second, third] = [0, 1, 2].map(|member| node(&members[member], &store));
             accepted(&first.create(id).await);
-            let sent = second.say(&super::life::customer(), id, ("m", None, "hello")).await;
-            let again = third.say(&super::life::customer(), id, ("m", None, "hello")).await;
-            let ((seq, repeated), (same, known)) = (accepted(&sent), accepted(&again));
+            let sent = second.say(&super::harness::customer(), id, ("m", None, "hello")).await;
+            let again = third.say(&super::harness::customer(), id, ("m", None, "hello")).await;
+            let (seq, repeated) = accepted(&sent);
+            let (same, known) = accepted(&again);
             assert_eq!((repeated, known, seq), (false, true, same), "once, whichever node is asked");
             assert_eq!(first.all(id).await, third.all(id).await);
         }
@@ -62,7 +63,7 @@ fn a_killed_owner_loses_no_acknowledged_message() {
 }
 
 #[test]
-fn an_owner_that_is_cut_off_acknowledges_nothing_that_is_lost() {
+fn an_isolated_owner_acknowledges_nothing_that_is_lost() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b"]).await;
         let sessions: Vec<_> = (0..SESSIONS).map(session).collect();
@@ -79,10 +80,10 @@ fn an_owner_that_is_cut_off_acknowledges_nothing_that_is_lost() {
             acked.grows_by(200).await;
             members[1].cut(false);
         };
-        talk_everywhere((&members, &store), (&sessions, 60), &acked, cutting).await;
+        talk_everywhere(&members, &store, &sessions, 60, &acked, cutting).await;
         acked.holds(&node(&members[0], &store), &sessions).await;
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
-        assert!(!members[1].gave_up(), "it joins again and goes on");
+        assert!(!members[1].gave_up(), "the node rejoins and continues");
     });
 }
 
@@ -120,8 +121,8 @@ fn a_join_and_a_drain_lose_no_message() {
     });
 }
 
-/// Each process evicts the other by joining. They back off after two short incarnations, or they would do
-/// nothing else.
+/// Each process evicts the other by joining. Both must back off after two short incarnations, or they would
+/// evict each other forever.
 #[test]
 fn two_processes_with_the_same_name_back_off() {
     play(async {

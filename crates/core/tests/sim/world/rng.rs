@@ -1,0 +1,58 @@
+//! The simulation's only source of randomness.
+
+use std::sync::Arc;
+
+use parking_lot::Mutex;
+
+/// A seeded random number generator. Clones share its state.
+#[derive(Clone, Debug)]
+pub struct Rng(Arc<Mutex<u64>>);
+
+impl Rng {
+    /// A generator with this seed.
+    pub fn new(seed: u64) -> Self {
+        let rng = Self(Arc::new(Mutex::new(seed ^ 0x5851_f42d_4c95_7f2d)));
+        rng.draw();
+        rng
+    }
+
+    /// An independent generator, whose use does not affect this one.
+    pub fn fork(&self) -> Self {
+        Self::new(self.draw())
+    }
+
+    /// 64 random bits, by splitmix64.
+    pub fn draw(&self) -> u64 {
+        let mut state = self.0.lock();
+        *state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mut z = *state;
+        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        z ^ (z >> 31)
+    }
+
+    /// A number below `end`, or 0 if `end` is 0.
+    pub fn below(&self, end: u64) -> u64 {
+        if end == 0 { 0 } else { self.draw() % end }
+    }
+
+    /// A number in `from..to`.
+    pub fn between(&self, from: u64, to: u64) -> u64 {
+        from + self.below(to.saturating_sub(from))
+    }
+
+    /// A random index below `length`.
+    pub fn index(&self, length: usize) -> usize {
+        usize::try_from(self.below(length as u64)).unwrap_or(0)
+    }
+
+    /// Returns true with probability `share` / 1000.
+    pub fn happens(&self, share: u64) -> bool {
+        self.below(1_000) < share
+    }
+
+    /// A random element.
+    pub fn pick<'a, T>(&self, of: &'a [T]) -> Option<&'a T> {
+        of.get(self.index(of.len()))
+    }
+}

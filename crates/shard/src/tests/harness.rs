@@ -1,0 +1,292 @@
+//! The test harness for a single node: shards on an in-memory disk, without listeners, and helpers that use
+//! its router as a client would. The node runs until its Tokio runtime is dropped.
+
+use std::collections::BTreeMap;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
+use std::time::Duration;
+
+use holdfast_base::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, SessionId, Time};
+use holdfast_config::center::StaffRole;
+use holdfast_conversation::agent::event::{AgentAct, Stage};
+use holdfast_conversation::session::event::{Actor, Event, SessionInit};
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::{AgentSummary, Principal, Receipt, RequestError, StaffRouter};
+use holdfast_store::runtime::{Real, Runtime};
+use holdfast_store::store::rows::embedded::disk::Disk;
+use holdfast_store::store::rows::embedded::{Embedded, Options, open_at};
+
+use crate::start;
+
+/// Few shards, so that each has several sessions.
+pub const SHARDS: u16 = 4;
+
+/// A configuration whose rate limits are never reached.
+const CENTER: &str = r#"
+[unit.demo]
+title = "Demo"
+[queue.support]
+unit = "demo"
+[service.support]
+unit = "demo"
+queue = "support"
+limits = { events_per_second = 1000000, burst = 1000000 }
+"#;
+
+/// The configuration with three agents.
+pub fn center() -> String {
+    let agent = |name: &&str| {
+        let hash = "$argon2id$v=19$m=19456,t=2,p=1$AAAAAAAAAAAAAAAAAAAAAA$AAAAAAAAAAAAAAAAAAAAAA";
+        format!(
+            "[agent.{name}]\nnick = \"{name}\"\nunits = [\"demo\"]\nroles = [\"agent\"]\nqueues = [\"support\"]\n\
+             capacity = 2\npassword_hash = \"{hash}\"\n"
+        )
+    };
+    format!("{CENTER}{}", ["ann", "ben", "sue"].iter().map(agent).collect::<String>())
+}
+
+/// The system clock, which a test can advance. Advancing it also ends sleeps.
+pub struct Clock {
+    real: Arc<dyn Runtime>,
+    ahead: AtomicU64,
+    /// The offset of the wall clock, which does not affect monotonic time.
+    set: AtomicI64,
+    moved: tokio::sync::Notify,
+}
+
+impl Clock {
+    /// A clock that starts at the real time.
+    pub fn new() -> Arc<Self> {
+        let ahead = AtomicU64::new(0);
+        let set = AtomicI64::new(0);
+        Arc::new(Self { real: Real::start(), ahead, set, moved: tokio::sync::Notify::new() })
+    }
+
+    /// Advances both the wall clock and monotonic time.
+    pub fn advance(&self, millis: u64) {
+        self.ahead.fetch_add(millis, Ordering::SeqCst);
+        self.moved.notify_waiters();
+    }
+
+    /// Sets the wall clock's offset in milliseconds, which may be negative.
+    pub fn set(&self, ahead: i64) {
+        self.set.store(ahead, Ordering::SeqCst);
+    }
+
+    /// A runtime that uses this clock.
+    pub fn runtime(self: &Arc<Self>) -> Arc<dyn Runtime> {
+        Arc::new(ClockRuntime(self.clone()))
+    }
+}
+
+/// A runtime that uses a [`Clock`].
+struct ClockRuntime(Arc<Clock>);
+
+impl Runtime for ClockRuntime {
+    fn now(&self) -> Time {
+        let passed = self.0.real.now().plus(self.0.ahead.load(Ordering::SeqCst));
+        passed.moved(self.0.set.load(Ordering::SeqCst))
+    }
+
+    fn monotonic(&self) -> u64 {
+        self.0.real.monotonic() + self.0.ahead.load(Ordering::SeqCst) * 1_000_000
+    }
+
+    fn spawn(&self, task: Pin<Box<dyn Future<Output = ()> + Send + 'static>>) {
+        self.0.real.spawn(task);
+    }
+
+    fn sleep(&self, wait: Duration) -> Pin<Box<dyn Future<Output = ()> + Send + 'static>> {
+        let clock = self.0.clone();
+        let passed = clock.real.now().0 + clock.ahead.load(Ordering::SeqCst);
+        let until = passed + u64::try_from(wait.as_millis()).unwrap();
+        Box::pin(async move {
+            loop {
+                let moved = clock.moved.notified();
+                let now = clock.real.now().0 + clock.ahead.load(Ordering::SeqCst);
+                if now >= until {
+                    return;
+                }
+                let rest = clock.real.sleep(Duration::from_millis(until - now));
+                futures_util::future::select(Box::pin(moved), rest).await;
+            }
+        })
+    }
+
+    fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>) {
+        self.0.real.beside(work);
+    }
+
+    fn give_up(&self, why: &str) {
+        eprintln!("the node gives up: {why}");
+    }
+
+    fn random(&self) -> u128 {
+        self.0.real.random()
+    }
+}
+
+/// Runs a future on a new Tokio runtime. All tasks that it spawned end with it, as in a process exit.
+pub fn live<T>(life: impl Future<Output = T>) -> T {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    runtime.block_on(life)
+}
+
+/// A running node.
+pub struct Node {
+    pub router: Arc<dyn StaffRouter>,
+    pub store: Arc<Embedded>,
+}
+
+impl Node {
+    /// Starts a node on this disk. Fails if the disk dies during the start.
+    pub async fn start(disk: &Disk, clock: &Arc<Clock>) -> Result<Self, String> {
+        let options = Options {
+            reserve_bytes: 0,
+            cache_bytes: 1 << 20,
+            die: Arc::new(|_| ()),
+            ..Options::new("unused")
+        };
+        let store = open_at(Box::new(disk.clone()), options).map_err(|e| e.to_string())?;
+        Self::on(store, clock).await
+    }
+
+    /// Starts on a store that is open already.
+    pub async fn on(store: Arc<Embedded>, clock: &Arc<Clock>) -> Result<Self, String> {
+        let shards = start(clock.runtime(), store.clone(), SHARDS).await.map_err(|e| e.to_string())?;
+        let router = shards.router;
+        if router.center().version == 0 {
+            router.apply_center(0, center()).await.map_err(|e| e.to_string())?;
+        }
+        Ok(Self { router, store })
+    }
+
+    /// Sends an act, given as its message id, `after` seq and content.
+    pub async fn ask(&self, who: &Principal, session: SessionId, input: (&str, Option<u64>, Act)) -> Answer {
+        let (id, after, act) = input;
+        let ask = ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act };
+        self.router.ask(who.clone(), session, ask).await
+    }
+
+    /// Creates a session with a customer in it.
+    pub async fn create(&self, session: SessionId) -> Answer {
+        self.ask(&customer(), session, ("create", None, birth())).await
+    }
+
+    /// Sends a message, given as its id, `after` seq and text.
+    pub async fn say(
+        &self,
+        who: &Principal,
+        session: SessionId,
+        message: (&str, Option<u64>, &str),
+    ) -> Answer {
+        let (id, after, text) = message;
+        let act = Act::say(text, Audience::All);
+        self.ask(who, session, (id, after, act)).await
+    }
+
+    /// Adds an agent to a session, by an integration's request.
+    pub async fn join(&self, agent: &str, session: SessionId, id: &str) -> Answer {
+        let act = Act::Join {
+            role: Role::Agent,
+            nick: agent.into(),
+            agent: Some(AgentId(agent.into())),
+            audience: Audience::All,
+            holder: None,
+        };
+        self.ask(&auditor(), session, (id, None, act)).await
+    }
+
+    /// All events of a session that a supervisor can see.
+    pub async fn all(&self, session: SessionId) -> Result<Vec<Arc<Event>>, RequestError> {
+        let mut events = Vec::new();
+        let mut from = Seq(0);
+        loop {
+            let page = self.router.page(auditor(), session, from, 500).await?;
+            from = page.next;
+            events.extend(page.events);
+            if !page.more {
+                return Ok(events);
+            }
+        }
+    }
+
+    /// Signs an agent in, waits for the session's offer, and accepts it.
+    pub async fn serve(&self, agent: &str, session: SessionId) {
+        let act = |id: &str, act| self.router.ask_agent(AgentId(agent.into()), MessageId(id.into()), act);
+        let (device, queues) = ("d".into(), vec!["support".into()]);
+        act("in", AgentAct::SignIn { device, capacity: 2, queues }).await.unwrap();
+        act("ready", AgentAct::State { ready: true, reason: None }).await.unwrap();
+        loop {
+            let offered = self.agent(agent).await.held;
+            let offered =
+                offered.iter().find(|(_, held)| held.session == session && held.stage == Stage::Offered);
+            if let Some((reservation, _)) = offered {
+                let act = Act::Accept { reservation: *reservation };
+                accepted(&self.ask(&staff(agent), session, ("take", None, act)).await);
+                return;
+            }
+            tokio::task::yield_now().await;
+        }
+    }
+
+    /// An agent's current state.
+    pub async fn agent(&self, name: &str) -> AgentSummary {
+        self.router.agent(AgentId(name.into())).await.unwrap()
+    }
+}
+
+/// The result of a change.
+pub type Answer = Result<Receipt, RequestError>;
+
+/// A session by number.
+pub fn session(number: u64) -> SessionId {
+    let mut id = [7; 16];
+    id[8..].copy_from_slice(&number.to_be_bytes());
+    SessionId(id)
+}
+
+/// The customer who created a session.
+pub fn customer() -> Principal {
+    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
+}
+
+/// A member of staff.
+pub fn staff(name: &str) -> Principal {
+    Principal {
+        by: Actor::Staff(AgentId(name.into())),
+        roles: vec![StaffRole::Agent],
+        units: vec!["demo".into()],
+    }
+}
+
+/// An integration with the supervisor and admin roles.
+pub fn auditor() -> Principal {
+    let by = Actor::Integration("auditor".into());
+    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
+}
+
+/// The act that creates a session with a customer.
+pub fn birth() -> Act {
+    let birth = SessionInit {
+        service: "support".into(),
+        unit: "demo".into(),
+        config: 1,
+        contact: BTreeMap::new(),
+        identity: None,
+        creator: Actor::Party(PartyId(1)),
+        data: BTreeMap::new(),
+        reopened: None,
+        channel: None,
+        has_excerpt: false,
+    };
+    Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }
+}
+
+/// The seq of an accepted change, and whether it was a duplicate.
+#[track_caller]
+pub fn accepted(answer: &Answer) -> (u64, bool) {
+    let receipt = answer.as_ref().unwrap_or_else(|e| panic!("refused: {e}"));
+    (receipt.seq.0, receipt.repeated)
+}
