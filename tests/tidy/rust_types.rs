@@ -14,6 +14,8 @@ const RELEASED: &str = "0.5.0";
 
 /// The types that could not avoid growing since that release, and why. The changelog must name each.
 const GROWN: &[(&str, &str)] = &[
+    ("config Mailbox", "a section of the configuration, which only its reader builds, has a new key"),
+    ("conversation Head", "the backlog needs a snoozed customer's wait; `Session::head` builds it"),
     ("conversation Act", "it carries the corrections, which are variants of the new `Correction`"),
     ("conversation EmailLinks", "a head stores its merges; its `Default` still works"),
     ("conversation EventKind", "the journal stores undoable completions and links"),

@@ -9,6 +9,7 @@
 
 mod absence;
 mod articles;
+mod backlog;
 mod blocks;
 mod boards;
 mod caller;

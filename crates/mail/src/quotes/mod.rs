@@ -1,17 +1,22 @@
 //! Separates the new text of an email from its quotes and its signature. When unsure, it shows the text.
 
+mod banner;
 mod ending;
+mod folding;
 mod introduction;
 mod known;
+mod marked;
 mod signature;
 
 use std::ops::Range;
 
 use holdfast_tokens::salutation::opens_salutation;
 
-pub(crate) use self::ending::{is_choice, may_hide_answer};
+use self::ending::is_choice;
+pub(crate) use self::folding::Structure;
 use self::introduction::Introduction;
-pub(crate) use self::known::unmarked_head;
+pub(crate) use self::introduction::header_block;
+pub(crate) use self::marked::HtmlQuote;
 use self::signature::DEVICE;
 use crate::Headers;
 
@@ -110,7 +115,11 @@ fn is_bare_rule(line: &str) -> bool {
 }
 
 fn ends_with_colon(line: &str) -> bool {
-    line.trim_end().ends_with([':', '：'])
+    line.trim_end_matches(|c: char| c.is_whitespace() || is_direction_mark(c)).ends_with([':', '：'])
+}
+
+const fn is_direction_mark(c: char) -> bool {
+    matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
 pub(crate) fn label(line: &str) -> Option<String> {
@@ -133,7 +142,10 @@ fn fold_quotes(lines: &[&str], headers: &Headers) -> Vec<bool> {
     let (mut is_folded, mut candidates) = (Vec::new(), 0);
     while is_folded.len() < lines.len() {
         let start = is_folded.len();
-        let (kinds, body) = introductions(lines, start);
+        let (kinds, body) = match introduction::above_marks(&lines[start..], headers) {
+            Some(length) => (vec![Introduction::Name], start + length),
+            None => introductions(lines, start),
+        };
         let end = quote_end(lines, body, !kinds.is_empty() || start == 0);
         let above = || lines[..start].iter().rfind(|line| !is_blank(line) && !ARMOR.is_match(line));
         if end > body {
@@ -211,7 +223,8 @@ fn quote_end(lines: &[&str], start: usize, is_introduced: bool) -> usize {
             || mark.is_some_and(|mark| line.trim_start().starts_with(mark))
     };
     let is_rest = |at: usize| {
-        let (above, line) = (lines[at - 1].trim_end(), lines[at].trim());
+        let above = lines[at - 1].trim_end();
+        let line = lines[at].trim();
         let width = above.chars().count() + line.split(' ').next().map_or(0, |word| word.chars().count());
         is_quoted(above)
             && lines.get(at + 1).is_some_and(|below| is_quoted(below))
@@ -242,7 +255,8 @@ fn points_below(above: &[&str], is_folded: &[bool], is_bare: bool) -> bool {
 fn has_answer(lines: &[&str], body: usize, is_bare: bool, headers: &Headers) -> bool {
     let limit = lines.len().min(body + SEARCHED_LINES);
     let end = (body..limit).find(|at| introduction::read(&lines[*at..]).is_some()).unwrap_or(limit);
-    let (head, text) = (lines[..body].join(" ").to_lowercase(), &lines[body..end]);
+    let head = lines[..body].join(" ").to_lowercase();
+    let text = &lines[body..end];
     let names = |value: &String| !value.is_empty() && head.contains(&value.to_lowercase());
     let paragraphs =
         text.split(|line| is_blank(line)).filter(|it| it.first().is_some_and(|it| !is_quoted(it)));

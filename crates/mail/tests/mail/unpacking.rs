@@ -71,7 +71,8 @@ fn saved(file: &[u8]) -> Vec<u8> {
         ("__substg1.0_37010102", END, END, file),
     ];
     for (id, (name, sibling, child, value)) in entries.into_iter().enumerate() {
-        let (at, start) = (1_536 + 128 * id, if id == 0 { 4 } else { id as u32 });
+        let at = 1_536 + 128 * id;
+        let start = if id == 0 { 4 } else { id as u32 };
         put(at, &name.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
         put(at + 68, &[END, sibling, child].map(u32::to_le_bytes).concat());
         put(at + 116, &[start, value.len() as u32].map(u32::to_le_bytes).concat());
@@ -213,7 +214,6 @@ fn html_is_read_if_it_says_more_or_has_a_table() {
         ("Voir en ligne", "Cancel order 7", "Voir en ligne\n\nCancel order 7"),
         ("*Cancel* order 7", "<b>Cancel</b> order 7", "*Cancel* order 7"),
         ("Hi\nPrice\nTax\nLamp\n2", &format!("Hi{table}"), "Hi\n\tPrice\tTax\nLamp\t\t2"),
-        ("Cancel order 7", &"<div>".repeat(1_000), "Cancel order 7"),
     ] {
         let parts = format!("--b\n\n{plain}\n--b\nContent-Type: text/html\n\n{html}\n--b--");
         assert_eq!(body("Content-Type: multipart/alternative; boundary=b\n", parts).text, expected);

@@ -75,6 +75,7 @@ async fn a_returning_customers_history_is_on_the_desk_and_nothing_waits_or_is_se
     for list in ["follow-ups", "inbox?view=waiting", "inbox?view=open", "inbox?view=unattended"] {
         assert_eq!(get(&node, &format!("/v1/{list}")).await["entries"], json!([]), "{list}");
     }
+    assert_eq!(get(&node, "/v1/statistics/backlog").await["total"]["waiting"], 0);
 
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;
@@ -82,7 +83,8 @@ async fn a_returning_customers_history_is_on_the_desk_and_nothing_waits_or_is_se
     let returning = Customer::create_with(&node, &body).await;
     ann.accept(&mut desk, &returning.session).await;
     let contact = get(&node, "/v1/contacts?email=kim@example.com").await["contacts"][0]["contact_id"].clone();
-    let (old, through) = (session_id("old", "7", 1).to_string(), format!("?through={}", returning.session));
+    let old = session_id("old", "7", 1).to_string();
+    let through = format!("?through={}", returning.session);
     let history = format!("/v1/contacts/{}/history{through}", contact.as_str().unwrap());
     until("the history", || async {
         ann.ask("GET", &history).send().await.text.contains(&old).then_some(())

@@ -119,7 +119,8 @@ export default {
   "agent.resume_allowance": "So viele Gespräche darf der Agent über seine Kapazität hinaus aus seiner Ablage fortsetzen.",
   "agent.away_until":
     "Tag oder Zeitpunkt der Rückkehr, etwa 2027-03-01 (UTC). Bis dahin sieht das Team sofort, was im Posteingang auf den Agenten wartet.",
-  "agent.disabled": "Meldet den Agenten ab und lehnt weitere Anmeldungen ab. Das Team sieht sofort, was im Posteingang auf ihn wartet.",
+  "agent.disabled":
+    "Meldet den Agenten ab und lehnt weitere Anmeldungen ab. Das Team sieht sofort, was im Posteingang auf ihn wartet.",
   "agent.temporary_password": "Ob der Agent das Passwort bei der nächsten Anmeldung ändern muss.",
   "key.units": "Die Einheiten, auf deren Gespräche der Schlüssel zugreifen kann.",
   "agent.email": "Wohin Einladungen und Links zum Zurücksetzen gehen. Standardmäßig der Anmeldename, wenn er eine Adresse ist.",
@@ -231,6 +232,7 @@ export default {
     "Der Name am Anfang der Kopfzeile `Authentication-Results`, etwa `mx.google.com`. Ohne ihn oder `microsoft_authentication` ist kein Absender bestätigt.",
   "channel.microsoft_authentication":
     "Vertraut der Kopfzeile `Authentication-Results` von Microsoft 365, die keinen Servernamen hat.",
+  "channel.behind_filter": "Etwa Mimecast. Scheitert die DMARC-Prüfung, gilt der Absender als unbestätigt, nicht als gefälscht.",
   "channel.oauth_refresh_token": "Für Gmail nötig. Ohne das Token meldet sich der Client mit seinen eigenen Zugangsdaten an.",
   "channel.imap_username": "Nur nötig, wenn er von dem für SMTP abweicht.",
   "channel.imap_password": "Nur nötig, wenn SMTP eine andere oder keine Anmeldung hat.",

@@ -3,6 +3,7 @@
 
 mod corrections;
 mod examples;
+mod figures;
 mod oracle;
 mod setup;
 mod steps;
@@ -123,7 +124,8 @@ fn check_team(world: &World) -> Result<(), &'static str> {
 
 /// `paused` is how long nothing has happened, if an agent was expected all that time.
 fn check_deadlines(world: &World, paused: u64) -> Result<(), &'static str> {
-    let (session, now) = (&world.play.session, world.play.now);
+    let session = &world.play.session;
+    let now = world.play.now;
     let is_overdue = session.overdue().is_some_and(|kind| kind != DeadlineKind::Idle);
     let Expected { earliest, latest } = world.oracle.silence();
     let must_be_overdue = match session.inbox() {
@@ -159,7 +161,8 @@ fn check_close(world: &World, was_served: bool) -> Result<(), &'static str> {
 
 /// Makes a change, and checks the result.
 fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'static str> {
-    let (session, began) = (&world.play.session, world.play.now);
+    let session = &world.play.session;
+    let began = world.play.now;
     let was_open = session.phase() == Phase::Online && world.is_settled();
     let expected_agent = session.expects_agent();
     let was_served = session.has_customer()
@@ -172,6 +175,7 @@ fn checked(world: &mut World, change: impl FnOnce(&mut World)) -> Result<(), &'s
     }
     if world.is_settled() {
         check_lists(world)?;
+        figures::check_backlog(world)?;
     }
     if is_open {
         check_team(world)?;
@@ -189,13 +193,14 @@ fn play(world: &mut World, history: &[Move], mut observe: impl FnMut(&World)) ->
         checked(world, |world| world.perform(*step, *pick))?;
         observe(world);
     }
-    Ok(())
+    figures::check_reports(world)
 }
 
 #[test]
 fn every_view_agrees_with_the_customer_on_whether_they_wait() {
     let cases = if std::env::var_os("FULL_SWEEPS").is_some() { 10_000 } else { 400 };
-    let (rng_seed, failure_persistence) = (RngSeed::Fixed(14), None);
+    let rng_seed = RngSeed::Fixed(14);
+    let failure_persistence = None;
     let config = ProptestConfig { cases, rng_seed, failure_persistence, ..ProptestConfig::default() };
     let places = RefCell::new(BTreeSet::new());
     let result = TestRunner::new(config).run(&(setups(), histories()), |(setup, history)| {
