@@ -178,10 +178,11 @@ async fn the_figures_and_the_backlog_of_all_channels_equal_a_count_by_hand() {
     let [canceled, snoozed, abandoned] = day.unanswered().await;
     let sue = Agent::sign_in(&day.harness.node, "sue").await;
 
+    // "Let me check" is an inbox reply. The canceled email and the reply to the follow-up are not.
     let names = ["received", "resolved", "first_reply_time", "inbox_replies", "replies_in_time", "csat"];
     let by_channel = json!({
         "web": [3, 1, chat, 0, null, 1.0],
-        "whatsapp": [4, 2, f64::midpoint(direct, follow_up), 3, 1.0, null],
+        "whatsapp": [4, 2, f64::midpoint(direct, follow_up), 2, 1.0, null],
         "mail": [2, 0, email, 1, 1.0, null],
     });
     expect("the channels", by_channel, async || rows(&sue, "channel", &names).await).await;
