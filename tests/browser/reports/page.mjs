@@ -58,9 +58,9 @@ export function assertShows(text, value, what) {
   assert.ok(Math.abs(shown - scaled) <= 0.500001 / 10 ** digits, message);
 }
 
-/** The API has a longest wait of 0 where nobody waited, and the page has no value. */
+/** The page has no value for a longest wait where nobody waited, or in a row that has only a backlog. */
 const shownValue = (row, metric) =>
-  metric === "longest_wait" && row?.metrics.average_wait === null ? null : row?.metrics[metric];
+  !row || (metric === "longest_wait" && row.metrics.average_wait === null) ? null : row.metrics[metric];
 
 /** Runs in the page: each element's metric, row and figure, without the text for screen readers. */
 const readFigures = (elements) =>

@@ -166,8 +166,8 @@ impl Head {
         }
     }
 
-    /// Since when its customer waits in the inbox, a workbin or the follow-ups. The inbox's own wait adds a form's
-    /// question, and is all that a head has below level 6.
+    /// Since when its customer waits in the inbox, a workbin or the follow-ups. The inbox's own wait adds a
+    /// form's question, and is all that a head has below level 6.
     #[must_use]
     pub fn listed_wait(&self) -> Option<Time> {
         let in_inbox = self.inbox.as_ref().and_then(|inbox| inbox.wait).filter(|wait| wait.is_customers);

@@ -1,5 +1,5 @@
-//! What reports need of the fold. The fold keeps only what decides the current wait, so a reader of a whole journal
-//! notes the requests and answers here before they are forgotten or dismissed.
+//! What reports need of the fold. The fold keeps only what decides the current wait, so a reader of a whole
+//! journal notes the requests and answers here before they are forgotten or dismissed.
 
 use std::collections::BTreeMap;
 

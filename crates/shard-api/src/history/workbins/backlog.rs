@@ -17,8 +17,8 @@ use crate::history::list_rows::{List, Wanted};
 const HEADS_MAX: usize = 10_000;
 /// The most heads that are in memory at once.
 const HEADS_AT_ONCE: usize = 512;
-/// Milliseconds that each head adds to the time for which the result is shared. However many callers there are,
-/// a node then reads at most 100 heads a second for a unit.
+/// Milliseconds that each head adds to the time for which the result is shared. However many callers there
+/// are, a node then reads at most 100 heads a second for a unit.
 const AGE_PER_HEAD: u64 = 10;
 
 impl ListReader {
@@ -55,7 +55,8 @@ impl ListReader {
     }
 }
 
-/// A follow-up stays listed while its thread continues, so a thread keeps its first place and its oldest wait.
+/// A follow-up stays listed while its thread continues, so a thread keeps its first place and its oldest
+/// wait.
 fn add(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, place: WaitPlace) {
     let Some(since) = head.listed_wait() else { return };
     let assignee = head.inbox.as_ref().and_then(|inbox| inbox.assignee.as_ref());

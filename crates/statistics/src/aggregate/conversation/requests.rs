@@ -1,5 +1,5 @@
-//! Received and resolved conversations and first replies, on all channels. The session's definition of a waiting
-//! customer decides what is a request and what answers it.
+//! Received and resolved conversations and first replies, on all channels. The session's definition of a
+//! waiting customer decides what is a request and what answers it.
 
 use holdfast_conversation::session::SPAM;
 use holdfast_conversation::session::event::Actor;
@@ -18,8 +18,8 @@ impl<'a> Tracker<'a> {
         }
     }
 
-    /// Runs after the latest event, because an answer may still be lost and the conversation may be spam. `last`
-    /// has its last queue, agent and bot.
+    /// Runs after the latest event, because an answer may still be lost and the conversation may be spam.
+    /// `last` has its last queue, agent and bot.
     pub(super) fn count_requests(&mut self, last: Cell<'a>) {
         if !self.settings.counts_requests() {
             return;
