@@ -70,12 +70,14 @@ async fn the_evaluation_enforces_its_minimum_and_never_measures_a_fallback() {
     let hybrid = [&command[..], &["--embeddings-url", mock.url.as_str()]].concat();
     std::fs::write(&file, format!("Question;Articles\n{QUESTION};returns\npostage;shipping\nzebra;\n"))
         .unwrap();
-    for (arguments, code, found) in [(&command[..], 1, 1), (&hybrid[..], 0, 2)] {
+    // The model takes a zebra for a return, so the bot is sure and wrong.
+    for (arguments, code, found, sure) in [(&command[..], 1, 1, 1), (&hybrid[..], 0, 2, 3)] {
         let output = node.command_line(arguments).await;
         assert_eq!(output.status.code(), Some(code), "{output:?}");
         let report: Value = serde_json::from_slice(&output.stdout).unwrap();
         assert_eq!(report["top3"]["count"], found);
-        assert_eq!([&report["sure"]["count"], &report["sure_and_right"]["count"]], [found; 2], "{report}");
+        assert_eq!(report["sure"]["count"], sure, "{report}");
+        assert_eq!(report["sure_and_right"]["count"], found, "{report}");
     }
     std::fs::write(&file, "question,articles\noverlong return,returns\n").unwrap();
     let output = node.command_line(&hybrid).await;
