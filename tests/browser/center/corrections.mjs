@@ -47,16 +47,14 @@ test("an agent corrects mistakes", async ({ startNode, person }) => {
 
   await test.step("Spam is undone, also in bulk", async () => {
     await row("Invoice").click();
-    await ann.button("Spam", header).click();
+    await ann.button("Mark as spam", header).click();
     await expect(row("Invoice")).toHaveCount(0);
-    await look(page, "corrections-undo");
     await ann.button("Undo").click();
     await ann.phase("open");
     for (const name of ["Max", "Eve"]) await page.getByRole("checkbox", { name }).check();
     await ann.button("Spam", page.locator(".list-tools")).click();
     await results.getByText("2 of 2 succeeded").waitFor();
     await expect(row("Opening hours")).toHaveCount(0);
-    await look(page, "corrections-bulk");
     await ann.button("Undo", results).click();
     await expect(results.getByText("Open again")).toHaveCount(2);
     await row("Opening hours").waitFor();
@@ -68,6 +66,7 @@ test("an agent corrects mistakes", async ({ startNode, person }) => {
     await ann.box().fill("Here is your invoice.");
     await ann.button("Send and complete").click();
     await ann.button("Undo", page.locator(".sheet")).waitFor();
+    await look(page, "corrections-undo");
   });
   const completed = page.url();
 
@@ -81,7 +80,8 @@ test("an agent corrects mistakes", async ({ startNode, person }) => {
     await ann.dialog().getByRole("checkbox").check();
     await look(page, "corrections-merge");
     await ann.button("Merge", ann.dialog()).click();
-    await expect(ann.log()).toContainText(/order 7 is broken.*Merged: .*crack on the left.*Thank you for the photo/s);
+    await ann.sees("The lid of order 7 is broken.");
+    await expect(ann.log()).toContainText(/Merged: .*crack on the left.*Thank you for the photo/s);
     await expect(row("Photo of the lid")).toHaveCount(0);
   });
 

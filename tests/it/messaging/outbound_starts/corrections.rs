@@ -201,7 +201,10 @@ async fn a_late_note_is_masked_audited_and_redactable() {
     let transcript = async || shop.get(&format!("/v1/records/{session}/transcript")).await.to_string();
     let stored = transcript().await;
     assert!(stored.matches("quokka").count() == 1 && !stored.contains("4111 1111"), "{stored}");
-    assert_eq!(shop.get("/v1/records?tag=refund").await["records"][0]["session"], session);
+    until("the search index", || async {
+        (shop.get("/v1/records?q=quokka&tag=refund").await["records"][0]["session"] == session).then_some(())
+    })
+    .await;
     let entries = Value::from(audit_entries(&shop.node, "action=record_amend&actor=ann").await).to_string();
     assert!(
         entries.contains("\"note\"") && entries.contains("\"tags\"") && !entries.contains("quokka"),
