@@ -135,7 +135,8 @@ impl Headers {
         }
     }
 
-    /// Like [`Self::dmarc`] behind a filter that changes email, after which genuine email fails the check too.
+    /// Like [`Self::dmarc`] behind a filter that changes email, after which genuine email fails the check
+    /// too.
     #[must_use]
     pub fn dmarc_behind_filter(&self, trusted: TrustedServer<'_>) -> Dmarc {
         match self.dmarc(trusted) {

@@ -12,7 +12,8 @@ pattern!(
                       x509-[a-z]+-cert|applefile|mso|ms-?wmz|ms-?emz)$|^image/x-[ew]mz$|^text/rfc822-headers$|\
                       ^message/(global-)?(delivery-status|disposition-notification)$"
 );
-// Keys and signatures, the resource forks of macOS, what Word adds to HTML, and an invitation's calendar data.
+// Keys and signatures, the resource forks of macOS, what Word adds to HTML, and an invitation's calendar
+// data.
 pattern!(
     TECHNICAL_NAME = r"(?i)\.(p7s(\.p7m)?|sig)$|(0x[0-9a-f]{8}|pub|key|sig).*\.(asc|gpg|pgp)$|^\._|^(oledata\.mso|editdata\.mso|image[0-9]{3}\.[ew]mz|filelist\.xml|themedata\.thmx|colorschememapping\.xml|invite\.ics)$"
 );

@@ -115,7 +115,7 @@ class Sending(unittest.TestCase):
         session = start("denied")
         for number, (pattern, reply, advice) in enumerate(
             [
-                (rb"\r\n\.\r\n", b"554 5.2.252 SendAsDenied; not allowed", "SendAs"),
+                (rb"(^|\n)\.\r\n", b"554 5.2.252 SendAsDenied; not allowed", "SendAs"),
                 (b"^DATA", b"554 5.2.0 STOREDRV.Submission.Exception:OutboundSpamException", "unblock"),
                 (b"^MAIL", b"553 Unknown sender", "SendAs"),
             ],

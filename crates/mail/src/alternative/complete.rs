@@ -1,5 +1,5 @@
-//! Adds to the plain version of a text what only its formatted version has, each at its place. The plain lines
-//! stay as they are, because quotes, forwards and forms are read from them.
+//! Adds to the plain version of a text what only its formatted version has, each at its place. The plain
+//! lines stay as they are, because quotes, forwards and forms are read from them.
 
 use super::{MARKUP, WordCounts, without_line_marks};
 
@@ -54,7 +54,7 @@ pub(crate) fn complete(plain: &str, formatted: &str) -> String {
         if offset > line_end {
             line_end = plain[offset..].find('\n').map_or(plain.len(), |length| offset + length);
         }
-        if is_known && line.is_found {
+        if line.is_found {
             additions.extend(items.into_iter().map(|(at, item)| (at, format!(" {item}"))));
         } else if !is_known || !items.is_empty() {
             let text = if offset == 0 { [line.whole, "\n"] } else { ["\n", line.whole] };

@@ -19,14 +19,15 @@ pattern!(PLACEHOLDER = r"(?i-u)html|mime|plain[- ]?text|mail (client|reader|prog
 // A table, or crossed-out text.
 pattern!(LAYOUT = r"(?m)^([^>\n].*)?(\t.*\n.*\t|\[crossed out: )");
 
-/// The plain version with what it lacks, unless the formatted one has a table or says much more. If they differ
-/// altogether, both.
+/// The plain version with what it lacks, unless the formatted one has a table or says much more. If they
+/// differ altogether, both.
 pub(crate) fn choose(plain: &str, formatted: &str) -> String {
     let plain_words = words(plain);
     let formatted_words = words(formatted);
     let shared = plain_words.intersection(&formatted_words).count();
     let has_plain = shared == plain_words.len();
-    let says_more = 2 * shared < formatted_words.len();
+    // Emphasis marks can split the words of the plain version.
+    let says_more = 2 * shared < formatted_words.len() && !letters(plain).eq(letters(formatted));
     let is_short = plain.len() <= PLACEHOLDER_BYTES;
     let is_preview = is_short
         && shared < formatted_words.len()
@@ -47,7 +48,6 @@ pub(crate) fn choose(plain: &str, formatted: &str) -> String {
 
 /// Whether the plain version is the formatted one with `?` or nothing for the letters outside of ASCII.
 fn has_lost_accents(plain: &str, formatted: &str) -> bool {
-    let letters = |text| letters_of(text).map(|(_, letter)| letter);
     !letters(formatted).all(|it| it.is_ascii())
         && letters(plain).eq(letters(formatted).filter(char::is_ascii))
 }
@@ -60,8 +60,12 @@ pub(crate) fn adds_to(known: &str, other: &str) -> bool {
 
 /// Whether two versions of a line start with the same words. Either may be wrapped.
 pub(crate) fn same_start(one: &str, other: &str) -> bool {
-    let letters = |line| letters_of(without_line_marks(line)).map(|(_, letter)| letter).take(START_LETTERS);
-    letters(one).next().is_some() && letters(one).zip(letters(other)).all(|(one, other)| one == other)
+    let start = |line| letters(without_line_marks(line)).take(START_LETTERS);
+    start(one).next().is_some() && start(one).zip(start(other)).all(|(one, other)| one == other)
+}
+
+fn letters(text: &str) -> impl Iterator<Item = char> {
+    letters_of(text).map(|(_, letter)| letter)
 }
 
 /// Without the marks of a quote and a list item.

@@ -50,7 +50,8 @@ pub(crate) fn may_hide_answer(text: &str, new: &Range<usize>, headers: &Headers)
     shows_answer(&lines, &unmarked_heads(&lines, new.end), headers) != Some(false)
 }
 
-/// Whether the quotes below these introductions seem to have an answer; `None` if they have no visible ending.
+/// Whether the quotes below these introductions seem to have an answer; `None` if they have no visible
+/// ending.
 pub(super) fn shows_answer(lines: &[&str], heads: &[Range<usize>], headers: &Headers) -> Option<bool> {
     let (Some(first), Some(last)) = (heads.first(), heads.last()) else { return Some(false) };
     let author = |head: &Range<usize>| {

@@ -28,7 +28,7 @@ pattern!(
 );
 // A sentence of the sender, or new text on the line of the attribution.
 pattern!(
-    PROSE = r#"(?:^| )(I|[Mm]y|[Ww]e|[Yy]our?|[Pp]lease|[Ii]ch|Sie|[Mm]eine?|[Jj]e|[Vv]ous) |[?!] |[^- >] ?(On|Am|Le|El|Op) ([0-9]|[A-Za-z]{2,9}[.,]* ([A-Za-z]+ )?[0-9])"#
+    PROSE = r#"(?:^| )(I|[Mm]y|[Ww]e|[Yy]our?|[Pp]lease|[Ii]ch|Sie|[Mm]eine?|[Jj]e|[Vv]ous) |[?!] |[^- >]-* ?(On|Am|Le|El|Op) ([0-9]|[A-Za-z]{2,9}[.,]* ([A-Za-z]+ )?[0-9])"#
 );
 pattern!(
     SEPARATOR = "^[-_=* ]*((original|reply|previous) (message|e?-?mail)|(ursprüngliche |original[- ]?)(nachricht|mail)|\
@@ -93,8 +93,8 @@ pub(super) fn opening(lines: &[&str]) -> Option<(Introduction, usize)> {
     (!is_quoted(first) && (is_attribution || SAID.is_match(first))).then_some((Introduction::Name, 1))
 }
 
-/// The length of an attribution with the empty lines below it, if quote marks follow. Those are evidence too, so it
-/// may be in any language, be wrapped anywhere, and lack a time.
+/// The length of an attribution with the empty lines below it, if quote marks follow. Those are evidence too,
+/// so it may be in any language, be wrapped anywhere, and lack a time.
 pub(super) fn above_marks(lines: &[&str], headers: &Headers) -> Option<usize> {
     let is_own = |line: &&&str| !is_blank(line) && !is_quoted(line);
     let count = lines.iter().take(ATTRIBUTION.1 + 1).take_while(is_own).count();

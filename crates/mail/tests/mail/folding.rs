@@ -110,6 +110,7 @@ fn a_sentence_above_an_attribution_or_a_quote_is_shown() {
         "Termin 5.1.2027 NEW\nShop <help@shop.example> schrieb:",
         "NEW adres to <anna@firma.example>, proszę pisać tylko tam od dzisiaj\nShop <help@shop.example> napisał:",
         "NEW wiadomość od kuriera <kurier@firma.example> wygląda dokładnie tak:",
+        "NEW--- On Mon, 4 Jan 2027 at 10:15, help@shop.example wrote:",
         "NEW error on 4.1.2027 at 10:15 in the shop:",
     ] {
         assert!(body(REPLY, format!("Hi\n\n{own}\n> Old\n> Older")).new_text().contains("NEW"), "{own}");

@@ -1,4 +1,5 @@
-//! The connection test of an email channel: both logins, moving, sender authentication, and the right to send.
+//! The connection test of an email channel: both logins, moving, sender authentication, and the right to
+//! send.
 
 use std::time::Duration;
 
