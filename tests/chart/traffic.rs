@@ -106,7 +106,8 @@ fn routes_have_the_defaults_of_the_api_server() {
     let mesh = json!({"group": "", "kind": "Service", "name": "mesh"});
     let parents = json!([{"name": "web"}, mesh]);
     let gateway = json!({"enabled": true, "parentRefs": parents, "public": {"hostnames": ["a.example.com"]}});
-    let objects = tools.render(&["--set-json", &format!("gateway={gateway}")]);
+    let objects =
+        tools.render(&["--set", "center.secretName=center", "--set-json", &format!("gateway={gateway}")]);
     let route = &objects.one("HTTPRoute", "chat-holdfast-public")["spec"];
     let web = json!({"group": "gateway.networking.k8s.io", "kind": "Gateway", "name": "web"});
     assert_eq!(route["parentRefs"], json!([web, mesh]));

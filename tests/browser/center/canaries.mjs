@@ -24,6 +24,9 @@ test("canary conversations need no follow-up", async ({ startNode, folder }) => 
   });
   assert.ok(signedIn.ok);
   const headers = { Authorization: `Bearer ${(await signedIn.json()).token}` };
-  const listed = async () => (await (await fetch(`${node.staff}/v1/follow-ups`, { headers })).text()).match(/"service":"\w+"/g);
-  await expect.poll(listed).toEqual(['"service":"other"', '"service":"other"']);
+  const listed = async () => {
+    const { entries } = await (await fetch(`${node.staff}/v1/follow-ups`, { headers })).json();
+    return entries.map(({ service }) => service);
+  };
+  await expect.poll(listed).toEqual(["other", "other"]);
 });
