@@ -178,8 +178,8 @@ fn put(table: &mut Dict, path: &str, value: Value) {
     }
 }
 
-/// Replaces the region `environment`. It is not the default, because `AWS_REGION` is often set to the
-/// machine's region while the bucket is in another.
+/// Replaces each region that is set to `"environment"` with the region from the AWS environment variables.
+/// This is opt-in, because `AWS_REGION` is often set to the machine's region while the bucket is in another.
 fn resolve_regions(settings: &mut Settings, environment: &BTreeMap<String, String>) {
     let variable = |name: &str| environment.get(name).filter(|value| !value.is_empty()).cloned();
     let found = variable("AWS_REGION").or_else(|| variable("AWS_DEFAULT_REGION"));
@@ -316,7 +316,7 @@ impl Reading {
             Err(error) => error,
         };
         for error in error {
-            // The error's path has the key within the section first, and then the section.
+            // `error.path` ends with the section's path, so move that part to the front to get the full key.
             let own = error.path.len().saturating_sub(path.split('.').count());
             let inner = error.path.iter().take(own).cloned();
             let key: Vec<String> = std::iter::once(path.to_owned()).chain(inner).collect();

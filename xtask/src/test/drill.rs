@@ -81,7 +81,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A wrong password must keep the earlier history. The drill that follows shows that it left no lock.
+/// Checks that a drill with a wrong password fails to start and does not overwrite the existing history file.
+/// The caller then runs a real drill, which proves that the failed one left no lock behind.
 fn fails_to_start(drill: &mut Command, report: &Path) -> anyhow::Result<()> {
     let history = report.join("history.jsonl");
     std::fs::create_dir_all(report)?;
@@ -93,7 +94,8 @@ fn fails_to_start(drill: &mut Command, report: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Waits for a series that keeps a drill out of the error budget.
+/// Waits until a node reports a nonzero value for the metric `name` with these labels. The `drill` label
+/// excludes drill traffic from the error budget.
 fn is_counted(cluster: &Cluster, name: &str, label: &str) -> anyhow::Result<()> {
     Wait::within(Duration::from_secs(90)).until(name, || {
         let mut snapshots = cluster.nodes().filter_map(|node| node.snapshot().ok());

@@ -1,5 +1,5 @@
-//! The Genesys Mobile Services (GMS) chat API, version 2, so that existing clients work unchanged. Every
-//! operation maps to one of the public API, and nothing is kept here that another node would need. Never
+//! The Genesys Mobile Services (GMS) chat API, version 2, so that existing clients work unchanged. Every GMS
+//! operation maps to a public API operation, and nothing is kept here that another node would need. Never
 //! sends an event type that those clients do not know.
 
 mod answer;

@@ -26,7 +26,8 @@ static CLIENT: LazyClient = LazyClient::new(|builder| builder.timeout(TIMEOUT));
 /// Whether the last request failed, so that an outage is logged once.
 static IS_FAILING: AtomicBool = AtomicBool::new(false);
 
-/// The upstream server of a service. For an unknown service, or none, the first one that is configured.
+/// The upstream server of a service. If `service` is unknown or `None`, returns the first configured upstream
+/// server.
 pub fn of<'a>(center: &'a Center, service: Option<&str>) -> Option<&'a Upstream> {
     let named = service.and_then(|named| super::operations::service(center, named, false));
     match named {
@@ -40,7 +41,8 @@ pub fn starts_upstream(shared: &ApiState, old: &Upstream) -> bool {
     shared.runtime.random() % 100 >= u128::from(old.share)
 }
 
-/// Whether a `secureKey` belongs upstream: every key does that Holdfast did not issue.
+/// Whether a `secureKey` belongs to the upstream server, which is true of any key that Holdfast did not
+/// issue.
 pub fn owns_key(shared: &ApiState, key: &str) -> bool {
     shared.signer.open(key, shared.runtime.patient()).err() == Some(Code::TokenInvalid)
 }

@@ -2,7 +2,7 @@
 
 /// Total bytes of the labels, ids and URLs in a message's structured content.
 pub const CONTENT_BYTES: usize = 16 * 1024;
-/// Choices, fields or times of one message.
+/// Maximum number of choices, form fields or time slots in one message.
 pub const CONTENT_ITEMS: usize = 50;
 /// Cards of one message.
 pub const CONTENT_CARDS: usize = 10;

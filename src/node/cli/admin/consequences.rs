@@ -1,4 +1,5 @@
-//! Warnings and questions of `apply` and `diff` that only a node can give. An earlier release gives none.
+//! Warnings and confirmation prompts for `apply` and `diff` that need data from a node. They are skipped if
+//! the node runs an earlier release.
 
 use std::sync::Arc;
 
@@ -79,8 +80,8 @@ pub async fn warn_of_overwritten(node: &Node, version: u64) {
     );
 }
 
-/// Asks at the terminal if `text` lacks changes that were made in the console up to version `active`. Fails
-/// unless the answer is yes.
+/// Prompts for confirmation when applying `text` would discard changes that were made in the console up to
+/// version `active`. Fails unless the answer is yes.
 pub async fn confirm_overwrite(node: &Node, active: u64, text: &str) -> anyhow::Result<()> {
     let versions = console_versions(node, active).await?;
     let Some(first) = versions.last() else { return Ok(()) };
@@ -111,7 +112,8 @@ pub async fn confirm_overwrite(node: &Node, active: u64, text: &str) -> anyhow::
     Ok(())
 }
 
-/// The versions up to `active` that the console has stored since the last file, newest first.
+/// The versions created in the console since a configuration file was last applied, up to `active`, newest
+/// first.
 async fn console_versions(node: &Node, active: u64) -> anyhow::Result<Vec<Version>> {
     let is_file = |name: &str| [VersionSource::Seed, VersionSource::Apply].iter().any(|it| it.name() == name);
     let mut found = Vec::new();
@@ -140,7 +142,7 @@ async fn console_versions(node: &Node, active: u64) -> anyhow::Result<Vec<Versio
     Ok(found)
 }
 
-/// The numbers and authors of versions that are given newest first.
+/// Lists each version's number and author, oldest first. `versions` must be sorted newest first.
 fn describe(versions: &[Version]) -> String {
     let names = versions.iter().rev().map(|made| format!("{} by {}", made.version, made.author));
     names.collect::<Vec<_>>().join(", ")

@@ -88,7 +88,7 @@ impl Args {
         if self.step.is_empty() && !self.sites { Step::value_variants() } else { &self.step }
     }
 
-    /// Makes a load run continue at the requested size until it is stopped.
+    /// Configures the `load` command to run with the requested sessions and rate until it is stopped.
     fn add_load(&self, load: &mut Command, agents: u32) {
         load.args(["--sessions", &self.sessions.to_string(), "--rate", &self.rate.to_string()]);
         load.args(["--synthetic", "--agents-count", &agents.to_string(), "--duration", "86400"]);

@@ -105,7 +105,7 @@ impl Release {
         let edge_secret = self.folder.join("edge");
         std::fs::write(&edge_secret, EDGE_SECRET)?;
         secret("holdfast-edge", &[("secret", &edge_secret)])?;
-        // Sites verify the short name.
+        // In a multi-site cluster, nodes verify peer certificates against the short name, so include it too.
         let peers = format!("{NAME}-peers");
         self.certificate("peer", &[&format!("{peers}.{NAMESPACE}.svc.cluster.local"), &peers])?;
         self.certificate("edge-peer", &["edge"])
@@ -139,7 +139,7 @@ impl Release {
     /// Runs the checks of [`product`] in the cluster's network. `conversations` is the size of the earlier
     /// load runs.
     pub fn check_product(&self, conversations: u32) -> anyhow::Result<Duration> {
-        // Unlike its path, this still names the running program after a rebuild.
+        // `/proc/PID/exe` refers to the running xtask binary even after a rebuild has replaced the file.
         let mut check = cluster::beside(Path::new(&format!("/proc/{}/exe", std::process::id())))?;
         check.args(["k8s", "check-product", "--public", &service("public")?, "--staff", &service("staff")?]);
         check.args(["--provider", &provider()?.to_string(), "--conversations", &conversations.to_string()]);

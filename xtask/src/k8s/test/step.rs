@@ -59,7 +59,8 @@ pub enum Step {
 }
 
 impl Step {
-    /// Whether it is orderly work, in which a leader hands over instead of failing.
+    /// Whether the step is planned maintenance, in which the Raft leader hands over leadership instead of
+    /// failing.
     pub fn is_planned(self) -> bool {
         !matches!(
             self,

@@ -45,8 +45,9 @@ pub fn of_a_cluster() -> Vec<String> {
     own.map(|tool| tool.name.to_owned()).collect()
 }
 
-/// Downloads or builds the missing programs of `only`, or of all if it is empty, and returns a directory with
-/// links to them. With `sources`, it builds even those of which an older version could be downloaded.
+/// Downloads or builds each missing program named in `only`, and returns a directory with links to the
+/// programs. An empty `only` selects all programs. If `sources` is true, programs are built from source even
+/// when an older prebuilt version is available.
 pub fn ensure(only: &[String], sources: bool) -> anyhow::Result<PathBuf> {
     for name in only {
         let names = TOOLS.map(|tool| tool.name).join(", ");

@@ -26,7 +26,7 @@ pub struct StoreLink {
     latency_ms: AtomicU64,
     /// The number of wake-up reads that have started.
     wakeup_reads: AtomicUsize,
-    /// The journals whose opening is held, and their highest number so far.
+    /// The journals whose opening is currently held, and the highest number held at once.
     held: Arc<Mutex<(BTreeSet<Bytes>, usize)>>,
     /// How many concurrent openings the store can serve, and how often that was exceeded.
     capacity: Arc<(AtomicUsize, AtomicUsize)>,
