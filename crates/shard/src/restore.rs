@@ -1,5 +1,6 @@
-//! Rules B8 and B9: makes a backup consistent whose tables and servers were copied at different times. It has
-//! every write from before its pause, and any subset of the later ones.
+//! Implements rules B8 and B9, which make a backup consistent even though its tables and servers were copied
+//! at different times. The backup contains every write from before its pause, and any subset of the later
+//! writes.
 
 use std::sync::Arc;
 
@@ -45,7 +46,7 @@ pub struct Reconciler<'a> {
     pub shards: u16,
     /// When the backup's pause began.
     pub began: Time,
-    /// It must not exceed the `timestamp_base` that the restore sets afterwards.
+    /// The current time. It must not exceed the `timestamp_base` that the restore sets afterwards.
     pub now: Time,
 }
 
@@ -57,8 +58,9 @@ struct Promise {
 }
 
 impl Reconciler<'_> {
-    /// Cuts a journal back to its last complete decision, and has its owner load it. Returns whether it was
-    /// inconsistent. Damage that is older than the backup is left for `store verify` to report.
+    /// Truncates a journal to its last complete decision, and schedules a wake-up so that its owner loads it.
+    /// Returns whether the journal was inconsistent. Damage that is older than the backup is left for
+    /// `store verify` to report.
     pub async fn reconcile(&self, id: &JournalId) -> Result<bool, ReconcileError> {
         let (mut writes, exists) = match self.plan(id).await {
             Err(error) if error.is_damage() => return Ok(false),
@@ -74,7 +76,8 @@ impl Reconciler<'_> {
 
     /// The corrections, and whether an owner can load the journal after them.
     async fn plan(&self, id: &JournalId) -> Result<(Vec<Mutation>, bool), ReadError> {
-        // Otherwise a row on a single replica could appear after this decision.
+        // Read all replicas first. Otherwise a row that is on only one replica could appear after the plan is
+        // made.
         Inventory::read_all_replicas(self.rows, id).await?;
         let delete = |table, clustering| self.delete(table, keys::journal(id).into(), clustering);
         let mut writes = match reading::proof(self.rows, id).await? {
@@ -175,7 +178,8 @@ fn state_time(id: &JournalId, state: &[u8]) -> Option<Time> {
     }
 }
 
-/// Rule B9: a store whose checkpoints, record parts and list rows beat those of lost events.
+/// Rule B9: a store wrapper that raises the write timestamps of checkpoints, record parts and list rows, so
+/// that they override the rows written for events that the restore lost.
 pub(crate) struct Rebased {
     pub rows: Arc<dyn Rows>,
     pub base: Time,

@@ -44,8 +44,8 @@ impl Reader {
         }
     }
 
-    /// Ignores retractions after event `published`. They may yet be lost, and a reader that had skipped their
-    /// messages would never get them.
+    /// Ignores retractions after event `published`. An unpublished retraction may still be lost, and a reader
+    /// that had already skipped the retracted message would never receive it.
     #[must_use]
     pub fn as_of(mut self, published: Seq) -> Self {
         self.withheld.retain(|retraction| retraction.by <= published);
@@ -62,13 +62,13 @@ impl Reader {
             return false;
         }
         match event.audience {
-            // The server's own jobs must find every reference, for example to a file, and disclose none of
-            // it.
+            // The server's own jobs see every event, because they must find every reference, for example to a
+            // file. They disclose nothing that they read.
             _ if self.who == Actor::System => true,
             Audience::Nobody => false,
             audience if self.admits(audience) => true,
-            // Authors see their own direct messages. Only staff also see their other events outside their
-            // audience.
+            // Authors always see their own direct messages. Staff also see any other event that they wrote,
+            // even if they are not in its audience.
             Audience::Only(_) => self.wrote(&event.by),
             Audience::All | Audience::Staff | Audience::Supervisors => {
                 self.level >= Level::Staff && self.wrote(&event.by)
@@ -85,7 +85,8 @@ impl Reader {
         !chat_ended && self.level == Level::Customer && self.parties.contains(&party)
     }
 
-    /// Whether all that this reader may ever see, except its own later read receipts, is at or below `published`.
+    /// Whether the reader's access ended at or before event `published`. After that point, the reader sees
+    /// only its own read receipts.
     #[must_use]
     pub fn is_over(&self, published: Seq) -> bool {
         self.until.is_some_and(|until| until <= published)
@@ -158,8 +159,9 @@ impl Session {
         Ok(Reader { who: who.clone(), parties, level, until, withheld: self.withheld_from(level) })
     }
 
-    /// As [`Self::reader`], and also admits any agent to a conversation that [is orphaned](Self::is_orphaned).
-    /// The unit's human agents read one in the inbox, and with team reading all others.
+    /// Like [`Self::reader`], but also admits any agent if the conversation [is orphaned](Self::is_orphaned).
+    /// A human agent of the unit may also read the conversation if it is in the inbox, or if team reading is
+    /// enabled.
     ///
     /// # Errors
     /// As for [`Self::reader`].
@@ -177,7 +179,8 @@ impl Session {
         })
     }
 
-    /// The reader of an event webhook, which gets no retracted message in the customer's view.
+    /// The reader for an event webhook. A webhook with the customer's view does not receive retracted
+    /// messages.
     #[must_use]
     pub fn webhook_reader(&self, for_staff: bool) -> Reader {
         let reader = Reader::of_webhook(for_staff);

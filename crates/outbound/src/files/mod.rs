@@ -106,7 +106,7 @@ impl Files {
         self.begin_copy(FileCopy { session, key: self.runtime.random() }).await
     }
 
-    /// Begins a copy under a given key, which an imported event names.
+    /// Starts a new copy under a given key, for an imported event that already refers to that key.
     ///
     /// # Errors
     /// The store or the file store does not respond.
@@ -164,8 +164,8 @@ impl Files {
         Ok(is_there && !is_hidden)
     }
 
-    /// Deletes a copy that has expired, was removed or is not named. Under a legal hold it is hidden instead, and
-    /// a sweep tries again a day after `now`.
+    /// Deletes a copy that has expired, was removed, or that no event refers to. Under a legal hold the copy
+    /// is hidden instead, and a sweep retries the deletion a day after `now`.
     ///
     /// # Errors
     /// The holds cannot be read, or a store does not respond. The ledger then still has the copy.
@@ -178,7 +178,7 @@ impl Files {
         self.ledger.forget(noted).await
     }
 
-    /// Deletes a copy, also a hidden one. The caller has checked the legal holds.
+    /// Deletes a copy, even if it is hidden. The caller has checked the legal holds.
     ///
     /// # Errors
     /// A store does not respond, so the copy may still be there.
@@ -227,8 +227,8 @@ impl Upload {
         self.files.within(self.writer.finish()).await
     }
 
-    /// Keeps a copy that an event refers to, for the service's retention period. After a failure, the next
-    /// sweep does so.
+    /// Keeps a copy that an event refers to, for the service's retention period. If the ledger update fails,
+    /// the next sweep retries it.
     pub async fn keep(self, keep: Option<u64>) {
         let _ = self.files.ledger.settle(&self.noted, keep).await;
     }
@@ -241,7 +241,7 @@ impl Upload {
         self.files.ledger.settle(&self.noted, expires.map(|expires| expires.since(self.noted.at))).await
     }
 
-    /// Deletes a copy that no event will ever refer to. After a failure, the next sweep does so.
+    /// Deletes a copy that no event will ever refer to. If the deletion fails, the next sweep retries it.
     pub async fn discard(mut self) {
         self.writer.abort().await;
         if self.files.delete(self.copy).await.is_ok() {

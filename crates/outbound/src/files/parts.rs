@@ -113,7 +113,8 @@ impl PartWriter {
     }
 }
 
-/// `f`, the session and the key. The keys of journals start with other bytes.
+/// A file's partition key: the byte `f`, the session id and the copy's key. Journal keys start with other
+/// bytes, so they cannot collide with it.
 fn partition(copy: FileCopy) -> Bytes {
     [b"f", &copy.session.0[..], &copy.key.to_be_bytes()].concat().into()
 }

@@ -40,8 +40,8 @@ pub enum Verdict {
     Clean,
     /// Malware was found. The signature's name is for the log.
     Harmful(String),
-    /// It exceeds the named limit of clamd. Reported only with `AlertExceedsMax yes`; otherwise clamd says
-    /// `OK`.
+    /// The file exceeds the clamd limit with this name. clamd reports this only with `AlertExceedsMax yes`,
+    /// and otherwise responds with `OK`.
     Skipped(String),
 }
 

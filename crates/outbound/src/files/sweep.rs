@@ -95,7 +95,7 @@ impl Sweeper {
         self.files.retire(noted, now).await
     }
 
-    /// Finds the event that shares a file. Only reading all events proves that there is none.
+    /// Finds the event that shares a file. Proving that no such event exists requires reading all events.
     async fn find_reference(&self, copy: FileCopy) -> Result<Reference, RequestError> {
         let mut from = Seq(0);
         let mut found = Reference::Nowhere;

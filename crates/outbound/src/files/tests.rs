@@ -90,7 +90,8 @@ async fn only_orphaned_and_expired_files_are_swept() {
     let backend = FileBackend::directory(&directory.path().join("files")).expect("a backend");
     let holds = Arc::new(TestHolds(Mutex::new(Ok(false))));
     let files = Files::new(runtime.clone(), (backend, Ledger::new(rows)), None, holds.clone());
-    // The process ended before it learned that the first file was shared, and before it shared the second.
+    // Simulates a crash: an event shares the first file but the uploader never learned that, and the second
+    // file was never shared.
     let named = written(&files).await.copy;
     let forgotten = written(&files).await.copy;
     let file = FileId { key: named.key, sha256: [0; 32], scanned: false }.to_string();
@@ -123,7 +124,7 @@ async fn only_orphaned_and_expired_files_are_swept() {
 
     let unfinished = written(&files).await.copy;
     router.eraser().stop(SESSION).await.expect("stopped");
-    // This node has no access to its files, so the erasure ends after the marker.
+    // This node has no access to its files, so the erasure fails after it has stored the erasure marker.
     assert!(router.eraser().erase(holdfast_base::types::JournalId::Session(SESSION)).await.is_err());
     sweeper.sweep(now.plus(2 * DAY)).await.expect("swept");
     assert_eq!(files.has(unfinished).await, Ok(false), "an erased conversation references no file");

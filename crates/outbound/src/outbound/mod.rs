@@ -1,6 +1,6 @@
 //! Requests to the bots, webhooks and SMTP server that the configuration names. Every request has a deadline,
-//! every destination its own concurrency limit, and every failed request is logged once. Never decides what
-//! follows from a response, and a conversation never determines a request's host, except among the
+//! every destination its own concurrency limit, and every failed request is logged once. This module never
+//! decides how to act on a response. A conversation never determines a request's host, except among the
 //! allowed Web Push services and a channel's media hosts.
 
 pub mod bots;
@@ -48,8 +48,8 @@ use self::http_client::LazyClient;
 use self::retry::Destination;
 use crate::decisions::{Decision, DecisionLog};
 
-/// Concurrent requests to one bot or webhook. There is no limit across destinations, which stalled ones could
-/// exhaust.
+/// Maximum concurrent requests to one bot or webhook. There is no shared limit across destinations, because
+/// stalled destinations could exhaust it.
 const HTTP_CONCURRENCY: usize = 64;
 /// Time to establish a connection before the attempt is retried.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -111,7 +111,7 @@ impl Outbound {
         }))
     }
 
-    /// Logs the unsubscriptions and unsends that pass through this node.
+    /// Sets the decision log that records the unsubscriptions and unsent messages that this node handles.
     #[doc(hidden)]
     pub fn log_to(&self, log: &DecisionLog) {
         self.0.decisions.get_or_init(|| log.clone());

@@ -33,7 +33,7 @@ pub trait Accounts {
     /// The account that an identity is bound to.
     fn bound_account(&self, binding: Binding) -> Wait<Result<Option<AgentId>, RequestError>>;
 
-    /// Replaces the binding `old` by `new`; `false` if the account has neither.
+    /// Replaces the account's binding `old` with `new`. Returns `false` if the current binding is neither.
     fn rebind(
         &self,
         agent: AgentId,
@@ -41,14 +41,16 @@ pub trait Accounts {
         new: Option<Binding>,
     ) -> Wait<Result<bool, RequestError>>;
 
-    /// Replaces an agent's effective password hash `old` by `new`; `false` if it is neither. The change applies on
-    /// this node on return, and on the others at their next poll. The caller checks the storage level.
+    /// Replaces an agent's effective password hash `old` with `new`. Returns `false` if the current hash is
+    /// neither. The change applies on this node on return, and on the others at their next poll. The caller
+    /// checks the storage level.
     fn change_password(&self, agent: AgentId, old: String, new: String) -> Wait<Result<bool, RequestError>>;
 
     /// The stored nickname and groups of a single sign-on user.
     fn person(&self, agent: &AgentId) -> Option<holdfast_config::center::Person>;
 
-    /// Whether every node of the cluster runs a release that supports a level, raised or not.
+    /// Whether every node runs a release that supports this storage level, even if the cluster has not been
+    /// raised to that level yet.
     fn all_nodes_support(&self, level: u32) -> bool;
 }
 
@@ -61,7 +63,8 @@ pub struct PasswordOverride {
     /// Its Argon2id hash.
     #[store(2)]
     pub hash: String,
-    /// The mark of the configured hash. The override applies only while that hash is active.
+    /// A fingerprint of the password hash in the configuration. The override applies only while that hash is
+    /// active.
     #[store(3)]
     pub configured: u64,
     /// When it was chosen.
@@ -130,7 +133,8 @@ impl Access {
         &self.groups[usize::from(place::shard_of_agent(agent, WAKE_GROUPS))]
     }
 
-    /// Adds revocations. An entry is dropped only for one that covers it, so reads may finish in any order.
+    /// Adds revocations. An entry is dropped only if another entry covers it, so the result does not depend
+    /// on the order in which store reads finish.
     pub(crate) fn add(&self, entries: Vec<Revocation>) {
         let covers = |one: &Revocation, other: &Revocation| {
             one.cutoff >= other.cutoff && (one.device.is_none() || one.device == other.device)

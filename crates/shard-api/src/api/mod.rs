@@ -235,7 +235,8 @@ pub struct RecordQuery {
     pub states: Vec<RecordState>,
     /// Contact attributes and their values.
     pub contact: Vec<(String, String)>,
-    /// For entries of `contact`, the conversations that match without that attribute, and when they began.
+    /// For each entry of `contact`, additional conversations that match through their linked contact even
+    /// though they lack the attribute, with their start times.
     pub linked: BTreeMap<(String, String), BTreeSet<(Time, SessionId)>>,
     /// A channel or webhook to which a delivery has failed.
     pub undelivered: Option<String>,
@@ -382,7 +383,7 @@ pub trait StaffRouter:
     /// Reads contacts from the store. The caller checks access.
     fn contacts(&self) -> ContactReader;
 
-    /// Has the contact directory make a change, and waits until it is stored.
+    /// Asks the contact directory to make a change, and waits until the change is stored.
     fn change_contact(&self, request: ChangeRequest) -> Wait<Result<Written, contacts::DirectoryError>> {
         let sent = self.send(Request::Contact(Box::new(ContactRequest::Change(request))));
         Box::pin(async move { contacts::written(sent.await?.into_contact()?) })
@@ -391,12 +392,12 @@ pub trait StaffRouter:
     /// Checks and stores a new version of the configuration; `base` is the version it was made from.
     fn apply_center_as(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>>;
 
-    /// The same without an author.
+    /// Like [`Self::apply_center_as`], without an author.
     fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
         self.apply_center_as(base, text, Provenance::default())
     }
 
-    /// The errors that applying a valid configuration would meet on this node.
+    /// The errors that this node would report when applying an otherwise valid configuration.
     fn check_center(&self, center: Center) -> Wait<Vec<String>>;
 
     /// Up to `limit` configuration versions below `below`, newest first.
@@ -429,7 +430,7 @@ pub trait StaffRouter:
     /// The conversations and agents of all nodes, refreshed every second while there is a subscriber.
     fn overview(&self) -> watch::Receiver<crate::api::overview::Seen>;
 
-    /// Whether this node runs the cluster-wide housekeeping. Two at once are harmless.
+    /// Whether this node runs the cluster-wide housekeeping. It is harmless if two nodes run it at once.
     fn keeps_house(&self) -> bool {
         true
     }

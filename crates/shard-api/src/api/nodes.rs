@@ -103,7 +103,7 @@ pub enum Timeout {
 }
 
 impl Timeout {
-    /// Its duration on these links.
+    /// The timeout's duration, given the round-trip time of `peers`.
     #[doc(hidden)]
     pub fn on(self, peers: &dyn Peers) -> Duration {
         let (millis, round_trips) = match self {

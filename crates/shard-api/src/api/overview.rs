@@ -17,7 +17,8 @@ use tokio::sync::Notify;
 
 use crate::api::place;
 
-/// The maximum of waiting conversations, and of others, that one node reports per unit.
+/// The maximum number of conversations that a node reports per unit, counted separately for waiting and
+/// non-waiting ones.
 pub const LINES_OF_UNIT: usize = 200;
 
 /// An open conversation.
@@ -120,7 +121,7 @@ pub struct Overview {
     /// Includes the conversations that `sessions` omits.
     #[peer(4)]
     pub units: BTreeMap<String, Totals>,
-    /// The shards whose owner did not respond, sorted. It runs an older release or is stopping.
+    /// The shards whose owner did not respond, sorted. Such an owner runs an older release or is stopping.
     #[peer(skip)]
     pub silent: Vec<u16>,
     /// The total number of shards, if some are silent.
@@ -133,7 +134,7 @@ pub struct Overview {
 pub struct SessionFilter {
     #[peer(170)]
     pub limit: usize,
-    /// These conversations. If there are none, the other fields select waiting ones.
+    /// The conversations to select. If this is empty, the other fields select waiting conversations.
     #[peer(171)]
     pub sessions: Vec<SessionId>,
     #[peer(172)]
@@ -141,10 +142,10 @@ pub struct SessionFilter {
     /// Empty matches any queue.
     #[peer(173)]
     pub queues: Vec<String>,
-    /// The start of the wait of the previous page's last conversation.
+    /// The paging cursor: when the previous page's last conversation started waiting.
     #[peer(174)]
     pub after_time: Option<Time>,
-    /// That conversation.
+    /// The paging cursor: the id of the previous page's last conversation.
     #[peer(175)]
     pub after_session: Option<SessionId>,
 }
@@ -176,7 +177,7 @@ impl SessionFilter {
 pub struct Seen {
     /// When it was collected.
     pub at: Time,
-    /// The same allocation for as long as nothing changes.
+    /// The same `Arc` is reused until the overview changes.
     pub overview: Arc<Overview>,
 }
 
@@ -194,7 +195,7 @@ pub struct Overviews {
 struct Part {
     epoch: Option<Epoch>,
     sessions: HashMap<SessionId, SessionOverview>,
-    /// Those of them that wait.
+    /// The ids in `sessions` that are waiting for an agent.
     waiting: HashSet<SessionId>,
     agents: HashMap<AgentId, AgentOverview>,
 }
@@ -313,7 +314,8 @@ impl Overviews {
         }
     }
 
-    /// After an erasure: drops the names of the latest overview, and makes new readers wait for the next one.
+    /// Called after an erasure. Removes the customers' nicknames from the latest overview, and makes new
+    /// readers wait for the next overview.
     pub fn expire(&self) {
         let mut expiries = self.expiries.lock();
         *expiries += 1;

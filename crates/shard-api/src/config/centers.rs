@@ -47,7 +47,7 @@ struct Known {
     /// The active configuration with its secrets resolved, and with the single sign-on users.
     current: Arc<Center>,
     secret_files: Arc<SecretFiles>,
-    /// From the process settings, for a configuration without `[messaging]`.
+    /// The messaging settings from the process settings, used if the configuration has no `[messaging]`.
     default_messaging: Option<Messaging>,
     /// Why a secret is unavailable, by key.
     secret_errors: Arc<BTreeMap<String, String>>,
@@ -150,7 +150,7 @@ impl Centers {
         }
     }
 
-    /// Sets the public URL of versions that are added later and name none.
+    /// Sets the default public URL, which applies to subsequently added versions that do not specify one.
     pub fn set_default_public_url(&self, url: Option<String>) {
         self.change(|known| known.default_messaging = url.map(|public_url| Messaging { public_url }));
     }
@@ -237,8 +237,8 @@ impl Centers {
         (may_have && below > 1).then_some(below)
     }
 
-    /// Records that the versions from `version` to below `below` are read. `center` is that version, if it is
-    /// readable.
+    /// Records that the versions in `version..below` have been read. `center` is the configuration of
+    /// `version`, if it is readable.
     pub(super) fn add_former(&self, version: u64, below: u64, center: Option<&Center>) {
         self.change(|known| {
             let former = Arc::make_mut(&mut known.former);
@@ -349,8 +349,8 @@ impl Centers {
         known.people.keys().chain(known.declared.agents.keys()).chain(&known.former.agents).cloned().collect()
     }
 
-    /// The workbins that a unit has lost, as far as the earlier versions were read. Those of single sign-on
-    /// users count once they have no unit.
+    /// The workbins that were removed from a unit, according to the earlier versions read so far. A single
+    /// sign-on user's workbin counts as removed once the user has no unit.
     #[must_use]
     pub fn former_workbins(&self) -> BTreeSet<WorkbinId> {
         let known = self.known.load();
@@ -359,9 +359,9 @@ impl Centers {
         people.chain(known.former.workbins.iter().cloned()).collect()
     }
 
-    /// A service as the active version defines it. An open session needs rules to end by, so it gets a
-    /// removed service as the last version that had it defined it. `None` if no version that was read had the
-    /// service, or if it was removed and the session `begins` now.
+    /// A service as the active version defines it. If the service was removed, an open session still needs
+    /// rules in order to end, so it gets the service's last definition. Returns `None` if no version that was
+    /// read had the service, or if the service was removed and the session `begins` now.
     #[must_use]
     pub fn place(&self, service: &str, begins: bool, now: Time) -> Option<Place> {
         let known = self.known.load();
@@ -428,7 +428,7 @@ impl Place {
         &self.masks.all
     }
 
-    /// The additional masks for what it sends to bots.
+    /// The additional masks for text that the service sends to bots.
     #[must_use]
     pub fn bot_masks(&self) -> &Masks {
         &self.masks.bots
@@ -440,7 +440,8 @@ impl Place {
         self.seen.open
     }
 
-    /// When this node saw the service close, by a clock that is `ahead` milliseconds ahead; 0 if it did not.
+    /// When this node saw the service close, shifted forward by `ahead` milliseconds; 0 if the node did not
+    /// see it close.
     #[must_use]
     pub fn closed_at(&self, ahead: i64) -> Time {
         let at = self.seen.closed_at;

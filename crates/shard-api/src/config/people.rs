@@ -15,7 +15,7 @@ use crate::config::centers::Centers;
 
 /// The partition of these rows in the table `config`.
 pub const KIND: &[u8] = b"people";
-/// Attempts at a compare-and-set that other nodes keep winning.
+/// The maximum number of attempts at a compare-and-set that conflicts with other nodes.
 const TRIES: usize = 20;
 
 /// Reads the changes that this node does not know yet.

@@ -19,11 +19,11 @@ use crate::config::former::Wanted;
 use crate::config::levels::{Levels, TooEarly};
 use crate::config::{off_thread, people};
 
-/// The kind of configuration that a contact center is.
+/// The partition of the `config` table that holds the contact center's configuration versions.
 pub const KIND: &[u8] = b"center";
 /// Earlier versions that stay parsed for background consumers.
 const CACHED_VERSIONS: usize = 16;
-/// The prefix of a text's partition, which its hash follows.
+/// The prefix of a text's partition key. The text's hash follows the prefix.
 const TEXT_KIND: &str = "center-text";
 /// The first level at which a version's text is stored apart from its row.
 const SPLIT_LEVEL: u32 = 3;
@@ -49,7 +49,8 @@ pub async fn load((rows, runtime): (&dyn Rows, &dyn Runtime), centers: &Centers)
     };
     for row in newer {
         let stored = stored_text(rows, &row).await??;
-        // Callers that found the same version wait for the first, and do not parse it again.
+        // Callers that found the same version wait for the first caller, so that the version is parsed only
+        // once.
         let _turn = centers.activating.lock().await;
         if stored.version <= centers.current().version {
             continue;
@@ -152,7 +153,7 @@ pub async fn stored_level(rows: &dyn Rows) -> Result<u32, ReadError> {
     Ok(stored_text(rows, &row).await??.level)
 }
 
-/// The highest stored version from `from` to below `to`.
+/// The row of the highest stored version that is at least `from` and below `to`.
 async fn last(rows: &dyn Rows, from: u64, to: Option<u64>) -> Result<Option<Row>, ReadError> {
     Ok(rows.read(newest(from, to)).await?.rows.pop())
 }
@@ -241,7 +242,8 @@ pub async fn apply(
     let level = level_for(&old, required, levels).await?;
     let is_ours = if level < SPLIT_LEVEL {
         let stored = level::stored(&text, &new, level);
-        // The same text under this number is our own earlier attempt, or equivalent to it.
+        // If this version already exists with the same text, it came from our own earlier attempt or is
+        // equivalent.
         commit(rows, base + 1, stored.clone()).await?.is_none_or(|found| found == stored.as_bytes())
     } else {
         let row = VersionRow { level, text_hash: text_hash(&text), time: runtime.now(), provenance };
@@ -265,7 +267,7 @@ async fn commit(rows: &dyn Rows, version: u64, row: String) -> Result<Option<Byt
     insert(rows, (Bytes::from_static(KIND), key(version)), row).await
 }
 
-/// Stores a row unless it exists, and then returns the existing value.
+/// Stores a row unless it exists. Returns the existing value if there is one.
 async fn insert(rows: &dyn Rows, at: (Bytes, Bytes), value: String) -> Result<Option<Bytes>, RequestError> {
     match rows.compare_and_set(Table::Config, at, None, value.into()).await {
         Ok(Swap::Won) => Ok(None),

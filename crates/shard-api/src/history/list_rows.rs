@@ -1,5 +1,5 @@
-//! Where the rows of workbins, follow-up lists and the inbox are stored. A row is only a hint, and counts if
-//! the conversation's head agrees. Keys are never reused, so timestamps are constant.
+//! Where the rows of workbins, follow-up lists and the inbox are stored. A row is only a hint, and is valid
+//! only if the conversation's head confirms it. Keys are never reused, so timestamps are constant.
 //!
 //! From level 4 on, a list that several agents share has partitions by day, and an index that points to them.
 //! A pointer's key includes the day on which it was written. Readers delete only old pointers to empty
@@ -26,17 +26,20 @@ pub const DAYS_LEVEL: u32 = 4;
 /// The partitions of a group's workbin, in total or per day. Part of the storage format.
 const GROUP_PARTS: u8 = 16;
 const DAY: u64 = 86_400_000;
-/// Days after which no write that began on a day is still under way.
+/// The number of days after which all writes that started on a given day have finished.
 const SETTLED_DAYS: u64 = 2;
-/// The most partitions that the first round of a read aims for. Later rounds follow empty ones, and read more.
+/// The maximum target number of partitions in a read's first round. Later rounds read more partitions,
+/// because they follow rounds that found too few rows.
 const FIRST_PARTITIONS: usize = 64;
 const LATER_PARTITIONS: usize = 256;
-/// The same for each round of a bounded read. With the index, a filter's second read and the heads, a page then
-/// takes six consecutive reads.
+/// The target number of partitions in each round of a bounded read. Together with the index, a filter's
+/// second read and the heads, a page then takes six consecutive reads.
 const BOUNDED_ROUNDS: [usize; 3] = [16, 64, 128];
-/// The same for each round of a count of a unit's list, which must leave the store to other readers.
+/// The target number of partitions per round when counting a unit's list. It is low, so that the count leaves
+/// store capacity for other readers.
 const COUNTED_PARTITIONS: usize = 16;
-/// Milliseconds without a change after which a partition is cached, and the longest time for which it is.
+/// Milliseconds that a partition must be unchanged before it is cached. `CACHE_AGE` limits how long it stays
+/// cached.
 const CACHE_AFTER: u64 = 2_000;
 const CACHE_AGE: u64 = 3_600_000;
 /// The most rows in a node's cache. Each partition counts as one more.
@@ -99,11 +102,12 @@ struct Cached {
     rows: Arc<Entries>,
 }
 
-/// Whole partitions of the units' lists. A row may be stored later than its pointer, so a copy lasts only as
-/// long as the partition had been unchanged. That at most doubles the delay of a late row.
+/// Caches whole partitions of the units' lists. A row may be stored later than its pointer, so a cached copy
+/// expires after as much time as the partition had been unchanged when it was cached. This at most doubles
+/// the delay before a late row is seen.
 #[derive(Default)]
 pub struct PartitionCache {
-    /// With their size in rows.
+    /// The cached partitions, and their total size in rows.
     partitions: Mutex<(BTreeMap<Bytes, Cached>, usize)>,
 }
 
@@ -275,12 +279,13 @@ impl List {
         format!("{}\0days", self.name()).into()
     }
 
-    /// The writes of a row. With the writer's time, it goes into the partition of its day.
+    /// The mutations that store a row. If `now` is given, a shared list's row goes into the partition for its
+    /// day.
     pub fn put(&self, key: Key, now: Option<Time>) -> Vec<Mutation> {
         self.put_value(key, PRESENT.into(), now)
     }
 
-    /// The same with a value, which must always be the same for one key.
+    /// Like [`Self::put`], with a value. A given key must always be written with the same value.
     pub fn put_value(&self, key: Key, value: Bytes, now: Option<Time>) -> Vec<Mutation> {
         let day = key.day();
         let part = self.part(key);
@@ -331,7 +336,7 @@ impl List {
         Ok(first(found.map(|(key, _)| key).collect(), limit))
     }
 
-    /// Reads the partitions by day. Deletes the old pointers that are repeated or point to an empty one.
+    /// Reads the per-day partitions. Deletes old pointers that are duplicates or point to an empty partition.
     pub async fn read_by_day(
         &self,
         rows: &dyn Rows,
@@ -355,7 +360,7 @@ impl List {
             if limit == 0 || days.is_empty() {
                 break;
             }
-            // A filter that left the first round short matches few rows.
+            // If the first round found too few rows, the filter matches few rows, so read full pages.
             let size = if round > 0 && wanted.filter.is_some() { usize::MAX } else { limit };
             let partitions = self.next_partitions(&mut days, width);
             let mut reads = Vec::new();
@@ -368,7 +373,7 @@ impl List {
                     (changed, now),
                 ));
             }
-            // A round that does not wait for the store is free.
+            // A round that does not wait for the store does not count against the limit on rounds.
             let mut reads = pin!(try_join_all(reads));
             let results = if let Some(cached) = reads.as_mut().now_or_never() {
                 cached?
@@ -395,7 +400,8 @@ impl List {
         Ok(listed)
     }
 
-    /// Takes whole days until they have `width` partitions, and returns each with its pointers, oldest first.
+    /// Removes whole days from `days`, oldest first, until at least `width` partitions are collected. Returns
+    /// each partition with its pointers, oldest pointer first.
     fn next_partitions(
         &self,
         days: &mut BTreeMap<u64, Vec<Pointer>>,
@@ -433,14 +439,15 @@ pub fn first(mut keys: Vec<Key>, limit: usize) -> Vec<Key> {
     keys
 }
 
-/// If this fails, the next reader deletes the rows.
+/// Deletes outdated rows. A failure is ignored, because the next reader retries the deletion.
 pub async fn delete_outdated(rows: &dyn Rows, mutations: Vec<Mutation>) {
     if !mutations.is_empty() {
         let _ = rows.write(Batch { mutations }).await;
     }
 }
 
-/// The wanted rows of a partition; `None` if it has none to filter. The first read asks for `size` rows.
+/// Reads the wanted rows of a partition. Returns `None` if it has no rows at or after `wanted.from`, even
+/// before filtering. The first read asks for `size` rows.
 async fn read(
     rows: &dyn Rows,
     partition: Bytes,

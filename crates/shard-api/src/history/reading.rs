@@ -21,14 +21,15 @@ use holdfast_store::store::rows::{ReadError, Rows, Slice, Table};
 /// A request whose earlier attempt is searched for.
 pub struct Wanted<'a> {
     pub ask: &'a ActRequest,
-    /// The actors as which its sender may have written an event.
+    /// The actors under which the request's sender may have written an event.
     pub authors: &'a [Actor],
 }
 
 impl Wanted<'_> {
     /// Decodes a stored event, and returns it if it resulted from the request.
     fn of(&self, seq: Seq, body: &[u8]) -> Result<Option<Arc<Event>>, ReadError> {
-        // Most events lack the id, which is cheaper to check than to decode them.
+        // Most events do not contain the id, and searching the bytes for it is cheaper than decoding the
+        // event.
         if !self.ask.ids().any(|id| contains(body, id.0.as_bytes())) {
             return Ok(None);
         }
@@ -93,7 +94,7 @@ pub async fn journal(rows: &dyn Rows, id: JournalId, held: HeldBefore) -> Result
     Ok(opened(id, found, held))
 }
 
-/// The same for a conversation that is probably archived.
+/// Like [`journal`], for a conversation that is probably archived.
 pub async fn record_or_journal(rows: &dyn Rows, id: JournalId) -> Result<Opened, ReadError> {
     let found = reading::open_archived(rows, &id).await?;
     Ok(opened(id, found, HeldBefore::default()))

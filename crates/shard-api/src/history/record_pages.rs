@@ -44,7 +44,8 @@ impl RecordLists {
         let mut walk = Walk::begin(query, self.runtime.now());
         let limit = query.limit.clamp(1, limits::RECORDS_PAGE);
         let is_filtered = query.queue.is_some() || query.disposition.is_some() || !query.states.is_empty();
-        // Erased records keep their entries, and replacing them must not cost another read of the list.
+        // Erased records keep their list entries, so read extra entries to fill the page without another list
+        // read.
         let mut wanted = if is_filtered { limits::RECORDS_PAGE } else { limits::RECORDS_PAGE.min(2 * limit) };
         let mut page = RecordPage::default();
         let mut examined = 0;
@@ -75,7 +76,8 @@ impl RecordLists {
         Ok(page)
     }
 
-    /// Adds the matching heads in one round trip, and returns the entry that completed the page.
+    /// Reads the entries' heads in one round trip, and adds the matching ones to the page. Returns the entry
+    /// that filled the page, if any.
     async fn fill<'a>(
         &self,
         (page, limit): (&mut RecordPage, usize),
@@ -94,7 +96,8 @@ impl RecordLists {
         Ok(None)
     }
 
-    /// Like [`Self::page`], but it reads the list once and heads in two rounds, even if the page stays short.
+    /// Like [`Self::page`], but reads the list only once and the heads in at most two rounds, even if the
+    /// page is then not full.
     pub async fn short_page(&self, who: &Principal, query: &RecordQuery) -> Result<RecordPage, ReadError> {
         let list = self.list(query).await?;
         let mut walk = Walk::begin(query, self.runtime.now());
@@ -173,7 +176,7 @@ struct List {
 }
 
 impl List {
-    /// The rows of a month from a key on, from all its forms in one order.
+    /// Reads a month's rows starting at `from`, and merges the rows from all forms of the list in key order.
     async fn read(&self, month: Date, from: Bytes, limit: usize) -> Result<ListPage, ReadError> {
         let mut found = ListPage::default();
         for &(started, id) in &self.linked {

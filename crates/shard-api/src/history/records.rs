@@ -32,7 +32,7 @@ pub fn index_names(head: &Head, hasher: Option<&Hasher>) -> Vec<String> {
     names
 }
 
-/// An erasure's deletes of the rows that list a record under its attributes, hashed and in clear text.
+/// The deletes with which an erasure removes a record from its attribute lists, both hashed and clear-text.
 pub async fn erase_attribute_rows(
     rows: &dyn Rows,
     head: &Head,
@@ -54,7 +54,8 @@ pub(super) fn undelivered_list(name: &str) -> String {
     format!("undelivered:{name}")
 }
 
-/// A later failure has a higher timestamp than the delete that follows a replay of an earlier one.
+/// The write timestamp of a failure's list row. The failure's seq is doubled, so that the delete after a
+/// replay can use the next number and still be lower than any later failure.
 fn failure_timestamp(failure: &Undelivered) -> i64 {
     i64::try_from(failure.recorded.0.saturating_mul(2)).unwrap_or(i64::MAX - 1)
 }
@@ -68,7 +69,8 @@ pub fn undelivered_rows(head: &Head) -> impl Iterator<Item = Mutation> {
     })
 }
 
-/// The deletes of such a row; none if no delivery to this destination has failed.
+/// The deletes that remove a record from the undelivered list of `name`; none if no delivery to that
+/// destination has failed.
 pub async fn clear_undelivered(rows: &dyn Rows, head: &Head, name: &str) -> Result<Vec<Mutation>, ReadError> {
     let Some(failure) = head.undelivered.iter().find(|failure| failure.name == name) else {
         return Ok(Vec::new());
@@ -79,7 +81,8 @@ pub async fn clear_undelivered(rows: &dyn Rows, head: &Head, name: &str) -> Resu
     if head.state == RecordState::Closed {
         return monthly::deletes(rows, (list, None), entry, timestamp).await;
     }
-    // Every later head lists the failure again.
+    // The conversation is not closed, so every later write of its head also writes the failure's list row
+    // again.
     Ok(monthly::lasting_deletes(list, &entry, timestamp))
 }
 

@@ -56,8 +56,8 @@ impl Directory {
         })
     }
 
-    /// Whether a profile has all the identifiers, and no other contact has any. Its verified conversation then
-    /// stays, even if the customer only typed them.
+    /// Whether a profile has all the identifiers, and no other contact has any. If so, a conversation with a
+    /// verified link to the profile stays linked to it, even if the customer only typed the identifiers.
     async fn is_sole_holder(
         &self,
         scope: &Scope<'_>,
@@ -71,8 +71,8 @@ impl Directory {
         Ok(own.is_some_and(|own| identifiers.iter().all(|one| own.holds(one))))
     }
 
-    /// Stores the target's profile with the conversation's year, and with its unit unless the author may only
-    /// read the contact.
+    /// Adds the conversation's year to the target's profile and stores the profile. Also adds the
+    /// conversation's unit, unless the author has read-only access to the contact.
     async fn relink_target(
         &self,
         scope: &Scope<'_>,
@@ -114,7 +114,8 @@ impl Directory {
         // Read again, because storing the conversation's own contact writes its link.
         let stored = reader.link(session).await?;
         let old = stored.clone().unwrap_or_else(|| Link::new(session.into(), false, 0));
-        // A successor has confirmed the link if this fails, so its values must stay.
+        // If this fails, a later directory owner has confirmed the link, so the conversation's values must
+        // not be moved.
         self.next_stamp(old.stamp)?;
         let (_guard, found) = self.lock_candidates(&[target, old.contact]).await?;
         let holder = |id| found.iter().find(|contact| contact.profile(id).is_some());
@@ -152,7 +153,8 @@ impl Directory {
                 contact = self.store(Some(&contact), remainder).await?;
             }
             Some((previous, remainder)) => {
-                // A proof that stayed behind would lead the customer back to this profile.
+                // Keep only an unverified identifier: a verified one would match the customer to this profile
+                // again.
                 let typed =
                     previous.identifiers().into_iter().find(|held| held.scope.is_empty() && !held.verified);
                 self.store_remainder(previous, remainder, typed, session).await?;
@@ -201,7 +203,8 @@ impl Directory {
         Ok(())
     }
 
-    /// Removes a conversation's values from its profile. Returns the contact's lock, if it is stored.
+    /// Removes a conversation's values from its profile. Returns the contact's lock, if the contact is
+    /// stored.
     pub(super) async fn leave_profile(
         &self,
         conversation: &Conversation,
@@ -246,7 +249,7 @@ impl Directory {
         Ok(())
     }
 
-    /// A locked contact without what the conversation added to it, and those values.
+    /// Returns a locked contact without the values that the conversation added to it, and the removed values.
     pub(super) async fn without(
         &self,
         contact: &Contact,

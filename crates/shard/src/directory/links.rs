@@ -13,7 +13,8 @@ use holdfast_store::store::contacts::{HistoryEntry, HistoryQuery};
 use super::selection::Selection;
 use super::{Attempt, Directory};
 
-/// A contact whose last [`limits::RECENT`] conversations began within this many milliseconds is logged.
+/// A contact is logged as a possible placeholder if its last [`limits::RECENT`] conversations began within
+/// this many milliseconds.
 const PLACEHOLDER_WITHIN: u64 = 3_600_000;
 /// Logged contacts that are remembered, so that they are not logged again.
 const PLACEHOLDERS: usize = 256;
@@ -135,14 +136,16 @@ impl Directory {
         let (_guard, mut found) = self.lock_candidates(&[link.contact]).await?;
         let contact = match found.pop() {
             Some(contact) => self.confirm(&contact).await?,
-            // The first edit of the conversation's own contact stopped after the link.
+            // The first edit of the conversation's own contact stored the link, but stopped before storing
+            // the profile.
             None => Contact::single(Profile::of_conversation(conversation)),
         };
         Ok((link, contact))
     }
 
-    /// Adds a conversation that continues another to that one's profile, and returns whether its link is
-    /// verified. It adds no identifiers, because staff may have corrected the link that those selected.
+    /// Adds a conversation to the profile of the conversation that it continues, and returns whether the new
+    /// link is verified. Adds no identifiers, because staff may have corrected the link that those
+    /// identifiers originally selected.
     async fn inherit(
         &self,
         conversation: &Conversation,
@@ -169,7 +172,8 @@ impl Directory {
         Ok((self.store(Some(&before), after).await?, verified))
     }
 
-    /// A request that a session makes, which has no id of a client.
+    /// A request that a session makes itself. No client supplies an id, so the id is derived from the
+    /// arguments.
     pub(super) fn own_request(&self, purpose: &str, session: SessionId, seq: u64) -> Applied {
         Applied {
             id: self.services.hasher.hash(purpose, &[&session.0, &seq.to_be_bytes()]),
@@ -225,7 +229,8 @@ impl Directory {
         })
     }
 
-    /// Whether the customer is verified, as the contact or only for their own conversations.
+    /// Whether the customer is verified, either through a verified link to the contact, or through a verified
+    /// identifier, which gives access only to their own conversations.
     fn is_verified(&self, visit: &Visit) -> bool {
         visit.verified || self.tracks_sources() && visit.supplied.proofs().next().is_some()
     }

@@ -21,7 +21,8 @@ const WITHIN: Duration = Duration::from_millis(700);
 /// How long an owner reuses its encoded overview.
 pub const OVERVIEW_CACHED_FOR: Duration = Duration::from_millis(500);
 
-/// The response that all other nodes get, with the time and the number of expiries before it was computed.
+/// The cached overview response for other nodes, with the time and the expiry count from just before it was
+/// computed.
 #[derive(Default)]
 pub(super) struct EncodedOverview(Mutex<Option<(Duration, u64, Bytes)>>);
 

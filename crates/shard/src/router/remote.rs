@@ -18,7 +18,7 @@ use parking_lot::Mutex;
 
 use crate::services::local::RemoteShards;
 
-/// Whose state a note to the matchmaker replaces.
+/// The session or agent whose state in the matchmaker a note replaces.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Subject {
     Session(SessionId),
@@ -48,10 +48,12 @@ impl PeerShards {
         Self { runtime, shards, owners, peers, in_flight: Arc::default() }
     }
 
-    /// Returns whether the shard has a remote owner. Calls can overtake each other, so a note waits for the
-    /// previous one about its subject: otherwise the matchmaker could keep the older state until the next repeat.
+    /// Sends a note, and returns whether the shard has a remote owner. Calls can overtake each other, so a
+    /// note waits for the previous note with the same subject. Otherwise the matchmaker could keep the older
+    /// state until the next resend.
     fn send(&self, shard: u16, note: PeerNote, subject: Option<Subject>) -> bool {
-        // A local owner whose worker has not started gets the next repeat.
+        // If this node owns the shard but its worker has not started, drop the note. The sender will resend
+        // it.
         let Owner::There(node, _) = self.owners.owner(shard) else { return false };
         let runtime = self.runtime.clone();
         let peers = self.peers.clone();

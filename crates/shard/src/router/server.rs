@@ -98,8 +98,9 @@ impl PeerServer {
         })
     }
 
-    /// Counts a denied request from an edge. A customer can cause a denied act, or name a service that was
-    /// just removed. Any other denial suggests a compromised edge, and is logged at a limited rate.
+    /// Counts a denied request from an edge. Two denials can be caused by a customer: a forbidden act, and a
+    /// request for a service that was just removed. Any other denial suggests a compromised edge, and is
+    /// logged at a limited rate.
     fn log_denied(&self, from: &str, Denied(what): Denied) -> Answer {
         holdfast_store::metrics::cluster().edge_denied.with_label_values(&[what]).inc();
         let now = self.search.runtime.monotonic();

@@ -39,7 +39,6 @@ impl SingleNodeRouter {
     }
 }
 
-/// See [`SingleNodeRouter`].
 fn answer<T: Send + 'static>(runtime: &Arc<dyn Runtime>, called: Called<T>) -> Wait<Result<T, RequestError>> {
     let deadline = runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT));
     Box::pin(async move {

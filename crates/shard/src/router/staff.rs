@@ -62,8 +62,8 @@ pub trait NodeRouter: SessionRouter {
     }
 }
 
-/// Repeats an implementation for each [`NodeRouter`], which it names `Router`. A trait of another crate
-/// cannot have a blanket implementation here.
+/// Repeats an `impl` block for each [`NodeRouter`] type, which the block refers to as `Router`. The orphan
+/// rule forbids a blanket implementation of another crate's trait.
 macro_rules! for_node_routers {
     ($implementation:item) => {
         const _: () = {

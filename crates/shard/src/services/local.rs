@@ -163,7 +163,8 @@ impl LocalShards {
         })
     }
 
-    /// Creates the inbox of a contact directory that starts on this node. It is gone when the inbox is dropped.
+    /// Creates the inbox of a contact directory that starts on this node. Dropping the inbox unregisters the
+    /// directory.
     #[must_use]
     pub fn enter_directory(&self) -> mpsc::Receiver<ToDirectory> {
         let (to, from) = mpsc::channel(limits::SHARD_QUEUE);
@@ -171,7 +172,8 @@ impl LocalShards {
         from
     }
 
-    /// Sends to the contact directory of this node, or returns the request if it is full or not here.
+    /// Sends to this node's contact directory. Returns the request if the directory's queue is full, or the
+    /// directory is not on this node.
     pub fn directory(&self, request: ToDirectory) -> Result<(), Unsent<Box<ContactRequest>>> {
         let sent = match &*self.directory.read() {
             Some(directory) => directory.try_send(request).map_err(unsent),
@@ -180,7 +182,8 @@ impl LocalShards {
         sent.map_err(|unsent| unsent.map(|returned| Box::new(returned.request)))
     }
 
-    /// Asks the contact directory once, wherever it is. The caller retries after an error.
+    /// Sends an identification request to the contact directory on any node, in a single attempt. The caller
+    /// retries after an error.
     pub fn identify(&self, request: Identify) -> Wait<Result<Identification, DirectoryError>> {
         let (reply, answer) = oneshot::channel();
         let request = ToDirectory { request: ContactRequest::Identify(request), reply };
@@ -241,7 +244,7 @@ impl LocalShards {
         })
     }
 
-    /// Sends an act of the system to a session once, wherever it is. The caller retries after an error.
+    /// Sends a system act to a session on any node, in a single attempt. The caller retries after an error.
     pub fn ask_session(&self, session: SessionId, ask: ActRequest) -> Wait<Result<Receipt, RequestError>> {
         let who = Principal { by: ask.by.clone(), roles: Vec::new(), units: Vec::new() };
         let (reply, receipt) = oneshot::channel();
@@ -309,8 +312,8 @@ impl LocalShards {
         }
     }
 
-    /// Notifies the local workers and the matchmaker that shards have changed owners. One whose queue is full
-    /// misses this, and relies on its periodic resends.
+    /// Notifies the local workers and the matchmaker that shards have changed owners. A recipient whose queue
+    /// is full misses the notification, and relies on its periodic resends.
     pub fn owners_changed(&self) {
         self.shards_moved(true);
     }

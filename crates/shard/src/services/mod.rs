@@ -72,7 +72,7 @@ pub struct NodeServices {
     pub secret: [u8; 32],
     /// Keyed hashes, with a key that is derived from the secret.
     pub hasher: Hasher,
-    /// Places the entries of monthly lists, from level 3 on.
+    /// Chooses the partitions for new entries of monthly lists, from level 3 on.
     pub list_writer: Arc<ListWriter>,
     /// The first month of the record lists.
     pub first_month: Arc<FirstMonth>,

@@ -1,7 +1,8 @@
 //! Limits the concurrency of background reads after a takeover, so that client requests are served first.
 //! There are few permits while the node or its store is busy. There are more while no requests arrive, or
-//! while additional reads do not raise the latency, as with a distant store. A large takeover gets many,
-//! because its timers wait for these reads, and the store combines concurrent ones into cheaper requests.
+//! while additional reads do not raise the latency, as with a distant store. A large takeover gets many
+//! permits, because its timers wait for these reads, and the store combines concurrent reads into cheaper
+//! requests.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
@@ -14,7 +15,8 @@ use holdfast_store::store::rows::Pending;
 use parking_lot::Mutex;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-/// Journals that wake-ups may hold in a node's memory at once. After downtime, every retry is overdue.
+/// The maximum number of journals that a node holds in memory at once for wake-ups. A limit is needed because
+/// all retries are overdue at the same time after downtime.
 pub const WOKEN_AT_ONCE: usize = 256;
 
 /// Milliseconds from the start of a failover in which only journals with waiting requests are read.
@@ -26,14 +28,15 @@ const LARGE_FROM: usize = 256;
 /// The fewest permits in a large takeover. More would delay senders, and gain little for timers.
 const LARGE_PERMITS: usize = 12;
 
-/// Milliseconds after [`SENDERS_FIRST`] until it gets them. The node is still closing the failed node's streams.
+/// Milliseconds after [`SENDERS_FIRST`] before a large takeover gets [`LARGE_PERMITS`]. Until then, the node
+/// is still closing the failed node's streams.
 const LARGE_AFTER: u64 = 250;
 
-/// The number of sequential reads that open a journal. A list takes one.
+/// The number of sequential store reads needed to open a journal. Reading a list takes one.
 const READS_PER_JOURNAL: u64 = 3;
 
-/// The fewest permits in a cluster that spans sites, where a read mostly waits for the network. With two, the
-/// lists of 43 shards take over 20 round trips.
+/// The fewest permits in a cluster that spans sites, where a read mostly waits for the network. With only two
+/// permits, reading the lists of 43 shards takes over 20 round trips.
 const FEWEST_ACROSS_SITES: usize = 16;
 
 /// A node's recovery permits, shared by all its shards.
@@ -101,7 +104,8 @@ impl RecoveryQueue {
         self.runtime.monotonic() < self.few_until.load(Ordering::Relaxed)
     }
 
-    /// A failover begins. On a node with traffic, the requests that have waited for it go first.
+    /// Called when a failover begins. On a node with traffic, delays background reads so that the requests
+    /// that waited for the failover go first.
     pub fn defer(&self) {
         if self.is_asked() {
             self.deferred_until
@@ -152,8 +156,8 @@ impl RecoveryQueue {
     }
 
     /// Opens a journal under a permit, and adapts the number of permits to the latency. A slow read also
-    /// delays senders, so on a node with traffic its permit is withheld for the same time again, up to a
-    /// limit.
+    /// delays senders, so on a node with traffic the permit is then withheld for as long as the read took, up
+    /// to a limit.
     pub async fn open<T>(self: &Arc<Self>, turn: RecoveryPermit, journal: impl Future<Output = T>) -> T {
         let began = self.runtime.monotonic();
         let opened = journal.await;

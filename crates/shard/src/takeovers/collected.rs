@@ -141,7 +141,7 @@ impl Takeovers {
         self.entries.push_back(Open { entry, began, grew, gained: BTreeMap::new(), is_logged: false });
     }
 
-    /// The fences that a gained shard waited for are stored, and its worker begins.
+    /// Records that the fences that a gained shard waited for are stored, and that its worker is starting.
     pub(super) fn fenced(&mut self, shard: Shard, epoch: Epoch, now: Now) {
         if let Some(open) = self.of(shard, epoch) {
             open.reach(shard, Stage::Fenced, now.ticks);
@@ -156,7 +156,7 @@ impl Takeovers {
         }
     }
 
-    /// A change in a gained shard was acknowledged, the first of its epoch.
+    /// Records the first acknowledged change in a gained shard's new epoch.
     pub(super) fn acknowledged(&mut self, shard: Shard, epoch: Epoch, now: Now) {
         if let Some(open) = self.of(shard, epoch) {
             let since = now.ticks.saturating_sub(open.began);

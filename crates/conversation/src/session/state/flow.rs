@@ -15,7 +15,7 @@ pub(crate) struct FlowState {
     /// Whether the flow has sent a message in this step.
     #[store(3)]
     pub(crate) said: bool,
-    /// The time of its last message in any step.
+    /// When the flow last sent a message, in any step.
     #[store(4, default)]
     pub(crate) said_at: Time,
     /// Set in a custom flow.
@@ -29,7 +29,7 @@ pub(crate) struct CustomStep {
     #[store(1)]
     #[show]
     pub(crate) flow: String,
-    /// The event that entered it.
+    /// The event with which the flow entered this step.
     #[store(2)]
     pub(crate) seq: Seq,
     #[store(3)]
@@ -37,7 +37,7 @@ pub(crate) struct CustomStep {
     /// The step's result. Until the step ends, this is the latest result of an earlier step.
     #[store(4, default)]
     pub(crate) result: String,
-    /// The customer's nickname when it started.
+    /// The customer's nickname when the step started.
     #[store(5)]
     pub(crate) nick: String,
     /// Its outbound request.
@@ -58,7 +58,7 @@ pub(crate) struct BotState {
     pub(crate) name: String,
     #[store(8)]
     pub(crate) party: PartyId,
-    /// The events that it has not answered, oldest first. The first is its current turn.
+    /// The events that the bot has not answered, oldest first. The first is the bot's current turn.
     #[store(9)]
     pub(crate) turns: VecDeque<Seq>,
     /// When that turn started.

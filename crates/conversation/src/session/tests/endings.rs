@@ -1,5 +1,5 @@
-//! One test for each row of `docs/reference/endings.md`, named after it. Those about opening hours, queues
-//! and offers are in `endings_in_line.rs`.
+//! One test for each row of `docs/reference/endings.md`, named after the row. The tests for opening hours,
+//! queues and offers are in `endings_in_line.rs`.
 
 use super::{Play, Start, check};
 

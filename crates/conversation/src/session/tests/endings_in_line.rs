@@ -1,4 +1,5 @@
-//! One test for each row of `docs/reference/endings.md` that concerns opening hours, queues and offers, named after it.
+//! One test for each row of `docs/reference/endings.md` that concerns opening hours, queues and offers. Each
+//! test is named after its row.
 
 use holdfast_config::center::AtClosing;
 

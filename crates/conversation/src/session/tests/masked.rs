@@ -118,7 +118,8 @@ fn keys_are_masked_stay_distinct_and_can_be_removed() {
     expect_clean(&play.events, &play.output);
 }
 
-/// The pattern shortens its matches, so each of these acts would fit if it were masked first.
+/// The masking pattern shortens its matches, so each of these acts would be within the size limit if masking
+/// ran before the size check.
 #[test]
 fn sizes_are_checked_before_masking() {
     let shrink = Pattern { pattern: "x+".into(), replace: Some("-".into()), ..Pattern::default() };

@@ -57,7 +57,7 @@ fn a_nickname_notice_renames_the_party() {
     assert_eq!(play.session.parties().next().map(|(party, _)| party.nick.as_str()), Some("Annie"));
 }
 
-/// A request's id is only on its first event, however many it causes.
+/// Only the first event that a request causes carries the request's id.
 #[test]
 fn the_id_is_on_the_first_event() {
     let mut play = Play::at(Start::Waiting);

@@ -109,14 +109,16 @@ fn is_spreadsheet(head: &[u8]) -> bool {
     marks.iter().any(|mark| contains(head, mark)) && !contains(head, b"<script")
 }
 
-/// A new Office document under an old extension, or under none.
+/// Detects an OOXML document (DOCX, XLSX or PPTX) that has a legacy extension such as `.doc`, or no
+/// extension.
 fn misnamed_office_zip(head: &[u8], extension: &str) -> Option<&'static str> {
     let parts = [(&b"word/"[..], DOCX), (b"xl/", XLSX), (b"ppt/", PPTX)];
     let is_package = contains(head, b"_rels/") && ["", "doc", "xls", "ppt"].contains(&extension);
     parts.into_iter().find(|(folder, _)| is_package && contains(head, folder)).map(|(_, mime)| mime)
 }
 
-/// Office documents are ZIP archives, and the entry that identifies one can be anywhere in it.
+/// The Office type of a ZIP archive, by its extension. The ZIP entry that identifies the format can be
+/// anywhere in the archive, so the beginning of the file is not enough.
 fn office_zip(extension: &str) -> Option<&'static str> {
     Some(match extension {
         "docx" | "dotx" => DOCX,

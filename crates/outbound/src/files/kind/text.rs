@@ -2,7 +2,7 @@
 
 use super::UNKNOWN;
 
-/// Formats that only their extension tells apart.
+/// Text formats that can be distinguished only by their file extension.
 const FORMATS: [(&str, &str); 8] = [
     ("csv", "text/csv"),
     ("tsv", "text/tab-separated-values"),
@@ -14,15 +14,16 @@ const FORMATS: [(&str, &str); 8] = [
     ("svg", "image/svg+xml"),
 ];
 
-/// Extensions of text that runs when it is opened.
+/// Extensions of text files that are executed when opened.
 const SCRIPTS: [&str; 12] =
     ["bat", "cmd", "com", "hta", "js", "jse", "lnk", "ps1", "reg", "url", "vbs", "wsf"];
 
 /// Extensions of plain text and tables.
 const PLAIN: [&str; 4] = ["txt", "log", "csv", "tsv"];
 
-/// The type of a file that is named as plain text and is plain text, whatever magic number its first
-/// characters resemble: a table may start with `MZ-100` or `BMW`, and a log may quote HTML.
+/// The media type of a file whose extension and content both indicate plain text. This ignores any magic
+/// number that the first characters resemble: a table may start with `MZ-100` or `BMW`, and a log may quote
+/// HTML.
 pub fn plain(head: &[u8], extension: &str) -> Option<&'static str> {
     if !PLAIN.contains(&extension) {
         return None;
@@ -75,7 +76,8 @@ fn is_nearly_text(head: &[u8]) -> bool {
     !text.contains(&0) && controls * 20 < text.len()
 }
 
-/// Without a byte order mark, UTF-16 shows in its ASCII characters: spaces, separators and line breaks.
+/// Detects UTF-16 without a byte order mark by its ASCII characters, such as spaces, separators and line
+/// breaks.
 fn is_utf16(head: &[u8]) -> bool {
     let pairs = head.as_chunks::<2>().0;
     [u16::from_le_bytes, u16::from_be_bytes].into_iter().any(|decode| {

@@ -32,8 +32,8 @@ pub struct Typing {
 /// two events, only the first start and stop are reported.
 pub const fn typing(position: u64, last: Seq, types: bool) -> Typing {
     let base = index(last);
-    // 1: no typing was reported; 2: its start was; 3: its end was too. Typing that started before newer
-    // events continues until its end is reported.
+    // `state` is 1 if no typing was reported, 2 if its start was reported, and 3 if its end was reported too.
+    // Typing that started before newer events continues until its end is reported.
     let state = match position.saturating_sub(base) {
         place @ 1..=3 => place,
         _ if position % 3 == 2 => 2,

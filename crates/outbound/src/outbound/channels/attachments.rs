@@ -23,11 +23,12 @@ use crate::outbound::Shared;
 pub(super) const NODE_DOWNLOADS: usize = 16;
 /// The waits between the five attempts, in seconds.
 const BACKOFF: [u64; 4] = [1, 5, 30, 120];
-/// A file in a mailbox does not expire. After these retries it stays pending, and its owner starts again.
+/// Retries for an email attachment. A file in a mailbox does not expire, so after these retries the
+/// attachment stays pending, and the conversation's owner starts the download again.
 const EMAIL_RETRIES: usize = 3;
 /// The time limit of one attempt.
 const ATTEMPT_TIMEOUT: Duration = Duration::from_secs(600);
-/// The detail that holds how the provider presented a file.
+/// The key in `MediaRef::details` that holds the provider's media kind, such as `voice`.
 const KIND_DETAIL: &str = "kind";
 
 /// The API layer's handling of files, which channels share with uploads.
@@ -43,7 +44,7 @@ pub trait FileHost: Send + Sync + 'static {
 pub struct IncomingFile {
     /// The name that the sender gave it.
     pub name: Option<String>,
-    /// A word for a file without a name, such as `voice`.
+    /// The media kind, such as `voice`. It is used to name a file that has no name.
     pub kind: String,
     /// Its declared size.
     pub size: Option<u64>,
@@ -119,7 +120,8 @@ impl Channels {
         let id = MessageId(format!("attachment-{:032x}", self.runtime.random()));
         let act = Act::AttachmentFailed(AttachmentFailed { attachment: download.attachment, why, largest });
         let request = ActRequest { by: Actor::System, id, after: None, act };
-        // While the attachment is pending, its owner starts the download again.
+        // A failure can be ignored: the attachment stays pending, so the conversation's owner restarts the
+        // download.
         let _ = self.router.ask(system(), download.session, request).await;
     }
 

@@ -89,7 +89,7 @@ pub(super) fn ascii_domain(domain: &str) -> String {
     url.as_ref().and_then(Url::domain).unwrap_or(domain).to_owned()
 }
 
-/// An address with its domain in that form.
+/// Converts the domain of an email address to Punycode.
 #[doc(hidden)]
 pub fn ascii_address(address: &str) -> String {
     match address.rsplit_once('@') {

@@ -22,7 +22,8 @@ use crate::outbound::{Failure, Outbound};
 const OFFERED: usize = 3;
 /// How long a search waits for its question's embedding.
 const EMBEDDING_WITHIN: Duration = Duration::from_secs(2);
-/// The part of a question that is embedded. A token has at least one byte, so it fits a model with 512.
+/// The maximum bytes of a question that are embedded. A token has at least one byte, so the input fits a
+/// model with a limit of 512 tokens.
 const EMBEDDED_BYTES: usize = 500;
 
 /// A consistent view of the articles and the configuration.
@@ -32,7 +33,7 @@ pub struct Library {
     pub center: Arc<Center>,
     pub catalog: Arc<Catalog>,
     pub index: Arc<Index>,
-    /// Of the configured model.
+    /// The article embeddings from the configured model.
     pub vectors: Option<Arc<Vectors>>,
 }
 
@@ -75,7 +76,7 @@ impl Found {
 }
 
 impl Library {
-    /// Searches for a masked text. Without its embedding, only keywords count.
+    /// Searches for a masked text. If no embedding of the text is available, the search uses keywords only.
     pub async fn find(&self, search: &Search, text: &str) -> Result<Found, Error> {
         let default = KnowledgeSettings::default();
         let settings = self.center.knowledge.as_ref().unwrap_or(&default);
@@ -104,7 +105,8 @@ impl Library {
         Ok(Found { hits, threshold, failure })
     }
 
-    /// Searches for a question, and below the threshold again together with the customer's previous message.
+    /// Searches for a question. If the best result is below the threshold, searches again with the customer's
+    /// previous message appended.
     pub async fn look_up(
         &self,
         search: &Search,

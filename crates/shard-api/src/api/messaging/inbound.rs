@@ -49,9 +49,9 @@ pub enum InboundKind {
     /// A message of the business that the provider reports back. It is ours if it has a correlation id or a
     /// known provider id.
     Echo { message: InboundMessage, correlation: Option<CorrelationId> },
-    /// Without an emoji, it removes the earlier reaction.
+    /// A reaction to a message. If `emoji` is `None`, the earlier reaction is removed.
     Reaction { target: String, emoji: Option<String> },
-    /// `revision` counts the edits of the message, if the provider does.
+    /// An edit of a message. `revision` is the number of the edit, if the provider reports one.
     Edit { target: String, text: String, revision: Option<u64> },
     Unsend { target: String },
     Receipt(InboundReceipt),
@@ -100,7 +100,7 @@ pub struct CorrelationId {
 /// How an event was acknowledged. The provider must not send it again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Acknowledged {
-    /// It took effect: in this conversation, or only in the address's flags.
+    /// The event took effect in this conversation or, with `None`, only in the address's flags.
     Stored(Option<SessionId>),
     Duplicate(SessionId),
     Dropped(DropReason),
@@ -110,11 +110,12 @@ pub enum Acknowledged {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DropReason {
     Blocked,
-    /// It needs a conversation or a message that does not exist, or changes nothing in one that has stopped.
+    /// The event refers to a conversation or message that does not exist, or has no effect because the
+    /// conversation has stopped.
     Unmatched,
     /// It has no valid address or no content, or the session rejects it permanently.
     Rejected,
-    /// It was sent before the end of a conversation that is erased.
+    /// The event was sent before the end of a conversation that has since been erased.
     Erased,
 }
 
@@ -166,10 +167,11 @@ pub trait ChannelInbox {
         addresses: &[String],
     ) -> Wait<Result<Option<SessionId>, RequestError>>;
 
-    /// The open conversation of an address, or else the next one. In that case the last one is superseded.
+    /// Returns the address's open conversation. If none is open, marks the last conversation as superseded
+    /// and returns the next one to create.
     fn prepare_conversation(&self, channel: &str, address: &str) -> Wait<Result<ThreadState, RequestError>>;
 
-    /// The same in the email thread with this topic.
+    /// Like [`Self::prepare_conversation`], for the email thread with this topic.
     fn prepare_thread(
         &self,
         _channel: &str,

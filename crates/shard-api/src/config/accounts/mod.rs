@@ -1,5 +1,5 @@
-//! Stored state of staff accounts: partitions of the `config` table that earlier releases never read, so they are
-//! written at every level, except [`security`].
+//! Stored state of staff accounts, in partitions of the `config` table. Earlier releases never read these
+//! partitions, so all except those of [`security`] are written at every storage level.
 
 pub mod bindings;
 pub mod revocations;
@@ -10,9 +10,9 @@ use holdfast_store::store::rows::{ReadError, Refused, Rows, Slice, Swap, Table, 
 
 use crate::api::RequestError;
 
-/// Attempts at a compare-and-set that other nodes keep winning.
+/// The maximum number of attempts at a compare-and-set that conflicts with other nodes.
 pub(super) const ATTEMPTS: usize = 20;
-/// The result when all attempts are lost.
+/// The error when every attempt conflicts.
 pub(super) const CONTENDED: RequestError = RequestError::Busy { retry_ms: 1_000 };
 
 /// One row of the `config` table.

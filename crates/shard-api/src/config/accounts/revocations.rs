@@ -30,11 +30,12 @@ pub const REVISION: Bytes = Bytes::from_static(b"revocations-revision");
 const BUCKETS: u8 = 64;
 /// More buckets than this are cheaper to read as a whole partition.
 const SEPARATE_READS: usize = 8;
-/// Entries of one agent. Beyond that the two oldest become one for all devices, which revokes more, never less.
+/// The maximum number of entries per agent. Beyond that, the two oldest entries are merged into one that
+/// covers all devices, which may revoke more tokens but never fewer.
 const ENTRIES_PER_AGENT: usize = 512;
 /// Milliseconds that an entry outlives its tokens, for nodes whose clocks are behind.
 const GRACE: u64 = 3_600_000;
-/// The agents of a row whose expired entries are remembered. The oldest are dropped.
+/// The maximum number of agents per bucket whose expired entries are kept. The oldest entries are dropped.
 const EXPIRED_PER_BUCKET: usize = 256;
 
 /// Updates this node's copy below storage level 4; a single read when nothing has changed.
@@ -118,7 +119,8 @@ pub async fn put(
 async fn append(rows: &dyn Rows, new: &Revocation, now: Time) -> Result<Vec<Revocation>, RequestError> {
     let bucket = Cell { partition: LIST, key: bucket_of(&new.agent) };
     for _ in 0..ATTEMPTS {
-        // A stale value only loses the compare-and-set, which commits the current one.
+        // A stale read is harmless: the compare-and-set then fails, and commits the current value for the
+        // retry.
         let old =
             rows.read_committed(bucket.slice()).await.map_err(unreadable)?.rows.pop().map(|row| row.value);
         let entries = old.as_deref().map(decode_revocations).transpose().map_err(unreadable)?;
@@ -130,8 +132,9 @@ async fn append(rows: &dyn Rows, new: &Revocation, now: Time) -> Result<Vec<Revo
     Err(CONTENDED)
 }
 
-/// Replaces each agent's expired entries by one for all devices, which ends only sign-ins that have expired too.
-/// They cannot be dropped: a node that has seen its clock step forward still accepts their tokens.
+/// Replaces each agent's expired entries with one entry for all devices, which revokes only sign-ins that
+/// have expired too. Expired entries cannot simply be dropped, because a node that has seen its clock step
+/// forward would still accept the tokens that they revoke.
 fn condense(mut entries: Vec<Revocation>, now: Time) -> Vec<Revocation> {
     let mut expired: Vec<_> = entries.extract_if(.., |entry| entry.cutoff.plus(GRACE) <= now).collect();
     expired.sort_by_key(|entry| Reverse(entry.cutoff));

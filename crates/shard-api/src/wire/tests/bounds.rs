@@ -19,7 +19,8 @@ fn assert_bounded<T: Message>(bytes: &[u8]) {
     }
 }
 
-/// Tries every prefix and changes of each byte: all with `FULL_SWEEPS`, or else a sample.
+/// Decodes every prefix of each sample, and the sample with each byte changed. Tries all byte values if
+/// `FULL_SWEEPS` is set, and otherwise every fifth.
 #[track_caller]
 fn survives<T: Message>(samples: Vec<(String, T)>) {
     let step = if std::env::var_os("FULL_SWEEPS").is_some() { 1 } else { 5 };

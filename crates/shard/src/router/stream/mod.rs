@@ -68,7 +68,7 @@ struct Unanswered {
 struct Attaching {
     from: Seq,
     reply: oneshot::Sender<Result<Seq, RequestError>>,
-    /// How often an owner had fewer events than the connection.
+    /// How many times an owner has reported fewer events than the connection has already seen.
     stale: u32,
 }
 

@@ -114,7 +114,8 @@ fn a_session_stays_listed_until_a_row_covers_it_and_loading_it_writes_no_further
     disk.kill();
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
-        // An owner that has not read its list cannot know that the journal was dormant, and repeats the row.
+        // Wait for recovery. Until the owner has read its active list, it cannot know that the journal was
+        // dormant, and would write the change row again.
         node.router.send(Request::Recovered { shard: 0, epoch: Epoch(0) }).await.unwrap();
         // A duplicate makes the new owner claim and list the journal, but adds no event.
         assert!(accepted(&node.say(&customer(), session, ("m1", None, "hello")).await).1);

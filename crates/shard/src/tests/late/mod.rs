@@ -52,8 +52,8 @@ fn reads_list(shard: u16) -> Nth {
     (Step::Reads(Table::ActiveSessions, keys::shard(shard)), 1)
 }
 
-/// Two sessions of shard 0, one open and one ended. The rows from `again` are written back for the ended one,
-/// as if their deletes had been lost.
+/// Creates two sessions in shard 0, one open and one ended. Then writes the rows that `again` returns for the
+/// ended session, as if their deletes had been lost.
 fn one_lives_one_ended(
     clock: &Arc<Clock>,
     disk: &Disk,
@@ -121,8 +121,8 @@ fn a_rejected_delete_of_a_list_row_is_retried() {
     live(async { accepted(&Node::start(&disk, &clock).await.unwrap().create(lives).await) });
     disk.kill();
     live(async {
-        // The first delete is that of the previous owner's row, after the new owner has listed the session
-        // itself.
+        // The first delete, which fails, is for the previous owner's row. It happens after the new owner has
+        // written its own row for the session.
         let fails = vec![(Step::Deletes(Table::ActiveSessions, keys::shard(0)), 1)];
         let (node, _) = next_owner(&clock, &disk, Faults { fails, ..Faults::default() }).await;
         accepted(&node.say(&customer(), lives, ("m", None, "still here")).await);
@@ -139,8 +139,8 @@ fn an_earlier_owners_row_stays_while_its_replacement_is_unwritten() {
     live(async {
         let [id, fifth] = [lives, others[4]].map(JournalId::Session);
         let claim = wrote(Table::Heads, &id, 1);
-        // The claim is ordered after itself, so it is never stored. The list is read after the claim was
-        // sent.
+        // The claim's write is made to wait for itself, so it is never stored. The list is read after the
+        // claim was sent.
         let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
         let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let who = customer();

@@ -159,7 +159,7 @@ fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
     });
 }
 
-/// Catching up would make the agent's first message an hour overdue.
+/// Advancing the conversation to the corrected time would make the agent's first message an hour overdue.
 #[test]
 fn a_corrected_clock_does_not_remove_an_agent_who_has_yet_to_reply() {
     live(async {

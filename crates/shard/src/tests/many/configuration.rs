@@ -14,14 +14,14 @@ fn with_service_key(line: &str) -> String {
     center().replace(SERVICE, &format!("{SERVICE}{line}\n"))
 }
 
-/// The level of the new version. A node's view of the membership lags, so tests of levels apply through the
-/// node that joined last.
+/// Applies a configuration, and returns the new version's storage level. A node's view of the membership
+/// lags, so tests of levels apply the configuration through the node that joined last.
 async fn apply(member: &Member, text: String) -> Result<u32, ApplyError> {
     member.router.apply_center(member.router.center().version, text).await?;
     Ok(member.router.center().level)
 }
 
-/// Adds a node, with its own directory that holds `key` if there is one.
+/// Adds a node with its own secret directory. If `key` is given, it is written to a file in that directory.
 async fn join(fleet: &mut Fleet, name: &str, key: Option<&str>) -> (Member, tempfile::TempDir) {
     let directory = tempfile::tempdir().unwrap();
     key.iter().for_each(|key| std::fs::write(directory.path().join("key"), key).unwrap());

@@ -84,7 +84,8 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
-            // Its owner is killed, and then a second node. Each time, the edge also loses one of its feeds.
+            // Kill the session's owner, and later a second node. Each time, the edge also loses one of its
+            // feeds.
             for number in 0..30 {
                 if let Some(member) = [(10, 2), (20, 1)]
                     .iter()

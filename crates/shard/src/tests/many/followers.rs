@@ -153,7 +153,8 @@ fn an_attach_to_an_ended_worker_waits_without_spinning() {
         let mut owner = members.remove(1);
         let connection = Connection::open(&owner, id).await;
         let Connection { mut inbox, mailbox, .. } = connection;
-        // Its workers stop, but the handover cannot reach the map, which still lists it as the owner.
+        // The node's workers stop, but its handover cannot reach the map, so the map still lists it as the
+        // owner.
         owner.cut(true);
         let router = owner.router.clone();
         let leaving = owner.drain();
@@ -283,8 +284,8 @@ fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
     });
 }
 
-/// An owner with fewer events than the client may have been evicted. A fence check settles that long before
-/// the request times out.
+/// An owner with fewer events than the client may have been evicted. A fence check shows whether it was, long
+/// before the request times out.
 #[test]
 fn a_client_ahead_of_the_journal_is_rejected_quickly() {
     play(async {

@@ -22,7 +22,7 @@ fn a_new_owner_rewrites_only_heads_that_may_be_outdated() {
             }
         };
         written_by(1, &lost).await;
-        // A new event records that the head is current up to it.
+        // A new event records up to which event the stored record head is current.
         for id in talking {
             accepted(&first.say(&customer(), *id, ("m", None, "hello")).await);
         }

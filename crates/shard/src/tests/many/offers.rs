@@ -67,7 +67,7 @@ fn a_lost_announcement_of_an_idle_agent_is_resent() {
         // An attached device keeps the idle journal in memory.
         let (mailbox, _inbox) = Mailbox::open(64);
         other.router.attach_agent(AgentId(agent.clone()), "d".into(), mailbox).await.unwrap();
-        // Once the journal responds to this, it has sent its announcement.
+        // Once the agent's journal responds to this request, it has sent its announcement.
         node(other, &store).agent(&agent).await;
         matchmaker.cut(false);
         let id = beside(&fleet, matchmaker, 0);

@@ -187,7 +187,7 @@ fn reconnecting_desks_do_not_read_their_journals_ahead_of_a_sender() {
             fleet.depose("b");
             store_link.held(PERMITS).await;
             let asked = lost.into_iter().find(|id| !store_link.holds(*id)).expect("not all have a permit");
-            // The agents share its shard, which is therefore still recovering.
+            // The agents are in the same shard as `asked`, so their shard is still recovering.
             let agents = (0..10_000).map(|number| AgentId(format!("desk-{number}")));
             let agents =
                 agents.filter(|agent| shard_of_agent(agent, SHARDS) == shard_of_session(asked, SHARDS));

@@ -1,4 +1,4 @@
-//! The state of a conversation from being parked until an agent has it again.
+//! The state of a conversation from the time it is parked until it is assigned to an agent again.
 
 use holdfast_base::codec::{Redacted, Row};
 use holdfast_base::types::{AgentId, Seq, Time, WorkbinEntry, WorkbinId};
@@ -45,7 +45,7 @@ pub struct Parking {
     /// Whether the customer woke it.
     #[store(7)]
     pub unread: bool,
-    /// Until when the workbin's agent may resume it before it is routed.
+    /// The end of the alert. Until then, the workbin's agent may resume the conversation before it is routed.
     #[store(8)]
     pub alert_until: Option<Time>,
 }
@@ -101,15 +101,15 @@ impl Session {
         self.park.current.as_ref().is_some_and(|parking| parking.stage == ParkStage::Parked)
     }
 
-    /// Whether it is parked in a workbin that its unit no longer has, such as that of a removed agent. It is
-    /// then open to all agents of the unit, as in a group workbin.
+    /// Whether the conversation is parked in a workbin that its unit no longer has, such as a removed agent's
+    /// workbin. All agents of the unit may then open the conversation, as in a group workbin.
     #[must_use]
     pub fn is_orphaned(&self, center: &Center) -> bool {
         let workbin = self.paused().and_then(|parking| parking.workbin.as_ref());
         workbin.is_some_and(|workbin| !center.has_workbin(workbin, self.unit()))
     }
 
-    /// The parking of a conversation that is parked, or whose agent is being alerted.
+    /// The parking state, if the conversation is online and [`Parking::is_paused`] is true.
     #[must_use]
     pub fn paused(&self) -> Option<&Parking> {
         self.park.current.as_deref().filter(|parking| parking.is_paused() && self.phase == Phase::Online)

@@ -6,7 +6,7 @@ use holdfast_base::types::{Seq, Time};
 use crate::session::event::{Actor, MediaRef};
 use crate::session::{Effect, PendingEffect, Session};
 
-/// Files of one conversation that are downloaded at once.
+/// The maximum number of concurrent downloads per conversation.
 const CONCURRENT_DOWNLOADS: usize = 2;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
@@ -14,8 +14,8 @@ pub(crate) struct AttachmentState {
     /// Oldest first.
     #[store(1)]
     pub(crate) pending: Vec<PendingAttachment>,
-    /// Whether a customer's file has failed in the current batch of pending files. It limits an album to one
-    /// failure notice.
+    /// Whether a customer's file has failed in the current batch of pending files. This flag ensures that
+    /// several files sent together cause at most one failure notice.
     #[store(2)]
     pub(crate) has_failed: bool,
 }

@@ -14,8 +14,8 @@ use crate::session::tests::{Play, expect_retry_is_recognized};
 use crate::session::{OpenConsult, Phase, Refusal};
 use crate::stored::{decode_session, encode_session};
 
-/// What the property test adds to its scripts. Some lines combine several steps that random choice would
-/// rarely produce.
+/// Script lines that the property test adds to its own. Some entries combine several steps into a sequence
+/// that random choice would rarely produce.
 pub const COLLABORATION: &[&str] = &[
     "eve consults adam",
     "eve confers adam",
@@ -41,7 +41,8 @@ pub const COLLABORATION: &[&str] = &[
 ];
 
 impl Play {
-    /// Sends an act as the handling node does: again with capacity, if the session demands it.
+    /// Sends an act as the handling node does: if the session rejects it with `NeedsCapacity`, retries it
+    /// with a capacity reservation.
     pub fn ask_with_capacity(&mut self, by: Actor, act: Act) {
         let id = MessageId(format!("capacity-{}", self.session.seq()));
         let first =
@@ -61,7 +62,8 @@ impl Play {
         ReservationId(1_000_000 + u128::from(self.session.seq().0))
     }
 
-    /// Runs a line of a script if it has one of these verbs. They raise the storage level.
+    /// Runs a script line if `verb` is a collaboration verb, and returns whether it is. Verbs that send an
+    /// act also set the storage level to 3.
     pub fn collaborate(&mut self, who: &str, verb: &str, word: &str) -> bool {
         let by = self.by(who);
         let agent = AgentId(who.into());
@@ -97,7 +99,8 @@ impl Play {
         Act::Consult(Consult { target, mode, note: None, checked: false })
     }
 
-    /// What the agent's journal says about its reservation, or about the oldest request that it could answer.
+    /// Builds the message from the agent's journal for `verb`. The message concerns the agent's reservation,
+    /// or the oldest consult request that the agent could answer.
     fn journal_message(&self, verb: &str, agent: AgentId, held: ReservationId) -> Option<FromAgent> {
         let fits =
             |it: &&OpenConsult| it.colleague.is_none() && it.agent().is_none_or(|named| *named == agent);
@@ -118,7 +121,7 @@ impl Play {
     }
 }
 
-/// What holds for consults after every input.
+/// Asserts the consult invariants, which must hold after every input.
 pub fn consults_are_sound(play: &Play) {
     let session = &play.session;
     assert!(session.phase() == Phase::Online || session.consults().is_empty(), "{}", play.transcript());

@@ -46,7 +46,7 @@ fn parked() -> Play {
     play
 }
 
-/// What a script adds to the transcript.
+/// Runs a script, and returns the lines that it adds to the transcript.
 fn added(play: &mut Play, script: &str) -> Vec<String> {
     let before = play.transcript().lines().count();
     play.script(script).transcript().lines().skip(before).map(str::to_owned).collect()
@@ -284,7 +284,7 @@ fn a_program_parks_a_queued_conversation_without_a_workbin() {
     park(&mut play, "crm", Park::default());
     play.answer();
     assert_eq!((play.session.is_parked(), workbin(&play), play.session.effects()), (true, None, Vec::new()));
-    // Parking outlasts a change of the service.
+    // The conversation stays parked even if the service stops being asynchronous.
     play.service.asynchronous.enabled = false;
     play.script("0:02 customer disconnects\n9:00:00 customer says Hello?");
     assert_eq!(play.session.queue(), Some("support"));

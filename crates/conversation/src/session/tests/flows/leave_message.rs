@@ -1,4 +1,4 @@
-//! Leave a message, and a service's settings with a custom flow.
+//! Tests of the `leave_message` feature, and of how a service's settings apply when it has a custom flow.
 
 use holdfast_config::center::{AtClosing, Label, Source, parse};
 
@@ -15,7 +15,7 @@ const QUEUE_FLOW: &str = "[flow]\nmain = [{ step = \"agent\", queue = \"support\
 const MAIL: &str = "[mail]\nsmtp = \"smtp://127.0.0.1:25\"\nfrom = \"chat@example.com\"\n\
                     [messaging]\npublic_url = \"https://chat.example.com\"";
 
-/// A service with opening hours, a greeting and `with_flow`. Its flow is `main`, if there is one.
+/// A service with opening hours, a greeting and `with_flow`. It runs the flow `main`, unless `flow` is empty.
 pub(super) fn service(flow: &str) -> Play {
     let mut play = with(flow);
     play.center.level = 4;

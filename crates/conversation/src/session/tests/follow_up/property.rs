@@ -1,6 +1,6 @@
-//! Whatever the configuration and whatever happens, each question is dealt with, still open, or listed. The
-//! oracle shares no code with the rule: it asks whether the customer, from what they wrote and read, still
-//! expects to hear from us.
+//! Property test: for any configuration and sequence of events, each customer question is dealt with, still
+//! open, or listed for follow-up. The oracle shares no code with the production rule. It decides from the
+//! messages that the customer wrote and read whether the customer still expects a reply.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -30,7 +30,7 @@ const PROMISE: &str = "Let me check";
 const ANSWER: &str = "answer";
 const BOT_ANSWER: &str = "It arrives today";
 const THANKS: &str = "thanks";
-/// In place of a flow: the service has `answer_bot`.
+/// A placeholder for `Setup::flow` that selects a service with `answer_bot` and no flow.
 const SWITCH: &str = "";
 
 const STEPS: [&str; 43] = [
@@ -89,7 +89,7 @@ struct Setup {
 }
 
 impl Setup {
-    /// Whether the form said "We will reply on Monday".
+    /// Whether the leave-a-message form promised the customer a reply, as in "We will reply on Monday".
     const fn promises_reply(&self) -> bool {
         let [is_on_channel, _, is_open, .., takes_messages, _] = self.flags;
         !is_on_channel && !is_open && takes_messages
@@ -181,7 +181,8 @@ fn after_bot(events: &[Event], since_question: &[Event], is_promised: bool) -> O
     (is_helped && has_one_subject && !events.iter().any(has_trouble)).then_some(false)
 }
 
-/// Whether a bot failed at one request, the customer went on to the other for good, and no person wrote.
+/// Whether a bot failed to answer one of the two test requests, the customer moved on to the other and never
+/// repeated the first, and no human agent replied.
 fn has_dropped_request(seen: &[Event]) -> bool {
     [(QUESTION, REQUEST), (REQUEST, QUESTION)].into_iter().any(|(first, second)| {
         let Some(asked) = seen.iter().rposition(|event| has_text(event, first)) else { return false };

@@ -38,7 +38,7 @@ pub struct Play {
     pub now: Time,
     /// The number of setup events, which transcripts omit.
     from: usize,
-    /// A log of what leaves no event: rejections, replies to agents' journals, and typing.
+    /// A log of the outputs that produce no event: rejections, replies to agents' journals, and typing.
     pub output: String,
     customer: Option<PartyId>,
     inputs: u64,

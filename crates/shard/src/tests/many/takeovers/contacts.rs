@@ -1,5 +1,5 @@
 //! Identifies contacts through every node while the directory's node is cut off and evicted. The result must
-//! equal that of one thread that makes the same decisions in their stored order.
+//! be the same as if a single thread had made the decisions in their stored order.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
@@ -20,7 +20,7 @@ use crate::tests::harness::session;
 const CONVERSATIONS: u64 = 240;
 const CALLERS: u64 = 24;
 
-/// One of 48 people, with an email, their family's phone, or both.
+/// The identifiers of one of 48 people: their email address, their family's phone number, or both.
 fn identifiers(number: u64) -> Vec<Identifier> {
     let random = xxh3_64(&number.to_be_bytes());
     let mail = email(&(random % 48).to_string());
@@ -51,7 +51,7 @@ async fn identified(router: &dyn StaffRouter, number: u64) -> ContactId {
     }
 }
 
-/// Asserts that each decision is the one that the decisions before it imply.
+/// Asserts that replaying the decisions serially selects the same contact each time.
 fn assert_serial(decisions: BTreeMap<u128, (u64, ContactId)>) {
     let mut contacts: Vec<Contact> = Vec::new();
     for (number, linked) in decisions.into_values() {

@@ -72,7 +72,8 @@ fn deliveries_survive_takeovers_in_order_and_every_duplicate_is_marked() {
         join_all(members.iter().map(|member| member.router.look_for_center())).await;
         let ids = join_all((0..CONVERSATIONS).map(|number| open_on_channel(&*entry.router, number))).await;
 
-        // Every conversation has a request in flight when one owner crashes and another is evicted unawares.
+        // Every conversation has a request in flight when one owner crashes and another is evicted without
+        // knowing it.
         receiver.hold(true);
         let early = join_all(ids.iter().map(|id| reply(&entry, *id, 0..REPLIES / 2))).await;
         let in_flight = || {
