@@ -39,8 +39,9 @@ const PRINTED_IDS: u64 = 100;
 const SERVICE: &str = "async";
 /// The agent of all sessions.
 const AGENT: &str = "load-1";
-/// The age of dormant sessions in milliseconds. All start at once, and the statistics keep a row in memory for
-/// each conversation of the current quarter hour, which would measure that burst instead of dormancy.
+/// The age of dormant sessions in milliseconds. They all start at the same time, and the statistics keep a
+/// row in memory for each conversation of the current quarter hour. If the sessions were new, the benchmark
+/// would measure those rows instead of the cost of dormant sessions.
 const DORMANT_AGE: u64 = 3 * 3_600_000;
 
 fn main() -> Result<()> {
@@ -104,8 +105,8 @@ struct Template {
     rows: Vec<Stored>,
     /// Hashes of the last message ids.
     ids: Vec<u64>,
-    /// The number of events that the checkpoint covers. A long session has more events after it. A short one
-    /// has none, as after it has become dormant.
+    /// The number of events that the checkpoint covers. A long session has more events after the checkpoint.
+    /// A short session's checkpoint covers all events, like that of a real dormant session.
     saved: usize,
     wake: Time,
 }

@@ -9,7 +9,7 @@ use scylla::client::session_builder::SessionBuilder;
 use scylla::statement::Consistency;
 use scylla::statement::prepared::PreparedStatement;
 
-/// It is removed together with the benchmark's Cassandra cluster.
+/// The baseline's keyspace, which is removed together with the benchmark's Cassandra cluster.
 const KEYSPACE: &str = "holdfast_floor";
 
 /// A driver session with the prepared insert and fence check.

@@ -54,7 +54,7 @@ pub async fn serve(directory: &str, points: &str, public: SocketAddr, ops: Socke
     settings.store.directory = directory.into();
     settings.listen.public.address = public;
     settings.listen.ops.address = ops;
-    // In the edge role, it opens no staff listener.
+    // A process in the edge role opens no staff listener.
     settings.node.role = Role::Edge;
     prepare(&settings.store.directory)?;
     let insert = Insert::open(points).await?;

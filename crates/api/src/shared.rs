@@ -78,7 +78,7 @@ pub struct ApiState {
     pub proxies: Proxies,
     /// The active standard responses.
     pub responses: Latest,
-    /// On a node, its articles.
+    /// The knowledge articles. Set only on a node, not on an edge.
     #[doc(hidden)]
     pub knowledge: OnceLock<Arc<Knowledge>>,
     pub(super) assist_limit: AssistLimit,
@@ -164,7 +164,7 @@ impl ApiState {
         })
     }
 
-    /// Takes the setting `listen.pace_boards`, before the listeners start.
+    /// Applies the setting `listen.pace_boards`. Call it before the listeners start.
     pub fn pace_boards(&self, is_on: bool) {
         self.boards.pace(is_on);
     }
@@ -174,8 +174,8 @@ impl ApiState {
         (self.audit)(AuditLine { who, what, whom, allowed });
     }
 
-    /// Runs CPU-heavy or blocking work on another thread, so that it does not delay chats. The work continues if
-    /// the client disconnects, so a permit that bounds it must be moved into it.
+    /// Runs CPU-heavy or blocking work on another thread, so that it does not delay chats. The work continues
+    /// if the client disconnects, so move any permit that limits its concurrency into the `work` closure.
     pub async fn blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
@@ -222,7 +222,7 @@ pub struct Streams {
 
 impl ApiState {
     /// Tells SSE and long-poll clients to resume elsewhere. Call it while the listeners still accept
-    /// connections, because these clients send their requests on separate ones.
+    /// connections, because these clients send their requests over separate connections.
     pub async fn part(&self) {
         let requests = &self.streams.requests;
         let some = requests.count() > 0;

@@ -1,6 +1,6 @@
-//! Rate limits for failed sign-ins. Successful sign-ins are free. Failures are counted by account and by
-//! address, so an attacker cannot lock out other accounts, or an owner who uses another address or a known
-//! device. The number of tracked keys is bounded.
+//! Rate limits for failed sign-ins. Successful sign-ins are not counted. Failures are counted by account and
+//! by address, so an attacker cannot lock out other accounts, or a legitimate user who signs in from another
+//! address or a known device. The number of tracked keys is bounded.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;

@@ -33,15 +33,14 @@ const WITH_TEMPORARY_PASSWORD: [&str; 2] = ["/v1/agents/me/password", "/v1/sign-
 /// A customer, in the session of the path.
 #[derive(Clone, Debug)]
 pub struct Customer {
-    /// The session of path and token.
+    /// The session id, which is the same in the path and in the token.
     pub session: SessionId,
-    /// The party.
     pub party: PartyId,
     /// When the token expires.
     pub expires: Time,
     /// Whether the token came from a resume link, which opens only this conversation.
     pub is_resumed: bool,
-    /// Set if that link was emailed.
+    /// The email's recipient, if the resume link was sent by email.
     pub recipient: Option<Recipient>,
 }
 
@@ -52,7 +51,8 @@ impl Customer {
         Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() }
     }
 
-    /// The identity for following the session, with the parameter `background`.
+    /// The customer's identity for following the session. The query parameter `background=true` marks the
+    /// customer as following in the background.
     pub(crate) fn follower(&self, params: &Params) -> Result<Principal, Problem> {
         let is_background = params.choice("background", &[("true", true), ("false", false)])?;
         Ok(if is_background == Some(true) { Principal::in_background(self.party) } else { self.who() })
@@ -179,7 +179,7 @@ impl Origin {
         holdfast_audit::Event { address, request_id, ..holdfast_audit::Event::new(actor, action) }
     }
 
-    /// The same for a client that is not authenticated.
+    /// Like [`Self::event`], for an unauthenticated client.
     #[must_use]
     pub fn anonymous(&self, action: &'static str) -> holdfast_audit::Event {
         self.event("anonymous", action)
@@ -212,8 +212,8 @@ impl Renewal {
         Self { mark: way_mark(name), until, is_short: true }
     }
 
-    /// Whether that password is still accepted, or that identity provider still configured. Neither counts for a
-    /// disabled account.
+    /// Whether the sign-in is still valid: its password is still accepted, or its identity provider is still
+    /// configured. Always `false` for a disabled account.
     #[must_use]
     pub fn counts(&self, center: &Center, agent: &Agent) -> bool {
         let by_password = center.takes_password(agent) && self.is_by_password(agent);
@@ -251,7 +251,7 @@ impl Renewal {
 }
 
 impl Staff {
-    /// Whether they have a role. An admin is not thereby a supervisor.
+    /// Whether the caller has this role. The admin role does not imply the supervisor role.
     #[must_use]
     #[deprecated(note = "use `edge::policy::Rights`")]
     pub fn is(&self, role: StaffRole) -> bool {
@@ -270,7 +270,7 @@ impl Staff {
         &self.who.units
     }
 
-    /// The signed-in agent; integrations have no working day.
+    /// The signed-in agent and their device. Fails if the caller is an API key.
     pub fn agent(&self) -> Result<(&AgentId, &str), Problem> {
         match (&self.who.by, &self.device) {
             (Actor::Staff(agent), Some(device)) => Ok((agent, device)),
@@ -321,7 +321,8 @@ pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Cod
     let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
     let verify = if WITH_TEMPORARY_PASSWORD.contains(&parts.uri.path()) { identify } else { by_token };
     let mut found = verify(token, shared);
-    // A first single sign-on or a password change that has just happened on another node may not be known here.
+    // This node may not yet know about a first single sign-on or a password change on another node, so reload
+    // the configuration and retry.
     if found.as_ref().err() == Some(&Code::TokenExpired)
         && may_be_behind(token, shared)
         && let Some(router) = parts.extensions.get::<Backend>()

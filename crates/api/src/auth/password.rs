@@ -26,7 +26,7 @@ const TEMPORARY_PARAMS: Params = match Params::new(32, 1, 1, None) {
 /// 32 characters without `i`, `l`, `o` and `u`, which are easily misread.
 const TEMPORARY_ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
-/// A password that an admin passes on once, and its value for `password_hash`.
+/// A generated password that an admin gives to a user, and the hash to store as `password_hash`.
 #[derive(Clone, PartialEq, Eq)]
 pub struct TemporaryPassword {
     /// Four groups of five characters, such as `7k2mq-x9d4h-03bzr-tn6wf`.

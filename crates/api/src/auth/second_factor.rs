@@ -18,10 +18,10 @@ const WRONG_CODES: Failures = Failures { at_once: 5, each_ms: 300_000 };
 /// How far a request's time may lag behind that of a request which was stored before it.
 const TIME_SKEW_MS: u64 = 30_000;
 const RECOVERY_CODES: usize = 10;
-/// 160 bits, and their length in Base32.
+/// The size of an authenticator secret (160 bits), in bytes and in Base32 characters.
 const SECRET_BYTES: usize = 20;
 const SECRET_CHARS: usize = 32;
-/// Characters of a typed code that are read.
+/// Only this many characters of a typed code are read.
 const CODE_CHARS: usize = 64;
 
 /// A secret for an authenticator app, in Base32.
@@ -35,7 +35,7 @@ pub fn new_recovery_codes(runtime: &dyn Runtime) -> Vec<String> {
     (0..RECOVERY_CODES).map(|_| readable(runtime.random())).collect()
 }
 
-/// The time step of a code from the app, if it is the current one or next to it.
+/// The TOTP time step that `code` matches. Only the current step and the two adjacent steps are accepted.
 pub fn time_step(secret: &str, code: &str, now: Time) -> Option<u64> {
     if secret.len() != SECRET_CHARS {
         return None;
@@ -50,8 +50,8 @@ pub fn has_secret(row: &AccountSecurity, cipher: &SecretCipher<'_>, secret: &str
     own.is_some_and(|own| verify_slices_are_equal(own.as_bytes(), secret.as_bytes()).is_ok())
 }
 
-/// Uses up a code from the app or a recovery code, or counts a wrong one. An account without a second factor
-/// needs none. Recovery codes work without the encryption key.
+/// Consumes a code from the authenticator app or a recovery code. A wrong code counts against the rate limit.
+/// Always succeeds if the account has no second factor. Recovery codes work without the encryption key.
 pub fn consume(
     row: &mut AccountSecurity,
     cipher: &SecretCipher<'_>,
@@ -72,7 +72,7 @@ pub fn consume(
             return Err(Code::WrongCode.into());
         };
         row.last_step = step;
-        // Moves the secret to the current key.
+        // Re-encrypt the secret with the current key.
         if let Ok(stored) = cipher.encrypt(&secret) {
             row.secret = Some(stored);
         }

@@ -78,9 +78,11 @@ pub struct SharedFile {
     pub mime: String,
     /// Its name.
     pub name: String,
-    /// The staff member whose access the link ends with. Release 0.2.0 rejects links that have one.
+    /// For a link issued to staff, the grant that must remain valid for the link to work. Release 0.2.0
+    /// rejects links that contain a grant.
     pub grant: Option<Box<Grant>>,
-    /// The conversation that the agent of the grant must still hold, if the link came from `through`.
+    /// If the link was requested with the parameter `through`, the conversation that the agent must still
+    /// hold for the link to work.
     pub through: Option<SessionId>,
 }
 
@@ -138,7 +140,8 @@ impl Signer {
         }
     }
 
-    /// Follows key rotations. Without it, only the keys from the store's secret are used.
+    /// Makes the signer follow key rotations. Otherwise it uses only the keys derived from the store's
+    /// secret.
     #[must_use]
     pub fn rotating(self, status: StatusCell, runtime: Arc<dyn Runtime>) -> Self {
         Self { rotation: Some((status, runtime)), ..self }
@@ -149,9 +152,9 @@ impl Signer {
         self.customers.store(Arc::new(key(customers)));
     }
 
-    /// 128 bits that every node computes alike for these inputs, and that nobody else can predict. They change
-    /// when the keys are rotated or a backup is restored. Never put them in a link: only a [`Credential`] is
-    /// removed from received text.
+    /// Derives 128 bits from the inputs. Every node computes the same value, and nobody without the key can
+    /// predict it. The value changes when the keys are rotated or a backup is restored. Never put it in a
+    /// link, because only a [`Credential`] is removed from received text.
     #[must_use]
     pub fn derive(&self, purpose: &'static str, parts: &[&str]) -> u128 {
         self.with_key(Credential::Staff, |key| derive_with(key, purpose, parts))
@@ -166,7 +169,7 @@ impl Signer {
         })
     }
 
-    /// Runs with the key that signs a kind of token.
+    /// Calls `run` with the current signing key for this kind of token.
     fn with_key<T>(&self, kind: Credential, run: impl FnOnce(&hmac::Key) -> T) -> T {
         let rotated = self
             .rotation
@@ -208,7 +211,8 @@ impl Signer {
         })
     }
 
-    /// A token that is valid only with these parts, which it does not contain.
+    /// Signs a token that is bound to `parts` but does not contain them. Verifying it requires the same
+    /// `parts`.
     pub(crate) fn seal_detached(&self, kind: Credential, parts: &[&str], expires: Time) -> String {
         self.with_key(Credential::Staff, |key| detached(key, kind, parts, expires))
     }

@@ -86,8 +86,8 @@ async fn import(shared: &Arc<ApiState>, download: &Download, incoming: IncomingF
     complete(shared, &file, stored, upload, admission.rules.keep).await
 }
 
-/// Reports the stored file to the conversation. If the response does not show whether the copy is used, the
-/// sweep decides that later.
+/// Reports the stored file to the conversation. If it remains unknown whether the conversation refers to this
+/// copy of the file, a later sweep keeps or deletes the copy.
 async fn complete(
     shared: &Arc<ApiState>,
     file: &NewFile,

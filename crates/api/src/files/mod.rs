@@ -57,9 +57,10 @@ struct Admission {
     sent: FilesSent,
     /// Whether an agent who is visible to the customer is present.
     served: bool,
-    /// Whether the upload retries one that the conversation already has, and so counts against no limit.
+    /// Whether this is a retry of an upload that the conversation already has. A retry does not count against
+    /// the quota.
     repeats: bool,
-    /// Whether a colleague's reply since `after` rejects it.
+    /// Whether the upload must be rejected if a colleague has replied since the event `after`.
     is_guarded: bool,
     /// Whether the file arrived on a channel, possibly from a sender who is not a party.
     is_from_channel: bool,

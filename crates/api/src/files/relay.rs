@@ -69,8 +69,8 @@ pub async fn forward(shared: &Arc<ApiState>, request: Request) -> Result<Respons
     Ok(response)
 }
 
-/// Removes the hop-by-hop headers. `Content-Length` stays, so that a node can reject a file before its first
-/// byte, and a client can detect a truncated one.
+/// Removes the hop-by-hop headers. `Content-Length` is kept, so that a node can reject an oversized upload
+/// before reading it, and a client can detect a truncated download.
 fn for_next_hop(headers: &mut HeaderMap) {
     let length = headers.remove(header::CONTENT_LENGTH);
     *headers = without_own(headers);

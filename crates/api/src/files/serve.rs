@@ -76,8 +76,8 @@ async fn find(shared: &ApiState, who: &Principal, session: SessionId, seq: Seq) 
     }
 }
 
-/// Whether the conversation records the file's deletion. Its content may outlive that event if the file store
-/// was unavailable.
+/// Whether the conversation has an event that records the file's deletion. The content may still exist if the
+/// file store was unavailable at that time.
 async fn is_deleted(
     shared: &ApiState,
     who: &Principal,
@@ -98,8 +98,8 @@ async fn is_deleted(
     }
 }
 
-/// A link to a file, for a caller who may see the event that shared it. A staff member's link is valid only
-/// while their `grant` is, and while they hold the conversation `through`.
+/// A link to a file, for a caller who may see the event that shared it. A staff member's link works only
+/// while `grant` is valid and, if `through` is set, while they hold that conversation.
 pub async fn link(
     shared: &Arc<ApiState>,
     who: Principal,
@@ -201,8 +201,8 @@ pub async fn download(
     })
 }
 
-/// A range of a text file without the customer's private links. Each block is read with a margin, so that no
-/// choice of ranges reveals a link piece by piece.
+/// Streams a byte range of a text file with the customer's private links removed. Each block is read with a
+/// margin on both sides, so that a caller cannot reassemble a link by requesting small ranges.
 pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
     const BLOCK_BYTES: usize = 1 << 20;
     const MARGIN_BYTES: u64 = 4096;
@@ -227,7 +227,7 @@ fn open_link(shared: &ApiState, token: &str) -> Option<SharedFile> {
     file.grant.as_ref().is_none_or(|grant| grant.check(shared).is_ok()).then_some(file)
 }
 
-/// A link that was obtained with `through` ends when the agent no longer holds that conversation.
+/// Rejects a link that was requested with `through` if the agent no longer holds that conversation.
 async fn check_through(shared: &ApiState, file: &SharedFile) -> Result<(), Problem> {
     let (Some(grant), Some(through)) = (&file.grant, file.through) else { return Ok(()) };
     let who = grant.holder.who(shared).ok_or(Code::LinkExpired)?;
@@ -312,7 +312,8 @@ pub async fn remove(
     Ok(files.retire(&noted, shared.runtime.now()).await?)
 }
 
-/// Repeats a logged deletion. The restored conversation may lack the file, or have another one at `seq`.
+/// Replays a logged file deletion after a restore. The restored conversation may lack the file, or have a
+/// different file at `seq`.
 #[doc(hidden)]
 pub async fn repeat_removal(
     shared: &ApiState,

@@ -81,7 +81,7 @@ pub async fn upload_at_least(
     run(shared, file, at_least, false, body).await
 }
 
-/// Like [`upload`], with the request's `unless_answered`.
+/// Like [`upload`], but also applies the query parameter `unless_answered`.
 pub(crate) async fn upload_as_asked(
     shared: &Arc<ApiState>,
     file: NewFile,
@@ -250,7 +250,8 @@ async fn share_upload(
     match &submitted {
         // The response does not wait for the ledger update.
         Ok(receipt) if !receipt.repeated => shared.runtime.spawn(Box::pin(upload.keep(admission.rules.keep))),
-        // The first attempt may have been this upload, submitted to an owner that has since failed.
+        // A duplicate receipt may still refer to this copy, if the notice was first submitted to an owner
+        // that then failed.
         Ok(receipt) => match is_named(shared, file, receipt.seq, id).await {
             Some(true) => upload.keep(admission.rules.keep).await,
             Some(false) => upload.discard().await,
@@ -259,7 +260,7 @@ async fn share_upload(
         Err(RequestError::Refused(refusal)) if !matches!(refusal, Refusal::Stale { .. }) => {
             upload.discard().await;
         }
-        // The next owner may still adopt the notice, so a sweep decides about the copy.
+        // The next owner may still recover the notice, so leave the copy for a sweep to keep or delete.
         Err(_) => {}
     }
     Ok(submitted?)

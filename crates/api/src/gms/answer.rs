@@ -46,7 +46,7 @@ pub struct Fault {
 }
 
 impl Answer {
-    /// An error response. A chat that could not start counts as ended.
+    /// An error response. If a permanent error prevented the chat from starting, `chat_ended` is set.
     pub fn refused(self, problem: &Problem) -> Self {
         let answer = self.refused_in_chat(problem);
         let never_started = answer.status_code == 2 && answer.chat_id.is_empty();

@@ -78,7 +78,8 @@ impl Chat {
         }
     }
 
-    /// One page from a position on. The chat counts as ended only on the last page.
+    /// Reads one page of the transcript, starting at position `from`. `chat_ended` is set only on the last
+    /// page.
     pub async fn read(&self, shared: &Arc<ApiState>, from: u64) -> Result<Answer, Problem> {
         let (mut page, from) = match self.page(shared, position::seen(from)).await {
             // The conversation was restored from a backup, and the client is ahead of it. Send the whole
@@ -87,7 +88,8 @@ impl Chat {
             page => (page?, from),
         };
         let (mut messages, mut next) = events::shown(&page, self.party, from, shared.runtime.now());
-        // Widgets continues after its last message instead of `nextPosition`, so an empty page would stop it.
+        // Genesys Widgets ignores `nextPosition` and continues after the last message it received, so it
+        // would never get past an empty page.
         while messages.is_empty() && page.more {
             page = self.page(shared, page.next).await?;
             (messages, next) = events::shown(&page, self.party, next, shared.runtime.now());

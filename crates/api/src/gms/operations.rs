@@ -56,8 +56,8 @@ pub enum Operation {
 }
 
 impl Operation {
-    /// Parses an operation from a REST path or from the field `operation`. Some have different names in the
-    /// two.
+    /// Parses an operation from a REST path or from the field `operation`. The path and the field use
+    /// different names for some operations.
     pub fn of(name: &str) -> Option<Self> {
         Some(match name {
             "send" | "sendMessage" => Self::Send,
@@ -97,7 +97,8 @@ pub async fn begin(
     shared.creations.count(address)?;
     let (nick, mut birth) = birth(name, service, center.version, form);
     if center.features(service).ask_rating {
-        // The survey follows the close, and GMS clients accept no input after `chatEnded`.
+        // Disable the survey by default: it is asked after the chat closes, and GMS clients accept no input
+        // after `chatEnded`.
         birth.data.entry(survey::ASK_KEY.to_owned()).or_insert_with(|| "false".to_owned());
     }
     let by = birth.creator.clone();
@@ -111,8 +112,8 @@ pub async fn begin(
     Ok((chat, answer))
 }
 
-/// Checks the required fields of the service's form. Each has a GMS error code, with which clients highlight
-/// it.
+/// Checks the required fields of the service's form. Each field has its own GMS error code, which clients use
+/// to highlight the field.
 fn check_person(service: &Service, form: &Form) -> Result<(), Problem> {
     let is_required = |name: &str| service.fields.iter().any(|field| field.name == name && field.required);
     if is_required("name") && form.get("nickname").is_none() {
@@ -247,8 +248,8 @@ fn custom(form: &Form) -> Notice {
     Notice::Custom { name: CUSTOM.into(), data: data.to_string() }
 }
 
-/// Reads events from a position on. A negative position asks for the newest event, and 0 or none for the
-/// state alone.
+/// Reads the events starting at `position`. A negative position returns only the newest event, and 0 or
+/// `None` returns the chat's state without events.
 async fn read(shared: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Result<Answer, Problem> {
     match position.map(u64::try_from) {
         None | Some(Ok(0)) => chat.standing(shared).await,
@@ -264,8 +265,9 @@ async fn send_typing(shared: &Arc<ApiState>, chat: &Chat, on: bool, preview: Opt
     let _ = shared.sessions().ask(chat.who(), chat.session, ask).await;
 }
 
-/// Stores an act once. Without an idempotency key, the same content from the same position counts as a
-/// duplicate for two minutes, on any node. Without a position either, duplicates cannot be detected.
+/// Stores an act exactly once. Without an idempotency key, the same content from the same position counts as
+/// a duplicate for two minutes, on any node. If the request has neither a key nor a position, duplicates
+/// cannot be detected.
 async fn write(
     shared: &Arc<ApiState>,
     chat: &Chat,

@@ -165,7 +165,8 @@ async fn answer_here(
     in_chat(shared, route, form, &key, &parts.headers, body).await
 }
 
-/// An error response that repeats what the client sent, because clients store whatever a response says.
+/// An error response that echoes the client's ids, key and position, because clients overwrite their own
+/// values with those in any response.
 fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
     let field = |name| form.get(name).unwrap_or_default().to_owned();
     let known = Answer {

@@ -9,7 +9,8 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::meter;
 
-/// Bytes of each body that no budget counts, so that ordinary requests work while the budgets are exhausted.
+/// The first bytes of each body are exempt from the budgets, up to this size, so that ordinary requests still
+/// work while the budgets are exhausted.
 pub const UNMETERED_BYTES: usize = 16 * 1024;
 
 /// Bytes that all buffered request bodies may take together.
@@ -47,7 +48,7 @@ impl AsRef<[u8]> for Buffer {
 }
 
 impl Reader {
-    /// Reads nothing yet.
+    /// Creates a reader without reading from the body.
     #[must_use]
     pub fn new(body: Body) -> Self {
         let declared = body.size_hint().exact().map(|bytes| usize::try_from(bytes).unwrap_or(usize::MAX));
@@ -109,7 +110,7 @@ impl Reader {
 }
 
 impl Buffer {
-    /// Grows with the bytes that arrive: a declared length alone reserves nothing.
+    /// Appends a chunk. The buffer grows only as bytes arrive, so a declared length alone reserves no memory.
     fn append(&mut self, chunk: &[u8], most: usize, budget: &'static Semaphore) -> Result<(), Problem> {
         let needed = self.data.len() + chunk.len();
         let capacity = self.data.capacity();

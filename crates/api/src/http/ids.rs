@@ -44,9 +44,9 @@ impl Key {
         }
     }
 
-    /// The id of a creation. It is a hash of the whole request, so that reusing a key with different content
-    /// is rejected. The key is part of the hash, so that someone who sees the id cannot test guesses of the
-    /// content against it.
+    /// The message id of a request that creates a session. It is a hash of the whole request, so that reusing
+    /// a key with different content is rejected. The key is part of the hash, so that someone who sees the id
+    /// cannot test guesses of the content against it.
     #[must_use]
     pub fn create(&self, content: &impl serde::Serialize) -> MessageId {
         match &self.0 {
@@ -76,7 +76,8 @@ impl Key {
     }
 }
 
-/// Who creates a session; part of what a creation key is bound to.
+/// The caller who creates a session. A session id is derived from the caller as well as from the creation
+/// key.
 #[derive(Clone, Copy, Debug)]
 pub enum Caller<'a> {
     /// An unauthenticated client.
@@ -103,7 +104,7 @@ impl Caller<'_> {
     }
 }
 
-/// A message id from the hash of a text that is too long to be one.
+/// Hashes a text that is too long to be used as a message id directly.
 #[must_use]
 pub fn hashed(prefix: &str, text: &str) -> MessageId {
     MessageId(format!("{prefix}{:032x}", u128::from_be_bytes(digest(&[text]))))

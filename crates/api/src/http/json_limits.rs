@@ -1,5 +1,6 @@
-//! Counts the values of a JSON text before it is parsed. Two bytes of text can become a value of 32 bytes, and
-//! seven an object of 600, so a limit in bytes does not bound the memory that a large body takes.
+//! Counts the values of a JSON text before it is parsed. Parsing can turn 2 bytes of text into a 32-byte
+//! value, and 7 bytes into a 600-byte object, so a limit on the body's size is not enough to bound memory
+//! use.
 
 use holdfast_outbound::json::errors::{Code, Problem};
 
@@ -8,7 +9,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 pub struct JsonLimits {
     /// Objects and arrays that are not empty.
     pub containers: usize,
-    /// Their entries.
+    /// The total number of entries in those objects and arrays.
     pub values: usize,
 }
 
@@ -16,7 +17,8 @@ impl JsonLimits {
     /// Enough for the largest valid request, which has 20,000 edits.
     pub const DEFAULT: Self = Self { containers: 150_000, values: 1_500_000 };
 
-    /// Stops at the first excess, and allocates nothing. Syntax errors are left to the parser.
+    /// Checks `text` without allocating, and fails as soon as a limit is exceeded. Syntax errors are left to
+    /// the parser.
     pub fn check(self, text: &[u8]) -> Result<(), Problem> {
         if text.len() / 2 <= self.containers.min(self.values) {
             return Ok(());

@@ -31,7 +31,6 @@ pub enum Surface {
 }
 
 impl Surface {
-    /// The label.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

@@ -16,7 +16,7 @@ use super::meter;
 
 /// Requests that may wait in one queue. Further ones are rejected at once.
 const WAITING_MAX: usize = 256;
-/// Below the 30 seconds after which many clients time out.
+/// How long a read waits for a turn. Many clients time out after 30 seconds, so it must be shorter.
 const READ_WAIT: Duration = Duration::from_secs(25);
 const CHANGE_WAIT: Duration = Duration::from_secs(120);
 
@@ -28,7 +28,7 @@ pub static LARGE_REPORTS: Limiter = Limiter::new("large reports", 4, READ_WAIT);
 pub static EXPORTS: Limiter = Limiter::new("exports", 2, READ_WAIT);
 /// Imports of articles and of small spreadsheets, and their previews.
 pub static IMPORTS: Limiter = Limiter::new("imports", 2, CHANGE_WAIT);
-/// The rows of one spreadsheet can take hundreds of megabytes.
+/// Imports of large spreadsheets run one at a time, because the rows of one can take hundreds of megabytes.
 pub static LARGE_IMPORTS: Limiter = Limiter::new("large imports", 1, CHANGE_WAIT);
 static DOCUMENTS: Limiter = Limiter::new("large reads", 4, READ_WAIT);
 static CONFIGURATION: Limiter = Limiter::new("configuration changes", 4, CHANGE_WAIT);
@@ -57,8 +57,8 @@ fn limiter_of(request: &Request) -> Option<&'static Limiter> {
     }
 }
 
-/// Middleware that gives those routes a turn. A waiting request's body is not parsed yet. The caller must be
-/// authorized before the body is read, or a stalled upload by anyone could keep a turn.
+/// Middleware that makes the routes in `limiter_of` wait for a turn before their body is parsed. The caller
+/// must be authorized before the body is read. Otherwise anyone could occupy a turn with a stalled upload.
 pub async fn take_turns(
     State(runtime): State<Arc<dyn Runtime>>,
     request: Request,
@@ -85,7 +85,8 @@ pub struct Turn {
 }
 
 impl Limiter {
-    /// `concurrent` requests run at the same time, and others `wait`. The error calls them `what`.
+    /// Creates a limiter that runs up to `concurrent` requests at a time. Further requests wait for at most
+    /// `wait`. `what` names this kind of request in the error message.
     pub const fn new(what: &'static str, concurrent: usize, wait: Duration) -> Self {
         Self {
             what,

@@ -27,7 +27,7 @@ pub const FLAG: [(&str, bool); 4] = [("true", true), ("false", false), ("1", tru
 const PARAMETERS: usize = 256;
 /// Most names in the [`IGNORED`] header.
 const IGNORED_NAMES: usize = 16;
-/// Characters of a name or a value that a response repeats.
+/// The maximum number of characters of a parameter's name or value that a response echoes.
 const SHOWN_CHARS: usize = 64;
 /// A known name with this suffix stands for every name with the same prefix.
 const ANY: &str = ".KEY";
@@ -36,12 +36,12 @@ const ANY: &str = ".KEY";
 #[derive(Debug, Default)]
 pub struct Known(pub BTreeMap<String, Vec<String>>);
 
-/// A parameter's value. Only the data can tell whether a plus was meant as a plus or as a space.
+/// A parameter's value, decoded in two ways because a `+` may mean a literal plus or a space.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Given {
-    /// With a plus as a plus.
+    /// The value with `+` kept as a literal plus.
     pub typed: String,
-    /// With a plus as a space, as in a form.
+    /// The value with `+` decoded as a space, as in an HTML form.
     pub form: String,
 }
 
@@ -82,7 +82,8 @@ impl<S: Send + Sync> FromRequestParts<S> for Params {
         let query = parts.uri.query().unwrap_or_default();
         let ignored = parts.extensions.get::<Ignored>().cloned().unwrap_or_default();
         let params = Self { ignored, ..Self::default() }.with(query, known.map_or(&[], Vec::as_slice))?;
-        // A garbled filter finds nothing, but a write would store the garbled text.
+        // Reject invalid UTF-8 only in writes, which would store the garbled text. In a read, a garbled
+        // filter just matches nothing.
         let garbled = params.given.iter().find(|(_, given)| given.typed.contains('\u{fffd}'));
         match garbled {
             Some((name, _))
@@ -148,7 +149,7 @@ impl Params {
         self.given.iter().find(|(known, _)| known == name).map(|(_, given)| given)
     }
 
-    /// A parameter's text, with a plus as a plus; `None` if it is absent or empty.
+    /// A parameter's text, with `+` kept as a literal plus; `None` if it is absent or empty.
     #[must_use]
     pub fn text(&self, name: &str) -> Option<&str> {
         self.given(name).map(|given| given.typed.as_str()).filter(|text| !text.is_empty())
@@ -244,8 +245,9 @@ fn resolve(known: &[String], name: &str) -> Option<String> {
     })
 }
 
-/// The parameter that a name is a typo of. Short names such as `t`, `ts` and `v` are cache busters and
-/// versions, although they are one edit away from `to`.
+/// The known parameter that `name` is probably a misspelling of. Short names such as `t`, `ts` and `v` never
+/// match, although they may be one edit away from `to`, because clients use them as cache busters and
+/// versions.
 fn near_miss<'a>(known: &'a [String], name: &str) -> Option<&'a str> {
     if name.starts_with('_') || name.len() > SHOWN_CHARS {
         return None;

@@ -1,8 +1,9 @@
 //! The process's budget for output that clients have not read yet.
 //!
-//! Each connection has an [`Account`], and whatever waits for its client holds a [`Charge`]. Nothing waits for
-//! the budget or is rejected by it, because stalled clients could then starve the others. Pages get smaller as
-//! it fills, and when it is full the clients that have not read for longest are disconnected.
+//! Each connection has an [`Account`], and all output that is buffered for its client holds a [`Charge`]. The
+//! budget never blocks or rejects a request, because stalled clients could then starve the others. Instead,
+//! pages get smaller as the budget fills. When it is full, the clients that have gone longest without reading
+//! are disconnected.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -18,7 +19,7 @@ use super::meter;
 const BUDGET_BYTES: usize = 96 << 20;
 /// Unread bytes above which pages are small.
 const PRESSURE_BYTES: usize = 16 << 20;
-/// An account with no more than this is outside the budget, so ordinary chats never lock the ledger.
+/// Accounts with at most this many bytes are exempt from the budget, so ordinary chats never lock the ledger.
 const UNMETERED_BYTES: usize = 8 * 1024;
 
 static LEDGER: Mutex<Ledger> = Mutex::new(Ledger { accounts: BTreeMap::new(), bytes: 0, next_ticket: 0 });
@@ -103,7 +104,8 @@ impl std::fmt::Debug for Account {
 }
 
 impl Account {
-    /// An account whose owner has no task to await [`Self::evicted`]. Any charge may call `on_eviction`.
+    /// Creates an account whose owner has no task that could await [`Self::evicted`]. `on_eviction` is called
+    /// instead, possibly during a charge to any other account.
     pub fn with_callback(on_eviction: impl Fn() + Send + Sync + 'static) -> Self {
         Self(Arc::new(State { on_eviction: Some(Box::new(on_eviction)), ..State::default() }))
     }
@@ -163,7 +165,7 @@ impl Account {
         let kept = balance.ticket.filter(|_| !has_progressed);
         balance.ticket = is_metered.then(|| ledger.insert(kept, self.clone(), balance.bytes));
         let victims: Vec<_> = std::iter::from_fn(|| ledger.next_victim()).collect();
-        // A callback drops charges, which takes both locks.
+        // Release both locks first, because a callback drops charges, which takes the locks again.
         drop((ledger, balance));
         for Self(victim) in victims {
             meter::shed("unread");

@@ -118,7 +118,8 @@ impl AgentSide {
         apply(view, event, &self.device)
     }
 
-    /// The frame for an alert, unless it was shown before. A session repeats its alert while it lasts.
+    /// The frame for an alert, or `None` if the alert was already shown. A session resends its alert until
+    /// the alert ends.
     pub fn alert<'a>(&mut self, woken: &'a WorkbinAlert) -> Option<WorkbinAlertJson<'a>> {
         let WorkbinAlert { session, alert, nick } = woken;
         if self.alerts.iter().any(|(_, known, seq)| (*known, *seq) == (*session, alert.seq)) {
@@ -295,7 +296,8 @@ impl Invited {
 }
 
 impl About {
-    /// From the session's state, its first and latest events and, for a consult, the event that requested it.
+    /// Builds the details from the session's summary, its first and latest events and, for a consult, the
+    /// event that requested it.
     #[must_use]
     pub fn new(summary: Summary, pages: &[EventPage], request: Option<&Event>) -> Self {
         let invitation = request.and_then(|request| Invited::new(request, &summary));

@@ -129,7 +129,7 @@ enum Turn {
     Done(Box<Done>),
     Frame(Option<Result<Message, axum::Error>>),
     Timer,
-    /// The rights of staff have ended or changed.
+    /// The staff member's credential is no longer valid, or their rights have changed.
     Lapsed(Lapse),
     Leaving,
     Stopping,
@@ -239,7 +239,8 @@ impl Connection {
                 turn = std::future::poll_fn(|cx| seldom.poll(cx, |cx| rare.poll(cx, was))) => turn,
             };
             if matches!(turn, Turn::Delivery(_)) && self.watches.are_several() && inbox.is_empty() {
-                // The other shards of the same commit publish first, so that their events share one write.
+                // Yield so that the other shards in the same commit can publish, and all their events go out
+                // in one socket write.
                 tokio::task::yield_now().await;
             }
             if matches!(turn, Turn::Frame(_)) || !reading {
@@ -259,7 +260,7 @@ impl Connection {
         }
     }
 
-    /// Completes when the rights of staff end or change.
+    /// Completes when the staff member's credential becomes invalid or their rights change.
     fn lapsed(&self) -> Wait<Lapse> {
         match self.peer.grant.clone() {
             Some(grant) => Box::pin(grant.lapsed(Arc::clone(&self.shared))),

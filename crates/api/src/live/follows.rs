@@ -253,7 +253,7 @@ impl Connection {
     }
 }
 
-/// Conversations that were joined for a follower whose socket ends.
+/// The conversations that were joined on a follower's behalf, which must be left when the socket closes.
 pub(super) fn all_joined(at: &AtWork) -> Vec<SessionId> {
     at.follows.joined().collect()
 }

@@ -82,14 +82,15 @@ pub fn attach(
     }));
 }
 
-/// Fetches a page, once the previous one is written.
+/// Fetches a page of events. The job starts only after the previous page has been written to the socket.
 pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId, from: Seq) {
     let shared = Arc::clone(shared);
     jobs.push(Box::pin(async move {
         let state = Arc::clone(&shared);
         let account = Account::current();
         let (sender, fetched) = oneshot::channel();
-        // Jobs are not polled while a write blocks, so another task charges the page when it arrives.
+        // Jobs are not polled while a socket write blocks, so fetch in a separate task, which counts the page
+        // against the budget for unread output as soon as it arrives.
         shared.runtime.spawn(Box::pin(async move {
             let page = client_page(&state, who, session, from, PAGE_EVENTS).await.map(paging::fit);
             let charge = account.charge(page.as_ref().map_or(0, paging::page_bytes));
@@ -159,7 +160,8 @@ pub async fn about(
     let beginning = shared.sessions().page(who.clone(), session, Seq(0), BEGINNING);
     let summary = shared.sessions().summary(who.clone(), session).await.ok()?;
     let mut pages = Vec::from_iter(beginning.await.ok());
-    // A conversation that was parked began its current wait long after its first events.
+    // If the conversation was parked, its current wait began long after its first events, so read the latest
+    // events too.
     if let Some(read) = pages.first().filter(|page| page.more).map(|page| page.next) {
         let from = read.max(Seq(summary.seq.0.saturating_sub(BEGINNING as u64)));
         pages.extend(shared.sessions().page(who, session, from, BEGINNING).await.ok());
@@ -171,7 +173,7 @@ pub async fn about(
 pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first: bool) {
     jobs.push(Box::pin(async move {
         if !is_first || seen.borrow_and_update().at == Time(0) {
-            // Its sender lives as long as the node.
+            // This cannot fail, because the watch channel's sender lives as long as the node.
             let _ = seen.changed().await;
         }
         Done::Board(number, seen)

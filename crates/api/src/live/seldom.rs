@@ -34,8 +34,9 @@ impl Default for Seldom {
 }
 
 impl Seldom {
-    /// Calls `poll` if it was woken or was ready the last time. So replace a future that `poll` uses only after
-    /// a ready result.
+    /// Calls `poll` only if its waker has fired or the previous call returned `Ready`. The caller may
+    /// therefore replace a future that `poll` uses only after a `Ready` result; otherwise the new future may
+    /// never be polled.
     pub fn poll<T>(&self, cx: &Context<'_>, poll: impl FnOnce(&mut Context<'_>) -> Poll<T>) -> Poll<T> {
         self.signal.task.register(cx.waker());
         if !self.signal.is_woken.swap(false, AcqRel) {

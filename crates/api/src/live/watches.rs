@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast_base::limits::WATCHES;
 use holdfast_base::types::{Seq, SessionId};
 
-/// The number of a reconnected client's watches that always resume without a delay.
+/// A reconnected client resumes this many watches immediately. Further watches may be delayed.
 const FEW_WATCHES: usize = 16;
 
 /// How one session is streamed.
@@ -73,7 +73,6 @@ impl Subscriptions {
         self.0.contains_key(&session)
     }
 
-    /// One watch.
     pub fn get(&mut self, session: SessionId) -> Option<&mut Watch> {
         self.0.get_mut(&session)
     }

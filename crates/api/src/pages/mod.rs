@@ -21,11 +21,11 @@ use self::loader::Loader;
 use super::ApiState;
 use super::staff::admin::config::public_url;
 
-/// Any site may frame the customer's page, as `chat.js` does. Scripts and connections are restricted to its
-/// own origin, but images in structured messages may come from any HTTPS origin.
+/// Any site may embed the customer's page in a frame, as `chat.js` does. Scripts and connections are
+/// restricted to the page's own origin, but images in structured messages may come from any HTTPS origin.
 const PUBLIC_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
                              img-src 'self' data: https:; form-action 'self'; base-uri 'none'; frame-ancestors *";
-/// Followed by the origins that may frame the page.
+/// The policy for staff pages. The origins that may embed the page in a frame are appended to it.
 const STAFF_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
                             img-src 'self' data:; media-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors";
 

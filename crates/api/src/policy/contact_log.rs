@@ -1,5 +1,6 @@
-//! Logs the changes to contacts that remove data, block a visitor or decide whose history a conversation is in,
-//! and repeats them after a restore. They were authorized, and checked against holds, when they were made.
+//! Logs the contact changes that remove data, block a visitor or affect which contact a conversation belongs
+//! to, and replays them after a restore. A replay does not check permissions or legal holds, because the
+//! original change passed those checks.
 
 use holdfast_base::types::{ContactId, SessionId};
 use holdfast_conversation::contact::{
@@ -77,7 +78,7 @@ impl ContactLog<'_> {
             | Change::AddItem { .. }
             | Change::ImportRow(_) => return Ok(Vec::new()),
         };
-        // A backup may have only some of the merged profiles.
+        // Log the change for each merged profile, because a backup may contain only some of them.
         let contact = reader.contact(survivor).await?;
         Ok(contact.iter().flat_map(Contact::profiles).map(|profile| (profile.id, logged.clone())).collect())
     }
@@ -87,7 +88,8 @@ impl ContactLog<'_> {
         format!("{:032x}", Hasher::new(&self.router.secret()).hash("logged identifier", &parts))
     }
 
-    /// It is equal for those conversations of a contact through which a block has the same effect.
+    /// A key that identifies the visitor behind a conversation. Two conversations of a contact have the same
+    /// key if blocking through either has the same effect.
     fn visitor(&self, conversation: &Conversation, is_verified: bool) -> String {
         match conversation.identifiers.iter().find(|one| one.verified) {
             _ if is_verified => "verified".to_owned(),
@@ -96,7 +98,7 @@ impl ContactLog<'_> {
         }
     }
 
-    /// Replays a logged change, skipping the parts whose subjects the restored store lacks.
+    /// Replays a logged change, skipping the parts that refer to data missing from the restored store.
     pub async fn repeat(&self, id: ContactId, logged: &ContactChange) -> Result<(), Problem> {
         let found = self.router.contacts().contact(id).await.map_err(unavailable)?;
         let change = match (logged, found) {
@@ -140,7 +142,8 @@ impl ContactLog<'_> {
         self.send(change).await.map(drop)
     }
 
-    /// Any recent conversation of this visitor. The one that led to the block is usually newer than the backup.
+    /// Finds any recent conversation of this visitor. The conversation that led to the block is usually
+    /// missing, because it is newer than the backup.
     async fn visit(
         &self,
         contact: &Contact,
@@ -157,7 +160,8 @@ impl ContactLog<'_> {
         }))
     }
 
-    /// Without `contact`, the conversation still leaves its wrong contact, for a new one.
+    /// Relinks a conversation to `contact`. If `contact` is `None`, the conversation is moved from its wrong
+    /// contact to a new one.
     async fn link(&self, session: SessionId, contact: Option<ContactId>) -> Result<(), Problem> {
         let reader = self.router.contacts();
         let (head, link) = reader.head_and_link(session).await.map_err(unavailable)?;
@@ -171,7 +175,8 @@ impl ContactLog<'_> {
         }
     }
 
-    /// `None` if the store has the change already, or lacks one of its contacts.
+    /// Applies a change. Returns `None` if the store already has the change, or lacks a contact that it
+    /// refers to.
     async fn send(&self, change: Change) -> Result<Option<Written>, Problem> {
         use ContactError::{NoContact, NotMerged, SameContact, VersionConflict};
         let request = ChangeRequest { author: self.author.to_owned(), id: self.shared.draw_id(), change };

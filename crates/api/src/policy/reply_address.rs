@@ -1,4 +1,4 @@
-//! Makes emailed replies follow when staff correct a web customer's address through the contact.
+//! Updates the address for emailed replies when staff correct a web customer's email address in the contact.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,7 +26,8 @@ fn emails(identifiers: &[Identifier]) -> Vec<String> {
     emails.map(|one| one.value.to_lowercase()).collect()
 }
 
-/// A contact's addresses. One that a customer only typed may itself be the typo, so it counts only if it is `current`.
+/// A contact's email addresses. An unverified address that only a customer typed may be a typo, so it is
+/// included only if it equals `current`.
 fn held_emails(contact: &Contact, current: &str) -> Vec<String> {
     let is_entered = |one: &Identifier| {
         let is_source = |it: &Source| matches!(&it.value, Value::Identifier(held) if held.value == one.value);
@@ -38,8 +39,9 @@ fn held_emails(contact: &Contact, current: &str) -> Vec<String> {
     emails(&held)
 }
 
-/// The address that staff `stated`, or else the only `held` one of which `current` is a typo. Any other
-/// current address may be the customer's second one.
+/// The address that should replace `current`: the first that staff `stated`, or else the single `held`
+/// address that `current` is a misspelling of. Otherwise `current` is kept, because it may be the customer's
+/// second address.
 fn replacement(current: &str, stated: &[String], held: &[String]) -> Option<String> {
     if stated.iter().chain(held).any(|address| address == current) {
         return None;
@@ -60,13 +62,13 @@ fn typed_address(summary: &Summary) -> Option<String> {
 #[derive(Clone, Copy)]
 struct Concerned {
     session: SessionId,
-    /// Whether the edit describes its customer.
+    /// Whether the edit is known to be about this conversation's customer.
     is_certain: bool,
-    /// Whether the whole contact does.
+    /// Whether all of the contact's data is known to belong to this conversation's customer.
     owns_contact: bool,
 }
 
-/// The address after an edit, if that changes it; empty if none is left.
+/// The new reply address after an edit: `None` if it is unchanged, and empty if no address is left.
 fn edited_address(current: &str, contact: &Contact, edit: &Edit, concerned: Concerned) -> Option<String> {
     let added = emails(&edit.add_identifiers);
     let removed = emails(&edit.remove_identifiers);
@@ -95,7 +97,8 @@ fn sole_email(identifiers: &[Identifier]) -> Option<String> {
 }
 
 impl Caller {
-    /// Follows the linking of a conversation by `stated` identifiers, or to a contact.
+    /// Updates the reply address after staff link a conversation, either by `stated` identifiers or to
+    /// `contact`.
     pub(super) async fn redirect_after_link(
         &self,
         id: &MessageId,
@@ -121,7 +124,8 @@ impl Caller {
         }
     }
 
-    /// Whether an address is known to belong to some contact, and so is not another customer's second one.
+    /// Whether an address is known to belong to an existing contact. If so, it is not a second address of a
+    /// different customer.
     async fn is_confirmed(&self, address: &str) -> Result<bool, Problem> {
         let parsed = Policy::new(&self.shared.center(), None).parse(IdentifierKind::Email, address);
         let Ok(identifier) = parsed else { return Ok(false) };
@@ -130,7 +134,8 @@ impl Caller {
         Ok(visible.flat_map(|holder| held_emails(holder, "")).any(|held| held == address))
     }
 
-    /// Follows a stored edit. If this fails, the client's retry completes it.
+    /// Updates reply addresses after a contact edit has been stored. If this fails, the client's retry
+    /// completes the update.
     pub async fn redirect_after_edit(
         &self,
         id: &MessageId,
@@ -226,7 +231,8 @@ impl Caller {
             match self.router.ask(who, session, request).await {
                 Ok(_) => return Ok(()),
                 Err(RequestError::Refused(Refusal::Stopped)) => {}
-                // The change of the contact stands, and a retry would be rejected too.
+                // Do not fail the request: the contact change is already stored, and a retry would be
+                // rejected too.
                 Err(RequestError::Refused(error)) => {
                     tracing::warn!(%session, ?error, "cannot change the address for replies");
                     return Ok(());
@@ -238,7 +244,8 @@ impl Caller {
         self.change_contact(id, Change::ReplyAddress { conversation, address }).await.map(drop)
     }
 
-    /// A stopped conversation's userdata is final, so its link holds a later correction.
+    /// Applies any later address correction to `summary`. A stopped conversation's userdata cannot change, so
+    /// the correction is stored in its contact link.
     pub(super) async fn with_corrected_address(&self, mut summary: Summary) -> Result<Summary, Problem> {
         if summary.may_be_readdressed() {
             let link = self.router.contacts().link(summary.head.id).await.map_err(unavailable)?;

@@ -78,9 +78,9 @@ fn languages(known: &Known) -> impl Iterator<Item = &str> {
 }
 
 struct Query {
-    /// With its punctuation and emoji, which a shortcut may consist of.
+    /// The query with its punctuation and emoji kept, because a shortcut may consist of those.
     literal: String,
-    /// Its words, as [`search_key`] makes them.
+    /// The query's words, normalized by [`search_key`].
     key: String,
 }
 

@@ -71,12 +71,14 @@ pub fn removal_warning(old: usize, new: usize) -> Option<String> {
 #[derive(Debug, Default)]
 pub struct Latest {
     parsed: ArcSwap<(u64, Responses)>,
-    /// Responses of this version whose failure has been logged. The desk lists them on every keystroke.
+    /// The responses whose rendering failure has been logged for this version. Each is logged only once,
+    /// because the agent's desk lists responses on every keystroke.
     logged: Mutex<BTreeSet<String>>,
 }
 
 impl Latest {
-    /// The responses of a document. If a later release wrote it and it does not parse, the previous ones stay.
+    /// The parsed responses of a document. If the document does not parse, for example because a later
+    /// release wrote it, the previous responses stay active.
     pub fn of(&self, document: &Document) -> Arc<(u64, Responses)> {
         let known = self.parsed.load_full();
         if known.0 == document.version {

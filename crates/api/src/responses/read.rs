@@ -72,8 +72,9 @@ fn stored_file(_: &str, stored: Option<LibraryId>) -> Result<LibraryId, String> 
     stored.ok_or_else(|| "is not stored; upload it with `holdfast responses apply`".to_owned())
 }
 
-/// Parses a new document whose files are at hand. `find` gets each path, and the id that the document has for
-/// it. Also returns the text to store, whose `files` table lists what was found.
+/// Parses a new document and resolves its attached files. `find` is called with each file's path and the id
+/// that the document already lists for it, if any. Also returns the text to store, whose `files` table lists
+/// the ids that `find` returned.
 ///
 /// # Errors
 /// As [`read`].

@@ -47,7 +47,7 @@ pub struct Scene {
 }
 
 impl Scene {
-    /// A value of the line `begin`.
+    /// The value of `key` in the scene's `begin` line.
     pub fn with(&self, key: &str) -> Option<&str> {
         self.begin.iter().find(|(name, _)| name == key).map(|(_, value)| value.as_str())
     }

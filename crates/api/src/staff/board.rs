@@ -26,7 +26,7 @@ use crate::resource::{Routes, handlers};
 
 /// Maximum number of agents on a board. Those who are signed in come first.
 const AGENTS_MAX: usize = 1_000;
-/// An older overview is refreshed before it is returned.
+/// An overview older than this is refreshed before it is returned.
 const MAX_AGE_MS: u64 = 1_500;
 /// How long a request waits for that refresh.
 const REFRESH_TIMEOUT: Duration = Duration::from_secs(3);
@@ -78,7 +78,7 @@ pub(crate) struct Index {
     staffing: HashMap<String, (u32, u32)>,
     /// Positions in the overview's sessions, by agent.
     assigned: HashMap<AgentId, Vec<usize>>,
-    /// The same for waiting ones, by queue.
+    /// The positions of the waiting sessions, by queue.
     waiting: HashMap<String, Vec<usize>>,
 }
 
@@ -156,7 +156,7 @@ pub(crate) struct View<'a> {
 }
 
 impl<'a> View<'a> {
-    /// See [`board`]. `index` must be that of `seen`.
+    /// See [`board`]. `index` must have been built from `seen.overview`.
     pub(crate) fn board(
         &self,
         seen: &'a Seen,

@@ -69,7 +69,8 @@ pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Re
     Ok(([(header::CONTENT_TYPE, kind)], Body::from_stream(stream::try_unfold(pages, step))).into_response())
 }
 
-/// Reads a channel's conversation once for its edits and unsends. Web chats have none.
+/// Reads through a channel conversation in advance to collect its edited and unsent messages. Web chats have
+/// no such messages.
 async fn amendments(
     shared: &ApiState,
     reader: &Reader,
@@ -109,7 +110,8 @@ struct Pages {
     next: Step,
 }
 
-/// Retries temporary errors, such as a timeout behind other readers, because a failure now aborts the body.
+/// Fetches a page after the response has begun. Temporary errors, such as a timeout under load, are retried,
+/// because a failure at this point aborts the body.
 async fn later_page(shared: &ApiState, reader: &Reader, from: Seq) -> Result<EventPage, RequestError> {
     let mut retries = 0;
     loop {

@@ -181,8 +181,8 @@ fn csv_escapes_formulas_and_keeps_commas_and_line_breaks() {
     }
 }
 
-/// A spreadsheet picks its separator by locale, and quoting protects a cell only if that is the one that was
-/// written.
+/// A spreadsheet picks its separator by locale, and quoting protects a cell only if the file was written with
+/// that same separator.
 #[test]
 fn no_cell_becomes_a_formula_with_any_separator() {
     for typed in ["=1+1", "x;=1+1", "x\t@SUM(A1)", "x, -2", "x\r\n+3", "＝1+1", "\t=1", "a;b;  =c"] {

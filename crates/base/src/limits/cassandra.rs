@@ -26,7 +26,8 @@ pub const CASSANDRA_LANE_REQUESTS: usize = 2;
 /// Write requests in flight in total, excluding full and slow ones. Further writes wait and are batched. With
 /// 100 senders on a saturated store, this gives a third more throughput than one request per row.
 pub const CASSANDRA_WRITE_REQUESTS: usize = 4;
-/// The most partitions that are tracked after a failed write. They share no request until a write succeeds.
+/// The maximum number of partitions that are tracked after a failed write. Such a partition is not batched
+/// with others until a write to it succeeds.
 pub const CASSANDRA_APART: usize = 4_096;
 /// A write request counts as slow after this multiple of the median latency. Other partitions then stop
 /// waiting for it.
@@ -61,7 +62,8 @@ pub const CASSANDRA_COMPANY_ROWS: usize = 64;
 pub const CASSANDRA_PAGE_ROWS: usize = 5_000;
 /// Estimated bytes per page of a slice.
 pub const CASSANDRA_PAGE_BYTES: usize = 1 << 20;
-/// The most rejected requests for one slice. After each, the range is split and retried.
+/// The maximum number of rejected requests while reading one slice. After each rejection, the range is split
+/// and retried.
 pub const CASSANDRA_HALVES: usize = 64;
 /// Milliseconds that a request waits for a session, or for the circuit breaker to close, before it is
 /// rejected.

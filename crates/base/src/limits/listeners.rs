@@ -13,7 +13,8 @@ pub const REQUEST_HEAD_MS: u64 = 120_000;
 pub const KEEP_ALIVE_MS: u64 = 3_660_000;
 /// Milliseconds between checks of a connection's idle timeout.
 pub const KEEP_ALIVE_LOOK_MS: u64 = 30_000;
-/// [`KEEP_ALIVE_MS`] applies only while at least one in this many connection slots is free.
+/// [`KEEP_ALIVE_MS`] applies only while at least `limit / KEEP_ALIVE_FREE` of a listener's connection slots
+/// are free.
 pub const KEEP_ALIVE_FREE: usize = 10;
 /// Connections over a listener's limit that are kept open until the client has received the rejection.
 /// Further ones are closed right after it is written.

@@ -1,4 +1,5 @@
-//! Limits that several modules share, with their units. A new limit with one user is declared beside it.
+//! Limits that several modules share, with their units. Declare a new limit that only one module uses in that
+//! module.
 
 mod cassandra;
 mod content;
@@ -54,7 +55,7 @@ pub const WRITE_WITHIN: u64 = 10_000;
 pub const CLOSE_WITHIN: u64 = 2_000;
 /// Milliseconds for which a WebSocket is still served after its client was asked to resume on another node.
 pub const GOODBYE_WITHIN: u64 = 2_000;
-/// Microseconds between two such notices, so that the clients do not all reconnect at once.
+/// Microseconds between the resume notices to two clients, so that the clients do not all reconnect at once.
 pub const GOODBYE_APART: u64 = 5_000;
 /// Milliseconds within which all clients get that notice, regardless of their number.
 pub const GOODBYE_SPREAD_MAX: u64 = 4_000;
@@ -90,7 +91,8 @@ pub struct Failures {
 pub const FAILURES_OF_SOURCE: Failures = Failures { at_once: 10, each_ms: 3_000 };
 /// Wrong passwords for one account from all addresses, except from devices that have signed in before.
 pub const FAILURES_OF_AGENT: Failures = Failures { at_once: 300, each_ms: 3_000 };
-/// Wrong passwords for all accounts from one address, with the same exception.
+/// The rate limit on wrong passwords for all accounts from one address, except from devices that have signed
+/// in before.
 pub const FAILURES_OF_ADDRESS: Failures = Failures { at_once: 300, each_ms: 200 };
 /// Names, devices and addresses whose sign-in attempts are tracked. Beyond that, idle entries are dropped.
 pub const ATTEMPT_KEYS: usize = 10_000;
@@ -196,7 +198,7 @@ pub const CONFIG_LIST_MAX: usize = 1_000;
 pub const QUEUE_LIMIT_MAX: u32 = 100_000;
 /// The highest rate and burst of events that a service may allow one party.
 pub const RATE_MAX: u32 = 1_000_000;
-/// Milliseconds of any duration in the configuration: 366 days.
+/// The longest duration that the configuration accepts, in milliseconds: 366 days.
 pub const CONFIG_DURATION_MAX: u64 = 366 * 86_400_000;
 // The shard's worker.
 
@@ -232,7 +234,8 @@ pub const LIST_AHEAD: usize = 16;
 pub const LIST_ANEW: usize = 2;
 /// The fewest handled wake-ups that a new mark of the wake-up list must skip to be worth writing.
 pub const WAKEUPS_MARK_EVERY: usize = 200;
-/// A queued customer gets no closing notice if the flow sent a message this many milliseconds before closing.
+/// A queued customer is not told that the service has closed if the flow sent a message within this many
+/// milliseconds before closing time.
 pub const CLOSING_TOLD: u64 = 2_000;
 /// Milliseconds by which two clocks may differ and still count as equal.
 pub const CLOCK_NEAR: u64 = 100;
@@ -240,8 +243,8 @@ pub const CLOCK_NEAR: u64 = 100;
 pub const CLOCK_BELIEVED: u64 = 5_000;
 /// Milliseconds for which token expiry ignores a forward step of the clock.
 pub const CLOCK_PATIENCE: u64 = 7 * 86_400_000;
-/// Milliseconds by which a journal's clock may differ from the wall clock if it becomes dormant with a
-/// deadline pending. Wake-ups fire by the wall clock.
+/// The maximum difference, in milliseconds, between a journal's clock and the wall clock at which a journal
+/// with a pending deadline may become dormant. Wake-ups fire by the wall clock.
 pub const CLOCK_ASLEEP: u64 = 10_000;
 /// Idle milliseconds after which a session becomes dormant, which unloads it from memory.
 pub const DORMANT_AFTER: u64 = 30_000;
@@ -288,7 +291,8 @@ pub const EDGE_SILENT: u64 = 800;
 pub const EDGE_GONE: u32 = 6;
 /// Ticks after which a silent edge is no longer tracked. By then, Kubernetes has noticed the failure itself.
 pub const EDGE_FORGOTTEN: u32 = 240;
-/// Milliseconds before an edge retries its seed addresses, or a node whose feed ended immediately.
+/// Milliseconds before an edge retries its seed addresses, or reconnects to a node whose feed ended
+/// immediately.
 pub const EDGE_AGAIN: u64 = 200;
 /// Minimum seconds between log lines about denied edge requests. The metric counts all of them.
 pub const EDGE_DENIED_TOLD: u64 = 5;
@@ -346,7 +350,7 @@ pub const PROPOSE_WITHIN: u64 = 5_000;
 pub const PIPE_AGAIN: u64 = 40;
 /// Timeout of a join attempt, in milliseconds.
 pub const JOIN_WITHIN: u64 = 10_000;
-/// The largest factor by which that timeout grows after unfinished bootstraps.
+/// The largest factor by which [`JOIN_WITHIN`] grows after failed bootstraps.
 pub const FOUNDERS_WAITED_FOR: u32 = 6;
 /// Timeout of a cluster's bootstrap, in milliseconds.
 pub const FOUND_WITHIN: u64 = 30_000;
@@ -412,8 +416,8 @@ pub const PARTIES: usize = 32;
 pub const PAST_PARTIES: usize = 64;
 /// Ended reservations that a session keeps, so that a delayed duplicate is rejected instead of offered again.
 pub const ENDED_RESERVATIONS: usize = 16;
-/// The number of agents who declined a session and are remembered, so that they get its offer last while it
-/// waits.
+/// The number of declining agents that a session remembers. While the session waits, it is offered to those
+/// agents last.
 pub const AVOIDED_AGENTS: usize = 4;
 /// The default sustained rate of events of one customer or staff member in a session.
 pub const PARTY_EVENTS_PER_SECOND: u32 = 20;

@@ -1,12 +1,12 @@
 //! Limits of recovery: the background reads that open the journals of a shard after it changes its owner.
 
 /// Concurrent recovery reads per CPU, across all shards of a node. A client's request opens its session
-/// without waiting for them, and is served sooner the fewer there are. On two CPUs, a total of 16 instead of
-/// 4 finished recovery a sixth sooner but doubled the senders' wait. With three Cassandra servers on the same
-/// CPUs, 4 instead of 2 made that wait 50% longer.
+/// without waiting for these reads, and fewer concurrent reads make that request faster. On two CPUs, a total
+/// of 16 instead of 4 finished recovery a sixth sooner but doubled the senders' wait. With three Cassandra
+/// servers on the same CPUs, 4 instead of 2 made that wait 50% longer.
 pub const RECOVERIES: usize = 1;
-/// Bounds of a node's concurrent recovery reads. The upper one is reached when the store's latency is high,
-/// and leaves it capacity for other nodes.
+/// The minimum and maximum number of concurrent recovery reads on a node. The maximum is reached when the
+/// store's latency is high, and is low enough to leave store capacity for other nodes.
 pub const RECOVERIES_IN_ALL: std::ops::RangeInclusive<usize> = 2..=64;
 /// The fewest concurrent recovery reads while the node has no client requests that they could delay. Combined
 /// reads cost the store less: on three servers, this cut the worst delay of a dead node's alerts and offers
@@ -19,8 +19,8 @@ pub const ASKED_WITHIN: u64 = 500;
 pub const RECOVERY_SLOWED: u64 = 2;
 /// Consecutive fast reads that raise the concurrency by one.
 pub const RECOVERY_EARNED: u32 = 4;
-/// The longest pause of a permit after a slow read, in milliseconds. It leaves the CPUs and the store to
-/// senders.
+/// The maximum delay, in milliseconds, before a slow recovery read releases its concurrency permit. The delay
+/// frees the CPUs and the store for clients that are sending.
 pub const RECOVERY_REST: u64 = 100;
 /// Concurrent retries of failed journal reads, as many as fit in one request. The store may be overloaded, so
 /// they must not all be retried at once.

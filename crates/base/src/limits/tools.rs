@@ -36,7 +36,7 @@ pub const LOAD_CREATE_WAIT: std::time::Duration = std::time::Duration::from_secs
 pub const LOAD_END_WAIT: std::time::Duration = std::time::Duration::from_secs(30);
 /// Incoming frames that wait for a customer without a WebSocket.
 pub const LOAD_INBOX_FRAMES: usize = 256;
-/// An agent sends a staff-only message in one of this many conversations of a load run.
+/// In a load run, an agent sends a staff-only message in every Nth conversation.
 pub const LOAD_ASIDE_EVERY: usize = 3;
 /// How often a load run polls the nodes for shard ownership.
 pub const LOAD_OWNERS_EVERY: std::time::Duration = std::time::Duration::from_millis(500);

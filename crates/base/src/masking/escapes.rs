@@ -1,5 +1,4 @@
-//! Reads through percent encoding and backslash escapes, so that rules see the characters that they stand
-//! for.
+//! Decodes percent encoding and backslash escapes, so that the masking rules see the actual characters.
 
 use std::ops::Range;
 

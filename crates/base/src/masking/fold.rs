@@ -62,8 +62,8 @@ fn folded(c: char) -> Option<char> {
 #[derive(Debug)]
 pub(super) struct Folded<'a> {
     pub(super) text: Cow<'a, str>,
-    /// For each byte of `text`, the offset and width of its character in the original. Empty if both are
-    /// equal.
+    /// For each byte of `text`, the offset and width of its character in the original. Empty if `text` is the
+    /// unchanged original.
     places: Vec<(u32, u32)>,
 }
 

@@ -98,7 +98,7 @@ fn escape(text: &[u8]) -> Option<(usize, char)> {
 }
 
 impl Token {
-    /// The place without the quotes.
+    /// The token's byte range, excluding the quotes.
     fn content(&self, text: &str) -> Range<usize> {
         let quote = usize::from(text.as_bytes()[self.place.start] == b'"');
         self.place.start + quote..self.place.end - quote

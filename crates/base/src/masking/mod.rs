@@ -174,7 +174,7 @@ impl Masks {
         self.rules.is_empty()
     }
 
-    /// Whether both have the same rules, and so store any text alike.
+    /// Whether both have the same rules, and therefore mask any text identically.
     #[doc(hidden)]
     pub fn is_same(&self, other: &Self) -> bool {
         let is_same = |(a, b): (&Named, &Named)| match (&a.rule, &b.rule) {
@@ -326,11 +326,12 @@ fn covered<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
 /// Sorts the matches, drops those that overlap an exception, and merges those that overlap each other.
 fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
     let overlap = |a: &Range<usize>, b: &Range<usize>| a.start < b.end && b.start < a.end;
-    // Of two matches at one place, the decoded one keeps the escapes intact.
+    // If a literal and a decoded match start at the same offset, prefer the decoded one, because masking it
+    // keeps the escapes intact.
     hits.sort_by_key(|hit| (hit.place.start, hit.rule, hit.reading == Reading::Literal));
     let mut kept: Vec<Range<usize>> = Vec::new();
     for hit in hits.iter().filter(|hit| matches!(hit.cover, Cover::Keep)) {
-        // Ends never decrease, so that the list can be searched.
+        // Keep the end offsets in ascending order, so that the list can be binary searched.
         let end = kept.last().map_or(0, |last| last.end).max(hit.place.end);
         kept.push(hit.place.start..end);
     }

@@ -92,8 +92,8 @@ impl Compiled {
     }
 }
 
-/// An address in Latin letters or in other scripts, but not mixed, because Chinese and some other languages
-/// put no space before an address.
+/// Matches an email address. Each part is either all Latin or all non-Latin, because Chinese and some other
+/// languages put no space between the surrounding text and an address.
 const ADDRESS: &str = r"(?x)
     (?: [\p{Latin}\p{M}0-9._%+'\-]+ | [[\p{L}\p{M}0-9._%+'\-]&&[^\p{Latin}]]+ )
     @

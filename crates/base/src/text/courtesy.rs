@@ -5,11 +5,11 @@ use std::sync::LazyLock;
 
 use super::matching::{COURTESIES, is_unspaced, search_key};
 
-/// A longer message says more than thanks.
+/// A longer message is assumed to contain more than a courtesy.
 const BYTES_MAX: usize = 200;
 const QUESTION_MARKS: [char; 6] = ['?', '？', '؟', '¿', '❓', '❔'];
 
-/// Thanks and goodbyes besides those that may accompany a choice.
+/// Thanks and goodbyes that are not in [`COURTESIES`], the phrases that may accompany a choice.
 const FAREWELLS: &str = "thank,thankyou,ty,cheers,appreciated,appreciate,ok,okay,alright,great,perfect,\
     awesome,excellent,brilliant,wonderful,lovely,cool,super,top,bye,goodbye,helpful,dank,prima,perfekt,\
     klasse,tschüss,wiedersehen,ciao,parfait,génial,d'accord,revoir,perfecto,genial,vale,adiós,perfetto,\
@@ -17,7 +17,7 @@ const FAREWELLS: &str = "thank,thankyou,ty,cheers,appreciated,appreciate,ok,okay
     تمام,ممتاز,السلامة,好的,再见,再見,感谢,感謝,了解,わかりました,助かりました,さようなら,thanx,tnx,thks,tysm,amazing,fantastic,\
     sounds good,will do,see you,have a nice day,have a good day,dankje";
 
-/// Words that may accompany them, but mean nothing alone.
+/// Words that may accompany thanks or a goodbye, but are not a courtesy by themselves.
 const FILLERS: &str = "you,u,so,much,very,a,lot,many,again,for,your,the,all,help,support,it,that,s,is,\
     was,really,good,nice,day,evening,weekend,have,too,and,i,got,take,care,vielen,lieben,herzlichen,\
     schön,sehr,gut,für,die,ihre,deine,hilfe,alles,klar,schönen,tag,noch,und,auf,beaucoup,bien,très,pour,\
@@ -34,7 +34,8 @@ const REQUESTS: &str = "please,pls,bitte,svp,s'il vous plaît,s'il te plaît,por
     παρακαλώ,من فضلك,لو سمحت,رجاء,בבקשה,कृपया,的,お願いします,おねがいします,お願いいたします,でお願いします,\
     をお願いします,부탁합니다,부탁드립니다";
 
-/// Phrases with which a customer ends a chat. They may also answer a question, so they are no courtesies.
+/// Phrases with which a customer ends a chat. They do not count as courtesies, because they may also answer a
+/// question.
 const CLOSINGS: &str = "no thanks,no thank you,no thx,nope,that's all,that is all,that was all,thats all,\
     that's it,that's everything,that will be all,no that's all,no that is all,no that's it,no that's everything,\
     nothing else,no nothing else,all good,no all good,all set,never mind,nevermind,no problem,no worries,got it,\
@@ -62,8 +63,9 @@ const GREETINGS: &str = "hello,hi,hey,hello there,hi there,good morning,good aft
 const INTRODUCTIONS: &str = "i am,i'm,this is,here,and,you,you today,ich bin,mein name ist,hier ist,je suis,\
     je m'appelle,soy,me llamo,sono,sou,ik ben,jestem";
 
-/// Phrases as search keys, each with whether it is enough by itself. They are sorted by their first byte,
-/// because every customer message is looked up, also when a journal is replayed.
+/// Phrases as search keys, each with a flag for whether it counts as a match without other phrases. They are
+/// sorted by their first byte for fast lookup, because every customer message is checked, even during a
+/// journal replay.
 pub(super) struct Vocabulary(Vec<(String, bool)>);
 
 impl Vocabulary {
@@ -98,7 +100,7 @@ static PHRASES: LazyLock<Vocabulary> = LazyLock::new(|| {
     Vocabulary::longest_first(courtesies.chain(entries(FAREWELLS, true)).chain(entries(FILLERS, false)))
 });
 
-/// The same with the closings.
+/// [`PHRASES`] plus the closing phrases and their fillers.
 static GOODBYES: LazyLock<Vocabulary> = LazyLock::new(|| {
     let added = entries(CLOSINGS, true).chain(entries(CLOSING_FILLERS, false));
     Vocabulary::longest_first(PHRASES.0.iter().cloned().chain(added))
@@ -114,8 +116,8 @@ pub fn has_question_mark(text: &str) -> bool {
     if text.is_ascii() { text.contains('?') } else { text.contains(QUESTION_MARKS) }
 }
 
-/// Whether a message consists only of thanks, a goodbye or emoji. It may address one of `names`. In doubt it
-/// is not, so that a request is never taken for one.
+/// Whether a message consists only of thanks, a goodbye or emoji. It may address one of `names`. Returns
+/// `false` when in doubt, so that a request is never mistaken for a courtesy.
 #[must_use]
 pub fn is_courtesy_to<'a>(text: &str, names: impl IntoIterator<Item = &'a str>) -> bool {
     consists_of(&PHRASES, text, names)

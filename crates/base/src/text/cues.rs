@@ -29,7 +29,7 @@ const PROMISES: &str = "one moment,a moment,moment please,one minute,just a minu
     ogenblik,ik kijk,chwileczkę,proszę czekać,sprawdzę,sprawdzam,bir dakika,bir saniye,kontrol ediyorum,لحظة,\
     سأتحقق,稍等,稍候,お待ちください,確認します,確認いたします";
 
-/// Promises that outlast the chat.
+/// Phrases by which an agent promises to reply later, possibly after the chat.
 const LATER_REPLIES: &str =
     "get back to you,come back to you,i'll let you know,i will let you know,melde mich";
 
@@ -90,7 +90,7 @@ pub fn is_promise(text: &str) -> bool {
     text.len() <= BYTES_MAX && ANY_PROMISE.is_match(&padded(text))
 }
 
-/// Whether an agent's promise is that of a later message.
+/// Whether an agent's message promises a later reply, as in "I'll get back to you."
 #[doc(hidden)]
 pub fn promises_later_reply(text: &str) -> bool {
     ANY_LATER_REPLY.is_match(&padded(text))

@@ -7,14 +7,16 @@ use rlibphonenumber::{
 
 use super::number;
 
-/// Fewer digits that are no national number probably lack an area code, not a plus sign.
+/// The minimum number of digits for reading a number without a plus sign as international. A shorter number
+/// that is not valid nationally probably lacks an area code instead.
 const INTERNATIONAL_DIGITS: usize = 10;
 /// Fixed lines rarely have this many digits after the trunk prefix.
 const LONG_DIGITS: usize = 11;
 /// The most times that a number is parsed again before it counts as invalid.
 const REREADS_MAX: usize = 8;
 
-/// How digits without a plus sign were read, if they allow both readings or only the unusual one.
+/// How a number without a plus sign was interpreted. Reported only if the number is ambiguous, or is valid
+/// only in an unusual interpretation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guess {
     International,
@@ -144,8 +146,9 @@ pub fn is_filler(number: &str) -> bool {
         && !is_in_use(number)
 }
 
-/// The forms in which release 0.3 stored an E.164 number that was written without its plus sign: as a national
-/// number of Germany or Austria, whose numbers have no fixed length. A shorter one could be someone else's.
+/// The forms in which release 0.3 stored an E.164 number that was written without its plus sign: as a
+/// national number of Germany or Austria, whose numbers have no fixed length. Empty for a short number,
+/// because the misread form could be another person's real number.
 #[must_use]
 pub fn misread(number: &str) -> Vec<String> {
     match number.strip_prefix('+').filter(|digits| digits.len() > LONG_DIGITS) {

@@ -28,7 +28,7 @@ const TEXT_BYTES_MAX: usize = 1024;
 /// The most words of a name.
 const NAME_WORDS_MAX: usize = 3;
 
-/// A topic that no other text counts as restating.
+/// The topic of a text whose words are unknown. No text counts as restating this topic.
 #[doc(hidden)]
 pub const UNKNOWN: u128 = u128::MAX;
 
@@ -44,7 +44,7 @@ fn words(key: &str) -> Vec<&str> {
     spaced.flat_map(|word| word.split_inclusive(is_unspaced)).collect()
 }
 
-/// The search key of a text without its email addresses.
+/// The search key of a text, computed after removing the text's email addresses.
 fn key(text: &str) -> String {
     if text.is_ascii() && !text.contains('@') {
         return search_key(text);

@@ -54,7 +54,6 @@ pub struct Facts {
 /// The configuration and the state of the queue.
 #[derive(Clone, Copy, Debug)]
 pub struct World<'a> {
-    /// The service.
     pub service: &'a Service,
     /// Its queue.
     pub queue: &'a Queue,
@@ -172,7 +171,7 @@ fn greet<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Command<'a> {
     if !world.open && !facts.served && !facts.deferred {
         let notice = say_once(at, ServiceText::Closed, world);
         return match (world.takes_messages, world.service.asynchronous.enabled) {
-            // The deferral sends the notice.
+            // The closed notice is sent later, when the conversation is deferred.
             (true, _) => Command::Done("greeted"),
             (false, true) => notice.map_or(Command::Done("greeted"), |_| Command::PromiseReply),
             (false, false) => notice.unwrap_or(Command::Close),

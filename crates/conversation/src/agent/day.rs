@@ -45,7 +45,8 @@ pub struct SavedAgentDay {
     /// The agent's queues, as of the latest sign-in.
     #[store(10)]
     pub queues: Vec<String>,
-    /// When the agent last became ready, or was assigned or finished work. It decides whose turn it is.
+    /// When the agent last became ready, was assigned work or finished work. It determines which agent gets
+    /// the next offer.
     #[store(11)]
     pub idle_since: Time,
     /// Reservations that use capacity.
@@ -185,7 +186,6 @@ impl AgentDay {
         self.all.last_at
     }
 
-    /// The agent.
     #[must_use]
     pub const fn agent(&self) -> &AgentId {
         &self.all.agent
@@ -351,7 +351,7 @@ impl SavedAgentDay {
             found.held.stage = stage;
             found.by = self.seq;
         } else if let Some(at) = self.past.iter().position(|(past, _)| *past == id) {
-            // It was denied and then engaged; the session's later message wins.
+            // The session denied the reservation and then engaged it. Its later message wins.
             if let Some((_, Past::Denied(held))) = self.past.remove(at) {
                 self.held.insert(id, Reservation { held: Held { stage, ..held }, by: self.seq });
             }

@@ -122,7 +122,7 @@ impl AgentDay {
             AgentInput::Invite { session, invitation } => self.invite(*session, invitation, center, now),
             AgentInput::Alert(woken) => Ok((Vec::new(), self.alert(woken.alert))),
             AgentInput::Clock => Ok((self.clock(presence, now), AgentReceipt::Done)),
-            // Ending work that does not exist succeeds, even before the day has begun.
+            // `EndBusy` for work that does not exist succeeds, even before the day has been opened.
             AgentInput::Request { act: AgentAct::EndBusy { .. }, .. } if self.all.seq == Seq(0) => {
                 Ok((Vec::new(), AgentReceipt::Done))
             }

@@ -67,8 +67,8 @@ impl AgentDay {
         let ready = self.all.ready;
         let load = self.load();
         let takes_offers = ready && !self.is_cooling_down(now);
-        // An agent with an open offer is ranked last, but loses their place in the order only by accepting
-        // it.
+        // An agent with an open offer is ranked last for now, but gets their previous rank back unless they
+        // accept the offer.
         let is_open = |known: &Reservation| known.held.stage != Stage::Engaged && known.held.terms.weight > 0;
         let has_offer = self.held().values().any(is_open);
         AgentEffect::Announce(Availability {
@@ -82,8 +82,9 @@ impl AgentDay {
         })
     }
 
-    /// One message per reservation. After the deadline it asks whether the reservation is still used. Before,
-    /// it reports the reservation, or that the agent can no longer accept it.
+    /// The message to send to a reservation's session, if any. Before the deadline, the message reports the
+    /// reservation, or that the agent can no longer accept it. After the deadline, it asks whether the
+    /// session still uses the reservation.
     fn notification(
         &self,
         reservation: ReservationId,
@@ -114,7 +115,8 @@ impl AgentDay {
             Stage::Engaged => return None,
             Stage::Reserved | Stage::Offered if overdue => FromAgent::Holds { reservation, agent },
             Stage::Reserved | Stage::Offered if held.terms.purpose == Purpose::Pull => return None,
-            // The cause is itself an event, which must be published before the session is told.
+            // The reservation was dropped because of an event, such as a sign-out. That event must be
+            // published before the session is notified.
             Stage::Reserved | Stage::Offered if is_dropped => {
                 let want = AgentEffect::Tell {
                     session: held.session,

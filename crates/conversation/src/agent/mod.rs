@@ -24,8 +24,9 @@
 //! reservation and offered it again. `GaveUp` is correct in both cases. A session that does not hold the
 //! reservation ignores it, and one that does requeues its customer at the original position.
 //!
-//! The session is not told of a pull's reservation, because the node that handles the pull names it in its
-//! act. If that act never arrives, the check after the deadline frees the capacity.
+//! The agent's journal does not notify the session of a reservation for a pull, because the node that handles
+//! the pull includes the reservation in its act to the session. If that act never arrives, the check after
+//! the deadline frees the capacity.
 
 mod day;
 mod decide;

@@ -1,5 +1,5 @@
-//! Tells one customer from two people who typed the same number. The easier a number is to make up, the more the
-//! name and the other identifiers must agree.
+//! Distinguishes a returning customer from a different person who typed the same number. The easier a number
+//! is to make up, the more closely the name and the other identifiers must match.
 
 use std::collections::BTreeSet;
 
@@ -8,14 +8,14 @@ use holdfast_base::text::phone;
 use super::provenance::Supplied;
 use super::{Contact, Identifier, IdentifierKind, is_placeholder, names};
 
-/// People type a part of one of these to get past a form.
+/// Sequences that people type part of as a dummy value in a form.
 const RUNS: [&str; 7] =
     ["01234567890123456789", "09876543210", "abcdefgh", "asdfgh", "qwerty", "qwertz", "testing"];
 /// The length of the shortest run or repetition.
 const PATTERN_CHARS: usize = 3;
 /// A customer number of at most this length is short.
 const SHORT_CHARS: usize = 4;
-/// So is one with at most this many different characters, such as `112233`.
+/// A customer number with at most this many distinct characters, such as `112233`, also counts as short.
 const SHORT_ALPHABET: usize = 3;
 
 /// How likely two people are to type the same number.
@@ -52,7 +52,8 @@ pub(super) fn is_pattern(text: &str) -> bool {
 }
 
 impl Identifier {
-    /// `None` for a real address.
+    /// How easy this identifier is to make up. `None` for an identifier that is not a number, or a phone
+    /// number that looks real.
     fn shape(&self) -> Option<Shape> {
         match self.kind {
             IdentifierKind::Identity | IdentifierKind::Channel | IdentifierKind::Email => None,
@@ -116,7 +117,8 @@ pub fn is_stranger(contact: &Contact, candidates: &[&Contact], request: &Supplie
     numbers.peek().is_some() && numbers.all(is_chance)
 }
 
-/// A shared proof decides, or else the strongest other kind of identifier that both have.
+/// Compares the request's identifiers other than `number` with the contact's. A verified identifier that both
+/// share means agreement. Otherwise the strongest kind of identifier that both have decides.
 fn compare_addresses(contact: &Contact, number: &Identifier, request: &Supplied) -> Evidence {
     let others = || request.identifiers.iter().filter(|one| !one.is_same(number) && !one.is_guessable());
     let strongest = others().find(|one| contact.held().any(|held| held.is_comparable(one)));

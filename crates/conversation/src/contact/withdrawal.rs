@@ -13,7 +13,8 @@ use super::{Contact, ContactBlock, Identifier, Profile, limits};
 #[derive(Clone, Debug)]
 pub struct Departure {
     pub visit: Visit,
-    /// Set if its values were stored without a source: the id of the request that identified it.
+    /// The id of the request that identified the conversation. Set only if the conversation's values were
+    /// stored without a source.
     pub untracked: Option<u128>,
 }
 
@@ -45,7 +46,8 @@ impl Profile {
             || self.identifiers.iter().any(|held| self.is_only_proven(held, &departure.visit))
     }
 
-    /// Whether a conversation's proof may be the only reason that a typed identifier is verified.
+    /// Whether `held` was originally typed by a customer, and may be verified only because this conversation
+    /// verified it.
     fn is_only_proven(&self, held: &Identifier, visit: &Visit) -> bool {
         held.verified && held.scope.is_empty() && self.supplier(held).is_some() && visit.supplied.proves(held)
     }
@@ -59,8 +61,9 @@ impl Profile {
         }
     }
 
-    /// Values are stored in the order of their arrival. Unless the conversation created the profile, it added
-    /// neither the first name nor the earliest of its identifiers, by which it found the profile.
+    /// Whether this conversation may have added a value that has no recorded source. Values are stored in
+    /// order of arrival. Unless the conversation created the profile, it added neither the earliest name nor
+    /// its own earliest stored identifier, which is the one that matched it to the profile.
     fn may_have_added(&self, value: &Value, visit: &Visit, request: u128) -> bool {
         if self.was_created_by(visit.session, request) {
             return true;
@@ -134,8 +137,9 @@ impl Profile {
         identifiers
     }
 
-    /// Adds what a conversation brings along when staff link it to this profile. An identifier that the
-    /// customer typed may be a mistake if the profile has only others of its kind, so those replace it.
+    /// Adds a conversation's values to this profile when staff link the conversation to it. If the profile
+    /// has only different identifiers of the same kind, an identifier that the customer typed may be a typo,
+    /// so it is recorded as replaced instead of being added.
     #[doc(hidden)]
     pub fn receive(&mut self, visit: &Visit, mut withdrawn: Withdrawn) {
         let as_supplied = |moved: Identifier| Identifier { verified: visit.supplied.proves(&moved), ..moved };
@@ -160,14 +164,15 @@ impl Profile {
         self.receive_blocks(withdrawn);
     }
 
-    /// Like [`Self::receive`], for a conversation that its corrected identifiers led here.
+    /// Like [`Self::receive`], for a conversation that matched this profile after its identifiers were
+    /// corrected.
     #[doc(hidden)]
     pub fn receive_corrected(&mut self, session: SessionId, mut withdrawn: Withdrawn) {
         self.add_replaced(session, &withdrawn.replaced);
         for source in std::mem::take(&mut withdrawn.tags) {
             self.add_tag(source);
         }
-        // Anyone can type this contact's address, so nothing that it holds is replaced.
+        // Anyone can type this contact's address, so the conversation must not overwrite existing attributes.
         withdrawn.attributes.retain(|key, _| !self.attributes.contains_key(key));
         self.receive_attributes(session, std::mem::take(&mut withdrawn.attributes));
         self.receive_blocks(withdrawn);
@@ -190,7 +195,8 @@ impl Profile {
         self.set_source(Value::Identifier(identifier.clone()), Some(session));
     }
 
-    /// Whether a profile without history describes nobody but the customer of a conversation that has left it.
+    /// Whether this profile, which has no conversations left, describes only the customer of the removed
+    /// conversation `session`.
     #[doc(hidden)]
     pub fn is_left_over(&self, session: SessionId, request: u128) -> bool {
         let was_looked_up = self.requests.iter().any(|known| known.is_by_staff() && known.decision.is_some());

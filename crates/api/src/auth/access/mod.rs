@@ -1,6 +1,5 @@
-//! The rights with which a staff request was admitted, in a form that can be checked again: by an open
-//! stream, and by a file link when it is used. The checks never read the store; they use state that the node
-//! polls.
+//! Records the rights that a staff request had when it was authorized, so that open streams and file links
+//! can check them again later. The checks never read the store; they use state that the node polls.
 
 pub mod guard;
 
@@ -31,7 +30,7 @@ pub enum Holder {
     Key {
         /// Its name in the configuration.
         name: String,
-        /// Fingerprint of its hash, so that a replaced key does not count.
+        /// A fingerprint of the key's hash, which invalidates the grant when the key is replaced.
         mark: u64,
     },
 }
@@ -77,7 +76,7 @@ pub struct Grant {
     pub holder: Holder,
     /// Fingerprint of the roles and units.
     pub rights: u64,
-    /// When the token expires; `None` where the user of the grant has its own deadline, and for API keys.
+    /// When the token expires. `None` for API keys, and for sockets and links, which track their own expiry.
     pub expires: Option<Time>,
 }
 
@@ -87,7 +86,7 @@ pub enum Lapse {
     /// The credential has expired, or was revoked or removed.
     #[error("the credential is no longer valid")]
     Ended,
-    /// The credential is valid, with other roles or units.
+    /// The credential is still valid, but its roles or units have changed.
     #[error("the caller's roles or units have changed")]
     Changed,
 }
@@ -99,7 +98,8 @@ impl Grant {
         Self { holder, rights: fingerprint(&who.roles, &who.units), expires }
     }
 
-    /// Marks an agent's grant by inverting its fingerprint, so that it lapses when team reading is switched off.
+    /// If team reading is enabled, marks an agent's grant by inverting its fingerprint. A marked grant
+    /// becomes invalid when team reading is disabled.
     pub(super) fn bound_to_team_reading(self, shared: &ApiState) -> Self {
         Self { rights: if shared.center().has_team_reading() { !self.rights } else { self.rights }, ..self }
     }
@@ -154,7 +154,7 @@ pub async fn expiry(shared: &ApiState, expires: Option<Time>) {
     }
 }
 
-/// Independent of order, and the same on every node.
+/// Hashes the roles and units. The result does not depend on their order, and is the same on every node.
 fn fingerprint(roles: &[StaffRole], units: &[String]) -> u64 {
     let mut roles: Vec<&str> = roles.iter().map(|role| enums::StaffRoleJson::from(*role).as_str()).collect();
     let mut units: Vec<&str> = units.iter().map(String::as_str).collect();

@@ -12,7 +12,7 @@ use serde_json::Value;
 
 /// The allowed clock skew, in seconds.
 const LEEWAY: u64 = 60;
-/// Characters of a nickname.
+/// The maximum length of a nickname, in characters.
 const NICK_CHARS: usize = 64;
 
 /// Longest `sub` claim that OpenID Connect allows.
@@ -40,14 +40,13 @@ pub struct Identity {
     pub agent: AgentId,
     /// The display name.
     pub nick: String,
-    /// Their groups.
     pub groups: Groups,
 }
 
 /// What is known about a user's groups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Groups {
-    /// All of them.
+    /// The complete list of the user's groups.
     Listed(Vec<String>),
     /// The provider sent no such claim.
     Absent,
@@ -143,7 +142,8 @@ impl Claims {
         if self.text("sub").is_none() || info.get("sub") != self.rest.get("sub") {
             return false;
         }
-        // The flag vouches only for the address that it came with.
+        // `email_verified` applies only to the address in the UserInfo response, so drop the flag if the ID
+        // token has a different address.
         if self.text("email").is_some() && info.get("email") != self.rest.get("email") {
             info.remove("email_verified");
         }
@@ -152,7 +152,8 @@ impl Claims {
         true
     }
 
-    /// Some providers send the flag as a string. `xms_edov` is Entra ID's counterpart.
+    /// Reads the claim `email_verified`, or its Entra ID equivalent `xms_edov`. Some providers send the flag
+    /// as a string.
     fn is_email_verified(&self) -> Option<bool> {
         let flag = self.get("email_verified").or_else(|| self.get("xms_edov"))?;
         Some(match flag {
@@ -178,7 +179,8 @@ impl Claims {
         if claim == "email" && !is_trusted {
             return Err("The identity provider has not verified your email address.".into());
         }
-        // Full case folding would turn the Kelvin sign into another user's `k`.
+        // Lowercase only ASCII. Unicode lowercasing maps the Kelvin sign to `k`, so the name could match
+        // another user's.
         let agent = name.trim().to_ascii_lowercase();
         if !is_sign_in_name(&agent) {
             return Err(format!(

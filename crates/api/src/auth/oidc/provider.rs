@@ -18,7 +18,8 @@ use super::claims::{Claims, Groups, InvalidToken, verify};
 use super::http::{Failure, Http, encoded, quoted};
 use super::{Identity, Return};
 
-/// Concurrent code exchanges with one provider. Anonymous clients can send codes.
+/// The maximum number of concurrent code exchanges with one provider. The limit is needed because anonymous
+/// clients can start an exchange.
 const EXCHANGES: usize = 16;
 /// Milliseconds for which discovery and keys are cached.
 const CACHE_FOR: u64 = 3_600_000;
@@ -89,7 +90,7 @@ impl std::fmt::Debug for Providers {
 }
 
 impl Providers {
-    /// Where the page sends the user.
+    /// The provider's URL to which the sign-in page redirects the user.
     pub async fn authorization_endpoint(
         &self,
         way: &SignIn,
@@ -133,7 +134,8 @@ impl Providers {
         }
     }
 
-    /// Reads discovery and keys past the cache, and tries the client's credentials with a code that is not valid.
+    /// Tests the provider's configuration: fetches the discovery document and keys without the cache, and
+    /// checks the client credentials by sending a token request with an invalid code.
     pub async fn check(&self, way: &SignIn) -> Result<&'static str, TestFailure> {
         let Metadata { discovery, keys } = self.read_metadata(way).await.map_err(|error| match error {
             MetadataError::Request(request, failure) => failure.in_test(request),
@@ -225,7 +227,8 @@ impl Providers {
         Arc::clone(self.known.lock().entry(way.issuer.clone()).or_insert_with(new))
     }
 
-    /// Discovery and keys that are at most `max_age` old, or older ones while the provider is unavailable.
+    /// Returns the discovery document and keys, and fetches them again if the cached copy is older than
+    /// `max_age` milliseconds. Falls back to the stale copy while the provider is unavailable.
     async fn metadata(
         &self,
         way: &SignIn,

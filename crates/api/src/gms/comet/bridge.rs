@@ -39,7 +39,7 @@ struct Session {
     _permit: SemaphorePermit<'static>,
 }
 
-/// What an upstream handshake repeats of the client's own: its headers and its `ext`.
+/// The headers and the `ext` field of the client's handshake, which are reused for the upstream handshake.
 type Credentials = (Vec<(String, String)>, Value);
 
 /// Serializes the credentials of a handshake.
@@ -64,7 +64,8 @@ pub fn has_local_key(shared: &ApiState, messages: &[Value]) -> bool {
     messages.iter().any(|message| !upstream::owns_key(shared, key(message)))
 }
 
-/// The URL of the upstream server that a publish or a subscription belongs to, if it is not for this one.
+/// The URL of the upstream server that must handle a publish or a subscription; `None` if Holdfast handles
+/// it.
 pub fn target(shared: &ApiState, channel: &str, message: &Value) -> Option<String> {
     let center = shared.center();
     let first = upstream::of(&center, None)?;
@@ -113,13 +114,14 @@ pub fn open_for_user(shared: &Arc<ApiState>, client: &Arc<Client>) {
     shared.runtime.spawn(Box::pin(async move { drop(session(&own, &client, &url, None).await) }));
 }
 
-/// Passes a client's disconnect on. Its `ext` tells the upstream server where push notifications begin.
+/// Forwards a client's disconnect to its upstream sessions. The message's `ext` field tells the upstream
+/// server where push notifications begin.
 pub async fn disconnect(shared: &ApiState, client: &Arc<Client>, message: &Value) {
     let sessions = std::mem::take(&mut *client.upstream.0.lock().await);
     for session in sessions.into_values() {
         let client = Arc::clone(client);
         let message = message.clone();
-        // If this fails, the session expires there.
+        // If this fails, the upstream session eventually expires.
         shared.runtime.spawn(Box::pin(async move { drop(session.exchange(&client, message).await) }));
     }
 }
@@ -135,7 +137,7 @@ async fn session(
         return Ok(Arc::clone(session));
     }
     let session = Arc::new(Session::open(url, client).await?);
-    // The client's subscription to a chat channel, if any, was answered here.
+    // Any earlier subscription to this chat channel was handled locally, so subscribe upstream too.
     if let Some(channel) = channel.filter(|channel| channel.starts_with(CHAT_CHANNEL)) {
         session.exchange(client, json!({"channel": "/meta/subscribe", "subscription": channel})).await?;
     }
@@ -158,7 +160,7 @@ async fn session(
 impl Session {
     async fn open(url: &str, client: &Client) -> Result<Self, Problem> {
         let permit = SESSIONS.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, REPEAT_AFTER))?;
-        // There are none if the upstream server was configured after the client's handshake.
+        // No credentials were saved if the upstream server was configured after the client's handshake.
         let saved = client.credentials().and_then(|text| serde_json::from_str::<Credentials>(text).ok());
         let (pairs, ext) = saved.unwrap_or_else(|| (Vec::new(), json!({})));
         let parse = |(name, value): (String, String)| {
@@ -177,8 +179,8 @@ impl Session {
         Ok(Self { url: url.to_owned(), headers, client_id, _permit: permit })
     }
 
-    /// Sends one message and delivers the messages that come with the reply. Returns the reply, and whether
-    /// there were any.
+    /// Sends one message upstream, and queues any other messages in the response for the client. Returns the
+    /// reply, and whether any messages were queued.
     async fn exchange(&self, client: &Client, mut message: Value) -> Result<(Value, bool), Problem> {
         message["clientId"] = self.client_id.as_str().into();
         let (_, received) = upstream::send_bayeux(&self.url, &self.headers, &message).await?;

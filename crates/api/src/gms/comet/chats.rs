@@ -99,7 +99,8 @@ async fn in_chat(shared: &Arc<ApiState>, line: &Line, chat: Chat, operation: &st
     match perform(shared, &chat, operation, &form, &key).await {
         Ok(answer) if reads => line.send(&answer),
         Ok(answer) if operation == Operation::Disconnect => {
-            // A left message stays open, so no event ends the chat for this client.
+            // A conversation in which the customer left a message stays open. No event will tell the client
+            // that the chat has ended, so send the response directly.
             if !chat.standing(shared).await.is_ok_and(|now| now.chat_ended) {
                 line.client.cancel_chat(chat.session);
                 line.send(&answer);
@@ -195,7 +196,8 @@ async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from:
                 continue;
             }
         };
-        // A socket keeps a buffer as large as its largest frame.
+        // Split the page, because a socket's buffer grows to the size of its largest frame and stays that
+        // large.
         rest = paging::split_off(&mut page, SMALL_PAGE_BYTES);
         let (messages, next) = events::shown(&page, chat.party, from, shared.runtime.now());
         let chat_ended = !page.more && chat.is_over(&page);

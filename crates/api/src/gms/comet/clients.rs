@@ -117,7 +117,7 @@ impl Clients {
         client.end();
     }
 
-    /// Removes expired clients. Those with a subscription are also removed by its task.
+    /// Removes expired clients. A client with a subscription is also removed by the subscription's task.
     pub(super) fn sweep(&self, now: u64) {
         let mut swept = self.swept.lock();
         if now.saturating_sub(*swept) < EXPIRY_NANOS {
@@ -139,7 +139,7 @@ pub struct Client {
     /// Changes whenever a waiting poll should wake up.
     news: watch::Sender<u64>,
     credentials: Option<Held<SemaphorePermit<'static>>>,
-    /// Holds the messages that wait for a poll.
+    /// Counts the messages that wait for a poll against the budget for unread output.
     pub(super) account: Account,
     pub(super) upstream: bridge::Sessions,
 }
@@ -170,7 +170,8 @@ impl Waiting {
 }
 
 impl Client {
-    /// An eviction ends the session, and the client resumes from its last position.
+    /// Creates the client's account for unread output. If the account is evicted, the session ends and the
+    /// client resumes from its last position.
     fn account(client: Weak<Self>) -> Account {
         Account::with_callback(move || {
             if let Some(client) = client.upgrade() {
@@ -180,8 +181,8 @@ impl Client {
         })
     }
 
-    /// Queues a message. If there is no room the session ends, and nothing later is queued, so there is no
-    /// gap.
+    /// Queues a message. If the queue is full, the session ends and all later messages are dropped too, so
+    /// that the client never sees a gap.
     pub fn say(&self, mut message: String) {
         message.shrink_to_fit();
         // Charged before the lock is taken, because this may evict the client itself.

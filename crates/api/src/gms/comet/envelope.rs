@@ -67,8 +67,9 @@ pub fn cookies(headers: &HeaderMap) -> impl Iterator<Item = (&str, &str)> {
     lines.flat_map(|line| line.split(';')).filter_map(|cookie| cookie.trim().split_once('='))
 }
 
-/// Gives a client without a browser cookie of its own a random one: adds it to the request and returns the
-/// `Set-Cookie` value. Holdfast ignores the cookie, but an upstream server throttles clients that share one.
+/// Assigns a random browser cookie to a client that has no unique one: adds the cookie to the request and
+/// returns the `Set-Cookie` value. Holdfast ignores the cookie, but an upstream server throttles clients that
+/// share a value.
 pub fn identify_browser(headers: &mut HeaderMap, random: u128) -> Option<HeaderValue> {
     if cookies(headers).any(|(name, value)| name == BROWSER && value != SHARED_VALUE) {
         return None;

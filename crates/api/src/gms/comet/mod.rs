@@ -52,7 +52,8 @@ pub async fn answer(
     let old = upstream::of(center, None);
     let Ok(Address(address)) = Address::from_request_parts(&mut parts, shared).await;
     if parts.headers.contains_key(header::UPGRADE) {
-        // The bridge takes headers and cookies from a polling handshake. Clients fall back to polling.
+        // Reject WebSockets if there is an upstream server, because the bridge needs the headers and cookies
+        // of a polling handshake. Clients then fall back to polling.
         return if old.is_some() {
             Err(Code::NotFound.into())
         } else {
@@ -65,7 +66,7 @@ pub async fn answer(
     let mut messages = protocol::messages(&envelope.text)?;
     let begins = protocol::begins(&messages.list);
     let is_foreign = !begins && protocol::sender(&messages.list).is_some_and(|id| !Clients::is_ours(id));
-    // A session that the upstream server issued itself stays there, until it needs one of our chats.
+    // Forward requests for a session that the upstream server created, unless they refer to a Holdfast chat.
     if let Some(old) = old.filter(|_| is_foreign && !bridge::has_local_key(shared, &messages.list)) {
         drop(messages);
         return upstream::forward(old, rest, &parts, body).await;
@@ -131,7 +132,7 @@ async fn wait(shared: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut V
     let mut news = client.news();
     let come = async {
         while !client.has_news() && client.is_newest(number) && !client.has_ended() {
-            // This cannot fail, because the client owns the sender.
+            // This cannot fail, because `client` owns the watch channel's sender.
             let _ = news.changed().await;
         }
     };
@@ -140,7 +141,8 @@ async fn wait(shared: &Arc<ApiState>, poll: Poll, at_once: bool, answers: &mut V
             biased;
             () = come => {}
             () = shared.runtime.sleep(Duration::from_secs(POLL_SECONDS)) => {}
-            // After a successful reply the client would poll again without a pause.
+            // End the session, because after a successful reply the client would immediately poll this node
+            // again.
             () = shared.streams.ended() => shared.comet.forget(&client),
         }
     }

@@ -38,9 +38,8 @@ pub struct Caller<'a> {
 
 /// Parsed messages, which count against the budget of request bodies while they are held.
 pub struct Messages {
-    /// The messages.
     pub list: Vec<Value>,
-    /// From [`reserve`].
+    /// The memory reserved by [`reserve`], which is released on drop.
     pub _memory: SemaphorePermit<'static>,
 }
 

@@ -36,7 +36,7 @@ pub(super) struct Request {
 }
 
 impl Request {
-    /// `None` unless another node of the cluster holds the session.
+    /// Builds a request to relay. Returns `None` unless another node of the cluster holds the session.
     pub(super) fn of(shared: &ApiState, messages: &[Value], address: Option<IpAddr>) -> Option<Self> {
         let relay = shared.comet.relay()?;
         let sender = protocol::sender(messages)?;
@@ -47,7 +47,8 @@ impl Request {
         Some(Self { node, body: serde_json::to_vec(&(messages, address)).ok()?.into() })
     }
 
-    /// That node's replies, if it responds.
+    /// Sends the request to the node that holds the session. Returns its replies, or `None` if it does not
+    /// respond.
     pub(super) async fn send(self, shared: &ApiState) -> Option<Vec<String>> {
         let relay = shared.comet.relay()?;
         tokio::select! {

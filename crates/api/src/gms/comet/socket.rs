@@ -22,7 +22,7 @@ use crate::live::socket::{self, End};
 #[derive(Default)]
 struct Socket {
     client: Option<(Arc<Client>, watch::Receiver<u64>)>,
-    /// With its deadline.
+    /// The pending poll and its deadline.
     poll: Option<(Poll, u64)>,
 }
 
@@ -133,7 +133,7 @@ impl Socket {
     /// Completes when the client may have new messages.
     async fn news(&mut self) {
         match &mut self.client {
-            // This cannot fail, because the client owns the sender.
+            // This cannot fail, because the `Client` owns the watch channel's sender.
             Some((_, news)) => drop(news.changed().await),
             None => std::future::pending().await,
         }

@@ -11,7 +11,8 @@ use axum::http::{HeaderMap, header};
 use holdfast_outbound::json::errors::{Code, Problem};
 use serde_json::Value;
 
-/// Fields of one request: several times what a conversation can store as userdata.
+/// The maximum number of fields in one request. It is several times the number of userdata keys that a
+/// conversation can store.
 const MAX_FIELDS: usize = 500;
 
 /// Fields by name, in the order in which they arrived.
@@ -62,7 +63,8 @@ impl Form {
         Ok(Self { file, ..Self::of(parser.fields.into_iter())? })
     }
 
-    /// The fields before the first file, if a file starts within this beginning of a multipart form.
+    /// Parses the fields that precede the first file of a multipart form. Returns `None` if no file starts
+    /// within `beginning`.
     pub async fn before_file(boundary: &str, beginning: Bytes) -> Option<Self> {
         let mut parser = multipart::Parser::new(boundary, beginning.into());
         let name = parser.next_file().await.ok()??.name().to_owned();

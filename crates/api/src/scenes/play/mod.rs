@@ -23,7 +23,8 @@ use jiff::tz::TimeZone;
 use self::contact::Contact;
 use super::scene::{Line, Scene, What as Written, flat, stamp, unfold};
 
-/// The most timer wake-ups between two lines, which stops a flow that loops.
+/// The maximum number of timer wake-ups between two lines of a scene. The limit stops a flow that loops
+/// forever.
 const WAKES_MAX: usize = 10_000;
 
 /// An observed line, with its time in milliseconds since the start.

@@ -16,7 +16,8 @@ use holdfast_outbound::json::time;
 use super::bodies::{AddItem, EditContact, IdentifierInput, IdentifierKind};
 use super::errors::too_large;
 
-/// An input of up to this multiple of its limit is still masked, because masking can shorten it.
+/// An input of up to this multiple of its size limit is masked instead of rejected early, because masking can
+/// shorten it to within the limit.
 const MASKED_UP_TO: usize = 2;
 
 /// The rules for input in some units.
@@ -40,7 +41,7 @@ impl<'a> Sanitizer<'a> {
         Self { center, units, masks }
     }
 
-    /// Masks a value. Its key can tell a mask what the value is.
+    /// Masks a value. The masking rules use `key` as a hint to what the value is, such as `card_number`.
     fn mask(&self, key: &str, text: &str) -> String {
         self.masks.iter().fold(text.to_owned(), |text, masks| masks.hide_value(key, &text).text.into_owned())
     }
@@ -139,7 +140,8 @@ impl<'a> Sanitizer<'a> {
         })
     }
 
-    /// A tag that has left the configuration can still be removed, but another unit's cannot.
+    /// Resolves a tag to remove. A tag that is no longer configured can be removed, but a tag of another unit
+    /// cannot.
     fn removed_tag(&self, typed: &str) -> Result<String, Problem> {
         if meant(&self.center.tags, typed).is_some() {
             self.tag("remove_tags", typed)

@@ -1,5 +1,5 @@
-//! Which account a provider's user gets. An account belongs to the issuer and subject that first signed in to
-//! it, because an email address can be changed, reused or forged.
+//! Maps an identity provider's user to an account. An account is bound to the issuer and subject that first
+//! signed in to it, because an email address can be changed, reused or forged.
 
 use holdfast_base::types::AgentId;
 use holdfast_config::center::sign_in::Binding;
@@ -9,7 +9,7 @@ use holdfast_outbound::json::errors::{Code, Problem};
 use crate::auth::oidc::{Groups, Identity};
 use crate::policy::Roster;
 
-/// Groups that an error lists, and characters of each.
+/// The maximum number of groups that an error lists, and the maximum length of each name in characters.
 const LISTED_GROUPS: usize = 10;
 const GROUP_CHARS: usize = 80;
 
@@ -25,7 +25,7 @@ pub async fn resolve(
     let agent = own_account(roster, binding.clone()).await?.unwrap_or(identity.agent);
     let stored = roster.binding(agent.clone()).await?;
     let is_own = stored.is_some() && stored == binding;
-    // A binding to a provider that is no longer configured would lock its user out.
+    // Ignore a binding to a provider that is no longer configured, because it would lock the user out.
     let is_current = |old: &Binding| center.sign_in.values().any(|provider| old.is_from(provider));
     if !is_own && stored.as_ref().is_some_and(is_current) {
         return Err(already_bound(provider, &agent));
@@ -34,7 +34,8 @@ pub async fn resolve(
     let groups = known_groups(provider, &identity.groups);
     let person = Person { nick: identity.nick, way: name.to_owned(), groups };
     if !is_configured && person.groups.is_empty() {
-        // Their other devices lose access too. Keycloak omits the claim for a user without groups.
+        // Store the empty group list, so that the user's other devices lose access too. Keycloak omits the
+        // claim for a user without groups.
         if is_own && matches!(identity.groups, Groups::Listed(_) | Groups::Absent) {
             roster.put_person(agent.clone(), person).await?;
         }
@@ -55,7 +56,8 @@ pub async fn resolve(
     Ok(agent)
 }
 
-/// A user keeps their account when their address changes, for as long as that account exists.
+/// The account that is bound to this user, if it still exists. This lets a user keep their account when their
+/// email address changes.
 async fn own_account(roster: &Roster, binding: Option<Binding>) -> Result<Option<AgentId>, Problem> {
     let Some(binding) = binding else { return Ok(None) };
     Ok(roster.bound_account(binding).await?.filter(|own| roster.center().agents.contains_key(own)))

@@ -1,4 +1,4 @@
-//! Sign-in with a password. Only [`sign_in`] and adding a second factor complete it with a token.
+//! Sign-in with a password. A token is issued only by [`sign_in`], or after the user adds a second factor.
 
 use std::sync::Arc;
 

@@ -1,5 +1,6 @@
-//! Finds payment card numbers. One number in ten passes the Luhn check, so the network, the grouping and the
-//! neighbors must also fit. The more usual the network, the less is required of the rest.
+//! Finds payment card numbers. One number in ten passes the Luhn check, so the card network, the digit
+//! grouping and the surrounding text must also fit. The more common the network, the less other evidence is
+//! required.
 
 use std::ops::Range;
 
@@ -27,8 +28,9 @@ pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
     found
 }
 
-/// The last piece of the card that starts at `first`. A known network wins over a possible one, then the
-/// longer number, because it leaves fewer digits readable.
+/// The last piece of the card number that starts at `first`. Among several candidates, one from a known
+/// network wins over one from a merely possible network. Ties go to the longer number, because masking it
+/// leaves fewer digits readable.
 fn best(scan: Scan<'_>, first: usize, follows_card: bool, digits: &mut Vec<u8>) -> Option<usize> {
     digits.clear();
     let mut best = None;
@@ -148,7 +150,8 @@ impl Candidate<'_> {
         (is_likely && !is_usps && label != Label::Reference) || label == Label::Card
     }
 
-    /// Pairs, single digits, a missing or misplaced space, or a line that was wrapped.
+    /// Whether this is a card number with unusual grouping: pairs, single digits, a missing or misplaced
+    /// space, or a wrapped line.
     fn is_irregular_card(&self) -> bool {
         let scan = self.scan;
         let first = self.first;
@@ -308,7 +311,7 @@ impl Candidate<'_> {
         self.gaps().all(|at| self.scan.before(at) == self.scan.before(self.last))
     }
 
-    /// The pieces that have a gap of this number before them.
+    /// The indexes of all pieces of this number except the first, which are those preceded by an inner gap.
     fn gaps(&self) -> Range<usize> {
         self.first + 1..self.last + 1
     }

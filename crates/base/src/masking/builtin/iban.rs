@@ -7,8 +7,8 @@ use crate::masking::numbers::{Gap, Scan};
 const FEWEST_CHARACTERS: usize = 15;
 const MOST_CHARACTERS: usize = 34;
 
-/// Countries and territories that the `iban` crate's copy of the registry lacks, by length.
-/// It has Brazil, but allows no letters in the bank code.
+/// Countries and territories that the `iban` crate's registry lacks, by IBAN length. Brazil is listed because
+/// the crate allows no letters in its bank code.
 const OTHER_COUNTRIES: [(usize, &str); 8] = [
     (18, "AX"),
     (22, "GG IM JE"),
@@ -33,7 +33,7 @@ pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
     found
 }
 
-/// The offset and the last piece of the IBAN that starts in a piece.
+/// The start offset and the last piece of the IBAN that begins in piece `first`.
 fn starting_at(scan: Scan<'_>, first: usize, characters: &mut String) -> Option<(usize, usize)> {
     let piece = &scan.pieces[first];
     let word = scan.piece(first);

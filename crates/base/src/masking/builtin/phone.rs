@@ -132,7 +132,7 @@ fn continues_grouping(scan: Scan<'_>, before: &Range<usize>, word: &Range<usize>
             || (left <= 3 && own == 3 && next == 3 && size(word.start + 2) <= 3))
 }
 
-/// How many of these words make the phone number that starts with the first.
+/// The number of words in the phone number that starts at `words[0]`; `None` if no phone number starts there.
 fn number(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
     let first = words[0].start;
     let plus = scan.before(first).trim_end_matches([' ', '(']).ends_with('+')
@@ -157,7 +157,8 @@ fn number(scan: Scan<'_>, words: &[Range<usize>]) -> Option<usize> {
         }
         if digits >= FEWEST_DIGITS {
             let label = *label.get_or_insert_with(|| scan.label(first));
-            // Of two numbers in a row, the first ends where the second starts with its prefix.
+            // If two phone numbers are adjacent, prefer to end the first one where the second one's leading 0
+            // begins.
             let next = scan.digits(word.end);
             let is_boundary = next.is_empty() || scan.gap(word.end) != Gap::Separator;
             let rank = (is_boundary, next.starts_with('0') && digits >= 10, at + 1);

@@ -82,7 +82,7 @@ enum Token {
 /// Reads opening hours, for example `Mon-Fri 9am – 5pm` or `monday, wednesday 8:00-12:00 and 13:00-17:00`.
 ///
 /// # Errors
-/// What is not understood, and what to write.
+/// A message that says what could not be parsed and what to write instead.
 pub fn read_open(text: &str) -> Result<Vec<Range>, String> {
     if text.trim() == "24/7" {
         return Ok(vec![Range { days: (1, 7), from: 0, to: DAY }]);
@@ -160,7 +160,7 @@ fn time(text: &str) -> Result<(Time, &str), String> {
     } else if let Some(after) = rest.strip_prefix([':', '.', 'h']).filter(|after| digits(after) == 2) {
         (minute, rest) = after.split_at(2);
     }
-    // A started minute is rounded up, so that `23:59:59` means the end of the day.
+    // Seconds are rounded up to the next minute, so that `23:59:59` means the end of the day.
     let seconds = rest.strip_prefix(':').filter(|after| digits(after) == 2).map(|after| after.split_at(2));
     let begun = seconds.is_some_and(|(seconds, _)| seconds != "00");
     rest = seconds.map_or(rest, |(_, after)| after).trim_start();

@@ -116,7 +116,8 @@ impl Spot<'_> {
     }
 }
 
-/// A key or table header, if it looks like one. A pasted line of Base64 also has text before its `=`.
+/// The key or table header to show in an error, or the placeholder `KEY` if the text does not look like one.
+/// This avoids echoing a pasted Base64 secret, which also has text before an `=`.
 fn shown(key: &str) -> &str {
     let key = key.trim();
     let is_header = key.starts_with('[') && key.ends_with(']');

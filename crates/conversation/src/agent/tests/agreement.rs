@@ -80,7 +80,7 @@ pub(super) trait Side {
     /// The current reservation, and whether it is assigned.
     fn current(&self) -> Option<(u128, bool)>;
     fn outbox(&self) -> Vec<(u128, ReservationCommand)>;
-    /// Whether it uses only reservations that the agent holds.
+    /// Whether the session is guaranteed to use only reservations that the agent's journal holds.
     fn is_strict(&self) -> bool;
 }
 

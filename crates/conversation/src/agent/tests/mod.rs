@@ -54,7 +54,7 @@ impl Play {
         play
     }
 
-    /// The same, with a configuration of storage level 3.
+    /// Like [`Self::ready`], with a configuration of storage level 3.
     fn at_level_3(capacity: u32) -> Self {
         Self { center: Center { level: 3, ..Center::default() }, ..Self::ready(capacity) }
     }

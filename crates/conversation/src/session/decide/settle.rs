@@ -55,7 +55,8 @@ pub(super) enum Next<'a> {
 }
 
 impl Session {
-    /// The next required change; `None` if the state is settled. A session with a torn journal may need some.
+    /// The next required change; `None` if the state is settled. After a torn write, a session may need
+    /// changes even without new input.
     pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         let rule = match self.phase {
             Phase::Unborn | Phase::Stopped => return None,
@@ -93,9 +94,9 @@ impl Session {
         lost.map(|work| Next::Lose(work.clone())).or_else(|| self.requeue_for_configuration(rules))
     }
 
-    /// Moves a waiting customer when the configuration changes. They belong in the service's queue, unless
-    /// they were transferred to another that still exists, and have that queue's priority. An open offer is
-    /// allowed to finish first.
+    /// Moves a waiting customer when the configuration changes. The customer belongs in the service's queue,
+    /// unless they were transferred to another queue that still exists. In both cases they get that queue's
+    /// priority. An open offer is allowed to finish first.
     fn requeue_for_configuration<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         if self.flow_position(rules).is_some() {
             return None;
@@ -171,8 +172,9 @@ impl Session {
         flow::next(at, self.facts(rules), &self.world(rules)).map(Next::Flow)
     }
 
-    /// The service and the queue that the conversation is heading for. For a custom flow the service is always
-    /// open, unless its settings apply and the flow does not check the hours itself.
+    /// The state of the service and of the queue that the conversation is heading for. With a custom flow,
+    /// the service always counts as open, unless `with_flow` is enabled and the flow does not check the
+    /// opening hours itself.
     pub(super) fn world<'a>(&self, rules: &DecisionContext<'a>) -> flow::World<'a> {
         let features = rules.features();
         let ignores_hours = |position: custom_flow::FlowPosition<'_>| {
@@ -228,7 +230,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Records monitoring as userdata, which later participants also see and every release understands.
+    /// Records monitoring as userdata, because participants who join later can see userdata, and every
+    /// release understands it.
     fn record_monitoring(&mut self, is_watched: bool) {
         let key = MONITORED.to_owned();
         let what = if is_watched {
@@ -254,7 +257,8 @@ impl DecisionBuilder<'_> {
                 self.at_step(step, StepState::Done(result.to_owned()));
             }
             Command::Say(text) => {
-                // A greeting may render as nothing. The step ends, or it would be tried forever.
+                // A greeting may render as an empty text. End the step, or the greeting would be retried
+                // forever.
                 if !self.say_service_text(text) && text == ServiceText::Greeting {
                     self.perform(Command::Done("greeted"));
                 }

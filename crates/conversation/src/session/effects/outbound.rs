@@ -12,7 +12,7 @@ use holdfast_config::center::integrations::{Bot, BotProtocol, Mail, Webhook};
 use crate::session::content::{Answer, Rich};
 use crate::session::{DecisionContext, OutboundId, Session};
 
-/// Unanswered turns beyond which a bot has failed.
+/// A bot counts as failed if it has more unanswered turns than this.
 pub(crate) const BOT_TURNS: usize = 64;
 /// Maximum acts in one turn.
 pub(crate) const BOT_ACTS: usize = 16;
@@ -23,7 +23,7 @@ pub(crate) const DATA: &str = "data.";
 /// The key of a stored request that holds an email's recipient.
 pub(crate) const MAIL: &str = "mail";
 
-/// Set in the data of a `knowledge` bot's turn if it must answer as to an email.
+/// A key that is set in the turn data of a `knowledge` bot when the bot is replying to an email.
 #[doc(hidden)]
 pub const ANSWERS_EMAIL: &str = "answers_email";
 
@@ -126,8 +126,8 @@ impl TranscriptEntry {
 }
 
 impl Turn {
-    /// The message or file to respond to. At the invitation, that is the customer's last one unless it has a
-    /// reply.
+    /// The message or file to respond to. For the bot's first turn, this is the customer's last message or
+    /// file, unless it already has a reply.
     #[must_use]
     pub fn message(&self) -> Option<&TranscriptEntry> {
         let is_automatic = |entry: &TranscriptEntry| matches!(entry.role, Role::Flow | Role::System);
@@ -147,7 +147,7 @@ impl Turn {
             hide(&mut entry.nick);
             let EntryKind::Message(Some(rich)) = &mut entry.kind else { continue };
             match &mut **rich {
-                // The ids are the bot's own, and it must recognize them.
+                // Leave the ids unmasked, because the bot generated them and must recognize them.
                 Rich::Answer(answer) => answer.values.iter_mut().for_each(|(_, value)| hide(value)),
                 other @ (Rich::Content(_) | Rich::Attributes(_) | Rich::Template(_)) => other.texts(hide),
             }

@@ -1,4 +1,5 @@
-//! The requests that a customer left behind by asking a bot something else.
+//! Tracks a customer's earlier requests to a bot, which may still be open after the customer asks something
+//! else.
 
 use holdfast_base::codec::Row;
 use holdfast_base::text::topic;
@@ -6,7 +7,8 @@ use holdfast_base::text::topic;
 use super::bots::BotAnswer;
 use crate::session::Session;
 
-/// Each number is a [`topic::of`] one or more messages, and 0 if there are none.
+/// Each `u128` field holds the combined topics ([`topic::of`]) of one or more messages, or 0 if there are
+/// none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(super) struct Requests {
     /// The latest message, which may still turn out to answer a question of the flow.
@@ -27,12 +29,12 @@ pub(super) struct Requests {
     /// Earlier requests whose answer was not confirmed.
     #[store(6, default)]
     unconfirmed: u128,
-    /// Requests that another one followed before the bot responded.
+    /// Requests that were followed by another request before the bot responded.
     #[store(7, default)]
     overtaken: u128,
     #[store(8, default)]
     all: u128,
-    /// Whether a statement of the bot has had anything to do with the current request.
+    /// Whether any of the bot's statements was related to the current request.
     #[store(9)]
     is_addressed: bool,
     /// Whether an earlier request got only an unrelated statement.
@@ -62,7 +64,8 @@ impl Requests {
         (self.incoming, self.is_detail, self.answer) = (topic, is_detail, self.answer.max(answer));
     }
 
-    /// The flow has accepted the latest message as a choice, or else as a typed answer.
+    /// Discards the latest message as a request if it only answered the flow's question, as a choice or as a
+    /// field value.
     pub(super) const fn consume(&mut self, is_choice: bool) {
         if is_choice || self.is_detail {
             self.incoming = 0;
@@ -95,7 +98,8 @@ impl Requests {
         }
     }
 
-    /// Tracks what reads like an answer. A file or URL has no `text`.
+    /// Records whether a bot message that looks like an answer addresses the current request. `text` is
+    /// `None` for a file or URL.
     pub(super) fn on_answer(&mut self, text: Option<&str>) {
         self.is_addressed |= text.is_none_or(|text| topic::addresses(text, self.current));
     }
@@ -105,7 +109,8 @@ impl Requests {
         self.was_evaded || self.current != 0 && !self.is_addressed && latest == Some(BotAnswer::Given)
     }
 
-    /// The built-in bot answers only one of several messages in a row.
+    /// Whether a request got no answer. For the built-in bot this includes `overtaken` requests, because that
+    /// bot answers only one of several consecutive messages.
     pub(super) const fn has_missed(&self, is_built_in: bool) -> bool {
         self.missed != 0 || is_built_in && self.overtaken != 0
     }

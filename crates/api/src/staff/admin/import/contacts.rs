@@ -1,4 +1,4 @@
-//! Imports contacts. The directory decides each row again, under its locks.
+//! Imports contacts. The contact directory checks each row again under its locks when it stores the row.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -32,10 +32,10 @@ pub(super) const BATCH_JSON: JsonLimits =
 /// capacity to live conversations.
 const IN_FLIGHT: usize = 32;
 
-/// The rows, and for each valid one its index and contact.
+/// The plan with all rows, and the index and contact data of each valid row.
 type Checked = (Plan, Vec<(usize, ContactRow)>);
 
-/// Everything that needs no stored contact.
+/// Runs the checks that do not need to read stored contacts.
 fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked {
     let units: Vec<String> = center.units.keys().cloned().collect();
     let mut sanitizers = BTreeMap::new();
@@ -69,7 +69,8 @@ fn check(center: &Center, mut rows: Vec<Planned>, default_unit: &str) -> Checked
     (Plan { version: center.version, rows, warnings: warnings.finish(), errors: Vec::new() }, contacts)
 }
 
-/// A display name counts last, because address books also put "Lind, Ada" or an email address there.
+/// The person's name in a row. `display_name` is the last resort, because address books also put "Lind, Ada"
+/// or an email address there.
 fn person_name(row: &Row) -> Option<String> {
     let middle = row.get("middle_name").filter(|name| !is_placeholder(name));
     // Many placeholders, such as `Nan` and `Null`, are also names.
@@ -93,7 +94,8 @@ fn attributes(row: &Row) -> BTreeMap<String, String> {
     all.map(|(key, value)| (key.to_owned(), value.to_owned())).collect()
 }
 
-/// Two rows of a unit that share an identifier are the same person, unless a stronger one tells them apart.
+/// Rejects pairs of rows that describe the same person: rows in the same unit that share an identifier,
+/// unless a stronger identifier distinguishes them.
 fn reject_same_person(rows: &mut [Planned], contacts: &[(usize, ContactRow)]) {
     let mut holders: HashMap<_, Vec<&(usize, ContactRow)>> = HashMap::new();
     for entry @ (index, contact) in contacts {
@@ -143,7 +145,8 @@ fn compare(
     let has_unit = planned.row.get("unit").is_some();
     let found =
         if has_unit || is_unit_chosen { row.find_in_unit(center, holders) } else { row.find(holders) }?;
-    // The default unit is for new contacts. An existing one must not become visible in it.
+    // The default unit applies only to new contacts. An existing contact must not become visible in that
+    // unit.
     if let Some(own) = found
         .filter(|contact| !has_unit && !contact.is_visible_in(std::slice::from_ref(&row.unit)))
         .and_then(|contact| contact.survivor().units.first())
@@ -153,7 +156,7 @@ fn compare(
     planned.row.values.insert("unit".to_owned(), row.unit.clone());
     planned.is_new = found.is_none();
     let Some(contact) = found else { return Ok(None) };
-    // A company never replaces a name.
+    // A company name never replaces the name of an existing contact.
     if !contact.names().is_empty()
         && planned.row.values.remove("company").is_some()
         && !attributes(&planned.row).contains_key(NAME_ATTRIBUTE)
@@ -182,7 +185,8 @@ fn compare(
     Ok(Some(contact.id()))
 }
 
-/// `unit` is for rows without one. Unless the caller has chosen it, those rows match the contacts of any unit.
+/// Plans an import without storing anything. `unit` is the default for rows that have no unit. Unless the
+/// caller chose it explicitly (`is_unit_chosen`), those rows match contacts in any unit.
 pub(super) async fn preview(
     import: &Import,
     rows: Vec<Planned>,
@@ -208,7 +212,7 @@ pub(super) async fn preview(
             Ok(_) => {}
             Err(error) => reject(&mut plan.rows[index], &error),
         }
-        // Reads from the embedded store may never have to wait.
+        // Yield to other tasks, because reads from the embedded store may always complete immediately.
         tokio::task::coop::consume_budget().await;
     }
     let event = import.caller.event("contact_import_preview").detail(plan.summary());

@@ -10,9 +10,11 @@ use holdfast_spreadsheet::{ADDRESS_SEPARATOR, Cause, Kind, Row, RowProblem, addr
 use super::plan::{Planned, Warnings};
 use crate::staff::contacts::input::Sanitizer;
 
-/// Values that are read in one row; some may be duplicates or placeholders.
+/// The maximum number of identifier values in one row. It exceeds a contact's limit because some values may
+/// be duplicates or placeholders.
 const ENTRIES_MAX: usize = 2 * limits::IDENTIFIERS;
-/// Fields, and families of further addresses.
+/// The fields that hold identifiers. A name that ends in a dot stands for the numbered fields with additional
+/// addresses, such as `email.2`.
 const FIELDS: [(&str, IdentifierKind); 6] = [
     ("customer", IdentifierKind::Customer),
     ("email", IdentifierKind::Email),
@@ -105,7 +107,7 @@ fn values(contact: &ContactRow, kind: IdentifierKind) -> impl Iterator<Item = &s
     contact.identifiers.iter().filter(move |one| one.kind == kind).map(|one| one.value.as_str())
 }
 
-/// Warns of customer numbers that stand for many people, such as that of all guest orders.
+/// Warns about customer numbers that many people share, such as a single number used for all guest orders.
 pub(super) fn warn_of_shared_numbers(
     rows: &[Planned],
     contacts: &[(usize, ContactRow)],
@@ -141,8 +143,8 @@ fn shared_addresses(contacts: &[(usize, ContactRow)]) -> HashSet<String> {
     shared.map(|(value, _)| value.clone()).collect()
 }
 
-/// Drops a further address, such as a switchboard, that would make colleagues one person. A row that has no
-/// other identifier keeps it.
+/// Drops an additional address that several people share, such as a switchboard number, because it would
+/// merge them into one contact. A row that has no other identifier keeps the address.
 pub(super) fn drop_shared_addresses(
     rows: &mut [Planned],
     contacts: &mut [(usize, ContactRow)],

@@ -10,7 +10,7 @@ use crate::session::{Decision, DecisionContext, Draft, ParkStage, Parking, Sessi
 /// The next transition that a parked or woken conversation needs.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::session::decide) enum WakeMove {
-    /// Staff have it again, or a failed reply makes it due.
+    /// Unpark the conversation, because staff have taken it again or a failed reply has made it due.
     Unpark(UnparkWhy),
     /// The conversation has woken without an alert, and must be routed.
     Route,
@@ -30,8 +30,8 @@ impl Session {
         }
     }
 
-    /// Whether a reply failed while it was in a personal workbin. Colleagues do not see that workbin, and its
-    /// agent may sign out at any time, so a mark there is not enough.
+    /// Whether a reply failed while the conversation was in a personal workbin. Marking the failure there is
+    /// not enough, because colleagues cannot see that workbin and its agent may sign out at any time.
     fn is_due_by_failure(&self, rules: &DecisionContext<'_>) -> bool {
         self.park.has_failure
             && self.has_failed_reply()
@@ -39,20 +39,22 @@ impl Session {
             && rules.has_level(FOLLOW_UP_LEVEL)
     }
 
-    /// When it is due, or when its alert ends. No other deadline of the chat runs until then.
+    /// When the parked conversation is due, or when its alert ends. The chat's other deadlines are suspended
+    /// until then.
     pub(in crate::session::decide) fn park_due(&self) -> Option<Time> {
         self.paused()
             .filter(|it| it.stage != ParkStage::Open)
             .map(|parking| parking.alert_until.unwrap_or(parking.due))
     }
 
-    /// Whether it waits for an agent although the customer has not written, and so expects no message.
+    /// Whether the conversation came back from parking without the customer writing. In that case the
+    /// customer expects no message.
     pub(in crate::session::decide) fn is_back_by_due_time(&self) -> bool {
         let is_silent = |parking: &Parking| !parking.unread && self.park.customer_wrote < parking.seq;
         self.park.current.as_deref().is_some_and(is_silent)
     }
 
-    /// Whether a decision of the fast path holds something that wakes this conversation.
+    /// Whether a fast-path decision contains a customer message that wakes this parked conversation.
     pub(in crate::session::decide) fn is_woken_by(&self, decision: &Decision) -> bool {
         self.is_parked()
             && decision.drafts.iter().any(|draft| self.is_customer_writing(&draft.by, &draft.what))
@@ -153,7 +155,8 @@ impl DecisionBuilder<'_> {
         if !needs_agent && self.enter_wake_step(if by_customer { "message" } else { "due" }) {
             return;
         }
-        // The first time, a service that takes messages sends the notice with the deferral.
+        // If the conversation is about to be deferred for the first time, the deferral sends the closed
+        // notice, so do not send it here.
         let will_defer = self.rules.features().leave_message && self.state.deferral().is_none();
         if by_customer && !self.state.world(self.rules).open && !will_defer {
             self.promise_reply();

@@ -1,5 +1,6 @@
-//! Runs a custom flow: which step comes next, and what ends it. At rest the flow is in a step that waits, and
-//! the state alone tells whether that step is over. Templates are rendered only when the flow moves.
+//! Runs a custom flow: decides which step comes next and when it ends. Between decisions, the flow is always
+//! in a step that waits, and the session's state alone determines whether that step is over. Templates are
+//! rendered only when the flow moves.
 
 mod actions;
 mod after_chat;
@@ -126,8 +127,8 @@ impl Session {
         }
     }
 
-    /// The step whose question or bot an email's sender has left unanswered, unless that step has its own
-    /// timeout.
+    /// For an email conversation, the index of the current step if it is a question or a bot that waits for
+    /// the sender's reply. `None` if the step has its own timeout.
     pub(super) fn ignored_email_step(&self, rules: &DecisionContext<'_>) -> Option<usize> {
         let step = self
             .custom_step(rules)
@@ -246,8 +247,8 @@ impl<'a> DecisionBuilder<'a> {
         self.at_step_for(step_audience(asks), self.step_name(), StepState::Done(result.to_owned()));
     }
 
-    /// Enters the next step whose condition holds. After the last one, the chat closes, and then continues as
-    /// in the built-in flow.
+    /// Enters the next step whose condition holds. After the last step, the chat closes and the session
+    /// continues as in the built-in flow.
     fn advance(&mut self) {
         let Some(position) = self.state.flow_position(self.rules) else { return self.start_after_chat(None) };
         let flow = position.flow;

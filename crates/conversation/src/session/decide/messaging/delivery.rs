@@ -21,8 +21,8 @@ const WEBHOOKS_MAX: usize = 4;
 const QUEUED_MESSAGES_MAX: usize = 1_000;
 
 impl Session {
-    /// Decides the worker's record of an attempt. It may follow `Stopped`, and changes nothing if it is out
-    /// of date.
+    /// Handles the worker's report of a delivery attempt. The report may arrive after `Stopped`, and changes
+    /// nothing if it is outdated.
     pub(super) fn record_delivery(
         &self,
         request: &ActRequest,
@@ -38,7 +38,7 @@ impl Session {
         Ok(builder.finish())
     }
 
-    /// The same for its report that a target no longer exists.
+    /// Handles the worker's report that a target no longer exists.
     pub(super) fn drop_target(
         &self,
         id: TargetId,
@@ -77,7 +77,7 @@ impl Session {
         outbox.is_some_and(|outbox| outbox.queue.iter().any(|queued| queued.message == message))
     }
 
-    /// The record for the newest message, if too many are waiting for the channel.
+    /// The failure record for the newest message, if too many messages are waiting for the channel.
     pub(in crate::session::decide) fn excess_message(&self) -> Option<DeliveryRecorded> {
         let queue = &self.messaging.delivery.outbox.as_ref()?.queue;
         let newest = queue.back().filter(|_| queue.len() > QUEUED_MESSAGES_MAX)?;
@@ -136,7 +136,7 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Makes the service's event webhooks targets, if this decision creates the conversation.
+    /// If this decision creates the conversation, adds the service's event webhooks as delivery targets.
     pub(in crate::session::decide) fn add_webhooks_if_created(&mut self) {
         let creates = self.drafts.first().is_some_and(|draft| matches!(draft.what, EventKind::Created(_)));
         if !creates || !self.rules.has_level(MESSAGING_LEVEL) {
@@ -173,7 +173,8 @@ impl DecisionBuilder<'_> {
             return;
         }
         let is_sent = record.outcome == DeliveryOutcome::Sent;
-        // A receipt confirms a part without knowing whether it was the last.
+        // A receipt may already have confirmed this part without knowing that it was the last one. This
+        // report then completes the message.
         let completes = is_sent && !record.more && record.part.saturating_add(1) == next.part;
         if record.part == next.part {
             let possibly_duplicated = record.possibly_duplicated || is_sent && next.is_repeated;
@@ -194,7 +195,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// `id` is derived from the provider's id, so that quotes and receipts find the record.
+    /// Adds a `DeliveryRecorded` event. `id` is derived from the provider's message id, so that quotes and
+    /// receipts can find the record.
     pub(in crate::session::decide) fn record_delivery(
         &mut self,
         record: DeliveryRecorded,
@@ -207,8 +209,9 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Decides a receipt or our own echo by its `correlation` or `watermark`. `provider` is the provider's id
-    /// of the message, with the id that is derived from it. A receipt that tells nothing new causes no event.
+    /// Handles a provider's receipt, or its echo of a message that we sent. The message is found by the
+    /// receipt's `correlation` or `watermark`. `provider` holds the provider's message id and the `MessageId`
+    /// derived from it. A receipt with no new information causes no event.
     pub(in crate::session::decide) fn channel_receipt(
         &mut self,
         receipt: &ChannelReceipt,
@@ -230,7 +233,8 @@ impl DecisionBuilder<'_> {
         };
         let Some(tracked) = outbox.advanced_by(receipt) else { return };
         let is_failure = receipt.status == ReceiptStatus::Failed;
-        // After the stop, only the outcome is worth amending a record for, and not its progress.
+        // Once the session has stopped, amend its record only for a failure or a message's first status, not
+        // for further progress.
         if is_stopped && !is_failure && tracked.status.is_some() {
             return;
         }
@@ -344,7 +348,8 @@ impl DecisionBuilder<'_> {
         self.state.may_edit(caller)
     }
 
-    /// `post_max` has passed: fails one delivery that `Stopped` waits for, or stops if there is none.
+    /// Handles the expiry of `post_max`: fails one delivery that is delaying `Stopped`, or stops the session
+    /// if no such delivery is left.
     pub(in crate::session::decide) fn stop_at_post_max(&mut self) {
         self.fail_pending_attachments();
         let awaited =

@@ -15,8 +15,8 @@ use crate::session::event::{
 use crate::session::{Deferral, Refusal, email};
 
 impl DecisionBuilder<'_> {
-    /// Adds the target of a new conversation on a channel. An email in a web service that is not asynchronous
-    /// waits like a left message.
+    /// Adds the delivery target of a new conversation on a channel. An email to a web service that is not
+    /// asynchronous is deferred, as if the customer had left a message in the chat.
     pub(super) fn add_channel_target(&mut self, channel: &str, address: &str) -> Result<(), Refusal> {
         let target = DeliveryTarget::new(TargetKind::Channel, channel, address);
         self.add_target(DeliveryTarget { party: self.state.channel_party(), ..target })?;
@@ -43,7 +43,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Marks the target of an email channel.
+    /// Copies an email channel's `send_delay` into the target's details. Other targets are returned
+    /// unchanged.
     pub(super) fn with_send_delay(&self, mut target: DeliveryTarget) -> DeliveryTarget {
         let mailbox = self.rules.center.configured_channel(&target.name).and_then(Channel::mailbox);
         if let Some(mailbox) = mailbox.filter(|_| target.kind == TargetKind::Channel) {
@@ -55,7 +56,8 @@ impl DecisionBuilder<'_> {
         target
     }
 
-    /// The files without the inline pictures that the conversation has, unless the email has no text.
+    /// Filters out the inline pictures that the conversation already has. If the email has no text, all files
+    /// are kept.
     pub(super) fn new_files(&self, text: &str, files: &[MediaRef]) -> Vec<MediaRef> {
         let state = self.state.messaging.email.as_deref().filter(|_| !text.trim().is_empty());
         let is_known = |file: &MediaRef| {
@@ -79,14 +81,16 @@ impl DecisionBuilder<'_> {
     }
 }
 
-/// Copies the ranges of an email's text to its pieces.
+/// Copies the marked ranges of an email's text, such as the new text, to the messages that the text was split
+/// into.
 pub(super) fn mark_new_text(events: &mut [EventKind], source: &ChannelEvent, text: &str) {
     for (lines, chars) in email::RANGES {
         source.bytes_of(lines, text).iter().for_each(|bytes| mark_range(events, chars, bytes));
     }
 }
 
-/// Notes in each piece of a text which of its characters are among the `new` bytes of the whole.
+/// `new` is a byte range of the whole text, which was split across `events`. Stores the part of that range
+/// that falls in each message as a character range, under the key `fact`.
 fn mark_range(events: &mut [EventKind], fact: &str, new: &Range<usize>) {
     let mut offset = 0;
     for event in events {

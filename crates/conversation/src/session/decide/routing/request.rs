@@ -17,7 +17,7 @@ pub fn requirements(center: &Center, service: &Service, queue: &str) -> Requirem
     Requirements { weight: service.weight.unwrap_or(1), prefer: None, tiers: tiers.unwrap_or_default() }
 }
 
-/// The keys from which tiers follow.
+/// The configuration keys that determine the tiers.
 struct TierRules<'a> {
     skills: &'a Skills,
     relax_every: Option<u64>,
@@ -143,8 +143,8 @@ impl<'a> DecisionBuilder<'a> {
         (duration > 0).then(|| Preference { agent: agent.clone(), duration })
     }
 
-    /// The preference to store. While a wait continues in the same queue, an earlier preference keeps its end,
-    /// and a new one counts from now.
+    /// The agent preference to store. If the session keeps waiting in the same queue, an existing preference
+    /// keeps its expiry time, and a new preference's duration counts from now.
     fn preference(&self, queue: &str, wanted: Option<Preference>) -> Option<Preference> {
         let line = &self.state.line;
         if self.state.queue() != Some(queue) {

@@ -9,7 +9,7 @@ use crate::session::event::{
 use crate::session::input::ReservationReply;
 use crate::session::{Colleague, OpenConsult, Phase, Present, Refusal, Session};
 
-/// A consequence of the state for one consult.
+/// A transition that the session's current state requires for one consult.
 pub(in crate::session::decide) enum ConsultMove {
     End(Seq, ConsultEnd),
     /// A conference participant becomes the assigned agent.
@@ -64,7 +64,8 @@ impl Session {
         self.earliest_consult_deadline().map(|(at, _)| at)
     }
 
-    /// An open offer may outlast the deadline of its request, and an accepted one has none.
+    /// The earliest deadline of any consult. An open offer uses its own deadline, which may be later than the
+    /// request's. An accepted consult has no deadline.
     fn earliest_consult_deadline(&self) -> Option<(Time, Seq)> {
         let deadline = |consult: &OpenConsult| {
             let at = consult.colleague.as_ref().map_or(Some(consult.deadline), |known| known.deadline)?;
@@ -157,7 +158,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// An agent's journal rejected an invitation or gave up its reservation; `None` if it is no consult's.
+    /// Handles an agent's journal rejecting an invitation or giving up its reservation. Returns `None` if the
+    /// reservation does not belong to a consult.
     pub(in crate::session::decide) fn give_up_consult(
         &mut self,
         reservation: ReservationId,
@@ -181,7 +183,8 @@ impl DecisionBuilder<'_> {
         Some(ReservationReply::Noted)
     }
 
-    /// A colleague who signs out or loses the unit leaves, or loses the offer.
+    /// Handles a colleague who signs out or loses access to the unit: ends their consult, or their offer if
+    /// they have not accepted it yet.
     pub(in crate::session::decide) fn lose_colleague(&mut self, reservation: ReservationId, agent: &AgentId) {
         let Some(consult) = self.state.consult_of(reservation, agent) else { return };
         let seq = consult.seq;
