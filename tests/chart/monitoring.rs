@@ -102,7 +102,7 @@ fn dashboards_are_rendered_unchanged() {
     assert_eq!(rendered["metadata"]["labels"]["grafana_dashboard"], "1");
 }
 
-/// The rules identify a cluster by its namespace and job.
+/// The Prometheus rules identify a cluster by its `namespace` and `job` labels.
 #[test]
 fn every_pod_is_scraped_with_the_release_as_its_job() {
     let Some(tools) = tools() else { return };

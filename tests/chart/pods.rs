@@ -93,7 +93,7 @@ fn liveness_depends_only_on_the_process_responding() {
     });
 }
 
-/// With its API access, a compromised pod can only patch the status of pods.
+/// A compromised pod must not be able to use the Kubernetes API for anything but patching pod status.
 #[test]
 fn only_cluster_nodes_get_kubernetes_api_access_and_only_to_pod_status() {
     let Some(tools) = tools() else { return };

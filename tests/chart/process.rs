@@ -111,7 +111,7 @@ fn keys(schema: &Value, path: &str, found: &mut BTreeSet<String>) {
     };
     for (key, inner) in properties {
         let path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
-        // The settings refer to only one definition, that of a listener.
+        // The only `$ref` in the settings schema points to the definition of a listener.
         match inner["$ref"].as_str() {
             Some(_) => found.extend([format!("{path}.connections")]),
             None => keys(inner, &path, found),

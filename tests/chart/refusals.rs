@@ -5,7 +5,7 @@ use super::support::{chart, tools};
 const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
-/// Overrides of a cluster's values, each with the expected error.
+/// Invalid overrides to apply on top of `CLUSTER`, each with the expected error.
 const OF_A_CLUSTER: [(&str, &str); 40] = [
     ("encryption.secretname=key", "secretname"),
     ("encryption.vault.key=chat", "encryption.vault needs url"),

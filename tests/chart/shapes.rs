@@ -1,5 +1,5 @@
-//! With every example values file (a "shape"), both Helm versions render the chart, and it is valid for the
-//! oldest and the newest Kubernetes.
+//! For every example values file (a "shape"), both Helm versions must render the chart, and the output must
+//! be valid for the oldest and the newest supported Kubernetes version.
 
 use super::support::{Objects, Tools, chart, for_each_shape, tools};
 

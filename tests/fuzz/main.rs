@@ -7,7 +7,7 @@ mod readers;
 
 use std::path::{Path, PathBuf};
 
-/// The maximum number of bytes that are changed in a row.
+/// The maximum number of bytes to corrupt in one stored row.
 const MAX_CHANGED_BYTES: u64 = 4;
 /// The number of corrupted variants of each row, for each reader.
 const VARIANTS: u64 = if cfg!(debug_assertions) { 40 } else { 1_000 };
@@ -59,7 +59,8 @@ fn damaged_rows_cause_no_panic() {
     } else {
         VARIANTS / 4
     };
-    // A target with text seeds would reject every row at its first byte.
+    // Skip the fuzz targets that have text seeds, because they would reject every binary row at its first
+    // byte.
     for (name, read) in readers::all().filter(|(name, _)| mutations::seeds(name).is_empty()) {
         for (row, times) in golden.iter().flat_map(|row| (0..rounds).map(move |time| (row, time))) {
             let mut damaged = row.clone();

@@ -41,8 +41,8 @@ pub trait Runtime: Send + Sync + 'static {
     /// Runs blocking work on a separate thread.
     fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>);
 
-    /// Ends this node because it has lost state without which it cannot safely continue (protocol trace F7).
-    /// After a restart it takes a new generation, and depends on nothing that was in memory.
+    /// Terminates this node because it has lost state that it needs to continue safely (protocol trace F7).
+    /// After a restart, the node starts a new generation and depends on nothing that was in memory.
     fn give_up(&self, why: &str);
 
     /// The number of CPUs that the process may use; 2 in a simulation.
@@ -60,7 +60,8 @@ pub trait Runtime: Send + Sync + 'static {
 pub struct TimeOfDay {
     /// Milliseconds by which the wall clock is ahead of the monotonic clock.
     ahead: i64,
-    /// A different offset that the system clock shows, and the monotonic millisecond since which it does.
+    /// A step of the system clock that is not adopted yet: the new offset, and the monotonic time in
+    /// milliseconds at which it was first seen.
     pending_step: Option<(i64, u64)>,
     /// The sum of the recent forward steps, and the monotonic millisecond of the last step.
     forward: (i64, u64),

@@ -64,7 +64,7 @@ impl Process {
         if self.state() == State::Gone {
             return Ok(());
         }
-        // The shell's builtin, because a minimal system has no `kill` program.
+        // Use the shell's `kill` builtin, because a minimal system has no `kill` program.
         let mut kill = Command::new("sh");
         let sent = kill.args(["-c", &format!("kill -{name} {}", self.pid)]).stderr(Stdio::null()).status()?;
         ensure!(sent.success() || self.state() == State::Gone, "process {} cannot be signalled", self.pid);

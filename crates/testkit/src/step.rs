@@ -14,7 +14,7 @@ pub fn root() -> PathBuf {
     testkit.ancestors().nth(2).map_or_else(|| testkit.clone(), ToOwned::to_owned)
 }
 
-/// A command for the Cargo that runs this process, in the root of the repository.
+/// A command that runs the same Cargo binary that started this process, in the root of the repository.
 #[must_use]
 pub fn cargo(arguments: &[&str]) -> Command {
     let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));

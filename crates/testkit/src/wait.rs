@@ -46,7 +46,7 @@ impl Wait {
         self.poll(what, || Ok(check()?.ok_or_else(|| anyhow!("not yet"))))
     }
 
-    /// The first success of `attempt`.
+    /// Calls `attempt` until it succeeds, and returns its value.
     pub fn retry<T>(self, what: &str, mut attempt: impl FnMut() -> anyhow::Result<T>) -> anyhow::Result<T> {
         self.poll(what, || Ok(attempt()))
     }

@@ -1,5 +1,5 @@
-//! The tools' only source of time, randomness and tasks. They are external clients that no simulation runs,
-//! so they do not use the server's `Runtime`.
+//! The tools' only source of time, randomness and tasks. The tools are external clients and never run in a
+//! simulation, so they do not use the server's `Runtime`.
 
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 

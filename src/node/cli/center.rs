@@ -1,5 +1,5 @@
-//! `holdfast apply`, `diff` and `export`, for the contact center configuration of a running node. An apply
-//! names its base version, so it fails instead of overwriting a concurrent change.
+//! `holdfast apply`, `diff` and `export`, for the contact center configuration of a running node. `apply`
+//! sends the version that its change is based on, so it fails instead of overwriting a concurrent change.
 
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
@@ -40,12 +40,13 @@ pub fn read_for_store(
 /// Reads files as one configuration, without printing warnings. A node uses this, because it logs the
 /// warnings when it activates the version.
 pub fn read_quietly(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
-    // A file that an earlier release accepted must not keep an upgraded node from starting. It is used only
-    // if the store is empty, and applying it then checks the current rules.
+    // A file that an earlier release accepted must not keep an upgraded node from starting. The file is used
+    // only if the store is empty, and in that case it is checked against the current rules when it is
+    // applied.
     read_files(files, Origin::Stored).map(|(center, text, _)| (center, text))
 }
 
-/// False if the node does not respond.
+/// Whether the node's store is encrypted. Returns false if the node does not respond.
 async fn has_encrypted_store(node: &Node) -> bool {
     node.get::<serde_json::Value>("/v1/admin/store", &[])
         .await
@@ -98,7 +99,7 @@ fn parse(texts: &[(String, String)], origin: Origin) -> Read {
     Ok((center, text, warnings))
 }
 
-/// A stored version that is applied again must pass today's rules, which may be stricter.
+/// Checks an earlier version against this release's rules, which may be stricter, before it is applied again.
 fn check_rollback(version: u64, text: String, is_encrypted: bool) -> Result<(Center, String), Wrong> {
     let (center, text, warnings) = parse(&[(format!("version {version}"), text)], Origin::New).map_err(|errors| {
         Wrong(format!(

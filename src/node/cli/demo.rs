@@ -35,7 +35,7 @@ fn parse_time(text: &str) -> Result<Time, &'static str> {
     holdfast_outbound::json::time::parse(text).ok_or("expected a time such as 2026-03-31T18:00:00Z")
 }
 
-/// What a node puts into a store that has no configuration.
+/// The initial data that a node writes to a store that has no configuration.
 #[derive(Clone, Debug)]
 pub enum Initial {
     /// This configuration, if there is one.

@@ -40,7 +40,8 @@ Write the actions and let --write add the expected events. See docs/guides/flows
     },
 }
 
-/// Runs the scenes, and prints their differences and the steps that none of them reached.
+/// Runs the scenes. Prints where their actual events differ from the expected ones, and the flow steps that
+/// no scene reached.
 ///
 /// # Errors
 /// A file cannot be read or is invalid. The error names the line.

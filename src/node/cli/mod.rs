@@ -348,8 +348,8 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
         Command::HashKey => secrets::hash_key(),
         Command::Version => process::version(),
         Command::Hold { node, for_ms } => return freeze(node, for_ms),
-        // The tools return their own exit codes. An error means that one could not start, which counts as a
-        // usage error.
+        // The tools return their own exit codes. An `Err` means that the tool could not start, which counts
+        // as a usage error.
         Command::Load(options) => {
             return options.main().unwrap_or_else(|error| end(&Wrong(format!("{error:#}")).into()));
         }

@@ -53,8 +53,8 @@ pub fn check(config: Option<PathBuf>, files: &[PathBuf]) -> anyhow::Result<Exit>
     Ok(if errors.is_empty() { Exit::Stopped } else { Exit::Usage })
 }
 
-/// Without a directory the references are left to the node, so that a pipeline without secrets can run the
-/// check.
+/// Checks the secret files that the configuration references. If `directory` is `None`, only prints a
+/// warning, so that a CI pipeline without the secrets can still run `config check`.
 fn check_secrets(mut center: Center, directory: Option<&Path>) -> Vec<String> {
     let names = center.secret_files();
     let Some(directory) = directory else {
@@ -83,7 +83,7 @@ pub fn schema() -> anyhow::Result<Exit> {
     print_schema(&center_schema())
 }
 
-/// Prints a JSON Schema. The reader may stop early.
+/// Prints a JSON Schema. Ignores a broken pipe, because the reading process may exit early.
 pub(super) fn print_schema(schema: &serde_json::Value) -> anyhow::Result<Exit> {
     match writeln!(std::io::stdout(), "{schema:#}") {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),

@@ -28,7 +28,7 @@ pub struct Node {
 #[error("{message}")]
 pub struct ErrorResponse {
     pub status: reqwest::StatusCode,
-    /// Such as `no_file`; empty if the response is not a problem.
+    /// The error code, such as `no_file`; empty if the response body is not `application/problem+json`.
     pub code: String,
     message: String,
 }
@@ -62,7 +62,8 @@ impl Node {
         })
     }
 
-    /// A listener whose responses may take any time, as long as they make progress.
+    /// A client for downloads. Its requests have no overall timeout, and time out only if the response
+    /// stalls.
     pub fn for_downloads(url: &str, key_file: Option<&Path>) -> anyhow::Result<Self> {
         Self::new(url, key_file, |builder| builder.read_timeout(Duration::from_secs(600)))
     }

@@ -127,7 +127,8 @@ pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
     encryption::open(&settings.encryption, store).await
 }
 
-/// The host and process of this run, which other runs show while they wait for its lease.
+/// Identifies this schema run by host and process. Other runs print this text while they wait for this run's
+/// lease.
 pub(super) fn owner(settings: &Settings) -> String {
     let host = std::fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default();
     let host = if host.trim().is_empty() { settings.node.name.as_str() } else { host.trim() };

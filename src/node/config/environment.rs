@@ -75,7 +75,8 @@ pub struct UnknownVariable {
     pub is_near_miss: bool,
 }
 
-/// Every unknown variable. Only one that concerns encryption can prevent a start.
+/// Finds all unknown `HOLDFAST_` variables. Only an unknown variable related to encryption can prevent the
+/// node from starting.
 #[must_use]
 pub fn unknown_variables(environment: &BTreeMap<String, String>) -> Vec<UnknownVariable> {
     let known: Vec<String> =
@@ -89,7 +90,7 @@ pub fn unknown_variables(environment: &BTreeMap<String, String>) -> Vec<UnknownV
 }
 
 fn unknown_variable(name: &str, known: &[String]) -> UnknownVariable {
-    // The shared prefix would make every short name look similar to a setting.
+    // Compare without the `HOLDFAST_` prefix, which would make every short name look similar to a setting.
     let letters = |name: &str| name.to_ascii_uppercase().replacen(PREFIX, "", 1).replace(['_', '.', '-'], "");
     let typed = letters(name);
     let allowed_edits = if typed.len() < 10 { 1 } else { 2 };

@@ -1,5 +1,5 @@
 //! Errors in the process configuration, each with its origin, key and allowed values. Callers must not put a
-//! secret into one.
+//! secret into an error.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -67,7 +67,7 @@ impl fmt::Display for Finding {
 #[error("{}", .0.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))]
 pub struct Findings(pub Vec<Finding>);
 
-/// The line of every key of one TOML text.
+/// Maps each key in a TOML text to its line number.
 #[derive(Clone, Debug, Default)]
 pub struct Lines(BTreeMap<String, usize>);
 
@@ -109,7 +109,7 @@ impl Lines {
     }
 }
 
-/// Whether a path names a table of settings. An empty one counts as absent.
+/// Whether `path` names a table of settings. Callers treat such a table as absent if it is empty.
 pub(super) fn is_table(path: &str) -> bool {
     KEYS.iter().any(|key| key.path.strip_prefix(path).is_some_and(|rest| rest.starts_with('.')))
 }

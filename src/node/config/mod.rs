@@ -130,7 +130,7 @@ impl Settings {
         self.cluster.round_trip.map(Millis::duration)
     }
 
-    /// The settings that complete the contact center configuration.
+    /// The process settings that supplement the contact center configuration.
     #[must_use]
     pub fn local(&self) -> holdfast_core::shard::LocalSettings {
         holdfast_core::shard::LocalSettings {

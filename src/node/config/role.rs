@@ -24,7 +24,7 @@ pub enum Role {
 /// The error for a setting that an edge must not have; `None` if it is allowed.
 pub(super) fn forbidden(key: &str) -> Option<&'static str> {
     match key {
-        // An edge keeps only `addresses.json` there.
+        // An edge stores only `addresses.json` in this directory.
         "store.directory" => None,
         "cluster.secret_file" => {
             Some("is not allowed on an edge, which could then act as a node; set cluster.edge_secret_file")

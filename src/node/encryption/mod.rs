@@ -43,10 +43,10 @@ const NOT_ENCRYPTED: &str = "an encryption key is set, but this store is not enc
 /// The keys of an encrypted store.
 pub(super) struct Keys {
     pub data_key: Key,
-    /// The name of the copy that was unwrapped.
+    /// The name of the wrapped copy of the data key that was unwrapped.
     pub used: String,
     pub row: KeyRow,
-    /// The row as it was read.
+    /// The key row's raw bytes, as read from the store.
     pub stored: Bytes,
 }
 
@@ -114,13 +114,13 @@ async fn open_or_create(settings: &Encryption, store: &Arc<dyn Rows>) -> Result<
 
 /// Opens a store without writing to it. An empty store has no keys yet.
 pub(super) async fn open(settings: &Encryption, store: Arc<dyn Rows>) -> Result<OpenStore, KeyError> {
-    // The key row is written before the cluster row, so it must be read after it.
+    // The key row is written before the cluster row, so read the cluster row first.
     let cluster = value(store.read(slice(cluster::KEY)).await)?;
     let is_plain = cluster.as_ref().is_some_and(|row| Cluster::read(row).is_ok());
     let mut key_row = if is_plain { None } else { value(store.read(slice(ROW_KEY)).await)? };
     if key_row.is_none() && !is_plain && settings.is_on() {
-        // After a change of the replication without a repair, a quorum can miss the row. A new data key would
-        // then replace the only one.
+        // If the replication was changed without a repair, a quorum read can miss the key row. The node would
+        // then overwrite the store's only data key with a new one, so read all replicas.
         let explain =
             |error: ReadError| ReadError(format!("every replica must confirm that none exist: {}", error.0));
         key_row = value(store.read_all_replicas(slice(ROW_KEY)).await.map_err(explain))?;

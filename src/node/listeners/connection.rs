@@ -224,7 +224,8 @@ async fn http(io: Io, requests: Arc<Requests>, min_free_slots: usize) {
     // Boxed, so that an idle connection does not hold the memory of a response future.
     let service = hyper::service::service_fn(move |request| Box::pin(Arc::clone(&requests).answer(request)));
     let connection = http1::Builder::new()
-        // Hyper's timeout does not distinguish a slow head from an idle connection; `Pace` does.
+        // Hyper's timeout cannot distinguish a slow request head from an idle connection, so `Pace` enforces
+        // both timeouts instead.
         .header_read_timeout(None)
         .max_buf_size(limits::REQUEST_HEAD_BYTES)
         .serve_connection(TokioIo::new(io), service)

@@ -20,7 +20,7 @@ pub(in crate::node) struct Files {
 }
 
 impl Files {
-    /// The highest limit that a process could get, without changing anything.
+    /// Reads the system's hard limit on open files, without changing any limit.
     pub(in crate::node) fn of(settings: &Settings) -> Self {
         Self { max_open: getrlimit(Resource::Nofile).maximum, needed: needed(settings) }
     }
@@ -46,7 +46,7 @@ impl Files {
     }
 
     /// Divides the available descriptors among the listeners, in proportion to their configured limits. It
-    /// first reserves [`RESERVED`], or a quarter if that is less.
+    /// first reserves [`RESERVED`] descriptors, or a quarter of the open-file limit if that is less.
     fn fit(&self, settings: &mut Settings) {
         let Some(max_open) = self.max_open.filter(|_| !self.suffice()) else { return };
         let ops = (settings.listen.ops.connections as u64).min(max_open / 8);

@@ -17,7 +17,7 @@ enum Phase {
     Head = 0,
     /// A request is being served.
     Busy = 1,
-    /// The last request has its response.
+    /// The last request has been answered.
     Idle = 2,
     /// It was upgraded to another protocol, which has its own timeouts.
     Upgraded = 3,

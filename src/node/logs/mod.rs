@@ -44,8 +44,8 @@ pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
     Ok(traces)
 }
 
-/// The filter for log lines. Both parts need a maximum level hint; otherwise every `trace` call of every
-/// library would be evaluated just to be rejected.
+/// The filter for log lines. Both of the combined filters need a maximum level hint; otherwise every `trace`
+/// call in every library would be evaluated just to be rejected.
 fn log_filter<S>(level: &str) -> impl Filter<S> + use<S> {
     let filter = EnvFilter::new(format!("{QUIET},{}", targets::expand(level)));
     filter.and(filter_fn(is_safe_to_log).with_max_level_hint(LevelFilter::TRACE))

@@ -25,7 +25,7 @@ type Spans<S> = Option<Box<dyn Layer<S> + Send + Sync>>;
 pub struct Traces(Option<SdkTracerProvider>);
 
 impl Traces {
-    /// The exporter and the layer that feeds it; both empty without an endpoint.
+    /// Creates the exporter and the layer that feeds it. Both hold `None` if no endpoint is set.
     #[expect(
         clippy::disallowed_methods,
         reason = "the blocking client may not be built on a runtime's thread"

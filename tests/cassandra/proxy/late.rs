@@ -1,5 +1,5 @@
-//! Holds requests until the test delivers them. Delivery uses a new connection, because the client's may have
-//! closed, so the client never sees the responses.
+//! Holds requests until the test delivers them. Delivery uses a new connection, because the client's
+//! connection may have closed. The client therefore never sees the responses.
 
 use std::collections::BTreeMap;
 use std::io;

@@ -77,7 +77,7 @@ async fn a_chosen_password_revokes_old_tokens_and_lasts_until_an_admin_configure
         ["done", "requested", "rejected"]
     );
 
-    // Neither an apply of the old hash nor a crash reverts it.
+    // Neither applying a configuration that has the old hash nor a crash reverts the password change.
     apply(&node, "nick = \"Ann\"", "nick = \"Anna\"").await;
     node.kill();
     node.start_again().await;

@@ -10,7 +10,8 @@ use crate::support::{Agent, Customer, Node, Socket};
 const WALL_KEY: &str = "hk_fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210";
 const SUPERVISOR: &str = "roles = [\"supervisor\"]\nunits = [\"demo\"]";
 
-/// The usual center with a second unit, and with the supervisor `sam` and the key `wall` if they are given rights.
+/// The default configuration with a second unit. If `rights` is given, it also has the account `sam` and the
+/// API key `wall`, both with those rights.
 fn center(rights: Option<&str>) -> String {
     let usual = format!("{}\n[unit.other]\ntitle = \"Other\"\n", node::center());
     let Some(rights) = rights else { return usual };
@@ -177,7 +178,8 @@ async fn a_sign_out_revokes_all_tokens_of_the_device_across_restarts() {
 
 #[tokio::test]
 async fn an_agent_who_is_offline_can_sign_out() {
-    // Restoring a copy from before the sign-in leaves a valid token without a device, as a minute offline does.
+    // Restoring a copy from before the sign-in leaves the token valid but its device unknown. The same
+    // happens when an agent has been offline for a minute.
     let mut node = Node::start().await;
     let data = node.data();
     let copy = node.scratch().join("copy");

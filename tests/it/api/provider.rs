@@ -88,7 +88,7 @@ async fn unverified_users_and_users_without_a_group_are_rejected() {
     Agent::sign_in(&node, "sue").await;
 }
 
-/// A whole sign-in with these claims in the ID token, and these in UserInfo.
+/// Performs a whole sign-in, with `claims` in the ID token and `user_info` as the UserInfo response.
 async fn sign_in(node: &Node, provider: &Provider, claims: &Value, user_info: &Value) -> Answer {
     let drawn = ("verifier", "nonce");
     provider.describes("code", user_info);

@@ -140,7 +140,8 @@ async fn a_reconnected_agent_receives_the_missed_events() {
     drop(desk);
 
     let mut desk = ann.back(1).await.expect("a socket");
-    // This request gives a faulty server time to replay the conversation too early.
+    // If the server wrongly replayed the conversation before the `watch` frame, this request would give it
+    // time to do so.
     known.send("c1", "Are you there?").await.good();
     assert!(desk.send(&json!({"op": "watch", "session": known.session, "from": seq})).await);
     // The two conversations' events arrive in any order.
@@ -161,7 +162,7 @@ async fn an_agent_who_sends_fewer_watches_than_announced_gets_offers() {
     let mut desk = ann.back(3).await.expect("a socket");
     assert!(desk.send(&json!({"op": "state", "state": "ready"})).await);
     let customer = Customer::create(&node, "support").await;
-    // Sooner than the server's next heartbeat.
+    // The timeout is short, so that the offer must arrive before the server's next heartbeat.
     let accepted = tokio::time::timeout(PATIENCE / 2, ann.accept(&mut desk, &customer.session)).await;
     accepted.expect("an offer");
 }

@@ -11,7 +11,7 @@ use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::rows::{Rows as _, Slice, Table};
 use holdfast::types::{PartyId, SessionId, Time};
 
-/// Signs a token with the secret from the node's store. The node must be stopped.
+/// Returns a token signer that uses the secret from the node's store. The node must be stopped.
 pub async fn signer(node: &Node) -> Signer {
     let store = embedded::open(Options::new(node.data())).expect("the store opens");
     let slice = Slice {
@@ -76,7 +76,7 @@ async fn an_expired_token_closes_its_socket_and_a_renewed_one_keeps_it_open() {
     page.ack("m2").await;
 }
 
-/// That release stored them with replies to their emails.
+/// Release 0.4.0 stored account links that were quoted in email replies, where agents could read them.
 #[tokio::test]
 async fn an_account_link_of_release_0_4_0_is_invalid() {
     let mut node = Node::start().await;

@@ -16,7 +16,7 @@ fn mark(of: &str) -> String {
     format!("{MARK}-{of}")
 }
 
-/// Creates a customer with the mark in every field.
+/// Creates a customer with `MARK` in every field.
 async fn create(node: &Node) -> Customer {
     let body = json!({
         "service": "support", "nick": mark("nick"), "text": mark("first"),

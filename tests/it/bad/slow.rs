@@ -8,7 +8,8 @@ use crate::support::node::{Plan, center};
 use crate::support::socket::Next;
 use crate::support::{Customer, Socket};
 
-/// More than fit into a connection's buffers and its mailbox of 1,024 entries.
+/// The number of messages to send: more than fit into a connection's buffers and its mailbox of 1,024
+/// entries.
 const MESSAGES: usize = 1_400;
 /// This many messages are large, to fill the buffers. The rest are small, because the mailbox must overflow
 /// before the blocked write times out.

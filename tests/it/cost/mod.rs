@@ -180,7 +180,8 @@ async fn an_idle_minute_and_a_whole_conversation_stay_within_their_budgets() {
     let agent = cluster.sign_in().await;
     cluster.converse(&agent, "support", 0).await;
     cluster.pass(5_000).await;
-    // At this pace every index and the statistics also read the open conversations.
+    // With pauses of 500 ms, the indexers and the statistics also read each conversation while it is still
+    // open.
     let conversations = join_all((0..5).map(|_| cluster.converse(&agent, "support", 500)));
     let (_, busy) = cluster.cost(async { tokio::join!(conversations, cluster.pass(60_000)) }).await;
     let each = (busy.statements() - idle.statements()) / 5;

@@ -37,7 +37,7 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         let other = json!({"id": "d1", "code": "unsolved"});
         let path = format!("/v1/sessions/{session}/disposition");
         assert_eq!(ann.ask("POST", &path).json(&other).send().await.code(), "message_id_reused");
-        // Also kill it during the conclusion, after which the conversation is archived.
+        // Also kill the node during the `conclude` request, after which the conversation is archived.
         let done = json!({"id": "c1", "note": "done"});
         send_through_kill(&mut node, &ann, &session, "conclude", &done, &mut dice, &mut requests).await;
         wait_until_closed(&ann, &session).await;

@@ -1,4 +1,4 @@
-//! After a rollback, conversations that contain a later release's events continue to work.
+//! After a rollback, conversations that contain events written by a newer release continue to work.
 
 use std::sync::Arc;
 

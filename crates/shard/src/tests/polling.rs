@@ -1,4 +1,5 @@
-//! Tests for clients that poll: pages name their authors and who is typing, and polling counts as presence.
+//! Tests for clients that poll: an event page lists the events' authors and who is typing, and polling counts
+//! as presence.
 
 use holdfast_base::limits;
 use holdfast_base::types::{Role, Seq, SessionId};
@@ -38,7 +39,7 @@ fn a_page_names_its_authors_even_after_they_have_left() {
         accepted(&node.ask(&staff("ann"), id, ("t", None, typing)).await);
         accepted(&node.say(&staff("ann"), id, ("a1", None, "Hello")).await);
         assert!(!named(&page(&node, id, before.next.0).await, "ann").unwrap().types, "a message ends typing");
-        // Put more events between her joining and leaving than the owner keeps in memory.
+        // Put more events between Ann's join and leave events than the owner keeps in memory.
         for at in 0..limits::RECENT_EVENTS {
             accepted(&node.say(&customer(), id, (&format!("c{at}"), None, "and")).await);
         }

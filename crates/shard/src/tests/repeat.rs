@@ -132,7 +132,8 @@ fn two_late_retries_store_one_message_and_keep_the_order() {
     });
 }
 
-/// The first release used one id for an invitation and its user. Later releases have an id for each.
+/// The first release used a single id for both an invitation and the client that redeemed it. Later releases
+/// use two separate ids.
 #[test]
 fn an_invitation_used_before_an_upgrade_can_be_retried_after_it() {
     let disk = Disk::new();

@@ -1,5 +1,5 @@
-//! Random inputs through the router, across restarts. Delivered events and summaries stay the same, and
-//! replaying the events gives the owner's state (promises P2, P4, P10).
+//! Sends random inputs through the router, across restarts. Delivered events and summaries must stay the
+//! same, and replaying the events must give the owner's state (promises P2, P4, P10).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -116,7 +116,7 @@ fn compare(before: &Seen, now: &Seen, at: &str) -> u32 {
             same += 1;
         }
         assert!(found.is_sorted_by(|one, next| one.seq < next.seq), "{at}");
-        // The reader does not see direct messages, so a replay is only complete if there are none.
+        // The auditor cannot read direct messages, so the replay is complete only if the session has none.
         if found.len() as u64 == current.seq.0 {
             let mut replayed = Session::new(*id);
             found.iter().for_each(|event| replayed.apply(event));

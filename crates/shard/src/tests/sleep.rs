@@ -14,7 +14,7 @@ use super::harness::{Clock, Node, SHARDS, accepted, auditor, center, customer, l
 /// Waits until the session is dormant, which removes its active-list row.
 async fn until_dormant(node: &Node, clock: &Clock, id: SessionId) {
     let store: &dyn Rows = &*node.store;
-    // Long enough for dormancy, but not for a party to leave by absence.
+    // Long enough for the session to become dormant, but not for an absent party to be removed.
     clock.advance(limits::DORMANT_AFTER + 1_000);
     let asked = clock_now();
     let shard = place::shard_of_session(id, SHARDS);
@@ -71,9 +71,10 @@ async fn abandoned(clock: &std::sync::Arc<Clock>, id: SessionId, timers: &str) -
     node
 }
 
-/// How often a party was marked away, and how often one left by absence.
+/// Counts the events that marked a party as away, and those that removed a party for being absent.
 async fn absences(node: &Node, id: SessionId) -> (usize, usize) {
-    // The rejection of a change waits until the events of the load are published.
+    // The owner rejects this message only after it has published the events that loading the session
+    // produced, so the read below includes them.
     node.say(&staff("ben"), id, ("not-joined", None, "Hello")).await.unwrap_err();
     let events = node.all(id).await.unwrap();
     let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.what)).count();
@@ -92,7 +93,7 @@ fn absence_timers_keep_running_while_a_session_is_dormant() {
         let id = session(1);
         live(async {
             let node = abandoned(&clock, id, timers).await;
-            // A supervisor's read loads the session without restarting them.
+            // A supervisor's read loads the session without restarting the absence timers.
             assert_eq!(absences(&node, id).await, before);
             clock.advance(270_000);
             let began = clock_now();

@@ -91,12 +91,12 @@ impl Key {
     }
 }
 
-/// The response to a request for which a queue has no room.
+/// The error for a request that finds its queue full.
 const BUSY: RequestError = RequestError::Busy { retry_ms: limits::REPEAT_AFTER };
 
 /// The result of an operation that the worker started.
 enum Completion {
-    /// A journal was read; the active list may have named it.
+    /// A journal was read. The `JournalId` is set if it came from the active list.
     Opened(Key, Option<JournalId>, Result<Opened, ReadError>),
     /// An earlier day of an agent was read, while the current one is loaded.
     EarlierDay(JournalId, Result<Opened, ReadError>),
@@ -138,9 +138,9 @@ enum Completion {
 
     IdSearch(requests::IdSearch),
     ChannelSearch(Box<requests::channel::ChannelSearch>),
-    /// The record's head is stored as of this event.
+    /// The record's head has been stored, and reflects the events up to this seq.
     Projected(Key, Seq),
-    /// The write of a change row ended; with its seq if it was confirmed in time.
+    /// The write of a change row ended. The seq is set if the write was confirmed in time.
     ChangeRow(JournalId, Option<Seq>),
     Nothing,
 }
@@ -152,7 +152,7 @@ pub enum End {
     Stopped,
     /// A later owner exists.
     Deposed,
-    /// The counter of rule 20 is nearly exhausted, so the shard needs a new epoch.
+    /// The epoch's counter for list timestamps (rule 20) is nearly exhausted, so the shard needs a new epoch.
     UsedUp,
 }
 
@@ -178,26 +178,26 @@ pub struct Worker {
     stored: BTreeSet<Key>,
     /// New list rows whose predecessors may be deleted after a clean fence check.
     replaced: Vec<Replaced>,
-    /// What waits for a clean fence check, by the lowest check number that covers it.
+    /// Work that waits for a clean fence check, with the number of the first check that can release it.
     checking: VecDeque<(u64, publish::Covered)>,
     /// The positions of the active-list rows.
     listing: ActiveList,
     /// Journals on the active list that are not opened yet after a takeover.
     to_open: Vec<(JournalId, PendingRecovery)>,
-    /// Whether the next of them is waiting for a recovery permit.
+    /// Whether the next journal in `to_open` is waiting for a recovery permit.
     admitting: bool,
     opening: usize,
     /// Whether the active list was read.
     is_listed: bool,
-    /// Callers to notify once all of it is open.
+    /// Callers to notify once all journals on the active list are open.
     recovering: Vec<oneshot::Sender<()>>,
     /// When the next dormant journal must wake.
     next_wakeup: Option<Time>,
     /// Where the next read of wake-ups starts; `None` before the first.
     wakeups_from: Option<bytes::Bytes>,
-    /// No remaining wake-up is due before this; `None` until that is known.
+    /// The wake-up mark: no remaining wake-up is due before this time. `None` until the mark is known.
     wake_mark: Option<Time>,
-    /// Whether a mark of this epoch is stored.
+    /// Whether a wake-up mark has been stored in this epoch.
     wake_marked: bool,
     /// Wake-ups deleted since the last mark.
     wakeups_deleted: usize,
@@ -205,7 +205,7 @@ pub struct Worker {
     wakeups: BTreeMap<Key, Vec<Time>>,
     woken: dormant::Woken,
     absences: BTreeMap<Key, dormant::Absence>,
-    /// The count of the matchmaker's moves when effects were last resent.
+    /// The value of `matchmaker_moves()` when this worker last resent its effects.
     matchmaker_moves: u64,
     /// Whether anything was acknowledged in this epoch.
     has_acknowledged: bool,
@@ -277,7 +277,8 @@ impl Worker {
 
     /// Recovers the shard's active journals and serves until it is stopped or finds itself deposed.
     pub async fn run(self) -> End {
-        // The journals outlive the inbox, so a caller that is released cannot retry at this worker.
+        // `journals` is dropped after the inbox, so a caller whose pending request is dropped with it cannot
+        // retry at this worker.
         let mut journals = Journals::default();
         self.serve(&mut journals).await
     }

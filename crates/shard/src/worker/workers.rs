@@ -1,5 +1,5 @@
-//! Starts and stops the workers of one incarnation, and the matchmaker and the contact directory with their
-//! shards.
+//! Starts and stops the workers of one incarnation. The matchmaker and the contact directory start and stop
+//! together with the shards that host them.
 
 use std::convert::Infallible;
 use std::panic::AssertUnwindSafe;
@@ -27,7 +27,7 @@ use crate::worker::{End, Worker, WorkerServices};
 pub struct Ended {
     pub shard: u16,
     pub epoch: Epoch,
-    /// `None` if it panicked and its memory is lost.
+    /// `None` if the worker panicked and lost its in-memory state.
     pub how: Option<End>,
 }
 
@@ -40,7 +40,7 @@ pub struct ShardWorkers {
 }
 
 impl ShardWorkers {
-    /// No workers yet, and the channel that reports when one ends.
+    /// Creates an empty set of workers, and a channel that reports each worker that ends.
     #[must_use]
     pub fn new(services: &NodeServices, fence_checks: FenceChecks) -> (Arc<Self>, mpsc::Receiver<Ended>) {
         let (ended, ends) = mpsc::channel(usize::from(services.local_shards.count()) + 1);
@@ -65,7 +65,7 @@ impl ShardWorkers {
         }));
         let ended = self.ended.clone();
         self.shared.runtime.spawn(Box::pin(async move {
-            // A worker that lost its memory must never continue in the same epoch.
+            // A worker that panicked has lost its in-memory state, and must never continue in the same epoch.
             let how = worker.catch_unwind().await.ok();
             overviews.leave(shard, epoch);
             // The receiver is gone if the whole incarnation has ended.
@@ -106,7 +106,8 @@ impl ShardWorkers {
         }
     }
 
-    /// The contact directory and the maintenance jobs, if this is their shard.
+    /// A future that runs the contact directory and the maintenance jobs if `shard` hosts them. It never
+    /// completes.
     fn directory(&self, shard: u16, epoch: Epoch) -> Pending<Infallible> {
         let WorkerServices { services, fence_checks } = &self.shared;
         if shard != place::shard_of_directory(services.local_shards.count()) {

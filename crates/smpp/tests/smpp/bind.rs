@@ -1,4 +1,4 @@
-//! The bind, against an SMS center that each test scripts byte by byte.
+//! Tests `Bind` against a fake SMS center that each test scripts byte by byte.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,7 +23,7 @@ const ENQUIRE: u32 = 0x15;
 
 type Delivery = (Incoming, oneshot::Sender<Result<(), Unavailable>>);
 
-/// Lets the test decide the result of each delivery. One that the test drops counts as stored.
+/// Lets the test decide the result of each delivery. A delivery that the test drops counts as stored.
 struct Recorder(mpsc::UnboundedSender<Delivery>, mpsc::UnboundedSender<Incoming>);
 
 impl Listener for Recorder {
@@ -135,7 +135,8 @@ impl Peer {
         self.send([request.id | RESPONSE, status, request.sequence], body).await;
     }
 
-    /// Shows that nothing else was written before the response.
+    /// Sends `enquire_link` and expects its response as the next PDU, which proves that the client wrote
+    /// nothing else first.
     async fn ping(&mut self) {
         self.send([ENQUIRE, 0, 999], b"").await;
         assert_eq!(self.expect(ENQUIRE | RESPONSE).await.sequence, 999);

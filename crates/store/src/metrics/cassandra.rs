@@ -6,7 +6,7 @@ use super::copied::Copied;
 use super::held::{counter, counters, gauge, gauges, kept};
 use super::table;
 
-/// The handles of those metrics. They stay at zero with the embedded store.
+/// The handles of the Cassandra metrics. They stay at zero with the embedded store.
 #[derive(Debug)]
 pub struct Cassandra {
     /// By kind and outcome.
@@ -31,7 +31,7 @@ pub struct Cassandra {
     pub read_together: IntCounter,
     /// Rows read.
     pub rows_read: IntCounter,
-    /// Rejected ranges that were then read in pieces.
+    /// Range reads that Cassandra rejected and that were retried in two halves.
     pub halved: IntCounter,
     /// Groups of rows that wait to be sent.
     pub queued: IntGauge,
@@ -41,7 +41,7 @@ pub struct Cassandra {
     pub refused: IntCounter,
     /// Connections to all servers.
     pub connections: IntGauge,
-    /// Whether there is a session.
+    /// Whether the driver has a Cassandra session.
     pub connected: IntGauge,
     /// Sessions opened.
     pub connects: IntCounter,

@@ -5,7 +5,7 @@ use prometheus::{HistogramVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec,
 use super::held::{counter, counters, gauge, gauges, histograms};
 use super::table;
 
-/// The handles of those metrics. They stay at zero on a single node.
+/// The handles of the cluster metrics. They stay at zero on a single node.
 #[derive(Debug)]
 pub struct Cluster {
     /// Evictions that this node proposed, by reason.

@@ -29,8 +29,8 @@ impl Copied {
         Self { metric, desc, counts: Arc::default() }
     }
 
-    /// Replaces the counts of a label. `buckets` has one for each bound of [`SECONDS`], and one for slower
-    /// samples.
+    /// Replaces the counts for one label value. `buckets` has one count for each bound in [`SECONDS`], and a
+    /// last count for slower samples.
     pub fn copy(&self, label: &'static str, buckets: Vec<u64>, seconds: f64) {
         self.counts.lock().insert(label, (buckets, seconds));
     }

@@ -5,7 +5,7 @@ use prometheus::{Histogram, IntCounter, IntCounterVec, Registry};
 use super::held::{counter, counters, histogram};
 use super::table;
 
-/// The handles of those metrics.
+/// The handles of the file metrics.
 #[derive(Debug)]
 pub struct Files {
     /// Accepted uploads.

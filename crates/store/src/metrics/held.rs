@@ -32,11 +32,11 @@ pub struct Shard {
     pub sessions_quarantined: IntGauge,
     /// Sessions loaded into memory.
     pub opened_total: IntCounter,
-    /// Events of a later release that were read.
+    /// Events that were read but had been written by a newer release.
     pub events_later: IntCounter,
     /// Journals that wait to be opened after a change of owner.
     pub recovering: IntGauge,
-    /// How many of them may be opened concurrently.
+    /// How many recovering journals may be opened concurrently.
     pub recovery_turns: IntGauge,
     /// The time from sending a batch until its outcome is known, in seconds.
     pub store_write_seconds: Histogram,
@@ -61,13 +61,13 @@ pub struct Shard {
     pub consults_total: IntCounterVec,
     /// Waiting sessions, by queue.
     pub queue_waiting: IntGaugeVec,
-    /// How long they waited, by queue and outcome.
+    /// The time that sessions waited in a queue, by queue and outcome.
     pub queue_wait: HistogramVec,
-    /// Waiting left messages and emails, by queue.
+    /// Offline messages and emails that are waiting for an agent, by queue.
     pub queue_messages: IntGaugeVec,
-    /// Their ended waits, by queue and outcome.
+    /// Offline messages and emails that have finished waiting, by queue and outcome.
     pub message_waits: IntCounterVec,
-    /// Ended waits of live customers, by queue and result.
+    /// Live customers who have finished waiting, by queue and result.
     pub live_waits: IntCounterVec,
     /// The latency of requests to external systems, by destination and result.
     pub outside_seconds: HistogramVec,
@@ -297,7 +297,7 @@ impl Store {
         counter.inc_by(total.saturating_sub(counter.get()));
     }
 
-    /// The same for a time in microseconds.
+    /// Like [`Self::catch_up`], for a counter of seconds whose `total` is given in microseconds.
     pub fn catch_up_micros(counter: &Counter, total: u64) {
         let seconds = Duration::from_micros(total).as_secs_f64();
         counter.inc_by((seconds - counter.get()).max(0.0));

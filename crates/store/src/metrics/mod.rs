@@ -128,12 +128,12 @@ pub fn shed(reason: &'static str) {
     ALL.edge.shed.with_label_values(&[reason]).inc();
 }
 
-/// Adds to the WebSocket connections that are open on a surface.
+/// Adds `delta` to the number of open WebSocket connections on one API (`surface`).
 pub fn sockets(surface: &'static str, delta: i64) {
     ALL.edge.sockets.with_label_values(&[surface]).add(delta);
 }
 
-/// The seconds for which polling the configuration has failed.
+/// How long polling for configuration changes has been failing, in seconds.
 #[doc(hidden)]
 pub fn config_behind() -> &'static IntGauge {
     &ALL.config_behind

@@ -64,7 +64,7 @@ fn is_17(java: &Path) -> bool {
     result.is_ok_and(|version| String::from_utf8_lossy(&version.stderr).contains("version \"17."))
 }
 
-/// The first program that a server needs and this machine lacks. Installs nothing.
+/// The first prerequisite of a Cassandra server that is missing on this machine. Installs nothing.
 pub fn missing(version: Version) -> Option<&'static str> {
     match (java(), step::installed("mvn") || library(version).is_dir()) {
         (None, _) => Some("Java 17"),

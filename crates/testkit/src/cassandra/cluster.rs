@@ -146,7 +146,7 @@ impl Cluster {
         }
     }
 
-    /// Starts those of the nodes that are not running, and waits until they are ready.
+    /// Starts any of `nodes` that are not running, and waits until they are ready.
     pub fn restart(&self, nodes: &[u8]) -> anyhow::Result<Duration> {
         self.start(nodes)?;
         ready::wait(self, nodes)
@@ -169,7 +169,7 @@ impl Cluster {
         ready::caught_up(self)
     }
 
-    /// Fails with the end of its log if one of these nodes has exited.
+    /// Fails if one of these nodes has exited. The error includes the end of that node's log.
     pub fn alive(&self, nodes: &[u8]) -> anyhow::Result<()> {
         match nodes.iter().map(|node| self.server(*node)).find(|server| server.state() == State::Gone) {
             Some(gone) => {

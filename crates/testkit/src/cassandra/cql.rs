@@ -32,14 +32,14 @@ pub struct ConnectOptions<'a> {
     pub certificate: Option<&'a Path>,
 }
 
-/// A connection.
 pub struct Client {
     stream: Stream,
 }
 
 enum Stream {
     Plain(TcpStream),
-    /// `openssl s_client` handles TLS. It ends after [`TIMEOUT`], or when the client is dropped.
+    /// An `openssl s_client` process that handles TLS. It exits after [`TIMEOUT`], or when the client is
+    /// dropped.
     Tls(Child),
 }
 

@@ -22,8 +22,8 @@ const HINTS_FLUSHED_WITHIN: Duration = Duration::from_secs(2);
 /// The keyspace of the test writes.
 const KEYSPACE: &str = "holdfast_probe";
 
-/// Waits until the given nodes serve. If the whole cluster is running and uncut, each node must reach all
-/// replicas; otherwise a quorum is enough.
+/// Waits until the given nodes serve requests. If all nodes are running and no link is cut, each node must
+/// reach all replicas; otherwise a quorum is enough.
 pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
     let began = now();
     let mut last_progress = began;
@@ -112,7 +112,7 @@ pub fn wait_for_schema(client: &mut Client) -> anyhow::Result<()> {
     Wait::within(TIMEOUT).every(200).retry("schema agreement", || agreeing_peers(client).map(drop))
 }
 
-/// The number of a server's peers, which must all have its schema.
+/// Counts a server's peers. Fails if any peer has a different schema version than the server.
 fn agreeing_peers(client: &mut Client) -> anyhow::Result<usize> {
     let own = client.run("SELECT schema_version FROM system.local", Consistency::One)?;
     let others = client.run("SELECT schema_version FROM system.peers", Consistency::One)?;

@@ -12,10 +12,11 @@ use crate::step;
 pub const CQL: u16 = 9042;
 /// The internode port of each server.
 pub const LINK: u16 = 7000;
-/// The base of the JMX ports. All servers bind JMX to 127.0.0.1, so each adds the last octet of its address.
+/// The base of the JMX ports. All servers bind JMX to 127.0.0.1, so each server's port is this base plus the
+/// last octet of its address.
 const JMX: u16 = 7198;
-/// The base of the group ids by which firewall rules identify a server. Each adds the last octet of its
-/// address.
+/// The base of the group ids by which firewall rules identify a server. Each server's group id is this base
+/// plus the last octet of its address.
 const GROUP: u32 = 9000;
 
 /// A Cassandra release series that Holdfast is tested on.
@@ -148,7 +149,8 @@ impl Settings {
         flags
     }
 
-    /// Whether a cluster with these settings can reuse the data of one with `other`.
+    /// Whether a cluster with these settings can reuse the data of a cluster that ran with the `other`
+    /// settings.
     pub fn same_data(&self, other: &Self) -> bool {
         (self.nodes, self.version) == (other.nodes, other.version)
     }

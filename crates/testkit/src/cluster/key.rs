@@ -6,7 +6,7 @@ use std::process::Command;
 
 use anyhow::{Context as _, ensure};
 
-/// Writes the configuration `center` with a new admin key added, and returns the key.
+/// Adds a new admin key to the configuration text `center`, writes the result to `file`, and returns the key.
 pub fn write(binary: &Path, mut center: String, file: &Path) -> anyhow::Result<String> {
     let (key, hash) = generate(binary)?;
     write!(center, "\n[key.xtask]\nroles = [\"admin\"]\nkey_sha256 = \"{hash}\"\n")?;

@@ -94,8 +94,9 @@ impl Node<'_> {
         Snapshot::at(self.slot.ops())
     }
 
-    /// Starts it unless it is running. With `founds`, it may bootstrap the cluster; otherwise it joins
-    /// through the other nodes. With `ours`, it is killed when the calling thread ends.
+    /// Starts the process unless it is running. If `founds` is true, the node may bootstrap the cluster;
+    /// otherwise it joins through the other nodes. If `ours` is true, the process is killed when the calling
+    /// thread ends.
     pub fn start(self, founds: bool, ours: bool) -> anyhow::Result<()> {
         if self.state() != State::Gone {
             return Ok(());

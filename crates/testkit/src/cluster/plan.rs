@@ -20,13 +20,13 @@ const BLOCK: u16 = 200;
 const BLOCKS: u16 = 20;
 /// The base of the nodes' group ids, above those of users and of the Cassandra servers.
 const GROUP: u32 = 1_000_000;
-/// The number of voters in a cluster of at least this many nodes. A smaller one has three.
+/// The number of voters in a cluster with at least this many nodes. Smaller clusters use three voters.
 const MAX_VOTERS: usize = 5;
 
 /// The maximum number of nodes.
 pub const NODES_MAX: u8 = 9;
 
-/// The maximum number of edges. Their slots follow that of the load balancer.
+/// The maximum number of edges. Their port slots come after the load balancer's slot.
 pub const EDGES_MAX: u8 = 4;
 
 /// The role of a process.
@@ -42,7 +42,7 @@ pub struct NodeSlot {
     pub role: Role,
     /// Counted from 1.
     pub number: u8,
-    /// The site in whose namespace it runs.
+    /// The site whose network namespace the process runs in.
     pub site: Option<u8>,
     port: u16,
 }

@@ -66,7 +66,7 @@ pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
     Ok(began.elapsed())
 }
 
-/// Fails with the end of its log if a node has exited unexpectedly.
+/// Fails if a node has exited unexpectedly. The error includes the end of that node's log.
 fn alive(cluster: &Cluster) -> anyhow::Result<()> {
     let started = |number: &u8| cluster.node(*number).is_ok_and(|node| node.was_started());
     for number in cluster.numbers().into_iter().filter(started) {

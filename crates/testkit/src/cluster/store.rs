@@ -25,7 +25,8 @@ pub struct Store {
     keyspace: String,
     /// The replication factor; 0 for the embedded store.
     servers: u8,
-    /// The last octet of the first server, if the servers were started for this cluster and stop with it.
+    /// The last octet of the first server's address. Set only if the servers were started for this cluster,
+    /// in which case they are stopped with it.
     started: Option<u8>,
 }
 

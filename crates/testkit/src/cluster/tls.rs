@@ -39,7 +39,7 @@ impl Files {
     }
 }
 
-/// The files of a process on the loopback address. Generates those that are missing.
+/// The TLS files for a process that listens on the loopback address. Generates any that are missing.
 pub fn ensure(folder: &Path, name: &str) -> anyhow::Result<Files> {
     ensure_for(folder, name, &["127.0.0.1", "localhost"])
 }

@@ -82,7 +82,7 @@ impl Findings {
         self.counts[kind as usize]
     }
 
-    /// The examples sorted by kind, each kind followed by the number of omitted ones.
+    /// The examples, sorted by kind. If examples of a kind were omitted, a final entry gives their number.
     #[must_use]
     pub fn into_shown(mut self) -> Vec<Finding> {
         for (kind, _) in KINDS {

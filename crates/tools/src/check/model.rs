@@ -160,7 +160,6 @@ impl Run {
         self.actors.get(&actor).map_or("somebody", |(name, _)| name)
     }
 
-    /// Side of an actor.
     pub fn side(&self, actor: u32) -> Option<Side> {
         self.actors.get(&actor).map(|&(_, side)| side)
     }

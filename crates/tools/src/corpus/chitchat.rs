@@ -30,7 +30,8 @@ fn timestamp<'de, D: Deserializer<'de>>(input: D) -> Result<jiff::Timestamp, D::
 }
 
 /// Converts the data set. The first sender is the customer, and empty texts are dropped. Two-sided
-/// conversations come first, so that a run with part of the corpus uses those. Each group is sorted by id.
+/// conversations come first, so that a run that reads only part of the corpus uses them. Two-sided and
+/// one-sided conversations are each sorted by id.
 ///
 /// # Errors
 /// The input is not this data set.

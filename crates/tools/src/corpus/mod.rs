@@ -38,7 +38,6 @@ pub struct Turn {
     pub text: String,
 }
 
-/// One conversation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Conversation {
     /// Its name in the corpus.

@@ -13,7 +13,7 @@ use crate::clock::Clock;
 use crate::load::{self, Content, Credential, Options, Pace, Playing, Transport};
 use holdfast_base::limits::{DRILL_WARM_UP, LOAD_GLANCE};
 
-/// The name of their service, and the prefix of their agents' names.
+/// The name of the canary service, and the prefix of the canary agents' names.
 pub const NAME: &str = load::CANARY_SERVICE;
 /// The number of canary agents.
 pub const AGENTS: usize = 4;
@@ -23,7 +23,7 @@ const SESSIONS: usize = 40;
 pub(super) const RATE: f64 = 100.0;
 /// The size of a message, in bytes.
 const SIZE: usize = 100;
-/// Longer than any drill, which stops the canaries explicitly.
+/// A duration longer than any drill. The drill stops the canaries explicitly.
 const FOR_EVER: Duration = Duration::from_secs(86_400);
 
 /// The configuration that the canaries need. `hash` is the hash of their agents' password.

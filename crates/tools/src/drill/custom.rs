@@ -1,6 +1,6 @@
-//! Faults that a drill cannot inject itself, such as stopping a Cassandra node. One shell command of the
-//! operator injects the fault, and another repairs it. A separate process runs the repair, so that it happens
-//! even if the drill is killed.
+//! Faults that a drill cannot inject itself, such as stopping a Cassandra node. The operator supplies one
+//! shell command that injects the fault and another that repairs it. A separate process runs the repair, so
+//! that it happens even if the drill is killed.
 
 use std::io::Read as _;
 use std::os::unix::process::CommandExt as _;

@@ -10,7 +10,7 @@ const SENT: &str = "holdfast_send_seconds_count{";
 /// The outcomes that count as failures.
 const BAD: [&str; 2] = ["outcome=\"failed\"", "outcome=\"unknown\""];
 
-/// The numbers of all sends and of failed ones.
+/// The total number of sends, and the number that failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 struct Count {
     all: f64,

@@ -165,7 +165,7 @@ impl DrillArgs {
                 History::default()
             }
         };
-        // Behind one address, a customer's node is unknown.
+        // When customers connect through `--url`, such as a load balancer, their nodes are unknown.
         let homes = nodes.endpoints.iter().filter(|_| self.urls.is_empty());
         let homes: Vec<_> = homes.map(|node| node.name.clone()).collect();
         report.rounds = rounds.into_iter().map(|round| Measured::of(round, &history, &homes)).collect();
@@ -227,7 +227,7 @@ fn timestamp() -> Result<jiff::Timestamp> {
 /// Renews this drill's lock on the nodes until the future is dropped.
 async fn renew_lock(nodes: &Nodes) {
     loop {
-        // A node that does not respond is locked by the next renewal.
+        // If a node does not respond, the next renewal tries to lock it again.
         let _ = nodes.hold().await;
         Clock::sleep(DRILL_HOLD_EVERY).await;
     }

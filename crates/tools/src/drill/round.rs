@@ -18,7 +18,7 @@ use holdfast_base::limits::{DRILL_LASTS, DRILL_MS};
 #[derive(Clone, Debug)]
 pub struct Round {
     pub scenario: Scenario,
-    /// Its number among those of its scenario, from 1.
+    /// The round's number within its scenario, starting at 1.
     pub number: u32,
     /// The target nodes.
     pub victims: Vec<String>,
@@ -75,7 +75,7 @@ impl Drill<'_> {
     /// Runs one round.
     pub async fn round(&self, (scenario, number): (Scenario, u32), quiet: Span) -> Result<Round> {
         let status = self.healthy_status().await.context("the cluster has not fully recovered")?;
-        // A node that was restarted no longer knows of the drill.
+        // Lock the nodes again, because a restarted node has lost the drill's lock.
         self.nodes.hold().await?;
         let victims = margin::victims(scenario, &status);
         let suspected = suspected(&self.nodes.metrics().await);
@@ -195,7 +195,8 @@ fn suspected(metrics: &[(String, String)]) -> f64 {
     values.fold(0.0, f64::max)
 }
 
-/// When the slowest node completed each phase of the takeover from the targets, in milliseconds after `from`.
+/// For each phase of the takeover of the `victims`' shards, the time at which the slowest node completed it,
+/// in milliseconds after `from`.
 async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(String, f64)> {
     let mut steps: Vec<(String, f64)> = Vec::new();
     let mut done = |name: &str, ms: f64| match steps.iter_mut().find(|(step, _)| step == name) {

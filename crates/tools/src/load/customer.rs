@@ -34,7 +34,7 @@ enum End {
     Over,
     /// Reconnect.
     Lost,
-    /// Reconnect to the customer's first node.
+    /// Reconnect to the node that the customer was first assigned to.
     Home,
     /// The node is stopping: connect to another one immediately.
     Leaving,

@@ -41,7 +41,7 @@ pub(super) struct Part {
     seen: u32,
     /// The highest seq received, from which a stream resumes.
     pub last_seq: u64,
-    /// Highest seq known, acknowledgements included.
+    /// The highest seq seen in either an event or an acknowledgement.
     known: u64,
     /// The turns without a final response, oldest first.
     pending: VecDeque<Pending>,
@@ -382,7 +382,7 @@ pub(super) fn masked(run: &Run, text: &str) -> Option<Digest> {
     (!shown.hits.is_empty()).then(|| digest(&shown.text))
 }
 
-/// The history's form of an event.
+/// Converts an event to its form in the history file.
 pub(super) fn seen<'a>(event: &'a Event<'_>, actor: u32, session: u32, keep_text: bool) -> Seen<'a> {
     Seen {
         a: actor,

@@ -52,7 +52,7 @@ fn card(number: u64) -> String {
 /// A German IBAN with valid check digits.
 fn account(number: u64) -> String {
     let bank = 370_400_440_532_013_000_u128 + u128::from(number) * 7;
-    // Appends `DE00`, with its letters converted to numbers.
+    // The IBAN checksum is computed with `DE00` appended, and its letters converted to numbers (131400).
     let check = 98 - (bank * 1_000_000 + 131_400) % 97;
     format!("DE{check:02}{bank}")
 }

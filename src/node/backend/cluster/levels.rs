@@ -1,6 +1,6 @@
-//! The leader raises a new ownership map to the store's level. This keeps older releases from joining, even
-//! after a restore or a new bootstrap. The level rises further only when a configuration requires it
-//! (`shard/config/levels.rs`).
+//! The Raft leader raises the storage level of a new ownership map to the level recorded in the store. This
+//! keeps older releases from joining, even after a restore or a new bootstrap. The level rises further only
+//! when a configuration requires it (`shard/config/levels.rs`).
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
@@ -36,7 +36,8 @@ impl Levels {
         due(map, self.stored.load(Ordering::Acquire))
     }
 
-    /// Called on every map change. That includes becoming leader, because a new leader appends an entry.
+    /// Called on every map change. Becoming leader also counts as a map change, because a new leader appends
+    /// a log entry.
     pub(super) fn on_map_change(self: &Arc<Self>, map: &Map) {
         if self.due(map).is_some()
             && self.cluster.status().leads

@@ -244,7 +244,7 @@ impl Customer {
         assert_eq!(status, StatusCode::OK, "{id}: {answer}");
     }
 
-    /// Waits for the customer's messages above a seq, and returns their texts and the last seq.
+    /// Waits for customer messages after seq `from`, and returns their texts and the last seq.
     async fn hear(&self, router: &Router, from: u64) -> (Vec<String>, u64) {
         let polling = async {
             let mut page = (Vec::new(), from);

@@ -19,7 +19,7 @@ pub fn hash_password() -> anyhow::Result<Exit> {
     Ok(Exit::Stopped)
 }
 
-/// Hashes a password that is long enough.
+/// Hashes a new password. Fails if the password is too short.
 pub fn hash_new(password: &str) -> anyhow::Result<String> {
     if password.chars().count() < SHORTEST {
         bail!(Wrong(format!("a password must have at least {SHORTEST} characters")));
@@ -57,7 +57,7 @@ pub fn hash_key() -> anyhow::Result<Exit> {
     Ok(Exit::Stopped)
 }
 
-/// Reads a line from standard input. A terminal shows the prompt, and not the input.
+/// Reads a line from standard input. On a terminal, prints `prompt` and does not echo the input.
 pub fn read_password(prompt: &str) -> anyhow::Result<String> {
     let input = std::io::stdin();
     let before = if input.is_terminal() { Some(tcgetattr(&input)?) } else { None };

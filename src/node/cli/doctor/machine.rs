@@ -9,7 +9,7 @@ use super::super::super::config::{ByteSize, FilesAt, Settings, StoreKind};
 use super::super::super::listeners::{Files, Mutual, Tls, open};
 use crate::cassandra::preflight::{Finding, Severity};
 
-/// Every code, in the order of the findings. Each is a heading of the runbook.
+/// Every check code, in the order in which the findings are reported. Each code is a heading in the runbook.
 #[cfg(test)]
 pub(super) const CODES: [&str; 8] =
     ["directory", "space", "process", "ports", "certificates", "secrets", "open_files", "files"];
@@ -190,7 +190,8 @@ fn secrets(settings: &Settings) -> Finding {
     Finding::warn("secrets", format!("world-readable: {}", open.join(", ")))
 }
 
-/// Checks the limit on open files. Each connection needs one, and the store and libraries need some too.
+/// Checks the limit on open files. Each connection needs a file descriptor, and the store and libraries need
+/// some too.
 fn open_files(settings: &Settings) -> Finding {
     let files = Files::of(settings);
     let severity = if files.suffice() { Severity::Ok } else { Severity::Warn };

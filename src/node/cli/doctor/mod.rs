@@ -96,7 +96,8 @@ async fn scrape(settings: &Settings) -> Option<String> {
     client.get(format!("{}/metrics", node.ops)).send().await.ok()?.text().await.ok()
 }
 
-/// Checks the assumptions about the cluster. Returns a single finding if it is unreachable.
+/// Checks that the Cassandra cluster meets Holdfast's requirements. Returns a single finding if Cassandra is
+/// unreachable.
 async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     let session = match connect::upkeep(&options(settings)).await {
         Ok(session) => Arc::new(session),

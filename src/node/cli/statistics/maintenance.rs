@@ -19,7 +19,8 @@ const CHECK: &str = "/statistics/check";
 
 /// The interval at which the progress of a rebuild is polled.
 const POLL_EVERY: Duration = Duration::from_millis(250);
-/// How often, and after which pause, a request in the middle of a command is retried.
+/// How many times a failed request is retried in the middle of a command. `RETRY_AFTER` is the delay between
+/// attempts.
 const RETRIES: u32 = 5;
 const RETRY_AFTER: Duration = Duration::from_secs(2);
 /// A check ends after this many differences.
@@ -124,7 +125,7 @@ fn show(bar: &ProgressBar, progress: &Activity) {
     bar.set_message(format!("journals; {}", progress.activity));
 }
 
-/// A takeover or a restart of the node must not end a command that has run for a long time.
+/// Retries a failed request, so that a takeover or a node restart does not abort a long-running command.
 async fn with_retries<T, F: Future<Output = anyhow::Result<T>>>(
     request: impl Fn() -> F,
 ) -> anyhow::Result<T> {

@@ -1,5 +1,5 @@
 //! TLS certificates that are reloaded when their files change. If the new files are invalid, the old
-//! certificate stays active. [`Tls`] serves a listener, and [`Mutual`] the links between nodes.
+//! certificate stays active. [`Tls`] is for a listener, and [`Mutual`] is for the links between nodes.
 
 mod mutual;
 

@@ -21,7 +21,8 @@ const READY: &str = "ready";
 const ATTACH_RETRIES: u32 = 50;
 const ATTACH_PAUSE: Duration = Duration::from_millis(20);
 
-/// Starts the helper. Returns once the freeze is certain to follow, or with the reason why it failed.
+/// Starts the helper. Returns `Ok` once the helper has attached and is about to freeze this process, or else
+/// the reason why it failed.
 pub(super) async fn begin(runtime: &Arc<dyn Runtime>, within: Duration) -> Result<(), String> {
     let (sender, receiver) = oneshot::channel();
     runtime.beside(Box::new(move || {

@@ -11,7 +11,7 @@ use crate::support::node::{Plan, center};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer};
 
-/// Everyone has an address. Sue does not serve `sales`.
+/// A configuration in which Ann, Ben and Sue have email addresses. Sue does not serve the `sales` queue.
 fn configuration(smtp_port: u16, accounts: &str) -> String {
     let text = ["ann", "ben", "sue"].iter().fold(center(), |text, name| {
         text.replace(&format!("[agent.{name}]"), &format!("[agent.{name}]\nemail = '{name}@example.com'"))
@@ -128,7 +128,8 @@ fn work_is_reported_once_and_at_most_every_quarter_hour() {
     assert_eq!(pending.oldest(), Some(minute(1)), "a successor would send it");
     pending.sent(&ann, false, minute(8));
     assert_eq!(pending.oldest(), None);
-    // The same message again, one that the feed shows late, and one that Ann then reads.
+    // Three updates: the message that was already reported, a message that the change feed delivers late, and
+    // a message that Ann then reads.
     for (session, at) in [(1, 1), (2, 7), (3, 9)] {
         write(&mut pending, session, at);
     }

@@ -1,5 +1,5 @@
-//! Stores a record that comes from another store (protocol rules M1 to M3). The journal counts as loading
-//! meanwhile, so its inputs wait and nobody creates it.
+//! Imports a record from another store (protocol rules M1 to M3). During the import the journal is marked as
+//! loading, so its inputs wait and no request can create it.
 
 use std::sync::Arc;
 
@@ -23,14 +23,15 @@ use super::store;
 use crate::worker::journal::Journals;
 use crate::worker::{BUSY, Completion, Key, Worker};
 
-/// Stores one part, independently of the worker.
+/// Stores one part of a record, outside the worker's loop.
 struct Importer {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
     request: RecordImport,
     /// The head and list rows of a conversation.
     listing: Vec<Mutation>,
-    /// It beats the rows of an earlier attempt, whose content may differ.
+    /// The write timestamp. It is newer than that of any earlier attempt, so these rows replace that
+    /// attempt's rows, whose content may differ.
     stamp: i64,
 }
 
@@ -69,7 +70,8 @@ impl Worker {
                 self.unload(journals, &key);
             }
         }
-        // After a takeover, a listed journal that counts as loading would never be opened.
+        // Wait until takeover recovery has opened the active list's journals. Recovery would skip a journal
+        // that the import has marked as loading.
         if !self.is_listed || !self.to_open.is_empty() || journals.get(&key).is_some() {
             return Err(BUSY);
         }

@@ -18,7 +18,7 @@ fn record_head() -> RecordHead {
     RecordHead { parts: 1, last: Seq(3), state: b"state".to_vec() }
 }
 
-/// Archives in a store that already has these rows, and returns the writes.
+/// Runs the archiver on a store that already has the rows in `before`, and returns the archiver's writes.
 async fn archive(before: Vec<Mutation>, record: Record) -> Vec<Mutation> {
     let folder = tempfile::tempdir().expect("a folder for the store");
     let inner = open(Options { reserve_bytes: 0, ..Options::new(folder.path()) }).expect("a new store");
@@ -43,7 +43,8 @@ async fn archive(before: Vec<Mutation>, record: Record) -> Vec<Mutation> {
     rows.written()
 }
 
-/// Part 0 byte for byte, then the journal's deletes, then the list's.
+/// The expected writes, in order: the record's unchanged head (part 0), the deletes of the journal's rows,
+/// and the delete of its active-list row.
 fn in_order() -> Vec<Mutation> {
     let (segments, heads) = delete_journal(&ID, Seq(3));
     let place = lists::ListPosition { epoch: Epoch::new(1, 1), k: 1 };
@@ -63,8 +64,8 @@ async fn a_record_that_was_found_is_stored_again_before_anything_is_deleted() {
 
 #[tokio::test]
 async fn archiving_continues_from_the_record_if_the_journal_is_deleted_concurrently() {
-    // A previous owner archived it and was evicted. Its deletes arrive while this owner builds the record
-    // again.
+    // A previous owner archived the journal and was evicted. That owner's deletes arrive while the new owner
+    // builds the record again.
     let written =
         archive(vec![record_head().put(&ID)], Record::New(b"other".to_vec(), Default::default())).await;
     assert_eq!(written, in_order());

@@ -48,10 +48,11 @@ impl Worker {
             Machine::Session(session, _) => {
                 !session.effects().is_empty() || self.pending_identification(session).is_some()
             }
-            // A day stays in memory while the agent is signed in, because it updates the matchmaker.
+            // An agent's journal stays in memory while the agent is signed in, because it sends updates to
+            // the matchmaker.
             Machine::Agent(day, _) => day.is_open(),
         };
-        // The deadline is in the journal's time, but a wake-up fires by the wall clock.
+        // The deadline is measured on the journal's clock, but a wake-up fires on the wall clock.
         let clock_differs =
             wake.is_some() && journal.clock_offset.abs_diff(self.clock_offset) > limits::CLOCK_ASLEEP;
         if soon || is_needed || clock_differs {
@@ -63,7 +64,8 @@ impl Worker {
             return self.ensure_claimed(journal);
         }
         if self.is_unannounced(journal) {
-            // No later owner would write the row for a journal that is not listed.
+            // Write the change row now, because a later owner would not write it for a journal that is no
+            // longer on the active list.
             return self.write_change_row(journal);
         }
         let retry = journal.deliveries.wake_at().map(|at| at.moved(self.clock_offset));
@@ -107,17 +109,18 @@ impl Worker {
         self.remember_absence(journal);
         self.unload(journals, &key);
         if has_events && self.wakeups.contains_key(&key) && journals.get(&key).is_none() {
-            // Its wake-up fired before it was dormant, and will not fire again.
+            // The wake-up fired before the journal became dormant and will not fire again, so reload now.
             self.load(journals, key, None, None);
         }
         self.maintain_list();
     }
 
-    /// The wake-up is stored and checked, so the active-list rows may be deleted if the journal is still idle.
+    /// Called once the wake-up is stored and has passed a fence check. Deletes the active-list rows if the
+    /// journal is still idle.
     pub(super) fn on_wakeup_confirmed(&mut self, journals: &mut Journals, key: &Key, wake: Option<Time>) {
         let Some(journal) = journals.get_open(key) else { return };
         self.forget_wakeups(&journal.id, wake);
-        // The wake-up of a retry that is due may have fired already, and would not fire again.
+        // If a delivery retry is due, its wake-up may already have fired and would not fire again.
         let is_idle = journal.is_idle() && journal.deliveries.wake_at().is_none_or(|at| at > self.now());
         let trigger = if is_idle { Trigger::WakeupConfirmed } else { Trigger::WakeupAbandoned };
         if journal.stage.advance(trigger) && journal.stage == Stage::Unlisting {
@@ -132,7 +135,8 @@ impl Worker {
         let key = journal.key();
         let rows = self.shared.rows.clone();
         let runtime = self.shared.runtime.clone();
-        // Until they are deleted it is unknown whether the journal is listed, so inputs wait.
+        // Until the rows are deleted, it is unknown whether the journal is on the active list, so its inputs
+        // wait.
         self.wait(async move {
             archive::store(&*rows, &*runtime, deletes).await;
             Completion::Dormancy(key, DormancyStep::Unlisted)

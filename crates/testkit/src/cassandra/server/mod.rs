@@ -64,8 +64,8 @@ impl Server {
         Some((process.pid, process.memory()?))
     }
 
-    /// Writes its configuration and starts it, unless it is running. With `ours`, it is killed when the
-    /// calling thread ends.
+    /// Writes the server's configuration and starts the server, unless it is running. If `ours` is true, the
+    /// server is killed when the calling thread ends.
     pub fn start(self, settings: &Settings, ours: bool) -> anyhow::Result<()> {
         if self.state() != State::Gone {
             return Ok(());

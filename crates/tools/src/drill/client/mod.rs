@@ -1,5 +1,5 @@
 //! `holdfast drill-client`: injects faults between any customer client and a temporary node. The client
-//! echoes the agent's messages, so the transcript shows what it received and what it sent.
+//! echoes the agent's messages, so the transcript shows what the client received and what it sent.
 
 mod node;
 mod proxy;
@@ -112,7 +112,8 @@ impl ClientDrillArgs {
         let mut omitted = Vec::new();
         for &scenario in Scenario::value_variants() {
             let name = scenario.to_possible_value().expect("no scenario is hidden").get_name().to_owned();
-            // Without the creation's fault, a plain echo still precedes the others.
+            // If the `Creation` scenario is not selected, `Echo` runs first even if it is not selected
+            // either.
             let is_first = scenario == Scenario::Echo && !self.includes(Scenario::Creation);
             if !self.includes(scenario) && !is_first {
                 omitted.extend((scenario != Scenario::Echo).then_some(name));

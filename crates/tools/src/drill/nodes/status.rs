@@ -48,7 +48,6 @@ pub struct Node {
     pub doors: Vec<String>,
 }
 
-/// One shard.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Shard {
     /// Its number.
@@ -128,8 +127,8 @@ impl Status {
         self.nodes.iter().filter(|node| node.votes || node.shards > 0 || node.state != "gone")
     }
 
-    /// What is missing for full health, in which there is a leader and every node is up with its share of the
-    /// shards.
+    /// The reasons why the cluster is not fully healthy. A healthy cluster has a leader, and every node is up
+    /// and owns its share of the shards.
     pub fn missing(&self) -> impl Iterator<Item = String> {
         let share = self.shards.len() / self.members().count().max(1);
         let leader = self.raft.leader.is_none().then(|| "there is no Raft leader".to_owned());

@@ -44,13 +44,14 @@ impl Measured {
         };
         let mut impact = Impact::of(fault, history);
         if impact.baseline.is_empty() {
-            // No message completed within the window, so the pending ones show how slow the cluster was.
+            // No message completed within the baseline window, so use the pending messages to measure how
+            // slow the cluster was.
             impact.baseline = fault_pauses(&history.messages, round.quiet).into_values().collect();
         }
         Self { round, impact }
     }
 
-    /// The pauses of the baseline, of the affected conversations and of the others.
+    /// The pause percentiles for the baseline, the affected conversations and the unaffected conversations.
     fn pauses(&self) -> [Percentiles; 3] {
         let Self { impact, .. } = self;
         let baseline = Percentiles::of(impact.baseline.iter().copied());
@@ -70,7 +71,8 @@ pub struct Load {
 }
 
 impl Load {
-    /// The average from the first send to the last acknowledgement; `None` if there was none.
+    /// The average load from the first send to the last acknowledgement; `None` if no message was
+    /// acknowledged.
     pub fn of(history: &History) -> Option<Self> {
         let acknowledged = history.messages.iter().filter_map(|message| message.acknowledged);
         let first = history.messages.iter().map(|message| message.first_sent).min()?;
@@ -173,7 +175,8 @@ impl Report {
             || checks(Suite::Operator, &scenario.name()).into_iter().flatten().next().is_none()
     }
 
-    /// An unhealthy baseline excuses neither a lost message nor a miss in another scenario.
+    /// A lost message fails the drill even if a baseline is unhealthy. So does a missed limit in any scenario
+    /// whose own baseline is healthy.
     fn outcome(&self) -> Outcome {
         let has_missed =
             |one: &Scenario| self.is_healthy(*one) && self.findings_of(*one).any(|(_, found)| !found.holds());

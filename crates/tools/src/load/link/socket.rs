@@ -97,7 +97,8 @@ impl SocketLink {
         }
     }
 
-    /// Flushes when there is nothing more to read. A flush that blocks does not keep the client from reading.
+    /// Reads the next frame, and flushes queued writes when there is nothing more to read. A blocked flush
+    /// does not prevent reading.
     fn poll_next(&mut self, context: &mut Context<'_>) -> Poll<Got> {
         let got = self.poll_frame(context);
         let Some(reads) = &mut self.unflushed_reads else { return got };

@@ -31,7 +31,6 @@ pub(in super::super) struct Frame<'a> {
     pub pong: Option<IgnoredAny>,
 }
 
-/// An acknowledgement.
 #[derive(Debug, Deserialize)]
 pub(in super::super) struct Ack<'a> {
     #[serde(borrow)]
@@ -42,7 +41,6 @@ pub(in super::super) struct Ack<'a> {
     pub session: Option<Text<'a>>,
 }
 
-/// A rejection.
 #[derive(Debug, Deserialize)]
 pub(in super::super) struct Refused<'a> {
     #[serde(borrow)]
@@ -115,7 +113,7 @@ impl<'a> Event<'a> {
         self.audience.is_some_and(|audience| matches!(audience.get(), r#""staff""# | r#""supervisors""#))
     }
 
-    /// The deadline of the timer that it starts.
+    /// The deadline of the timer that this event starts.
     pub fn due(&self) -> Option<&str> {
         self.deadline.as_ref().or(self.closes_at.as_ref()).map(|at| &*at.0)
     }

@@ -20,7 +20,8 @@ use holdfast_base::limits::{LOAD_ANSWER_WAIT, LOAD_GLANCE, LOAD_SILENCE};
 
 const HERE: Carrier<'_> = Carrier { connection: 1, session: None };
 
-/// The messages in ten conversations: six turns each, and a staff-only message in every third.
+/// The number of messages in ten conversations: six turns each, plus a staff-only message in every third
+/// conversation.
 const TYPED: u64 = 10 * 6 + 4;
 
 fn conversation(id: usize) -> Conversation {

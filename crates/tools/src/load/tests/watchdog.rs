@@ -1,4 +1,4 @@
-//! The watchdog's rule on a simulated clock. `web/client/src/watchdog.test.ts` has the same cases.
+//! Tests the watchdog's timing on a simulated clock. `web/client/src/watchdog.test.ts` has the same cases.
 
 use crate::load::link::watchdog::Action::{GiveUp, OpenSecond, Ping};
 use crate::load::link::watchdog::{Action, Received, Watchdog};
@@ -6,7 +6,8 @@ use crate::load::link::watchdog::{Action, Received, Watchdog};
 const MS: u64 = 1_000;
 const IDLE: u64 = 1_500 * MS;
 
-/// The actions before `until` while no frame arrives, with their times. Times are in milliseconds.
+/// Runs the watchdog up to `until` without any incoming frame, and returns its actions with their times.
+/// Times are in milliseconds.
 fn silence(watchdog: &mut Watchdog, until: u64) -> Vec<(u64, Action)> {
     let mut actions = Vec::new();
     while watchdog.due_at(IDLE) < until * MS && !matches!(actions.last(), Some((_, GiveUp))) {

@@ -1,4 +1,5 @@
-//! Two people who type the same number stay apart, and a real number still finds its customer.
+//! Two people who happen to enter the same number get separate contacts, while a real customer number still
+//! finds its contact.
 
 use serde_json::{Value, json};
 

@@ -87,7 +87,7 @@ async fn all_forms_of_an_identifier_lead_to_one_contact() {
         ("phone", "+44 20 7946 0018", "442079460018"),
         ("phone", "+33 6 39 98 12 34", "0033639981234"),
         ("phone", "030 23125007", "3023125007"),
-        // Release 0.3 stored the second form as the first.
+        // Release 0.3 stored each of these typed numbers (third column) in the form in the second column.
         ("phone", "+49491713920057", "491713920057"),
         ("phone", "+49447400123457", "447400123457"),
     ] {

@@ -1,4 +1,4 @@
-//! The list "Needs follow-up" while owners crash.
+//! Tests the "Needs follow-up" list while shard owners crash.
 
 use std::collections::BTreeSet;
 

@@ -121,8 +121,8 @@ fn a_join_and_a_drain_lose_no_message() {
     });
 }
 
-/// Each process evicts the other by joining. Both must back off after two short incarnations, or they would
-/// evict each other forever.
+/// When one process joins, it evicts the other process with the same name. Both must back off after two short
+/// incarnations, or they would evict each other forever.
 #[test]
 fn two_processes_with_the_same_name_back_off() {
     play(async {

@@ -42,12 +42,13 @@ use self::run::{Run, Status};
 use crate::worker::journal::{Journals, OpenJournal, Trigger};
 use crate::worker::{Completion, Key, Worker};
 
-/// Milliseconds for which a release waits for requests whose outcome would otherwise be unknown.
+/// How long a shard release waits for in-flight delivery requests, in milliseconds. Their outcome would
+/// otherwise be unknown.
 const DRAIN_FOR: u64 = 2_000;
 /// A session stays in memory for a retry that is due within this many milliseconds.
 const RETRY_IN_MEMORY: u64 = 2_000;
 
-/// The next step for a target. Times are the worker's.
+/// The next step for a target. All times are on the worker's clock.
 enum Plan {
     Idle,
     /// Nothing until this time, and the session may become dormant.
@@ -83,12 +84,12 @@ struct Situation<'a> {
 }
 
 impl Situation<'_> {
-    /// Converts a time of the journal to the worker's.
+    /// Converts a time from the journal's clock to the worker's clock.
     const fn worker_time(&self, at: Time) -> Time {
         at.moved(-self.journal.clock_offset)
     }
 
-    /// Whether everything that the session's state reflects is published.
+    /// Whether all events that have been applied to the session's state are published.
     fn is_published(&self) -> bool {
         self.journal.window.published() == self.journal.window.last()
     }
@@ -117,7 +118,7 @@ impl Sender {
     }
 }
 
-/// The input that records an outcome. Only a record with a provider's id stores `id`.
+/// The input that records a delivery outcome. `id` is stored only if `record` has a provider's id.
 fn record(record: DeliveryRecorded, id: Option<MessageId>) -> Box<Input> {
     report(Act::RecordDelivery(record), id)
 }
@@ -204,7 +205,8 @@ impl Worker {
             return Plan::Hold(at.now.plus(limits::REPEAT_AFTER));
         }
         if at.center.version < at.session.config() {
-            // The destination may be missing only because this node has not loaded its configuration yet.
+            // The destination may be missing only because this node has not yet loaded the configuration
+            // version that the session uses.
             return Plan::Hold(at.now.plus(limits::REPEAT_AFTER));
         }
         match state.target.kind {
@@ -270,14 +272,14 @@ impl Worker {
         self.after_change(journal);
     }
 
-    /// Whether the session may become dormant without the usual time of disuse: it has stopped, and waits
-    /// only for its webhooks.
+    /// Whether the session has stopped and waits only for webhook deliveries. Such a session may become
+    /// dormant without first being idle for the usual time.
     pub(crate) fn waits_only_for_webhooks(journal: &OpenJournal) -> bool {
         journal.deliveries.wake_at().is_some()
             && journal.session().is_some_and(|own| own.phase() == Phase::Stopped)
     }
 
-    /// Whether a retry is so near that dormancy is not worth its writes.
+    /// Whether a retry is due so soon that going dormant would not be worth the store writes.
     pub(crate) fn is_retry_near(&self, journal: &OpenJournal) -> bool {
         journal.deliveries.wake_at().is_some_and(|at| at < self.now().plus(RETRY_IN_MEMORY))
     }
@@ -291,8 +293,8 @@ impl Worker {
         }
     }
 
-    /// Records the progress of webhooks before a release. Returns how much longer the release may take,
-    /// because requests are running.
+    /// Records the progress of webhook deliveries before the shard is released. Returns the extra time that
+    /// the release may take to wait for in-flight requests.
     pub(crate) fn begin_draining(&mut self, journals: &mut Journals) -> Duration {
         journals.all_open().for_each(|journal| self.run_deliveries(journal));
         if !journals.all_open().any(|journal| journal.deliveries.has_unrecorded_request()) {
