@@ -1,5 +1,5 @@
-//! Every dependency has a comment above it that states its purpose. An inherited one has it in the workspace
-//! manifest.
+//! Every dependency has a comment above it that states its purpose. For a dependency that is inherited from
+//! the workspace, that comment is in the workspace manifest.
 
 use super::tree::{File, Tree, expect_none};
 

@@ -15,7 +15,7 @@ fn phrases() -> [(String, &'static str); 5] {
     ]
 }
 
-/// The most `expect` calls per thousand lines of the server.
+/// The maximum number of `expect` calls per thousand lines of server code.
 const EXPECTS_PER_THOUSAND: f64 = 1.5;
 
 fn check(tree: &Tree) -> Vec<String> {

@@ -2,9 +2,9 @@
 
 use super::tree::{Tree, expect_none};
 
-/// The most lines of a Rust file.
+/// The maximum number of lines in a Rust file.
 const LONGEST: usize = 500;
-/// The most lines of a file in `web/src`.
+/// The maximum number of lines in a file in `web/src`.
 const LONGEST_PAGE: usize = 300;
 
 fn long_files(tree: &Tree) -> Vec<String> {

@@ -5,7 +5,6 @@ use std::fs;
 use std::path::Path;
 use std::sync::LazyLock;
 
-/// One file.
 pub struct File {
     /// Relative to the repository's root, with `/` as the separator.
     pub path: String,
@@ -45,7 +44,6 @@ fn collect(root: &Path, below: &str, files: &mut Vec<File>) {
 }
 
 impl Tree {
-    /// This repository.
     pub fn repository() -> &'static Self {
         &REPOSITORY
     }
@@ -77,7 +75,8 @@ impl Tree {
         })
     }
 
-    /// A finding for each of a rule's paths that matches no source. After a move, the rule would check nothing.
+    /// Returns a finding for each of `paths` that matches no server source file. Without this check, a rule
+    /// would silently check nothing after its files were moved.
     pub fn unmatched(&self, paths: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<String> {
         let is_matched = |path: &str| self.server().any(|file| file.path.starts_with(path));
         let unmatched = paths.into_iter().filter(|path| !is_matched(path.as_ref()));

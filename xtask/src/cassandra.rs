@@ -1,5 +1,5 @@
-//! `cargo xtask cassandra`: manages real Cassandra servers for development, tests and drills. They listen
-//! only on loopback addresses, and it stops only servers that it started.
+//! `cargo xtask cassandra`: manages real Cassandra servers for development, tests and drills. The servers
+//! listen only on loopback addresses, and the command stops only servers that it started.
 
 use anyhow::Context as _;
 use holdfast_testkit::cassandra::cql::Consistency;

@@ -1,5 +1,5 @@
-//! `cargo xtask cluster`: manages a local cluster of Holdfast processes on a real Cassandra. They listen only
-//! on loopback addresses, and it stops only processes that it started.
+//! `cargo xtask cluster`: manages a local cluster of Holdfast processes on a real Cassandra. The processes
+//! listen only on loopback addresses, and the command stops only processes that it started.
 
 use std::path::{Path, PathBuf};
 
@@ -212,7 +212,8 @@ fn up(args: &Up) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Sets the initial configuration: the given file, or the demo's with an API key for this command.
+/// Sets the initial configuration to `file`. Without a file, uses the demo configuration plus a generated API
+/// key.
 fn center(plan: &mut Plan, file: Option<&Path>) -> anyhow::Result<()> {
     if let Some(file) = file {
         plan.center = std::path::absolute(file)?;

@@ -54,12 +54,13 @@ impl Report {
         self.lines.push(Line { name: name.into(), value, unit, bound: Bound::None, is_headline: false });
     }
 
-    /// A figure without a bound that the summary shows.
+    /// Adds a figure that has no bound and appears in the summary.
     pub fn headline(&mut self, name: impl Into<String>, value: f64, unit: &'static str) {
         self.bounded(name, value, unit, Bound::None);
     }
 
-    /// A figure with a bound. The summary shows a count, which has no unit, only if it misses the bound.
+    /// Adds a figure with a bound. If `unit` is empty, as for a count, the summary shows the figure only when
+    /// it misses the bound.
     pub fn bounded(&mut self, name: impl Into<String>, value: f64, unit: &'static str, bound: Bound) {
         self.lines.push(Line { name: name.into(), value, unit, bound, is_headline: !unit.is_empty() });
     }

@@ -41,9 +41,9 @@ async fn a_damaged_epoch_start_affects_no_other_session() {
     check_isolation(Poison::Cut, 1).await;
 }
 
-/// Corrupts one session, and checks the node over three restarts. Up to `unsure` of the last events may be
-/// unreadable: if a journal cannot be read completely, only the events that a later row marks as final are
-/// served.
+/// Corrupts one session, and checks the node over three restarts. Up to `unsure` of the session's last events
+/// may be unreadable. When a journal cannot be read completely, the node serves only the events that a later
+/// row marks as final.
 async fn check_isolation(poison: Poison, unsure: usize) {
     let mut node = Node::start().await;
     let mut others = Vec::new();

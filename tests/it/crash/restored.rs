@@ -1,5 +1,5 @@
-//! After a restore from a backup that is older than what clients have seen, they get the error `rewound`,
-//! read again from the beginning, and continue.
+//! After a restore from a backup that lacks events which clients have already seen, those clients get the
+//! error `rewound`, read again from the beginning, and continue.
 
 use std::path::Path;
 

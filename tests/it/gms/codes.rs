@@ -87,7 +87,8 @@ async fn a_slow_broken_or_unavailable_upstream_ends_no_chat() {
         held.into_std().and_then(|mut held| held.write_all(b"nonsense\r\n\r\n")).expect("written");
     };
     let (nonsense, ()) = tokio::join!(refresh(), slow);
-    // Dropping it is not enough: a process that another test is spawning may hold a copy of the socket.
+    // Dropping the listener is not enough: a process that another test is spawning may hold a copy of the
+    // socket.
     socket2::SockRef::from(&old).shutdown(Shutdown::Both).expect("it stops listening");
     for (response, expected) in [(nonsense.good(), 500), (refresh().await.good(), 503)] {
         assert_eq!(code(&response), expected);

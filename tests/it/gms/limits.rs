@@ -122,7 +122,7 @@ async fn an_upload_without_capacity_gets_a_retryable_error() {
     assert_eq!(send(&url, body).await["statusCode"], 0, "an authenticated upload needs no buffer");
 }
 
-/// All listeners are in one test, because it has to wait for the server's timeout.
+/// One test covers all listeners, so that the suite waits for the server's timeout only once.
 #[tokio::test]
 async fn stalled_bodies_block_nobody_and_time_out() {
     const TIMEOUT: Duration = Duration::from_secs(30);

@@ -54,7 +54,7 @@ impl Widget {
         for message in response["messages"].as_array().into_iter().flatten() {
             let index = message["index"].as_u64().expect("an index");
             assert!(index >= self.chat.next, "{index} was shown before {}", self.chat.next);
-            // Ignore the flow's messages. Those of an integration have participant id 0.
+            // Ignore messages from the flow. Integrations also send as `External`, but with participant id 0.
             let is_flow = message["from"]["type"] == "External" && message["from"]["participantId"] != 0;
             if message["type"] == "Message" && !is_flow {
                 let text = message["text"].as_str().unwrap_or_default().to_owned();

@@ -82,7 +82,7 @@ async fn post(url: &str, fields: &[(&str, &str)]) -> Answer {
     ask("POST", url).header("content-type", kind).text(body).send().await
 }
 
-/// A client's state of a conversation.
+/// The state that a client keeps for one conversation.
 #[derive(Clone, Debug)]
 struct Chat {
     base: String,

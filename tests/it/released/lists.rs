@@ -63,7 +63,7 @@ pub fn settings(program: &Path) -> Names {
         .collect()
 }
 
-/// Every key with its default, in TOML syntax if it has one.
+/// One line for each setting: its key and, if it has a default, that value in TOML syntax.
 pub fn lines_of_settings(program: &Path) -> Vec<String> {
     let keys = stdout_of(program, &["config", "keys"]);
     keys.lines()

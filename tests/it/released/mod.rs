@@ -30,7 +30,7 @@ pub fn below_level_3() -> Vec<PathBuf> {
     releases().into_iter().take_while(|folder| !folder.ends_with("format-3")).collect()
 }
 
-/// The directory that a release has written, and its decision log.
+/// Extracts a release's archived data directory into `data`, and its decision log, if any, next to it.
 fn unpack(folder: &Path, data: &Path) {
     extract(&folder.join(DATA), data);
     if folder.join(LOG).exists() {

@@ -34,8 +34,8 @@ pub fn story(folder: &Path, file: &str, lines: &[Line]) {
 }
 
 /// `HOLDFAST_RELEASE=NAME cargo test --test it released::record -- --ignored` records `tests/released/NAME`
-/// with this build. Existing files are not replaced by the previous release's, so requests for new features
-/// can be added to them first.
+/// with this build. Files that already exist there are not overwritten with copies from the previous release,
+/// so you can add requests for new features before recording.
 #[tokio::test]
 #[ignore = "it writes files, once for each release"]
 async fn record() {

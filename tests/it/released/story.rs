@@ -14,9 +14,11 @@ use crate::support::http::{Answer, ask};
 use crate::support::node::{self, KEY, Plan};
 use crate::support::wait::{PATIENCE, until_within};
 
-/// The secret files by name. A stored configuration refers to URLs in this way, so it holds no port.
+/// The file that maps secret names to their values. A stored configuration refers to URLs by secret name, so
+/// that it contains no port number.
 pub const SECRETS: &str = "secrets.json";
-/// The story that follows the archived store. A release with this file runs with a decision log.
+/// The story that runs after the store has been archived. If a release has this file, its node runs with a
+/// decision log.
 pub const DECIDED: &str = "decided.jsonl";
 const LOG_VARIABLE: &str = "HOLDFAST_DECISION_LOG__URL";
 
@@ -50,7 +52,7 @@ pub fn kept(folder: &Path) -> Names {
     kept.into_iter().chain(names()).collect()
 }
 
-/// Saves the ids, and the names that begin with `saved_`. Other tokens expire.
+/// Saves only the ids and the values whose name begins with `saved_`. Other tokens would expire.
 pub fn save_names(file: &Path, mut names: Names) {
     names.retain(|name, value| {
         name.starts_with("saved_") || value.as_str().is_some_and(|text| text.len() == 36)
@@ -174,8 +176,9 @@ pub struct Line {
 }
 
 impl Line {
-    /// Records, their lists and the state `stopped` follow the end of a conversation asynchronously.
-    /// Workbins and histories show stored heads, which a new owner updates after it has begun to serve.
+    /// Whether the response may be stale at first. Records, record lists and the state `stopped` are updated
+    /// asynchronously after a conversation ends. Workbins and histories show stored heads, which a new owner
+    /// updates only after it has begun to serve.
     fn may_lag(&self) -> bool {
         let has_heads = self.ask.starts_with("GET /v1/workbins/") || self.ask.ends_with("/history");
         let is_list = (self.ask.starts_with("GET /v1/records?") && self.answer["records"].is_array())
@@ -184,8 +187,9 @@ impl Line {
         is_list || is_archived || (self.ask.starts_with("GET ") && self.answer["state"] == "stopped")
     }
 
-    /// A read that waits for the state in which this request was recorded. A session stops only after the
-    /// agent's journal has confirmed the release; until then every release responds as to a closed chat.
+    /// A GET request that waits until the session is in the state in which this request was recorded. A
+    /// session stops only after the agent's journal confirms that it released the session. Until then, every
+    /// Holdfast version responds as it does for a closed chat.
     fn precondition(&self) -> Option<Self> {
         let (session, _) = self.ask.strip_prefix("POST ")?.rsplit_once('/')?;
         (self.answer["code"] == "session_stopped").then(|| Self {
@@ -218,7 +222,8 @@ impl Story {
         Self { folder: folder.to_owned(), lines: lines.collect() }
     }
 
-    /// Forgets the responses about a stored directory, whose times a new recording would wait for in vain.
+    /// Clears the recorded responses. They contain timestamps from the previous release's store, so a new
+    /// recording would wait for a match that never comes.
     pub fn without_answers(mut self) -> Self {
         self.lines.iter_mut().for_each(|line| line.answer = Value::Null);
         self
@@ -300,7 +305,7 @@ impl Story {
 }
 
 impl Responses {
-    /// Fails if a request got an error status that its line does not name.
+    /// Fails if a request got an error status other than the one that its `Line` expects.
     pub fn expect_accepted(&self) {
         for (line, status, answer) in &self.0 {
             assert!(*status < 400 || *status == line.status, "{}: {status}: {answer}", line.ask);
@@ -320,8 +325,8 @@ impl Responses {
         assert!(wrong.is_empty(), "responses differ from the released ones:\n{}", wrong.join("\n"));
     }
 
-    /// The requests, each with what the responses of two runs have in common. Concurrent events get their
-    /// seqs in any order, so seqs are recorded only for reads of `stored` data.
+    /// Returns each request with the parts of its response that are the same in both runs. Concurrent events
+    /// get their seqs in any order, so seqs are recorded only for reads, and only if `stored` is true.
     pub fn both(&self, other: &Self, stored: bool) -> Vec<Line> {
         let alike = self.0.iter().zip(&other.0).map(|((line, status, one), (_, _, two))| {
             let mut answer = alike(&stable_part(line, *status, one), &stable_part(line, *status, two));
@@ -334,11 +339,13 @@ impl Responses {
     }
 }
 
-/// Queues become staffed just after the response to a sign-in. A customer who arrives sooner is told that no
-/// agent is signed in, and the flow that says so takes a party number.
+/// Waits until the queues are marked as staffed, which happens just after the sign-in response. A customer
+/// who arrives sooner is told that no agent is signed in, and the flow that sends this notice uses up a party
+/// number.
 ///
-/// No route shows that flag, so these reads follow the announcement: through the agent's journal, and twice
-/// through the matchmaker, which publishes at the end of a turn. `session` is any existing conversation.
+/// No route exposes the staffed flag, so this sends reads along the same path as the sign-in announcement:
+/// one through the agent's journal, then two through the matchmaker, which publishes at the end of a turn.
+/// `session` is any existing conversation.
 async fn wait_until_staffed(node: &Addresses, token: &str, session: &str) {
     let routing = format!("/v1/sessions/{session}/routing");
     for (path, token) in [("/v1/agents/me", token), (&routing, KEY), (&routing, KEY)] {
@@ -354,7 +361,7 @@ async fn time_of(node: &Addresses) -> jiff::Timestamp {
     date.expect("an HTTP date").timestamp()
 }
 
-/// What an authenticator app shows.
+/// The TOTP code that an authenticator app shows at the time `now`.
 fn app_code(secret: &Value, now: jiff::Timestamp) -> String {
     let secret = totp_rs::Secret::try_from_base32(secret.as_str().expect("a secret")).expect("Base32");
     let app = totp_rs::Builder::new().with_secret(secret).build().expect("a valid secret");
@@ -413,7 +420,7 @@ fn blur(answer: &mut Value) {
     match answer {
         Value::Object(fields) => fields.iter_mut().for_each(|(name, value)| match name.as_str() {
             "seq" | "next" | "idle_s" if value.is_number() => *value = "~number".into(),
-            // These are derived from such numbers.
+            // These strings are derived from the numbers above, so they vary too.
             "contact_stamp" | "reservation" if value.is_string() => *value = "~string".into(),
             _ => blur(value),
         }),

@@ -10,7 +10,7 @@ use super::node::run;
 /// A wrapper that makes `curl` fail on an HTTP error status, which it otherwise ignores.
 const CURL: &str = "#!/bin/sh\nPATH=${PATH#*:} exec curl --fail-with-body --show-error \"$@\"\n";
 
-/// The programs that documents use and a machine may lack.
+/// Programs that the documented commands use, but that may not be installed.
 const OPTIONAL: [&str; 3] = ["curl", "jq", "openssl"];
 
 /// A temporary working directory, with scripts that take precedence on the `PATH`.
@@ -68,8 +68,8 @@ impl Desk {
         true
     }
 
-    /// Runs every `sh` block of a document, after replacing each example value in `own` with the test's
-    /// value. Returns false if they were skipped.
+    /// Runs every `sh` block of a document. Each pair in `own` is an example value from the document and the
+    /// test's replacement for it. Returns false if the blocks were skipped.
     pub async fn follows(&self, document: &str, own: &[(&str, &str)]) -> bool {
         let mut commands = String::new();
         for block in document.split("\n```sh\n").skip(1) {

@@ -7,7 +7,7 @@ use serde_json::Value;
 /// One client for all tests of the process.
 static CLIENT: LazyLock<reqwest::Client> = LazyLock::new(|| {
     let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
-    // Keep no idle connections: one to a node that has been restarted would fail the next request.
+    // Keep no idle connections, because reusing a connection to a restarted node would fail the next request.
     let client = reqwest::Client::builder().pool_max_idle_per_host(0).timeout(super::wait::PATIENCE).build();
     client.expect("a client")
 });

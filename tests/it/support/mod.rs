@@ -19,7 +19,8 @@ pub use desk::Desk;
 pub use node::Node;
 pub use socket::Socket;
 
-/// The binary under test. `HOLDFAST_BIN` selects another, to record a release or to see a test fail on it.
+/// The path of the binary under test. `HOLDFAST_BIN` overrides it, for example to record a release or to
+/// confirm that a test fails on another build.
 pub fn binary() -> String {
     std::env::var("HOLDFAST_BIN").unwrap_or_else(|_| env!("CARGO_BIN_EXE_holdfast").to_owned())
 }

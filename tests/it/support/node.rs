@@ -13,7 +13,8 @@ use super::wait::until;
 /// The tests' API key, with the roles supervisor and admin.
 pub const KEY: &str = "hk_0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
 
-/// The default test configuration: the part of the demo's that needs at most storage level 2, plus [`KEY`].
+/// The default test configuration: the parts of the demo configuration that work at storage level 2, plus
+/// [`KEY`].
 pub fn center() -> String {
     let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, KEY.as_bytes());
     let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
@@ -30,7 +31,8 @@ pub struct Plan {
     directory: tempfile::TempDir,
     flags: Vec<String>,
     variables: Vec<(String, String)>,
-    /// `--center` is read only for a new store.
+    /// Whether to apply the configuration through the API after startup, because `--center` is read only for
+    /// a new store.
     applies_center: bool,
 }
 
@@ -48,14 +50,16 @@ impl Plan {
         self
     }
 
-    /// With the data of release 0.2.0, because a new store gets the newest storage level. Its stored
-    /// configuration has the unit `demo`, the service `support`, the agents `ann`, `ben` and `sue`, and [`KEY`].
+    /// Starts from the data of release 0.2.0, because a new store would get the newest storage level. The
+    /// stored configuration has the unit `demo`, the service `support`, the agents `ann`, `ben` and `sue`,
+    /// and [`KEY`].
     pub fn at_level_2(self) -> Self {
         self.unpack("tests/released/format-2-fd73bb3/data.tar.gz")
     }
 
-    /// With a store that release 0.3.0 created, which has no conversations. The plan's configuration is applied
-    /// after the start, and keeps level 3 unless it has a newer key.
+    /// Starts from a store without conversations that release 0.3.0 created. The plan's configuration is
+    /// applied after startup. The store stays at level 3 unless that configuration uses a key that needs a
+    /// higher level.
     pub fn at_level_3(mut self) -> Self {
         self.applies_center = true;
         self.unpack("tests/it/support/level-3.tar.gz")
@@ -83,7 +87,7 @@ impl Plan {
         self
     }
 
-    /// The directory that its store will have.
+    /// The node's data directory.
     pub fn data(&self) -> PathBuf {
         self.directory.path().join("data")
     }
@@ -168,7 +172,7 @@ impl Node {
         let found = until("the node to be ready", || {
             let ended = self.process.exit_status().expect("it runs");
             assert!(ended.is_none(), "the node ended: {ended:?}");
-            // A file that a killed process left behind names another pid.
+            // Ignore a stale addresses file from a killed process, which has a different pid.
             std::future::ready(addresses::read(&data).filter(|found| Some(found.pid) == pid))
         });
         let found = found.await;

@@ -34,7 +34,8 @@ struct Inner {
     public: Value,
     /// The PKCE challenge and the claims of each authorization code that has not been exchanged yet.
     codes: Mutex<BTreeMap<String, (String, Value)>>,
-    /// The UserInfo response for each access token, which is the code that it was issued for.
+    /// The UserInfo response for each access token. The mock reuses the authorization code as the access
+    /// token.
     user_info: Mutex<BTreeMap<String, Value>>,
 }
 
@@ -114,7 +115,7 @@ async fn token(
     if !is_client {
         return Err(error("invalid_client"));
     }
-    // As Okta does: two sets of client credentials are an error.
+    // Like Okta, reject a request that has client credentials in both the header and the form.
     if form.contains_key("client_id") {
         return Err(error("invalid_request"));
     }

@@ -25,7 +25,7 @@ async fn node() -> Node {
     Plan::new().center(&format!("{}\n{unlimited}", center())).start().await
 }
 
-/// The text of the next message of a party.
+/// Waits for the next message from `party`, and returns its text.
 async fn next_of(socket: &mut Socket, party: &Value) -> String {
     let text_of = |frame: &Value| {
         let event = &frame["event"];

@@ -44,8 +44,8 @@ pub fn normalized(text: &str) -> String {
     text.replace("\r\n", "\n").replace(['\r', '\u{2028}', '\u{2029}'], "\n")
 }
 
-/// Texts of the maximum size: with characters of one, two, three and four bytes, and with those that escaping
-/// expands most.
+/// Texts of the maximum size. They cover characters of one, two, three and four bytes, and the characters
+/// that grow most when escaped.
 pub fn large() -> Vec<(&'static str, String)> {
     let of = |piece: &str| piece.repeat(32 * 1024 / piece.len());
     let mut mixed = of("ab ÿ€𐍈\r\n\"<&\t");

@@ -8,7 +8,7 @@ use crate::support::{Agent, Customer, Node};
 
 const CARD: &str = "4111 1111 1111 1111";
 
-/// The path, a body that is masked, and a different body.
+/// Each case is a request path, a body that gets masked, and a different body to send with the same id.
 fn writes() -> [(&'static str, Value, Value); 6] {
     let text = |text: &str| json!({"text": text});
     let data = |name: &str| json!({"set": {"customer.pay": format!(r#"{{"{name}":4111111111111111}}"#)}});

@@ -13,7 +13,8 @@ use super::{fill, folder, ids, machine};
 use crate::machine::{anonymous_memory, settled_memory};
 use crate::report::{Bound, Report};
 
-/// Two minutes after their start, the indexer and the statistics read the newest conversations once more.
+/// Long enough for the indexer and the statistics to reread the newest conversations, which they do two
+/// minutes after they start.
 const RECHECKS_AFTER: Duration = Duration::from_secs(130);
 
 /// Measure restart time and memory with many dormant sessions.

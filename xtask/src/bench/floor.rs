@@ -19,8 +19,8 @@ use crate::report::{Bound, Report, median};
 
 /// How long the baseline server may take to become ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
-/// The fraction of the baseline's rate that the node must reach, and the session count from which that
-/// applies.
+/// The fraction of the baseline's rate that the node must reach, and the minimum session count at which this
+/// limit applies.
 const SHARE: (f64, u64) = (1.0, 100);
 /// Each round leaves its sessions open. With the default timers, the node would mark them as absent and close
 /// them later, and those writes would slow Cassandra down during the baseline's rounds.
@@ -64,7 +64,7 @@ struct Round {
     fence_checks: f64,
     /// Bytes of keys and values stored per byte of text.
     bytes: f64,
-    /// In a round of the baseline: the percentage of a core that the idle node used meanwhile.
+    /// The percentage of a core that the idle node used during a baseline round.
     idle_node: f64,
 }
 
@@ -97,7 +97,7 @@ fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyh
     let mut bare = Vec::new();
     for number in 1..=args.rounds {
         let what = (sessions, args.seconds, args.size);
-        // Cassandra speeds up as its JIT compiles, so neither side always runs second.
+        // Cassandra speeds up as its JIT compiles, so alternate which side runs first.
         if number % 2 == 1 {
             ours.push(setup.node_round(what)?);
             floors.push(setup.floor_round(what)?);
@@ -191,7 +191,8 @@ impl Setup {
         self.program(&["send", url, &numbers[0], &numbers[1], &numbers[2]])
     }
 
-    /// With the driver alone: median milliseconds of a write and of a fence check, and writes per second.
+    /// Measures the Cassandra driver without a server. Returns the median write latency and the median fence
+    /// check latency in milliseconds, and the writes per second.
     fn bare(&self, at_once: u64, seconds: u64, size: u64) -> anyhow::Result<[f64; 3]> {
         let numbers = [at_once, seconds, size].map(|number| number.to_string());
         let found = self.program(&["bare", &self.points, &numbers[0], &numbers[1], &numbers[2]])?;

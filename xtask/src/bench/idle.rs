@@ -1,4 +1,4 @@
-//! Non-blocking WebSockets, of which one thread can serve thousands.
+//! Non-blocking WebSocket clients, so that one thread can serve thousands of them.
 
 use std::io::{BufReader, ErrorKind, Read as _, Write as _};
 use std::net::{SocketAddr, TcpStream};

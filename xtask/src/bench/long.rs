@@ -10,7 +10,8 @@ use super::{fill, folder, machine};
 use crate::machine::anonymous_memory;
 use crate::report::{Bound, Report, median};
 
-/// By default, the allocator releases memory late and in huge pages, which hides a few sessions.
+/// Settings for precise memory measurements. By default, the allocator releases memory late and uses huge
+/// pages, which would hide the memory usage of a few sessions.
 const EXACT_MEMORY: [(&str, &str); 2] = [("MIMALLOC_PURGE_DELAY", "0"), ("MIMALLOC_ALLOW_THP", "0")];
 
 /// Measure sessions that have many events.
@@ -32,7 +33,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let events = args.events.to_string();
     let known = fill(&["long", &count, &events], &data, &center.file)?;
     machine::note_load(&mut report)?;
-    // The memory that the backfill leaves would hide that of the sessions.
+    // Run the backfill in a separate process, because its leftover memory would hide the sessions' usage.
     Server::backfill(&data, &center)?;
     let server = Server::start_with(&data, &center, (false, &EXACT_MEMORY))?;
     server.wait_until_idle(&center)?;

@@ -20,7 +20,7 @@ use crate::machine;
 
 /// How long a node may take to start or stop.
 const TIMEOUT: Duration = Duration::from_secs(120);
-/// The wait for the statistics and the search index of a filled store.
+/// How long to wait for a node to build the statistics and the search index for a prefilled store.
 const BACKFILLS: Wait = Wait::within(Duration::from_secs(1_800));
 /// The open file limit, which is enough for 20,000 connections.
 const FILES: u32 = 65_536;
@@ -74,7 +74,7 @@ impl Center {
         Ok(Self { file, key })
     }
 
-    /// Reuses the configuration of the previous run, which that run's store contains.
+    /// Reuses the previous run's configuration, which matches the one saved in that run's store.
     pub fn again(name: &str) -> anyhow::Result<Self> {
         let file = folder().join(format!("{name}.toml"));
         let key = std::fs::read_to_string(file.with_extension("key")).context("there is no previous run")?;
@@ -157,7 +157,8 @@ impl Server {
         self.node.kill()
     }
 
-    /// Waits until the node has counted and indexed its store, which would distort a measurement.
+    /// Waits until the node has built its statistics and search index, because that work would distort a
+    /// measurement.
     pub fn wait_until_idle(&self, center: &Center) -> anyhow::Result<()> {
         BACKFILLS.until("statistics and the search index", || {
             let is_idle = self.is_idle_during(|| {

@@ -10,7 +10,7 @@ const COLUMNS: usize = 24;
 const SCHEMA: u32 = 41;
 /// The variable by which panels refer to the selected data source.
 const SOURCE: &str = "${datasource}";
-/// Has a result while any node is scraped. Edges do not count.
+/// A PromQL expression that has a result as long as at least one node is scraped. Edges do not count.
 const ANY_NODE: &str = "(holdfast_ready unless max_over_time(holdfast_edge_nodes_heard[1d]) > 0)";
 
 #[derive(Debug, Clone, Copy)]
@@ -61,7 +61,7 @@ pub struct Panel {
     pub red: Option<f64>,
     /// The threshold from which a value is green. Below it, 0 is red and other values are orange.
     pub green: Option<f64>,
-    /// Whether a number is also shown while no node is scraped.
+    /// Whether a `Number` panel keeps showing its value while no node is scraped.
     pub is_shown_in_outage: bool,
     /// The reason why a healthy cluster has no data for this panel, if that is expected.
     pub quiet: Option<&'static str>,
@@ -119,7 +119,7 @@ impl Panel {
         Self { green: Some(value), ..self }
     }
 
-    /// Marks a number that reports an outage itself.
+    /// Keeps a `Number` panel's value visible during an outage. Use it for panels that report the outage.
     pub const fn shown_in_outage(self) -> Self {
         Self { is_shown_in_outage: true, ..self }
     }
@@ -129,8 +129,9 @@ impl Panel {
         Self { quiet: Some(why), ..self }
     }
 
-    /// One of its queries for the cluster that `labels` select. A number has no data in an outage, although
-    /// its rates, recording rules and defaults still have a value.
+    /// Restricts `query` to the cluster that `labels` select. Unless `is_shown_in_outage` is set, a `Number`
+    /// panel's query is also made to return no data during an outage. Otherwise, rates, recording rules and
+    /// defaults would still give it a value.
     pub fn expression(&self, query: &str, labels: &str) -> String {
         if self.shape == Shape::Number && !self.is_shown_in_outage {
             return query::within(&format!("({query}) and on () {ANY_NODE}"), labels);
@@ -217,7 +218,7 @@ impl Panel {
         }
     }
 
-    /// In rows of Grafana's grid.
+    /// The panel's height in Grafana grid rows.
     fn height(&self) -> usize {
         if self.shape == Shape::Number { 4 } else { 8 }
     }
@@ -228,7 +229,6 @@ fn source() -> Value {
 }
 
 impl Board {
-    /// The file name.
     pub fn file(&self) -> String {
         format!("{}.json", self.name)
     }

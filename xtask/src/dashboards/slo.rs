@@ -78,8 +78,9 @@ const BURNS: [(&str, &str, f64, bool); 4] =
 const QUICK: [&str; 5] = ["5m", "30m", "1h", "2h", "6h"];
 const SLOW: [&str; 3] = ["1d", "3d", "30d"];
 
-/// Samples per window that measure how much of it has data. Paging alerts are scaled by that share, so that
-/// one bad minute in a new cluster does not count as a bad hour.
+/// The number of samples per window that are used to measure which share of the window has data. Paging
+/// alerts scale the error ratio by that share, so that one bad minute in a new cluster does not count as a
+/// bad hour.
 const COVERAGE_SAMPLES: u32 = 60;
 
 /// A namespace and a job identify a cluster.
@@ -167,7 +168,8 @@ impl Slo {
             let _ = writeln!(out, "      - alert: {}\n        expr: |-", self.alert);
             let _ = writeln!(out, "          {}", conditions.join("\n          or\n          "));
             if self.pages {
-                // The alert for the cause, such as a store outage, fires first.
+                // Delay this alert, so that the alert for the root cause, such as a store outage, fires
+                // first.
                 out.push_str("        for: 1m\n");
             }
             let _ = writeln!(out, "        labels: {{severity: {severity}, slo: {}}}", self.name);

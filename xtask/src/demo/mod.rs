@@ -25,7 +25,8 @@ const FLOWS: &str = "
 Emails and CRM requests are printed here.
 ";
 
-/// The files in `config` that `--channels` joins with the simulator's tables.
+/// The files in `config` that `--channels` concatenates with the simulator's TOML tables to form the
+/// configuration.
 const CHANNELS_CENTER: [&str; 4] = ["demo.toml", "demo-flow.toml", "demo-routing.toml", "demo-channels.toml"];
 /// The template that the simulated WhatsApp account has approved.
 const TEMPLATE: &str = r#"
@@ -105,7 +106,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         std::fs::remove_dir_all(&data).with_context(|| format!("{} cannot be removed", data.display()))?;
     }
     let mut node = Command::new(binary);
-    // The simulator's credentials are public, so a warning about each would only hide the URLs.
+    // The simulator's credentials are public. Suppress the warnings about them, which would bury the URLs.
     let level = if args.channels { "warn,holdfast_core::shard::config::versions=error" } else { "warn" };
     node.args(["serve", "--log-format", "text", "--log-level", level, "--data"]);
     node.arg(&data);
@@ -124,7 +125,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Err(node.exec()).context("the node cannot be started")
 }
 
-/// Runs the node as a child, because the simulator ends with this process.
+/// Runs the node as a child process instead of calling `exec`, because the simulator stops when this process
+/// ends.
 fn run_with_channels(args: &Args, mut node: Command, simulator: &Path) -> anyhow::Result<()> {
     let simulator = Simulator::start(simulator, args.phone_port, 1)?;
     let mut center = String::new();
@@ -148,7 +150,8 @@ fn run_with_channels(args: &Args, mut node: Command, simulator: &Path) -> anyhow
     Ok(())
 }
 
-/// The loopback address of a listener, which the arguments for `holdfast serve` may have moved.
+/// The loopback address of a listener. Uses the port that `flag` sets in the arguments for `holdfast serve`,
+/// or else `default`.
 fn listener(args: &Args, flag: &str, default: u16) -> SocketAddr {
     let mut words = args.serve.iter().flat_map(|argument| argument.split('='));
     let given = words.find(|word| *word == flag).and_then(|_| words.next()?.parse::<SocketAddr>().ok());

@@ -188,7 +188,7 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-/// Adds the results of one stage to the report.
+/// Adds the results of one testbed to the report.
 fn add_testbed(report: &mut Report, testbed: &Testbed, results: &Results) -> anyhow::Result<()> {
     let setup = testbed.setup.name();
     if let Some(error) = &results.broken {

@@ -13,7 +13,7 @@ use holdfast_testkit::wait::{now, pause};
 use super::address::Address;
 use crate::load::center;
 
-/// Seconds; longer than any drill, because a signal ends the run.
+/// The `--duration` of the load run in seconds. It is longer than any drill, because a signal ends the run.
 const DURATION: &str = "86400";
 /// How long to wait for the first acknowledgements, and for progress with the transcripts at the end.
 const TIMEOUT: Duration = Duration::from_secs(300);
@@ -24,7 +24,8 @@ const PROGRESS: &str = "load.log";
 /// The number of output lines that are printed for a failed run.
 const PRINTED_LINES: usize = 80;
 
-/// The time that clients need to return to their first nodes. Each checks for that request once a second.
+/// The time that clients need to reconnect to their original nodes after [`Play::call_home`]. Each client
+/// checks for that signal once a second.
 const RETURN_TIME: Duration = Duration::from_secs(3);
 
 /// The options for the simulated customers and agents.
@@ -152,8 +153,9 @@ impl Play {
         Ok(())
     }
 
-    /// The second connections that clients have opened so far, from the next progress line. `None` if this
-    /// release does not report them.
+    /// Waits for the next progress line, and returns how many second connections the clients have opened so
+    /// far. A client opens a second connection when its node seems to hang. Returns `None` if this release
+    /// does not report the count.
     pub fn second_connections(&mut self) -> anyhow::Result<Option<usize>> {
         let began = now();
         let path = self.history.with_file_name(PROGRESS);
@@ -187,7 +189,8 @@ impl Play {
         Ok(())
     }
 
-    /// Makes the clients return to their first nodes. After a fault they are all connected to the survivors.
+    /// Makes the clients reconnect to their original nodes. After a fault, all clients are connected to the
+    /// surviving nodes.
     pub fn call_home(&mut self) -> anyhow::Result<()> {
         self.alive()?;
         let asked = Command::new("kill").args(["-USR1", &self.process.id().to_string()]).status()?;

@@ -129,7 +129,7 @@ fn run_load(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<
         return Ok(load.args(&args.load).status().context("holdfast load cannot be run")?.code());
     }
     let store = store::Store::start(args.store.unwrap_or(store::Kind::Embedded), holdfast)?;
-    // Declared after the store, so that it is dropped first.
+    // The node is declared after the store, so that the node is dropped first.
     let node = start_node(holdfast, &store, args)?;
     load.args(["--url", &format!("http://{}", node.listeners.public)]);
     load.args(["--staff-url", &format!("http://{}", node.listeners.staff)]);

@@ -19,7 +19,7 @@ const TIMEOUT: Duration = Duration::from_secs(600);
 const QUESTION: &str = "Where is my order?";
 const REPLY: &str = "It arrives tomorrow.";
 
-/// Fails unless `binary`, an absolute path, is this version and its demo works.
+/// Checks that `binary` reports this version and that its demo works. The path must be absolute.
 pub fn check(binary: &Path) -> anyhow::Result<()> {
     eprintln!("--- run the demo of {}", binary.display());
     let version = stdout_of(Command::new(binary).arg("--version"))?;

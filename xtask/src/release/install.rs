@@ -23,7 +23,8 @@ pub struct Args {
     target_dir: Option<PathBuf>,
 }
 
-/// Installs both ways, deletes all sources, and then runs each demo.
+/// Installs from Git and from the packages, deletes all sources, and then runs the demo of each installed
+/// binary.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let scratch = Scratch::new("install")?;
     let target = std::path::absolute(args.target_dir.clone().unwrap_or_else(|| scratch.0.join("target")))?;
@@ -70,8 +71,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Cargo assumes that Git checkouts never change, so it would reuse the crates that were built here for an
-/// earlier commit.
+/// Deletes the build fingerprints of Holdfast's crates. Cargo assumes that Git checkouts never change, so it
+/// would otherwise reuse crates that were built here from an earlier commit.
 fn forget_own_crates(profile: &Path) -> anyhow::Result<()> {
     let fingerprints = profile.join(".fingerprint");
     if !fingerprints.is_dir() {
@@ -90,8 +91,8 @@ fn cargo(directory: &Path, arguments: &[&str]) -> Command {
     cargo
 }
 
-/// Packages the crates and unpacks them into `directory`, where they replace those of crates.io. Returns the
-/// directory of the server's package.
+/// Packages the crates, unpacks them into `directory`, and configures Cargo to use them instead of the
+/// crates.io versions. Returns the directory of the server's package.
 fn unpack_packages(clone: &Path, directory: &Path) -> anyhow::Result<PathBuf> {
     let mut package = cargo(clone, &["package", "--quiet", "--locked", "--no-verify", "--workspace"]);
     package.args(["--exclude=xtask", "--exclude=holdfast-simulator", "--exclude=holdfast-testkit"]);

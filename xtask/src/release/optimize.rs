@@ -11,7 +11,8 @@ use super::remove;
 use crate::bench;
 use crate::k8s::image::program::{self, stdout_of};
 
-/// Both builds use this Cargo profile, because it is part of the function names that the counters refer to.
+/// Both builds must use the same Cargo profile, because the profile affects the symbol names that the
+/// recorded counters refer to.
 const CARGO_PROFILE: &str = "published";
 const PROFDATA: &str = "llvm-profdata";
 

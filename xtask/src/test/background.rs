@@ -1,5 +1,5 @@
-//! Runs a command at the lowest priority, so that it uses the CPU time that other tests leave while they
-//! wait. It is unsuitable for tests with timeouts.
+//! Runs a command at the lowest priority, so that it uses only the CPU time that other tests leave idle. Do
+//! not use it for tests with timeouts.
 
 use std::fs::File;
 use std::path::PathBuf;

@@ -18,7 +18,7 @@ const LONG: Duration = Duration::from_secs(3600);
 /// CI sets this, so that a machine that cannot start servers fails instead of skipping the tests.
 const REQUIRED: &str = "HOLDFAST_REQUIRE_CASSANDRA";
 
-/// The last octet of the first server's address. It differs from those of clusters that are started by hand.
+/// The last octet of the first server's address. Manually started clusters use other addresses.
 const FIRST: u8 = 101;
 
 /// One cluster and the tests that run on it.
@@ -28,7 +28,7 @@ struct On {
     /// Substrings of test names; empty selects all tests.
     tests: Vec<&'static str>,
     limit: Duration,
-    /// The option that enables it; a filter also does.
+    /// The command-line option that enables this cluster. A test name filter also enables it.
     needs: Needs,
 }
 
@@ -58,7 +58,8 @@ const SLOW: [&str; 3] =
 /// The tests whose results may differ on an older Cassandra version.
 const OLDER: [&str; 4] = ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
 
-/// The tests that need several servers. Network faults between a node and a server are covered with one.
+/// The tests that need several servers. Network faults between a node and a server are tested on the
+/// single-server cluster.
 const SEVERAL: [&str; 9] = [
     "faults::node::",
     "faults::pressure::one_frozen_",
@@ -119,8 +120,8 @@ pub struct Extras {
     pub cluster: bool,
 }
 
-/// The prerequisite for starting servers that this machine lacks. `None` if an existing cluster is used, or
-/// if a missing prerequisite must fail the run.
+/// The missing prerequisite for starting Cassandra servers, if any. Returns `None` if an existing cluster is
+/// used, or if a missing prerequisite must fail the run instead of skipping the tests.
 pub fn missing_if_optional() -> Option<&'static str> {
     missing(Version::V5_0).filter(|_| named().is_none() && !is_required())
 }

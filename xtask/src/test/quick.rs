@@ -8,8 +8,8 @@ use holdfast_testkit::step;
 use super::rust;
 use super::summary::Summary;
 
-/// The layers behind the guarantee. Together they give every dependency the features of the demo's build, so
-/// no library is compiled again; `holdfast-core` is needed only for that.
+/// The crates that implement the delivery guarantee. Selecting them together enables the same dependency
+/// features as the demo's build, so no library is recompiled. `holdfast-core` is listed only for that reason.
 const PACKAGES: [&str; 10] = [
     "holdfast",
     "holdfast-base",
@@ -58,7 +58,7 @@ const OMITTED: &[&str] = &[
     "wire::tests::bounds::decoding_a_damaged",
 ];
 
-/// Builds and runs the tests, and names what only the full run covers.
+/// Builds and runs the quick tests, and prints which tests only the full run covers.
 pub fn run() -> anyhow::Result<()> {
     step::run("build the tests", cargo_test(&UNIT).args(END_TO_END).arg("--no-run"))?;
     let unit = rust::list(cargo_test(&UNIT), &[])?;
@@ -95,7 +95,8 @@ fn cargo_test(targets: &[&str]) -> Command {
     command
 }
 
-/// Not `step::run`, whose error would print hundreds of test names.
+/// Runs tests with exact name matching. Avoids `step::run`, whose error message would print hundreds of test
+/// names.
 fn run_exact<'a>(mut command: Command, arguments: impl Iterator<Item = &'a str>) -> anyhow::Result<()> {
     let status = command.args(["--quiet", "--", "--exact"]).args(arguments).status()?;
     ensure!(status.success(), "cargo test failed ({status}); its output above names the tests");
@@ -106,7 +107,8 @@ fn has_prefix(name: &str, prefixes: &[&str]) -> bool {
     prefixes.iter().any(|prefix| name.starts_with(prefix))
 }
 
-/// After a rename, a stale prefix would silently drop a test, or slow the run.
+/// Fails if a prefix matches no test. After a rename, such a prefix would silently drop a test or slow down
+/// the run.
 fn check_prefixes(prefixes: &[&str], names: &[String]) -> anyhow::Result<()> {
     let is_stale = |prefix: &&str| !names.iter().any(|name| name.starts_with(prefix));
     let stale: Vec<&str> = prefixes.iter().copied().filter(is_stale).collect();

@@ -1,5 +1,5 @@
 //! `cargo xtask web`: builds the pages into `web/dist`, which the server embeds. That folder is committed, so
-//! only changing a page requires Node.js.
+//! Node.js is needed only to change a page.
 
 use std::process::Command;
 

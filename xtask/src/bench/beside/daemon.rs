@@ -100,7 +100,7 @@ impl Daemon {
 
 impl Drop for Daemon {
     fn drop(&mut self) {
-        // The id of a process that has been waited for may belong to another one by now.
+        // Do not signal a process that has been reaped, because its pid may have been reused.
         if matches!(self.process.try_wait(), Ok(Some(_))) {
             return;
         }

@@ -153,7 +153,8 @@ impl Login {
     }
 }
 
-/// The programs of the newest installed server. A client package alone also creates such a directory.
+/// The `bin` directory of the newest installed PostgreSQL server. A client-only package also creates such a
+/// directory, so this checks for the `postgres` binary.
 fn binaries() -> Option<PathBuf> {
     let versions = std::fs::read_dir("/usr/lib/postgresql").ok()?;
     let versions = versions.filter_map(|entry| entry.ok()?.file_name().to_str()?.parse::<u32>().ok());

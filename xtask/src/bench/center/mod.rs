@@ -1,5 +1,5 @@
-//! `bench center`: what a desk costs one node as the number of agents grows. Queues, supervisors and work
-//! grow in proportion.
+//! `bench center`: measures a node's resource usage per agent desk as the number of agents grows. The number
+//! of queues and supervisors, and the workload, grow in proportion.
 
 pub mod desks;
 mod requests;
@@ -76,7 +76,7 @@ fn queue_of(desk: usize) -> String {
     format!("team-{}", desk / TEAM)
 }
 
-/// Uses the team inbox if the binary has it.
+/// Writes the benchmark's configuration, with the team inbox enabled if `binary` supports it.
 fn configure(binary: &Path, agents: usize) -> anyhow::Result<Center> {
     let center = Center::write("center", 0, 0)?;
     let mut text = std::fs::read_to_string(&center.file)?;
@@ -125,7 +125,7 @@ fn repeat(
 }
 
 impl Run<'_> {
-    /// The baseline has no limits.
+    /// Records a figure. The limit `most` is not applied to the baseline binary.
     fn figure(&mut self, name: &str, value: f64, unit: &'static str, most: Option<f64>) {
         let name =
             format!("{}{} agents: {name}", if self.is_baseline { "baseline, " } else { "" }, self.agents);
@@ -145,7 +145,8 @@ impl Run<'_> {
         }
     }
 
-    /// Returns the quiet and busy cores per desk, and the bytes of memory that each adds.
+    /// Returns three values per desk: CPU cores in the quiet phase, CPU cores in the busy phase, and bytes of
+    /// added memory.
     fn measure(&mut self, binary: &Path) -> anyhow::Result<[f64; 3]> {
         eprintln!("--- {} with {} agents", binary.display(), self.agents);
         let center = configure(binary, self.agents)?;
@@ -174,7 +175,8 @@ impl Run<'_> {
         Ok([quiet, busy, memory - empty].map(|total| total / self.agents as f64))
     }
 
-    /// Fills the center, and takes the figures that need no load. Returns the parked conversations.
+    /// Creates the initial conversations, and records the figures that are measured without load. Returns the
+    /// parked conversations.
     fn prepare(
         &mut self,
         (server, key): (&Server, &str),
@@ -204,7 +206,7 @@ impl Run<'_> {
         Ok(parked)
     }
 
-    /// Measures one phase after a round of warm-up, and returns the node's cores.
+    /// Measures one phase after a round of warm-up, and returns the number of CPU cores that the node used.
     fn observe(&mut self, name: &str, server: &Server, desks: &Desks) -> anyhow::Result<f64> {
         pause(ROUND);
         desks.take_delays();
@@ -232,7 +234,7 @@ impl Run<'_> {
         })
     }
 
-    /// Chats go to each team in turn, and every other one is followed by inbox work.
+    /// Runs the busy phase. Chats go to each team in turn, and every second chat is followed by inbox work.
     fn busy(
         &mut self,
         (server, key): (&Server, &str),

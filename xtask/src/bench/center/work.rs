@@ -67,7 +67,7 @@ impl<'a> Actor<'a> {
         self.as_staff(token, parked, "park", json!({"workbin": format!("agent:{}", name(desk))}))
     }
 
-    /// Gives a desk a chat that stays open, and a parked conversation, which it returns.
+    /// Gives a desk one chat that stays open and one parked conversation. Returns the parked conversation.
     pub fn fill(&self, desk: usize) -> anyhow::Result<Conversation> {
         self.as_staff(self.desks.token(desk), &self.enqueue(desk)?, "pull", json!({}))?;
         let parked = self.create("mail")?;
@@ -75,7 +75,8 @@ impl<'a> Actor<'a> {
         Ok(parked)
     }
 
-    /// A routed chat of ten messages with a desk's team. Adds the milliseconds of each send.
+    /// Runs a ten-message chat that is routed to the team of the desk `team_of`. Appends the latency of each
+    /// send, in milliseconds, to `sends`.
     pub fn chat(&self, team_of: usize, sends: &mut Vec<f64>) -> anyhow::Result<()> {
         let chat = self.enqueue(team_of)?;
         let (desk, reservation) =

@@ -58,7 +58,7 @@ impl Client {
         Ok(Self { number, public, staff, token, conversations: 0 })
     }
 
-    /// Holds conversations, with `think` before each step.
+    /// Runs the given number of conversations in sequence, pausing for `think` before each step.
     pub fn run(&mut self, conversations: usize, think: Duration) -> anyhow::Result<()> {
         call(&self.staff, "/v1/agents/me/state", Some(&self.token), Some(json!({"state": "ready"})))?;
         (0..conversations).try_for_each(|_| self.converse(think))

@@ -196,7 +196,7 @@ fn measure(system: System, args: &Args, workload: Workload) -> anyhow::Result<Ro
     }
 }
 
-/// One round on a new installation. The configuration uses only keys of the first release.
+/// Runs one round on a new Holdfast node. The configuration uses only keys that the first release supports.
 fn node(system: System, binary: &Path, workload: Workload) -> anyhow::Result<Round> {
     let center = sends::center("peers", workload.clients)?;
     let server = Server::start_binary((binary, &folder().join("peers-node")), &center, (true, &[]))?;

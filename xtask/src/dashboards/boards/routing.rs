@@ -2,7 +2,7 @@
 
 use crate::dashboards::panel::{Board, Panel, Row, lines, number, stack};
 
-/// Also on the overview.
+/// This panel also appears on the overview dashboard.
 pub const QUEUES_BELOW_TARGET: Panel = number(
     ("Queues below target", "none"),
     "Queues whose service level in about the last hour is below their `service_level_target`.",

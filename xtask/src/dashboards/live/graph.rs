@@ -136,7 +136,8 @@ pub fn times(out: &mut String, lines: &[Line], frame: Frame) {
     time_axis(out, inner);
 }
 
-/// The periods in which a series was 1. Each point lasts for the shortest interval between two points.
+/// The periods in which a series was 1. Each sample is assumed to last as long as the smallest gap between
+/// two samples.
 fn spans(line: &Line, end: f64) -> Vec<(f64, f64)> {
     let interval = line.points.windows(2).map(|pair| pair[1].0 - pair[0].0).fold(f64::MAX, f64::min);
     let mut spans: Vec<(f64, f64)> = Vec::new();

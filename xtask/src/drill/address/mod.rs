@@ -13,7 +13,7 @@ use holdfast_testkit::step::installed;
 use holdfast_testkit::wait::{now, pause};
 
 const CONFIGURATION: &str = include_str!("haproxy.cfg");
-/// Debian's path.
+/// Where Debian installs HAProxy.
 const PROGRAM: &str = "/usr/sbin/haproxy";
 /// How long HAProxy may take to start.
 const START_TIMEOUT: Duration = Duration::from_secs(10);

@@ -116,7 +116,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-/// Returns the API key that replies.
+/// Writes the configuration, and returns the API key that the drill uses to reply to customers.
 fn write_center(binary: &Path, simulator: &Simulator, file: &Path) -> anyhow::Result<String> {
     let (key, hash) = key::generate(binary)?;
     let mut center = format!(

@@ -17,7 +17,8 @@ use crate::providers::Simulator;
 
 /// A conversation is closed after this many replies, so that messages race with the close.
 const PER_CONVERSATION: usize = 6;
-/// A new customer takes over after this many messages, so that new threads start during faults too.
+/// Each simulated customer is replaced after this many messages, so that new threads also start during
+/// faults.
 const PER_PHONE: u32 = 18;
 /// A conversation is also closed after this much silence.
 const SILENCE: Duration = Duration::from_secs(10);
@@ -48,7 +49,7 @@ impl<'a> Traffic<'a> {
         Self { simulator, staff, written, replies, last_phone, stopped, customers_done }
     }
 
-    /// Whether the traffic has ended, which it does early after an error.
+    /// Whether the traffic has stopped. An error stops it early.
     pub fn is_stopped(&self) -> bool {
         self.stopped.load(Relaxed)
     }

@@ -1,5 +1,5 @@
-//! `cargo xtask drill erasure`: a contact is erased while nodes are killed. Every place that held the contact's
-//! canaries before must then be free of them, and nothing else may have changed.
+//! `cargo xtask drill erasure`: erases a contact while nodes are killed. The contact's data contains canaries
+//! (unique marker strings). Afterwards, no canary may remain anywhere, and no other data may have changed.
 
 mod people;
 pub(super) mod places;
@@ -26,7 +26,7 @@ use people::{BYSTANDER, HELD, People, VICTIM};
 
 /// The longest wait for reports, search or the erasure.
 const PATIENCE: Duration = Duration::from_secs(300);
-/// The metrics that ending an open conversation does not change.
+/// The report metrics that stay the same when an open conversation is ended.
 const METRICS: [&str; 4] = ["started", "answered", "customer_messages", "agent_messages"];
 
 /// Kill nodes while a contact is being erased, and verify the erasure.
@@ -98,7 +98,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-/// Polls until `check` returns no complaint, and fails with the last one.
+/// Polls until `check` returns `None`. On a timeout, fails with the last message that `check` returned.
 pub(super) fn wait_until(mut check: impl FnMut() -> anyhow::Result<Option<String>>) -> anyhow::Result<()> {
     let missing = || Ok(check()?.map_or(Ok(()), |missing| Err(anyhow::Error::msg(missing))));
     Wait::within(PATIENCE).every(250).poll("the drill's next step", missing)
@@ -136,7 +136,7 @@ impl Drill<'_> {
         Ok(METRICS.map(|metric| report["total"]["metrics"][metric].clone()))
     }
 
-    /// The report's totals once they equal the drill's own counts.
+    /// Waits until the report's totals equal the drill's own counts, and returns them.
     fn wait_for_totals(&self, people: &People) -> anyhow::Result<[Value; METRICS.len()]> {
         let all = people.count();
         let expected = [all, people.answered, all, people.answered].map(Value::from);

@@ -1,4 +1,5 @@
-//! The conversations of the contact who is erased, with a canary in every field, and those of other customers.
+//! Creates the conversations of the contact to be erased, with a canary in every field, and the conversations
+//! of other customers.
 
 use std::net::SocketAddr;
 
@@ -18,11 +19,12 @@ pub const HELD: &str = "qzonhold";
 /// The word in other customers' conversations.
 pub const BYSTANDER: &str = "qzbystander";
 
-/// An asynchronous service for the parked conversation, and one without agents for the queued one.
+/// Two asynchronous services: one for the parked conversation, and one without agents for the queued
+/// conversation.
 pub const CONFIGURATION: &str = "\n[service.parked]\nunit = \"drill\"\nqueue = \"lane-1\"\nasync = true\n\n\
                                  [service.queued]\nunit = \"drill\"\nqueue = \"unstaffed\"\nasync = true\n";
 
-/// The conversations that run at once. Each has its own service and agent.
+/// The number of concurrent conversations. Each lane has its own service and agent.
 const LANES: u32 = 4;
 
 pub struct People {
@@ -43,7 +45,8 @@ impl People {
         (self.victim.len() + self.bystanders.len() + 1) as u32
     }
 
-    /// Runs `closed` complete conversations of the contact, and leaves one each queued, parked and assigned.
+    /// Runs `closed` complete conversations for the contact, and leaves three more open: one queued, one
+    /// parked and one assigned.
     pub fn converse(drill: &Drill<'_>, closed: u32) -> anyhow::Result<Self> {
         let total = closed + closed / 4;
         eprintln!("--- hold {total} conversations");
@@ -82,7 +85,8 @@ impl People {
     }
 }
 
-/// The contact uses an email address and a phone number in turn, so that two contacts result.
+/// The contact details for conversation `number`. Some conversations give a phone number and the others an
+/// email address, so that the server creates two contacts.
 fn identifiers(number: u32) -> Value {
     let [word, digits] = VICTIM;
     let name = format!("Vera {word}");
@@ -147,7 +151,8 @@ impl Lane {
         date(&self.agent.post("/v1/agents/me/state", &json!({"id": "ready", "state": "ready"}))?)
     }
 
-    /// This lane's share of the conversations, with their numbers. The first `closed` are the contact's.
+    /// Runs this lane's share of the conversations, and returns their numbers and session ids. Conversations
+    /// numbered below `closed` belong to the contact to be erased.
     fn run(&self, closed: u32, total: u32) -> anyhow::Result<Vec<(u32, String)>> {
         self.ready()?;
         let converse = |number: u32| {

@@ -89,8 +89,9 @@ pub(super) fn search_hits(drill: &Drill<'_>, word: &str) -> anyhow::Result<Vec<u
     drill.cluster.nodes().map(|node| search(node.slot.staff())).collect()
 }
 
-/// Index files are compressed, so a scan cannot see their terms. They are clean if no listed segment has deleted
-/// documents, and no file belongs to an unlisted segment.
+/// Lists the search index files that may still hold erased terms. The files are compressed, so they cannot be
+/// scanned for canaries. An index is clean if no segment in its `meta.json` has deleted documents, and no
+/// file belongs to an unlisted segment.
 pub fn unpurged_segments(cluster: &Cluster) -> anyhow::Result<Vec<String>> {
     let mut found = Vec::new();
     for node in cluster.nodes() {

@@ -15,7 +15,8 @@ use crate::report::{Bound, Report};
 /// After this many kills, the request may finish undisturbed.
 const KILLS_MAX: u32 = 12;
 
-/// Requests the erasure, and kills a node whenever it has made progress. Returns the request's path.
+/// Requests the erasure, and kills a node whenever the erasure has made progress. Returns the request's URL
+/// path.
 pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow::Result<String> {
     let count = people.victim.len() as u64 + 1;
     let target = json!({"contact_id": people.contact});
@@ -42,7 +43,7 @@ pub fn erase(drill: &Drill<'_>, people: &People, report: &mut Report) -> anyhow:
             continue;
         }
         erased = progress["erased"].clone();
-        // Varies the step of the batch at which the node dies.
+        // Vary the delay, so that the kills hit different steps of an erasure batch.
         pause(Duration::from_millis(u64::from(300 + kills * 370 % 1_000)));
         let task = maintenance_node(drill.cluster, drill.key)?;
         let victim = nodes.iter().copied().find(|node| *node != task && kills % 2 == 1).unwrap_or(task);

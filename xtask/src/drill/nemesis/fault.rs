@@ -17,7 +17,7 @@ use crate::drill::observe::window::UnixMicros;
 use crate::drill::play::Play;
 use crate::drill::scene::clock::unix;
 
-/// The range of a fault's duration in milliseconds. The shortest end before the cluster detects them.
+/// The range of a fault's duration in milliseconds. The shortest faults end before the cluster detects them.
 const DURATION_MS: (u64, u64) = (300, 7_000);
 /// The largest clock jump in either direction, in milliseconds.
 const MAX_JUMP_MS: u64 = 20_000;

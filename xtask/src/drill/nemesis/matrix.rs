@@ -7,8 +7,8 @@ use super::fault::{Fault, Injection};
 use super::phases::{Phase, Talk};
 use crate::drill::scene::clock::micros;
 
-/// Only the start of a fault counts. After this time the cluster has detected it, and the shards have new
-/// owners.
+/// How long after its start a fault counts as hitting conversations. By then, the cluster has detected the
+/// fault and the shards have new owners.
 const FRESH: std::time::Duration = std::time::Duration::from_secs(1);
 
 /// The number of conversations that were hit in each phase.

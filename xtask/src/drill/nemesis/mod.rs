@@ -110,7 +110,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
     report(&injected, seed, ended, &history, &others, args.verbose)?;
     drop((guard, cuts));
-    // The faults before an abort have still been recorded.
+    // Report an abort only now, so that the faults injected before it are recorded first.
     broken.map_or(Ok(()), |error| Err(error.context("the run was aborted")))
 }
 

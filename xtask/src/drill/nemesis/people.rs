@@ -1,5 +1,5 @@
-//! Configures and starts the nemesis's `holdfast load`. Its conversations are short and some are transferred,
-//! so that every phase is occupied at any time.
+//! Configures and starts `holdfast load` for the nemesis. The conversations are short and some are
+//! transferred, so that at any moment some conversation is in each phase.
 
 use std::fmt::Write as _;
 use std::path::Path;

@@ -21,7 +21,7 @@ use crate::drill::silent::people::{Desk, Guest};
 /// during a takeover.
 const SLEEPERS: usize = 120;
 const THREADS: usize = 8;
-/// A session is unloaded after 30 idle seconds. The rest allows for the write.
+/// A session is unloaded after 30 idle seconds. The extra two seconds allow for its write to the store.
 const DORMANT_AFTER: Duration = Duration::from_millis(32_000);
 /// The range of the pause between two messages, in milliseconds.
 const PAUSE_MS: (u64, u64) = (34_000, 48_000);

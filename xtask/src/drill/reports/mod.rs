@@ -103,7 +103,7 @@ pub(super) fn start(home: &Path, (binary, store): (PathBuf, Store), file: &Path)
     Ok(guard)
 }
 
-/// Returns the API key, which is a supervisor's and an admin's.
+/// Writes the configuration, and returns an API key with the supervisor and admin roles.
 pub(super) fn write_center(binary: &Path, file: &Path) -> anyhow::Result<String> {
     let (key, key_hash) = key::generate(binary)?;
     let password_hash = center::hash(binary)?;
@@ -118,7 +118,8 @@ pub(super) fn write_center(binary: &Path, file: &Path) -> anyhow::Result<String>
     Ok(key)
 }
 
-/// Kills nodes until the conversations are over. Every other kill, and the last, hits the maintenance task.
+/// Kills nodes until the conversations are over. Every second kill, and the last one, targets the node that
+/// runs the maintenance task.
 fn kill_nodes(cluster: &Cluster, key: &str, traffic: &Traffic, report: &mut Report) -> anyhow::Result<()> {
     let began = now();
     let nodes = cluster.numbers();
@@ -169,7 +170,7 @@ pub(super) fn restart(cluster: &Cluster, number: u8) -> anyhow::Result<()> {
     ready::at_work(cluster).map(drop)
 }
 
-/// Adds a figure that must be zero, and prints its first few items.
+/// Reports the number of items in `found` as a figure that must be zero, and prints the first few items.
 pub(super) fn expect_none(report: &mut Report, name: &str, found: &[String]) {
     if !found.is_empty() {
         report.note(format!("{name}: {}", found[..found.len().min(8)].join("; ")));

@@ -40,7 +40,8 @@ pub const METRICS: [&str; 11] = [
     "survey_satisfied",
 ];
 
-/// The lanes' part of the configuration. No timer ends a conversation during a failover.
+/// The configuration of the lanes. The timers are long enough that no conversation times out during a
+/// failover.
 pub fn configuration(password_hash: &str) -> String {
     let lane = |lane: u32| {
         format!(
@@ -90,7 +91,7 @@ pub struct Traffic {
     staff: Staff,
     /// The number of the first conversation.
     first: u32,
-    /// `None` if it runs for as long as the disturbance.
+    /// The number of conversations to run, or `None` to run until the fault injection ends.
     total: Option<u32>,
     /// The time between the starts of two conversations.
     spacing: Duration,
@@ -104,8 +105,8 @@ impl Traffic {
         Self { total: Some(total), ..Self::continuous(plan, 0, length / total) }
     }
 
-    /// Traffic that lasts as long as the disturbance. Each lane also opens two conversations before it, and
-    /// continues them after it.
+    /// Traffic that runs until the fault injection ends. Each lane also opens two conversations before the
+    /// faults, and continues them afterwards.
     pub fn continuous(plan: &Plan, first: u32, spacing: Duration) -> Self {
         let (public, staff) = plan.nodes.iter().map(|node| (node.public(), node.staff())).unzip();
         let [public, staff] = [public, staff].map(|nodes| Staff::new(nodes, String::new()));
@@ -194,7 +195,8 @@ impl<'a> Lane<'a> {
         Ok(())
     }
 
-    /// The conversation with the number `first` is due at `began`.
+    /// Runs this lane's conversations. Conversation number `first` is due at `began`, and later ones follow
+    /// at intervals of `spacing`.
     fn run(mut self, (began, first): (Instant, u32)) -> anyhow::Result<Tally> {
         let traffic = self.traffic;
         loop {
@@ -213,7 +215,7 @@ impl<'a> Lane<'a> {
             self.resume(chats).with_context(|| format!("in a conversation that {} left open", self.name))?;
         }
         self.set_state("not_ready")?;
-        // A retry finds the token revoked.
+        // Accept 401 too: if the sign-out was retried, the first attempt may have revoked the token.
         let (status, body) = self.agent.request("/v1/sign-out", Some(&json!({})))?;
         ensure!(matches!(status, 204 | 401), "cannot sign out: {status} {body}");
         Ok(self.tally)
@@ -225,7 +227,8 @@ impl<'a> Lane<'a> {
         }
     }
 
-    /// Of seven customers, one leaves the first queue, and one leaves the queue that they are transferred to.
+    /// Runs one conversation. One customer in seven abandons the first queue, and another one in seven
+    /// abandons the queue to which they are transferred.
     fn converse(&mut self, number: u32) -> anyhow::Result<()> {
         let mut chat = self.create(number)?;
         if number % 7 == 3 {
@@ -359,7 +362,7 @@ pub fn without_token(nodes: &[SocketAddr], path: &str, number: u32, body: &Value
     post_numbered(&Staff::new(nodes.to_vec(), String::new()), path, number, body)
 }
 
-/// The same through a given client.
+/// Like [`without_token`], but sends the request through `client`.
 pub fn post_numbered(client: &Staff, path: &str, number: u32, body: &Value) -> anyhow::Result<Value> {
     let key = format!("reports-drill-{number:016}");
     let answer = client.send(path, ("idempotency-key", &key), Some(body))?;

@@ -72,7 +72,8 @@ impl Scene {
         &self.guard.0
     }
 
-    /// Runs one round, with the side traffic and the count of second connections around it.
+    /// Runs one round while the side traffic runs. For a slowdown scenario, also counts the second
+    /// connections that clients open during the round.
     pub fn round(&mut self, scenario: Scenario, number: u32, side: &Side) -> anyhow::Result<Round> {
         ready::wait(self.cluster())?;
         let before = if scenario.is_slowdown() { self.play.second_connections()? } else { None };

@@ -12,8 +12,8 @@ use super::round::Round;
 use crate::drill::scenario::STOPPED;
 use crate::report::Bound;
 
-/// How long all servers hang in successive rounds, in milliseconds. The short times resemble garbage
-/// collection pauses; the long one outlasts the driver's connections.
+/// How long all servers hang in successive rounds, in milliseconds. The short hangs resemble garbage
+/// collection pauses; the long hang makes the driver's connections time out.
 const HANGS: [u64; 4] = [750, 1_100, 900, 10_000];
 
 impl Scene {

@@ -39,7 +39,8 @@ pub fn victims(scenario: Scenario, number: u32, snapshots: &[(u8, Snapshot)]) ->
         Scenario::AddressEdge | Scenario::AddressEdgeStop | Scenario::AddressEdgeCut => {
             fewest(snapshots, &|snapshot| -connections(snapshot, "public"))
         }
-        // These have no victim, or find it during the round, as `Poison` does with the canary's owner.
+        // These scenarios have no victim, or choose one during the round. For example, `Poison` kills the
+        // canary's owner.
         Scenario::AddRemove
         | Scenario::Busy
         | Scenario::StoreHangs

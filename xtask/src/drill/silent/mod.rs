@@ -30,8 +30,8 @@ const IDLE: u32 = 60;
 const WAITING: u32 = 120;
 /// The time after the kill within which all observed timers are due.
 const WINDOW: Duration = Duration::from_secs(18);
-/// The time from the first idle alert to the kill. With it, timers are due before, during and after the
-/// failover.
+/// The time from the first idle alert to the kill. It is chosen so that timers are due before, during and
+/// after the failover.
 const KILL_DELAY: Duration = Duration::from_millis(700);
 
 /// Runs one round: creates the conversations, kills an owner, and reads the timers' delays from the stored

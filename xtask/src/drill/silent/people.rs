@@ -23,10 +23,11 @@ pub const OFFER_MS: u64 = 3_000;
 pub const ALERT_MS: u64 = 7_000;
 /// The time from the alert to the close, in milliseconds.
 const CLOSE_MS: u64 = 4_000;
-/// The number of agents who ignore their offers. One customer must not be offered to all of them within a
-/// round, because the matchmaker would then pause for two seconds.
+/// The number of agents who ignore their offers. There must be enough that no customer is offered to all of
+/// them within a round, because the matchmaker would then pause for two seconds.
 const IGNORING_AGENTS: u32 = 12;
-/// The interval between the last messages, and between the waiting customers, which staggers their timers.
+/// The delay between successive final messages, and between the arrivals of waiting customers. It staggers
+/// their timers.
 const STAGGER: Duration = Duration::from_millis(20);
 /// How long to wait for a batch of offers.
 const OFFER_WAIT: Duration = Duration::from_secs(30);

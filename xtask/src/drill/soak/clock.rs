@@ -1,5 +1,5 @@
-//! The simulated calendar. libfaketime adds the offset in a file to the wall clock of the nodes and the
-//! provider simulator. Their monotonic clocks, and Cassandra, stay in real time.
+//! The simulated calendar. libfaketime reads an offset from a file, and adds it to the wall clock of the
+//! nodes and the provider simulator. Their monotonic clocks, and Cassandra, stay in real time.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -13,10 +13,11 @@ use super::output;
 use crate::drill::scene::clock::unix;
 
 pub const DAY: u64 = 86_400;
-/// libfaketime rereads the file within two seconds, and a node follows a step after five more.
+/// How long the nodes need to adopt a clock change. libfaketime rereads the file within two seconds, and a
+/// node accepts the jump five seconds later.
 pub const FOLLOWED_AFTER: Duration = Duration::from_millis(7_500);
-/// The name and UTC hour of each shift. The shifts alternate, so each day one of their two services is
-/// closed.
+/// The name and UTC start hour of each shift. Each shift has its own service, and they work on alternate
+/// days, so one of the two services is closed each day.
 const SHIFTS: [(&str, u64); 2] = [("late", 18), ("early", 10)];
 
 /// The shift that works on a day.
@@ -60,7 +61,7 @@ impl Clock {
         Ok(clock)
     }
 
-    /// Steps to the start of a day's shift.
+    /// Sets the clock to the start of the shift on `day`.
     pub fn set(&self, day: u32) -> anyhow::Result<()> {
         let offset = self.midnight + u64::from(day) * DAY + SHIFTS[day as usize % 2].1 * 3_600 - real_time();
         let next = self.file.with_extension("next");
@@ -80,14 +81,14 @@ impl Clock {
         real_time() + self.offset.load(Relaxed)
     }
 
-    /// The UTC date of a day. Those of the preloaded history are negative.
+    /// The UTC date of a simulated day. Days in the preloaded history have negative numbers.
     pub fn date(&self, day: impl Into<i64>) -> anyhow::Result<String> {
         format(self.midnight.saturating_add_signed(day.into() * DAY as i64), "+%F")
     }
 }
 
-/// Unlinks what libfaketime shares with a running process's children. A killed process would leave it behind,
-/// and a later one with the same id could not start.
+/// Unlinks the shared memory and semaphore that libfaketime creates for the children of process `pid`. A
+/// killed process would leave them behind, and a later process with the same pid could not start.
 pub fn unlink_shared_memory(pid: u32) {
     for name in ["faketime_shm", "sem.faketime_sem"] {
         // It may be unlinked already.

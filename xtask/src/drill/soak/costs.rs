@@ -14,20 +14,20 @@ use super::trends::Measure;
 use super::{Soak, checks, lock};
 use crate::report::{Bound, Report};
 
-/// The lowest result of this many requests counts, two on each node.
+/// The number of requests per measurement, two on each node. The lowest result is recorded.
 const PROBES: usize = 6;
-/// A busy machine inflates the count, so a result above the limit or above an earlier day's is measured up to
-/// this many times.
+/// The maximum number of requests per measurement. A busy machine inflates the count, so the measurement
+/// continues while the result exceeds the limit or an earlier day's result.
 const PROBES_MAX: usize = 30;
 /// After a sign-out, nodes read the configuration through Paxos for ten seconds.
 const SETTLE: Duration = Duration::from_secs(12);
 const MINUTE: Duration = Duration::from_secs(60);
 const CONVERSATIONS: u32 = 50;
 
-/// Records the consecutive reads of the requests that have a budget for them.
+/// Records the number of sequential store round trips for each request that has a round-trip budget.
 pub fn round_trips(soak: &Soak) -> anyhow::Result<()> {
     let day = soak.clock.day();
-    // The budget is that of an unfiltered list, and only this key has all units.
+    // The budget applies to an unfiltered list, and only this API key has access to all units.
     let manager = soak.supervisor.with_key(lock(&soak.ledger).rotated_key.as_deref().unwrap_or_default());
     let ended = lock(&soak.ledger).ended.get(&day).cloned().unwrap_or_default();
     let archived = ended.iter().find(|chat| chat.canary != ERASED).context("no conversation ended today")?;

@@ -1,5 +1,5 @@
-//! The agents of a shift. Each desk accepts whatever routing offers it, and polls the lists that a real desk
-//! shows. The script of a conversation then acts as the agent who got it.
+//! The agents of a shift. Each desk accepts every offer, and polls the lists that a real desk shows. A
+//! conversation's script then acts as the agent who accepted that conversation.
 
 use std::collections::BTreeSet;
 use std::sync::Mutex;
@@ -51,7 +51,7 @@ impl Desks {
             result
         })?;
         for agent in &desks.agents {
-            // A retry finds the token revoked.
+            // Accept 401 too: if the sign-out was retried, the first attempt may have revoked the token.
             let (status, body) = agent.request("/v1/sign-out", Some(&json!({})))?;
             ensure!(matches!(status, 204 | 401), "cannot sign out: {status} {body}");
         }
@@ -98,7 +98,8 @@ impl Desks {
         Ok(())
     }
 
-    /// Waits until an agent has the conversation with this id or word. Returns its id and the agent.
+    /// Waits until an agent has accepted a conversation whose id is `session` or whose events contain `word`.
+    /// Returns the conversation's id and the agent.
     pub fn assigned(&self, session: &str, word: &str) -> anyhow::Result<(String, &Staff)> {
         STEP.every(20).retry("an agent", || {
             let mut all = lock(&self.assignments);

@@ -15,16 +15,18 @@ use super::{SCRAPE_SECONDS, STEP, Soak, center, checks, lock, post_once, privacy
 use crate::drill::channels::text;
 use crate::report::{Bound, Report};
 
-/// Seconds after a fault in which Prometheus may first notice it: a scrape, a recording rule and the alert.
+/// How many seconds Prometheus may need to notice a fault. This allows for a scrape and for evaluating a
+/// recording rule and the alert.
 const NOTICED_WITHIN: u64 = 5 * SCRAPE_SECONDS as u64;
-/// Further seconds for an objective's alert, whose long windows are evaluated every two minutes.
+/// Additional seconds allowed for an SLO alert, whose long windows are evaluated only every two minutes.
 const OBJECTIVE_DELAY: u64 = 120;
 /// The alert that always fires.
 const WATCHDOG: &str = "HoldfastWatchdog";
 /// Fires until the first backup.
 const NO_BACKUP: &str = "HoldfastBackupMissing";
 
-/// Injects the faults of a day's shift. Node 1 is spared, so that a leak has weeks to show.
+/// Injects the faults scheduled for `day`. Node 1 is never killed here, so that a resource leak has weeks to
+/// become visible.
 pub fn inject(soak: &Soak, day: u32) -> anyhow::Result<()> {
     let schedule = &soak.schedule;
     let cluster = &soak.cluster.0;
@@ -73,7 +75,7 @@ fn as_fault(soak: &Soak, fault: impl FnOnce() -> anyhow::Result<()>) -> anyhow::
     accept_elections(soak)
 }
 
-/// Takes the current Raft term and count of evictions as the expected ones.
+/// Records the current Raft term and eviction count as the baseline for [`check_elections`].
 pub fn accept_elections(soak: &Soak) -> anyhow::Result<()> {
     let term = measures::scrape(soak)?.iter().map(|node| node.count("holdfast_raft_term")).max();
     let term = term.filter(|term| *term > 0).context("no node reports a Raft term")?;
@@ -142,15 +144,15 @@ pub fn end_outage(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Follows `docs/runbook/backup.md`. The restore must lose a chat that began after the backup, but keep an
-/// erasure and a key rotation of that time.
+/// Follows `docs/runbook/backup.md`. The restore must lose a chat that began after the backup, but must keep
+/// an erasure and a key rotation that also happened after the backup.
 pub fn back_up_and_restore(soak: &Soak) -> anyhow::Result<()> {
     let cluster = &soak.cluster.0;
     let day = soak.clock.day();
     let name = format!("backup-{day}");
     let date = soak.clock.date(day)?;
     eprintln!("--- back up");
-    // The backup's own file `started` has Cassandra's time, which is not simulated.
+    // Use the simulated time, because the backup's `started` file holds Cassandra's real time.
     let started = clock::format(soak.clock.now(), "+%FT%TZ")?;
     soak.servers.back_up(&name)?;
     soak.holdfast(&["store", "record", "backup"])?;

@@ -102,7 +102,8 @@ struct Soak {
     mail: Mail,
     _bot: Bot,
     prometheus: Prometheus,
-    /// An admin, and a supervisor of the unit that has the scripted conversations.
+    /// A client with the admin role, and the supervisor role for the unit that has the scripted
+    /// conversations.
     supervisor: Staff,
     /// A supervisor of the preloaded history only.
     outsider: Staff,
@@ -236,7 +237,8 @@ fn output(command: &mut Command) -> anyhow::Result<String> {
     Ok(stdout.into_owned())
 }
 
-/// A POST whose retries share an idempotency key, which `name` makes unique.
+/// Sends a POST whose retries share one idempotency key. The key is derived from `name`, which must be
+/// unique.
 fn post_once(client: &Staff, path: &str, name: &str, body: &Value) -> anyhow::Result<Value> {
     let bearer = client.bearer();
     let key = format!("soak-{name:->27}");

@@ -10,7 +10,7 @@ use crate::drill::Staff;
 use crate::drill::channels::{items, text};
 use crate::drill::scene::side::bot;
 
-/// The web customers, who return again and again.
+/// The number of distinct web customers, each of whom returns many times.
 const REGULARS: u32 = 200;
 
 /// The name of a kind of conversation, and its script.
@@ -37,7 +37,7 @@ pub const MIX: [Kind; 15] = [
 ];
 /// The conversation for which `docs/runbook/store-costs.md` has a budget.
 pub const TEN_MESSAGES: Kind = ("web chat", |scripts| scripts.ten_messages());
-/// It runs once a day, because many bounces rightly raise an alert.
+/// This script runs only once a day, because many bounces would correctly trigger an alert.
 pub const BOUNCE: Kind = ("bounced email", |scripts| scripts.bounce());
 /// A customer with two merged contacts, who then asks to be erased.
 pub const TO_ERASE: Kind = ("merge", |scripts| {
@@ -245,7 +245,7 @@ impl Scripts<'_> {
         &self.desks.agents[chat.number as usize % self.desks.agents.len()]
     }
 
-    /// Writes to the service of tomorrow's shift.
+    /// A customer leaves a message with the service of tomorrow's shift, which is closed today.
     fn leave_message(&self) -> anyhow::Result<()> {
         let chat = self.web(clock::shift(self.soak.clock.day() + 1))?;
         STEP.retry("the notice that the service is closed", || {
@@ -278,7 +278,8 @@ impl Scripts<'_> {
         Ok(())
     }
 
-    /// A customer chats under two addresses, and a supervisor merges the contacts. Returns the survivor.
+    /// A customer chats under two addresses, and a supervisor merges the contacts. Returns the id of the
+    /// merged contact.
     fn merge(&self, canary: &str) -> anyhow::Result<String> {
         let supervisor = &self.soak.supervisor;
         let visit = || {

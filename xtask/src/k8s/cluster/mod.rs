@@ -1,5 +1,5 @@
-//! The host's single Kubernetes test cluster, which any checkout can use. Removing it deletes only what it
-//! created.
+//! The host's single Kubernetes test cluster, which any checkout can use. Teardown deletes only what was
+//! created for the cluster.
 
 mod machine;
 mod network;
@@ -50,7 +50,7 @@ const BASICS: &str = include_str!("../machine/basics.yaml");
 /// The `resolv.conf` with which programs outside the cluster resolve names as pods do.
 const RESOLV_CONF: &str = "nameserver 10.96.0.10\nsearch svc.cluster.local cluster.local\noptions ndots:5\n";
 
-/// Directories that are hard-coded in a node's programs. Each node mounts its own over them.
+/// Directories that are hard-coded in a node's programs. Each node mounts private directories over them.
 const MOUNT_POINTS: [&str; 7] = [
     "/var/lib/kubelet",
     "/var/lib/containerd",

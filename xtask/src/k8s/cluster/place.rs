@@ -1,8 +1,9 @@
-//! The fixed paths, names and addresses of the cluster. A host has at most one.
+//! The fixed paths, names and addresses of the cluster. A host runs at most one cluster.
 
 use std::path::{Path, PathBuf};
 
-/// The same for every checkout. It is short because Unix socket paths have a length limit.
+/// The cluster's state directory, which all checkouts share. The path is short because Unix socket paths have
+/// a length limit.
 const FOLDER: &str = "/var/lib/holdfast-k8s";
 
 /// The host's loopback port that is forwarded to the API server.
@@ -14,7 +15,6 @@ pub const OUTSIDE: &str = "10.89.0.2";
 /// The API server's Service address, which pods use.
 pub const KUBERNETES: &str = "10.96.0.1";
 
-/// The folder of the cluster.
 pub fn folder() -> &'static Path {
     Path::new(FOLDER)
 }

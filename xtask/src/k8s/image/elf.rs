@@ -44,7 +44,6 @@ impl Architecture {
 /// What an executable requires of the system that runs it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Elf {
-    /// Its architecture.
     pub architecture: Architecture,
     /// Whether it runs without shared libraries.
     pub is_static: bool,

@@ -1,5 +1,5 @@
-//! Builds container images without Docker, for the test cluster and for releases. They need neither root nor
-//! a shell.
+//! Builds container images without Docker, for the test cluster and for releases. The images need neither
+//! root nor a shell.
 
 pub mod archive;
 mod cassandra;

@@ -35,7 +35,7 @@ pub struct Args {
 }
 
 impl Args {
-    /// This release, and the build that simulates a later one.
+    /// The options for two images: this release, and the build that simulates a later release.
     pub fn both(debug: bool) -> [Self; 2] {
         [false, true].map(|next| Self { debug, next, ..Self::default() })
     }
@@ -138,8 +138,8 @@ fn config() -> Value {
         "Env": [
             "PATH=/usr/bin",
             "HOLDFAST_STORE__DIRECTORY=/var/lib/holdfast",
-            // Sets the host instead of each listener's address, because an edge rejects settings for
-            // listeners that it lacks.
+            // Set the host instead of each listener's address, because an edge rejects settings for listeners
+            // that it does not have.
             "HOLDFAST_LISTEN__HOST=::",
         ],
         "ExposedPorts": {"7080/tcp": {}, "7081/tcp": {}, "7082/tcp": {}, "7083/tcp": {}},

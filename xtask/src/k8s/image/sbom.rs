@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use anyhow::Context as _;
 use serde_json::{Value, json};
 
-/// Builds it from the output of `cargo metadata`, and the checksums in `Cargo.lock`.
+/// Builds the SBOM from the output of `cargo metadata` and the checksums in `Cargo.lock`.
 pub fn of(metadata: &Value, lock: &str) -> anyhow::Result<Value> {
     let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
     let packages: BTreeMap<String, Value> =

@@ -22,7 +22,7 @@ const GUIDE: &str = include_str!("../../../../docs/runbook/monitoring.md");
 const ADDRESS: &str = "127.0.0.1:9090";
 /// How long it may take until every pod has been scraped.
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(90);
-/// The rule evaluation interval. A shorter step could go unobserved.
+/// The rule evaluation interval. Prometheus could miss a test step that is shorter than this.
 pub const EVALUATION_INTERVAL: Duration = Duration::from_secs(5);
 /// Always fires, which proves that alerts work.
 const WATCHDOG: &str = "HoldfastWatchdog";
@@ -32,7 +32,8 @@ const ELECTIONS: (&str, f64) = ("HoldfastElectionsRepeat", 4.0);
 /// Any earlier step may cause this alert, because with so few failovers a single slow one exceeds the error
 /// budget.
 const SLOW_FAILOVERS: &str = "HoldfastTakeoversSlow";
-/// A hung store exceeds its error budget only if few sends came before, as when the step runs alone.
+/// A hung store triggers this alert only if there were few earlier sends, for example when that step runs
+/// alone. Otherwise, the failed sends stay within the error budget.
 const FAILED_SENDS: &str = "HoldfastSendsNotAcknowledged";
 /// The test cluster is never backed up.
 const NO_BACKUP: &str = "HoldfastBackupMissing";
@@ -144,8 +145,8 @@ impl Watch {
     }
 }
 
-/// Lists the expected alerts that did not fire, and those that neither the step nor the earlier elections and
-/// failovers explain.
+/// Lists the expected alerts that did not fire, and the alerts that fired although neither the step nor
+/// earlier elections and failovers explain them.
 fn wrong(fired: &BTreeSet<String>, step: Step, elections: f64, slow_failovers: f64) -> Vec<String> {
     let due: BTreeSet<_> = step.alerts().iter().map(|name| (*name).to_owned()).collect();
     let missing = due.difference(fired).map(|name| format!("no {name}"));

@@ -1,5 +1,5 @@
 //! The steps that freeze, disconnect, power off or drain a machine. They choose the machine with the most
-//! customers, but never Cassandra's, because it has only one server.
+//! customers, but never the machine that runs the only Cassandra server.
 
 use std::time::Duration;
 
@@ -40,9 +40,9 @@ impl Victim {
         each.max_by_key(rank).context("no machine has a node and no Cassandra")
     }
 
-    /// Moves customers to the victim's edge if it has too few, by gracefully deleting the other edges.
-    /// Clients stay with an edge once they have reconnected to it, so earlier steps may have emptied this
-    /// one.
+    /// If the victim's edge has too few customers, moves more to it by gracefully deleting the other edges.
+    /// Clients stay with an edge once they have reconnected to it, so earlier steps may have left this edge
+    /// without customers.
     fn attract_customers(&self, play: &mut Play) -> anyhow::Result<()> {
         let Some(edge) = self.edge.as_ref().filter(|edge| edge.customers() < CUSTOMERS) else {
             return Ok(());

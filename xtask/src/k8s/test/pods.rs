@@ -42,12 +42,12 @@ pub fn all(selector: &str) -> anyhow::Result<Vec<Pod>> {
     Ok(list["items"].as_array().context("no list of pods")?.iter().map(Pod::of).collect())
 }
 
-/// The pods of nodes.
+/// The pods that run Holdfast nodes.
 pub fn nodes() -> anyhow::Result<Vec<Pod>> {
     all(&format!("app.kubernetes.io/instance={NAME},app.kubernetes.io/component=node"))
 }
 
-/// The pods of edges.
+/// The pods that run Holdfast edges.
 pub fn edges() -> anyhow::Result<Vec<Pod>> {
     all(&format!("app.kubernetes.io/instance={NAME},app.kubernetes.io/component=edge"))
 }

@@ -51,7 +51,7 @@ pub(super) fn has(tool: &Tool) -> bool {
 pub(super) fn fetch(tool: &Tool) -> anyhow::Result<()> {
     let module = module(tool).with_context(|| format!("{} has to be built", tool.name))?;
     let folder = folder(module)?;
-    // Not `with_extension`, which would cut the version.
+    // Avoid `with_extension`, which would replace the last part of the version number.
     let partial = folder.with_file_name(format!("{}-partial-{}", module.name, std::process::id()));
     let packages: Vec<_> =
         module.packages.iter().map(|package| format!("{package}={}", module.version)).collect();

@@ -29,7 +29,7 @@ pub fn check() -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The version of `path` that a module requires.
+/// The version of the dependency `path` that a `go.mod` file requires.
 fn required(go_mod: &str, path: &str) -> Option<String> {
     let mut words = go_mod.lines().map(|line| line.trim().trim_start_matches("require "));
     words.find_map(|line| Some(line.strip_prefix(path)?.strip_prefix(' ')?.split(' ').next()?.to_owned()))

@@ -23,13 +23,14 @@ const KUBECONFORM: &str = "github.com/yannh/kubeconform/cmd/kubeconform@v0.8.0";
 /// The schema versions that are used.
 const KUBERNETES: [&str; 2] = ["v1.30.0-local-strict", "v1.37.0-local-strict"];
 
-/// A missing program that the download needs, unless the tools are cached.
+/// A program that is needed to download the tools but is not installed. `None` if the tools are already
+/// cached.
 pub fn missing() -> Option<&'static str> {
     let needed = ["python3", "go"].into_iter().find(|program| !step::installed(program));
     needed.filter(|_| !folder().is_dir())
 }
 
-/// The cache folder. Change its number when its content changes.
+/// The cache folder. Increment the number in its name whenever the set of tools or their versions change.
 fn folder() -> PathBuf {
     let cache = std::env::var_os("HOLDFAST_CACHE").map(PathBuf::from);
     cache.unwrap_or_else(step::target).join("chart-tools-2")

@@ -9,7 +9,7 @@ use holdfast_testkit::step;
 
 use super::folder;
 
-/// The most bytes of committed inputs per target, which keeps the repository small.
+/// The maximum total size in bytes of a target's committed inputs. It keeps the repository small.
 const COMMITTED_BYTES: usize = 16 * 1024;
 
 /// The path of a target's committed inputs.

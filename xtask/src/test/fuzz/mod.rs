@@ -101,14 +101,15 @@ fn build() -> anyhow::Result<PathBuf> {
         .lines()
         .find_map(|line| line.strip_prefix("host: "))
         .context("rustc did not report its host")?;
-    // With an explicit `--target`, build scripts are not instrumented. They would lack the fuzzer's runtime.
+    // An explicit `--target` keeps build scripts from being instrumented. Instrumented build scripts would
+    // need the fuzzer's runtime, which they do not link.
     let mut cargo = step::cargo(&["build", "--release", "--target", host, "--manifest-path"]);
     cargo.arg(engine.join("Cargo.toml")).arg("--target-dir").arg(folder()).env("RUSTFLAGS", COVERAGE_FLAGS);
     step::run("build the fuzzer", &mut cargo)?;
     Ok(folder().join(host).join("release/holdfast-fuzz"))
 }
 
-/// The names of the fuzz targets, which the engine lists when it is given none.
+/// The names of the fuzz targets. The engine prints them when no target is selected.
 fn readers(engine: &Path) -> anyhow::Result<Vec<String>> {
     // The engine panics with the list, and libFuzzer then writes a crash file into the working directory.
     let mut engine = Command::new(std::path::absolute(engine)?);
@@ -166,7 +167,8 @@ fn statistics(printed: &str) -> String {
 mod tests {
     use super::*;
 
-    /// CI compiles the readers only as a test of the workspace, where every crate is available.
+    /// CI compiles the fuzz targets only as a workspace test, where every crate is available, so it would not
+    /// notice a dependency that the engine's manifest lacks.
     #[test]
     fn the_engine_depends_on_every_crate_that_the_readers_use() {
         let folder = step::root().join("tests/fuzz");

@@ -29,8 +29,8 @@ use crate::providers::Simulator;
 use crate::report::Bound;
 use bot::Bot;
 
-/// The most conversations that are created to get one on each node. With eight nodes, the chance that this is
-/// not enough is 1 in 10^10.
+/// The maximum number of conversations to create while trying to get one on each node. With eight nodes, the
+/// probability that this is not enough is 1 in 10^10.
 const ATTEMPTS: usize = 200;
 
 /// A kind of conversation.
@@ -119,7 +119,8 @@ impl Side {
         Ok(())
     }
 
-    /// Holds the conversations while `fault` runs, and also returns how many of them were correct.
+    /// Keeps the conversations open while `fault` runs. Returns the result of `fault`, and for each kind of
+    /// conversation the number that passed verification.
     pub fn during<T>(
         &self,
         plan: &Plan,
@@ -210,7 +211,8 @@ impl Clients<'_> {
         result.inspect_err(|error| eprintln!("    {}: {}: {error:#}", kind.label(), chat.session)).is_ok()
     }
 
-    /// The fault bounds this wait.
+    /// Waits until the cluster has recovered. This needs no timeout, because `is_over` is set when the fault
+    /// injection returns.
     fn wait_for_recovery(&self) {
         while !self.is_over.load(Relaxed) {
             pause(Duration::from_millis(250));
