@@ -166,7 +166,7 @@ pub fn service<'a>(center: &'a Center, named: &str, is_async: bool) -> Option<(&
     meant(&center.services, ours)
 }
 
-/// Performs an operation, and responds with the events from the client's position on.
+/// Performs an operation, and responds with the events starting at the client's position.
 pub async fn perform(
     shared: &Arc<ApiState>,
     chat: &Chat,

@@ -167,8 +167,8 @@ pub const OFFER_TIMEOUT_MAX: u64 = 3_600_000;
 // The matchmaker.
 /// Milliseconds that an unanswered proposal counts against an agent's capacity.
 pub const PROPOSAL_MAX: u64 = 5_000;
-/// Milliseconds that a session waits for another agent before it is offered again to one who just declined
-/// it.
+/// Milliseconds before a session may be offered again to an agent who just declined it. Other agents may get
+/// the offer meanwhile.
 pub const AVOID_PAUSE: u64 = 2_000;
 /// Milliseconds for which an agent who rejected a proposal gets no other, unless their availability is
 /// announced again.
@@ -222,9 +222,10 @@ pub const CHECKPOINT_EVENTS: u64 = 128;
 /// Maximum bytes of a stored event. The largest events are a creation with full userdata and contact data,
 /// and a change of all userdata. A segment of such events fits in a partition of 100 MB.
 pub const EVENT_BYTES: usize = 95 * 1024;
-/// Tombstones that a takeover may have to scan in a shard's active list, or twice the live rows if that is
-/// more. Beyond that, the oldest journals are relisted so that the list's mark (where reads start) can
-/// advance. Scanning this many takes a few milliseconds; Cassandra warns at 1,000.
+/// Maximum tombstones in a shard's active list, which a takeover must scan. The effective limit is this
+/// number or twice the number of live rows, whichever is larger. Beyond that, the oldest journals are
+/// relisted so that the list's mark (where reads start) can advance. Scanning this many takes a few
+/// milliseconds; Cassandra warns at 1,000.
 pub const LIST_TOMBSTONES: usize = 700;
 /// The fewest tombstones that a new mark of the active list must skip to be worth writing.
 pub const LIST_MARK_EVERY: usize = 200;
@@ -243,8 +244,8 @@ pub const CLOCK_NEAR: u64 = 100;
 pub const CLOCK_BELIEVED: u64 = 5_000;
 /// Milliseconds for which token expiry ignores a forward step of the clock.
 pub const CLOCK_PATIENCE: u64 = 7 * 86_400_000;
-/// The maximum difference, in milliseconds, between a journal's clock and the wall clock at which a journal
-/// with a pending deadline may become dormant. Wake-ups fire by the wall clock.
+/// A journal with a pending deadline does not become dormant if its clock differs from the wall clock by more
+/// than this many milliseconds. Wake-ups fire by the wall clock.
 pub const CLOCK_ASLEEP: u64 = 10_000;
 /// Idle milliseconds after which a session becomes dormant, which unloads it from memory.
 pub const DORMANT_AFTER: u64 = 30_000;
@@ -257,8 +258,8 @@ pub const REWRITE_AFTER: u64 = 50;
 /// Maximum backoff of such a write, in milliseconds.
 pub const REWRITE_MAX: u64 = 2_000;
 /// The default number of concurrent fence checks. With eight, an acknowledgement waits on average a sixteenth
-/// of a check's latency for its own check to start, and one slow check delays no others. Ten senders on three
-/// busy servers saw 8.4 to 9.5 ms, compared with 11.0 to 13.5 ms with four.
+/// of a check's latency for its own check to start, and one slow check delays no others. With ten senders on
+/// three busy servers, latency was 8.4 to 9.5 ms with eight checks and 11.0 to 13.5 ms with four.
 pub const LOOKS_IN_FLIGHT: usize = 8;
 /// The highest configurable number of concurrent fence checks.
 pub const LOOKS_IN_FLIGHT_MAX: usize = 16;
@@ -372,7 +373,8 @@ pub const BOARD_EVERY: u64 = 500;
 pub const CENTER_EVERY: u64 = 500;
 /// Milliseconds after which a journal repeats its announcements to the matchmaker.
 pub const ANNOUNCE_AFTER: u64 = 5_000;
-/// Messages to other journals that a journal tracks for retries before it drops the old entries.
+/// The number of sent messages that a journal tracks for retries. Beyond that, it drops entries older than
+/// [`ANNOUNCE_AFTER`].
 pub const ASKED_MAX: usize = 512;
 /// Bytes per page when a whole partition is read.
 pub const STORE_PAGE_BYTES: usize = 4 << 20;

@@ -63,7 +63,8 @@ pub(super) fn keys(list: &str) -> Vec<String> {
     keys.map(|key| if key.starts_with(is_unspaced) { key } else { format!(" {key} ") }).collect()
 }
 
-/// Finds any phrase of a list in one pass, for the lists that every message is compared with.
+/// Builds a regex that finds any phrase of `list` in one pass. Use it for lists that are checked against
+/// every message.
 pub(super) fn any_of(list: &str) -> Regex {
     let escaped: Vec<_> = keys(list).iter().map(|key| regex::escape(key)).collect();
     Regex::new(&escaped.join("|")).expect("a valid pattern")

@@ -1,4 +1,5 @@
-//! Sends notes to the workers and the matchmaker of other nodes. Senders never wait, and repeat lost notes.
+//! Sends notes to the workers and the matchmaker of other nodes. Senders do not wait for delivery; they
+//! resend notes that are lost.
 
 use std::collections::btree_map::{BTreeMap, Entry};
 use std::sync::Arc;
@@ -25,7 +26,7 @@ enum Subject {
     Agent(AgentId),
 }
 
-/// The completion of the latest note in flight, by destination and subject.
+/// For each destination and subject, a receiver that resolves when the latest call to send a note has ended.
 type InFlight = BTreeMap<(Arc<str>, Subject), oneshot::Receiver<()>>;
 
 /// The workers of other nodes.

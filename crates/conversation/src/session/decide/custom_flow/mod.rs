@@ -37,7 +37,8 @@ pub(super) enum Move {
     FollowUp,
     /// An agent has joined, so remove the bot.
     Relieve,
-    /// The customer does not get or answer the flow's messages, so an agent takes over from this step.
+    /// An agent takes over from this step, because the flow's messages do not reach the customer or go
+    /// unanswered.
     HandOver(usize),
     /// End the step with this result.
     Done(&'static str),
@@ -277,7 +278,8 @@ impl<'a> DecisionBuilder<'a> {
         self.enter_from(position, next);
     }
 
-    /// Sends the service's greeting before the first step, unless the closed text follows at once.
+    /// Sends the service's greeting before the first step. Skips it if that step is a queue and the service
+    /// is closed, because the customer is about to be told so.
     fn greet(&mut self, FlowPosition { name, flow, .. }: FlowPosition<'_>) {
         let queues_at_once = flow.steps.first().is_some_and(|step| matches!(step.verb, StepAction::Queue(_)));
         let is_closed = queues_at_once && !self.state.world(self.rules).open;
