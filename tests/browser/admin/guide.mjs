@@ -156,6 +156,8 @@ async function changeAndRollBack(ann) {
   await ann.page.getByRole("heading", { level: 1, name: "Version 6" }).waitFor();
 }
 
+test.skip(!process.env.FULL_SWEEPS, "a long walkthrough; needs FULL_SWEEPS=1");
+
 test("the getting-started guide", async ({ folder, startNode, person }) => {
   const file = (name) => path.join(folder, name);
   await writeFile(file("password"), PASSWORD);

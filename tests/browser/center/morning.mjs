@@ -120,6 +120,8 @@ async function serveChats(cluster, agents) {
   }
 }
 
+test.skip(!process.env.FULL_SWEEPS, "a long walkthrough; needs FULL_SWEEPS=1");
+
 test("a morning with three agents, twenty messages and ten live chats", async ({ folder, startCluster, person }) => {
   const hasServers = ["/usr/sbin/postfix", "/usr/lib/dovecot/imap"].every(existsSync);
   test.skip(!hasServers || !FAKETIME || process.getuid() !== 0, "needs Postfix, Dovecot, libfaketime and root");

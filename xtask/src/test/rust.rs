@@ -61,7 +61,11 @@ fn uses_nextest(filter: &[&str]) -> bool {
 
 fn runner(filter: &[&str]) -> Command {
     if uses_nextest(filter) {
-        step::cargo(&["nextest", "run", "--workspace", "--no-tests=pass"])
+        let mut command = step::cargo(&["nextest", "run", "--workspace", "--no-tests=pass"]);
+        if !filter.is_empty() || std::env::var_os("FULL_SWEEPS").is_some() {
+            command.arg("--ignore-default-filter");
+        }
+        command
     } else {
         cargo_test(&[])
     }
