@@ -33,8 +33,14 @@ impl Caller {
         edit.set.extend(until.map(|until| (KEY.to_owned(), Moment(until).to_string().into())));
         edit.unset.extend(until.is_none().then(|| KEY.to_owned()));
         for _ in 0..ATTEMPTS {
+            self.router.look_for_center().await;
+            let center = self.router.center();
+            // The editor may reformat the text, so even an edit that changes nothing could store a version.
+            if center.agents.get(agent).is_some_and(|known| known.returns_at() == until) {
+                return Ok(());
+            }
             let submission = Submission {
-                base: self.router.center().version,
+                base: center.version,
                 proposal: Proposal::Edits(vec![edit.clone()]),
                 source: VersionSource::Console,
                 note: "Absence".to_owned(),
