@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use figment::value::{Dict, Value};
 use holdfast_base::text::normalize::{distance, fold};
 
-use super::finding::{Finding, Origin, is_table};
+use super::finding::{Finding, Origin, may_be_empty};
 use super::keys::{KEYS, Key};
 use super::layers::SECRETS;
 
@@ -160,7 +160,7 @@ pub(super) fn coerce_all(path: &str, values: Dict) -> Dict {
             Value::String(_, text) => coerce(&path, &text),
             other => other,
         };
-        let is_absent = value.as_dict().is_some_and(Dict::is_empty) && is_table(&path);
+        let is_absent = value.as_dict().is_some_and(Dict::is_empty) && may_be_empty(&path);
         (!is_absent).then_some((name, value))
     };
     values.into_iter().filter_map(convert).collect()

@@ -109,7 +109,13 @@ impl Lines {
     }
 }
 
-/// Whether `path` names a table of settings. Callers treat such a table as absent if it is empty.
+/// Whether an empty table at `path` counts as absent. For encryption it is an error, because ignoring it
+/// would create an unencrypted store.
+pub(super) fn may_be_empty(path: &str) -> bool {
+    is_table(path) && !path.starts_with("encryption")
+}
+
+/// Whether `path` names a table of settings.
 pub(super) fn is_table(path: &str) -> bool {
     KEYS.iter().any(|key| key.path.strip_prefix(path).is_some_and(|rest| rest.starts_with('.')))
 }
@@ -121,7 +127,7 @@ fn walk(line_ends: &[usize], prefix: &str, table: &DeTable<'_>, lines: &mut BTre
         if let DeValue::Table(inner) = value.get_ref() {
             let count = lines.len();
             walk(line_ends, &path, inner, lines);
-            if lines.len() == count && is_table(&path) {
+            if lines.len() == count && may_be_empty(&path) {
                 continue;
             }
         }

@@ -15,7 +15,7 @@ use secrecy::SecretString;
 use serde::de::DeserializeOwned;
 
 use super::environment::{bare, coerce, coerce_all};
-use super::finding::{Finding, Findings, Lines, Origin, is_table};
+use super::finding::{Finding, Findings, Lines, Origin, is_table, may_be_empty};
 use super::keys::{KEYS, Key};
 use super::{Listen, Networks, Role, Settings, encryption, role, validate};
 
@@ -260,7 +260,8 @@ impl Reading {
                 ("files.key", _) => {
                     format!("secrets do not belong in this file: set files.key_file or {KEY_VARIABLE}")
                 }
-                (key, _) if is_table(key) => format!("must be a table, such as [{key}]"),
+                (key, _) if may_be_empty(key) => format!("must be a table, such as [{key}]"),
+                (key, _) if is_table(key) => "must be a table that names the encryption key".to_owned(),
                 (key, _) if Lookalike::within(key).is_some() => {
                     let wrong = Lookalike::within(key).map(|wrong| wrong.to_string());
                     format!("unknown key; {}", wrong.unwrap_or_default())

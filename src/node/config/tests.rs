@@ -95,7 +95,8 @@ fn an_empty_table_counts_as_absent() {
         let settings = load_given(&Given { text, environment: &[], flags: &[] }).expect(text);
         toml::to_string(&settings).unwrap()
     };
-    for key in &KEYS {
+    assert!(wrong("[encryption]\n")[0].contains("must be a table that names the encryption key"));
+    for key in KEYS.iter().filter(|key| !key.path.starts_with("encryption")) {
         let (table, _) = key.path.rsplit_once('.').unwrap();
         assert_eq!(load(format!("[{table}]\n# {} = 1\n", key.path).leak()), load(""), "{table}");
     }
