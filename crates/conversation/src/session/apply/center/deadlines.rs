@@ -10,7 +10,8 @@ impl Session {
     /// Runs after the fold. `had_reply` tells whether a person's message stood before the event.
     pub(in crate::session::apply) fn apply_deadlines(&mut self, event: &Event, had_reply: bool) {
         let has_reply = self.waits.replied_at().is_some();
-        if self.is_persons_reply(event) {
+        // Until a customer has joined, only a party's message counts.
+        if self.is_persons_reply(event) && (self.waits.is_tracked || matches!(event.by, Actor::Party(_))) {
             self.deadlines.end_wait();
             self.deadlines.replied = true;
             self.waits.counts_from.get_or_insert(self.born_at);
