@@ -65,9 +65,9 @@ pub async fn perform<const STAFF: bool, B: ActBody>(
     let id = key.id(&shared, id.as_deref())?;
     // The error for an unknown target suggests names, which a customer must not see.
     let act = if STAFF { resolve_target(&shared.center(), &author.who, act?)? } else { act? };
-    let late = author.staff.zip(Correction::late(&act));
-    match (ops::write(&shared, author.who, author.session, (id.clone(), after), act).await, late) {
-        (Err(problem), Some((caller, late))) if problem.code == Code::SessionStopped => {
+    let late = author.staff.zip(Correction::late(&act)).map(|(caller, late)| (caller, late, id.clone()));
+    match (ops::write(&shared, author.who, author.session, (id, after), act).await, late) {
+        (Err(problem), Some((caller, late, id))) if problem.code == Code::SessionStopped => {
             let receipt = Box::pin(caller.amend(author.session, id.clone(), late)).await?;
             Ok(Json(Written::new(&id, None, &receipt)).into_response())
         }
