@@ -89,7 +89,9 @@ export function useLinked(model: ConversationModel, through: string): ReadonlySi
 }
 
 function subjectOf(model: ConversationModel): string {
-  const values = model.events.peek().map((event) => (event.type === "data" ? event.set : event.type === "created" ? event.data : undefined));
+  const values = model.events
+    .peek()
+    .map((event) => (event.type === "data" ? event.set : event.type === "created" ? event.data : undefined));
   return values.flatMap((data) => data?.[SUBJECT] || []).at(0) ?? "";
 }
 

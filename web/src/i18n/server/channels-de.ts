@@ -154,7 +154,8 @@ export default {
     "Die meisten neuen E-Mails bestehen die DMARC-Prüfung nicht und gelten als gefälscht.",
   "If email passes a filter before your mail server, set `behind_filter`.":
     "Ist Ihrem Mailserver ein Filter vorgeschaltet, schalten Sie `behind_filter` ein.",
-  "The SMTP server accepted a test email to the mailbox itself.": "Der SMTP-Server hat eine Test-E-Mail an das Postfach angenommen.",
+  "The SMTP server accepted a test email to the mailbox itself.":
+    "Der SMTP-Server hat eine Test-E-Mail an das Postfach angenommen.",
   "This node has not opened the bind yet.": "Dieser Knoten ist noch nicht mit der SMS-Zentrale verbunden.",
   "This node is bound to the SMS center as a transceiver.": "Dieser Knoten ist mit der SMS-Zentrale verbunden.",
   "The bot responded to a test message.": "Der Bot hat auf eine Testnachricht geantwortet.",
