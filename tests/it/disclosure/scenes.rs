@@ -86,13 +86,11 @@ impl Run {
         let mut setups = setups(line).into_iter();
         loop {
             let current = self.current.filter(|index| !self.model.conversations[*index].is_erased);
-            if line.tags().eq(["new"]) || current.is_some() && self.applies(line, current) {
-                for actor in
-                    ACTORS.into_iter().take(if line.request.first == "staff" { ACTORS.len() } else { 1 })
-                {
-                    if self.attempt(line, actor).await || line.has("may_fail") {
-                        return;
-                    }
+            let applies = line.tags().eq(["new"]) || current.is_some() && self.applies(line, current);
+            let actors = if line.request.first == "staff" { ACTORS.len() } else { 1 };
+            for actor in ACTORS.into_iter().take(if applies { actors } else { 0 }) {
+                if self.attempt(line, actor).await || line.has("may_fail") {
+                    return;
                 }
             }
             let Some(setup) = setups.next() else {

@@ -189,9 +189,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
         }
         Act::Accept { reservation } => !masked && accepts(*reservation, kind),
         Act::Decline { reservation } => !masked && declines(*reservation, kind),
-        Act::RemoveFile { file } => {
-            !masked && matches!(kind, Kind::FileGone { file: stored, .. } if file == stored)
-        }
+        Act::RemoveFile { file } => !masked && matches!(kind, Kind::FileGone { file: it, .. } if file == it),
         Act::Remove { party } => {
             !masked && matches!(kind, Kind::Left { party: stored, .. } if party == stored)
         }

@@ -89,7 +89,7 @@ fn of_owners() -> Vec<Trace> {
             a_generation_grants_early: GrantFirst, F8b;
             a_generation_reads_early: ReadFirst, F8b;
         }
-        looking {
+        fence_checks {
             without_a_look: NoLook;
             the_look_begins_early: EarlyLook;
             the_journal_is_read_early: EarlyRead;
@@ -106,7 +106,7 @@ fn of_owners() -> Vec<Trace> {
 /// Traces about the journal's content.
 fn of_journals() -> Vec<Trace> {
     traces! {
-        taking {
+        adoption {
             no_cut: NoCut;
             a_lazy_cut: LazyCut, F3;
             adopted_rows_are_not_repeated: JournalNotAwaited, F4;

@@ -326,7 +326,8 @@ impl Session {
             EventKind::Queued { .. } => self.pass_to_agent(event),
             // Customers see only the steps that ask them something.
             EventKind::Step { state: StepState::Done(result), .. } if event.audience == Audience::All => {
-                if state.exchange.end_question(result) {
+                let is_answered = state.exchange.end_question(result);
+                if is_answered {
                     self.waits.drop_request(state.exchange.written);
                 }
             }

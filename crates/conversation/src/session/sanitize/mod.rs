@@ -99,21 +99,14 @@ impl Act {
                 disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::Line(code)));
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
             }
-            Self::Note { text } | Self::Correct(Correction::LateNote { text }) => {
-                visit(TextField::Note, Text::Lines(text));
-            }
-            Self::Mention { text, agents: _ } => visit(TextField::Note, Text::Lines(text)),
+            Self::Note { text }
+            | Self::Mention { text, agents: _ }
+            | Self::Correct(Correction::LateNote { text }) => visit(TextField::Note, Text::Lines(text)),
             Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
             Self::Answer { keep, seq: _, result: _ } => visit(TextField::Userdata, Text::Userdata(keep)),
-            Self::Turn { acts, party: _, seq: _, done: _ } => acts.iter_mut().for_each(|act| match act {
-                BotAct::Say(text) => visit(TextField::Other, Text::Lines(text)),
-                BotAct::Show(text, rich) => {
-                    visit(TextField::Other, Text::Lines(text));
-                    visit(TextField::Other, Text::Rich(rich));
-                }
-                BotAct::Set(set) => visit(TextField::Userdata, Text::Userdata(set)),
-                BotAct::Tags(_) => {}
-            }),
+            Self::Turn { acts, party: _, seq: _, done: _ } => {
+                acts.iter_mut().for_each(|act| bot_texts_mut(act, &mut visit))
+            }
             Self::Consult(Consult { note, target: _, mode: _, checked: _ })
             | Self::Park(Park { note, workbin: _, due: _, on_due: _ }) => {
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
@@ -146,6 +139,18 @@ impl Act {
             | Self::Correct(Correction::LateTags(_) | Correction::Link(_) | Correction::Merge(_))
             | Self::RemoveFile { file: _ } => {}
         }
+    }
+}
+
+fn bot_texts_mut(act: &mut BotAct, visit: &mut impl FnMut(TextField, Text<'_>)) {
+    match act {
+        BotAct::Say(text) => visit(TextField::Other, Text::Lines(text)),
+        BotAct::Show(text, rich) => {
+            visit(TextField::Other, Text::Lines(text));
+            visit(TextField::Other, Text::Rich(rich));
+        }
+        BotAct::Set(set) => visit(TextField::Userdata, Text::Userdata(set)),
+        BotAct::Tags(_) => {}
     }
 }
 

@@ -311,7 +311,15 @@ fn session_with_optional_fields() -> Session {
     let id = PartyId(6);
     let role = Role::Agent;
     let audience = Audience::Only(PartyId(4));
-    session.past.push_back(Past { id, role, agent: Some(agent.clone()), audience, until: Some(Seq(21)) });
+    session.past.push_back(Past {
+        id,
+        role,
+        agent: Some(agent.clone()),
+        audience,
+        until: Some(Seq(21)),
+        late_read: Seq(0),
+        late_receipts: 0,
+    });
     let reservation = ReservationId(22);
     let errand = ReservationCommand::Engage;
     session.line.outbox.push(Entry {

@@ -1,8 +1,10 @@
 //! Maps each kind of event to its JSON.
 
-use holdfast_base::types::{AgentId, Via};
+use holdfast_base::types::{AgentId, PartyId, Via};
 use holdfast_conversation::session::content::Rich;
-use holdfast_conversation::session::event::{EventKind, SessionInit, StepState, Target};
+use holdfast_conversation::session::event::{
+    AfterLeave, EventKind, LeaveReason, SessionInit, StepState, Target,
+};
 
 use super::center::{ReasonsJson, RequirementsJson};
 use super::messaging::MessageMetaJson;
@@ -15,9 +17,7 @@ impl<'a> EventKindJson<'a> {
         match kind {
             EventKind::Created(init) => Self::created(init, staff),
             EventKind::Joined(party) => Self::Joined { party: PartyJson::new(party, staff) },
-            EventKind::Left { party, reason, then } => {
-                Self::Left { party: party.0, reason: (*reason).into(), then: (*then).into() }
-            }
+            EventKind::Left { party, reason, then } => Self::left(*party, *reason, *then),
             EventKind::Away { party, .. } => Self::Away { party: party.0 },
             EventKind::Back(party) => Self::Back { party: party.0 },
             EventKind::Message { text, rich, meta } => {
@@ -84,6 +84,10 @@ impl<'a> EventKindJson<'a> {
             EventKind::Settled { .. } => Self::Settled,
             EventKind::Unknown(_) => Self::Later,
         }
+    }
+
+    fn left(party: PartyId, reason: LeaveReason, then: AfterLeave) -> Self {
+        Self::Left { party: party.0, reason: reason.into(), then: then.into() }
     }
 
     fn transferred(target: &'a Target) -> Self {
