@@ -120,7 +120,7 @@ const STEPS = {
     await sue.act("Tag", "Tom Becker", "Hannah Weber");
     await sue.press("Add tag", sue.dialog());
     await sue.results("Tom Becker: Tagged Refund", "Hannah Weber: Tagged Refund");
-    await sue.assign("Tom Becker", "Ann", "4");
+    await sue.assign("Tom Becker", "Ann");
     await sue.results(/Kept for \W?Ann/);
     await sue.assign("Yuki Sato", "Support");
     await sue.results(/Transferred to \W?Support/);
