@@ -15,6 +15,7 @@ import hashlib
 import json
 import os
 import random
+import re
 import subprocess
 import sys
 import tempfile
@@ -83,7 +84,7 @@ def run(command, directory, expected, settings=None, observe=lambda: None):
         peak = max(peak, memory_mib(process.pid, "VmHWM"))
         heap = max(heap, memory_mib(process.pid, "RssAnon"))
         observe()
-        time.sleep(0.01)
+        time.sleep(0.05)
     _, status, usage = ended
     if status != 0 or expected not in output.read_text():
         sys.exit(f"{command} did not print {expected!r}:\n{output.read_text()}")
@@ -107,7 +108,11 @@ def measure(binary, count):
                 heaps.append(memory_mib(pid, "RssAnon"))
 
             command = [binary, "records", "import", "archive"]
-            importer = run(command, directory, f"{count} added", settings, observe)
+            importer = run(command, directory, "The import is complete", settings, observe)
+            # A batch that is retried after a timeout counts as updated or unchanged.
+            counts = re.findall(r"(\d+) (?:added|updated|unchanged)", (directory / "output").read_text())
+            if sum(map(int, counts)) != count:
+                sys.exit(f"expected {count} conversations, but the import counted {counts}")
             server = Usage(cpu_s(pid) - startup_s, importer.wall_s, memory_mib(pid, "VmHWM"), max(heaps))
     return {"converter": converter, "import command": importer, "node": server}
 
