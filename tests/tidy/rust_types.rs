@@ -28,6 +28,8 @@ const GROWN: &[(&str, &str)] = &[
     ("conversation Verdict", "the close stores the start of the wait"),
     ("shard-api Staffing", "only a conversation's owner builds it; its `Default` still works"),
     ("holdfast Convert", "the command line, which callers parse, has new subcommands"),
+    ("tools Report", "the drill's report is in a private module"),
+    ("tools Subject", "it is part of that report"),
     ("store Restore", "only the metrics registry builds it"),
 ];
 

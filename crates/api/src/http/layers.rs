@@ -31,6 +31,7 @@ pub enum Surface {
 }
 
 impl Surface {
+    /// The `listener` label of metrics and logs.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

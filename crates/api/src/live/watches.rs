@@ -73,6 +73,7 @@ impl Subscriptions {
         self.0.contains_key(&session)
     }
 
+    /// The watch of a conversation, if the client has one.
     pub fn get(&mut self, session: SessionId) -> Option<&mut Watch> {
         self.0.get_mut(&session)
     }

@@ -186,6 +186,7 @@ impl AgentDay {
         self.all.last_at
     }
 
+    /// The agent whose day this is.
     #[must_use]
     pub const fn agent(&self) -> &AgentId {
         &self.all.agent

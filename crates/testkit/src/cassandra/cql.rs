@@ -32,6 +32,7 @@ pub struct ConnectOptions<'a> {
     pub certificate: Option<&'a Path>,
 }
 
+/// One CQL connection to a server.
 pub struct Client {
     stream: Stream,
 }

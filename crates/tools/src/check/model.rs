@@ -160,6 +160,7 @@ impl Run {
         self.actors.get(&actor).map_or("somebody", |(name, _)| name)
     }
 
+    /// The side of the conversation that an actor is on, if the actor is known.
     pub fn side(&self, actor: u32) -> Option<Side> {
         self.actors.get(&actor).map(|&(_, side)| side)
     }

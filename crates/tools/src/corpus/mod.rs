@@ -38,6 +38,7 @@ pub struct Turn {
     pub text: String,
 }
 
+/// A recorded conversation that the load generator replays.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Conversation {
     /// Its name in the corpus.

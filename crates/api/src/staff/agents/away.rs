@@ -24,7 +24,7 @@ struct Absence {
 
 /// Set or end the caller's absence
 ///
-/// Until the agent returns, the team sees at once what waits for them in the inbox. It is stored as `away_until`
+/// Until the agent returns, the team sees their waiting work at once. It is stored as `away_until`
 /// in a new version of the configuration, and requires storage level 6. A retry is safe.
 #[utoipa::path(put, path = "/v1/agents/me/away", tag = "agents", request_body = Absence,
     responses((status = 204), (status = 409, description = "level_too_low, config_read_only")))]

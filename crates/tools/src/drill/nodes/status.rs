@@ -48,6 +48,7 @@ pub struct Node {
     pub doors: Vec<String>,
 }
 
+/// A shard, as the cluster's status reports it.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Shard {
     /// Its number.

@@ -59,7 +59,7 @@ pub struct Agent {
     #[key(Flag)]
     pub temporary_password: bool,
     /// The day or time of the agent's return, such as `"2027-03-01"` (UTC) or `"2027-03-01T09:00:00+01:00"`.
-    /// Until then, the team sees at once what waits for them in the inbox.
+    /// Until then, the team sees their waiting work at once.
     #[key(TITLE.check(check_day_or_time), group = Basics)]
     pub away_until: Option<String>,
     /// Signs the agent out and rejects further sign-ins. The team sees at once what waits for them in the inbox.
