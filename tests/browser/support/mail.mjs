@@ -14,6 +14,7 @@ export async function mailServer() {
     authOptional: true,
     disableReverseLookup: true,
     disabledCommands: ["STARTTLS"],
+    onAuth: ({ username }, _, done) => done(null, { user: username }),
     onData: async (stream, _, done) => {
       emails.push(await simpleParser(stream));
       done();
