@@ -85,6 +85,8 @@ test("Cc, forward, compose and the link to an ended chat", async ({ startNode, p
   await page.locator("#write").fill("On its way.");
   await ann.button("Send and complete").click();
   await ann.phase("done");
+  // The chat ends when the time to undo has passed.
+  await ann.button("Add a note").waitFor();
   await expect.poll(() => emails.length).toBe(1);
   const wendy = await person();
   await wendy.goto(node.public + /chat.shop.test(\S+)/.exec(emails[0].text)[1]);
