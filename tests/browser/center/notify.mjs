@@ -158,10 +158,11 @@ async function story(person) {
       ...(body && { method: "POST", body: JSON.stringify(body) }),
     }).then((response) => response.text());
   const hasEvent = async (type) => (await staff("events?from=0")).includes(`"${type}"`);
-  // The closed widget stays connected on the site's next page, but the customer has not seen what it receives.
+  // The closed widget stays connected, but the customer has not seen what it receives.
+  const isBackground = (socket) => socket.url().includes("background=true");
+  const attached = page.waitForEvent("websocket", isBackground).then((socket) => socket.waitForEvent("framereceived"));
   await page.evaluate(() => window.Holdfast.close());
-  await page.reload();
-  await page.frameLocator("iframe").locator("#log .message.mine").waitFor({ state: "attached" });
+  await attached;
   await staff("messages", { text: "It arrives today." });
   await page.getByRole("button", { name: /Ask us \(\d\)/ }).waitFor();
 
