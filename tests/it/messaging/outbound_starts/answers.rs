@@ -65,4 +65,6 @@ async fn an_answer_wakes_the_open_conversation_of_the_source() {
     act(&shop.ann, &source, "conclude", json!({"dismiss": true})).await;
     let next = shop.receive("cleo@example.org", "Subject: Lid", "Any news").await;
     wakes(&next, "It has shipped").await;
+    act(&shop.ann, &copy, "conclude", json!({"undoable": true})).await;
+    assert_eq!(shop.event(&copy, "completing").await["outcome"], "dismissed");
 }

@@ -103,7 +103,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
         <StaffTimeline
           model={model}
           describe={phase === "reading" ? describeWithNames : describeOnDesk}
-          canWrite={canWrite}
+          canWrite={canWrite || !!one.facts.value.completing}
           onQuote={canWrite && channel?.capabilities?.quotes ? quote : undefined}
           Below={one.hasModel ? Translation : undefined}
           unread={one.fresh.value}

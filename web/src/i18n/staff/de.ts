@@ -35,7 +35,7 @@ const de: StaffTexts = {
   "event.parkedToClose": "Zurückgestellt; wird am {due} geschlossen",
   "event.unparked": "Wieder aufgenommen",
   "event.unparked.message": "Nicht mehr zurückgestellt: Der Kunde hat geschrieben",
-  "event.unparked.due": "Nicht mehr zurückgestellt: fällig oder Antwort nicht zugestellt",
+  "event.unparked.due": "Nicht mehr zurückgestellt: fällig, Antwort nicht zugestellt oder zugehörige E-Mail eingegangen",
   "event.tags": "Tags: {changes}",
   "event.contactTags": "Tags des Kontakts: {changes}",
   "event.completing": "{name} hat dieses Gespräch abgeschlossen",

@@ -33,7 +33,7 @@ const en = {
   "event.parkedToClose": "Snoozed; closes on {due}",
   "event.unparked": "Resumed",
   "event.unparked.message": "Open again: the customer wrote",
-  "event.unparked.due": "Open again: it is due, or a reply failed",
+  "event.unparked.due": "Open again: it is due, a reply failed, or a related email arrived",
   "event.tags": "Tags: {changes}",
   "event.contactTags": "Contact tags: {changes}",
   "event.completing": "{name} completed this conversation",

@@ -34,6 +34,9 @@ impl DecisionBuilder<'_> {
             self.unpark(&caller.by_name(), UnparkWhy::Pull);
             self.settle();
         }
+        // The recipient of a forward is no customer, so their answer needs no follow-up.
+        let is_dismissed = outcome == CompleteAs::Done && self.state.is_forward();
+        let outcome = if is_dismissed { CompleteAs::Dismissed } else { outcome };
         let closes_at = self.now.plus(UNDO_WITHIN.max(self.state.email_delay().unwrap_or(0)));
         self.push(
             caller.by_name(),
