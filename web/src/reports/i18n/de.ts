@@ -191,6 +191,8 @@ const de: ReportTexts = {
 
   uncounted:
     "Eingegangen, Gelöst und Erste Antwort enthalten keine Gespräche aus der Zeit vor Speicherstufe 6. Um die nicht gelöschten zu ergänzen, hebt die Administration die Stufe an und führt „holdfast statistics rebuild“ aus.",
+  "tiles.only.agent": "In diesen Summen fehlt, was bei keinem Agenten lag, etwa ein ohne Zuweisung verfehltes Antwortziel.",
+  "tiles.only.queue": "In diesen Summen fehlt, was außerhalb einer Warteschlange geschah. Die Übersicht enthält es.",
   "chart.received": "Eingegangen und gelöst",
   "table.chats": "Live-Chats",
   "table.traffic": "Nachrichten und Warteschlangen",

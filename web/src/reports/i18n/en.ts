@@ -189,6 +189,8 @@ const en = {
 
   uncounted:
     "Received, Resolved and First reply omit conversations from before storage level 6. To add those that were not erased, an administrator raises the level and runs “holdfast statistics rebuild”.",
+  "tiles.only.agent": "These totals omit what no agent had, such as a target that was missed while unassigned.",
+  "tiles.only.queue": "These totals omit what happened outside a queue. The overview includes it.",
   "chart.received": "Received and resolved",
   "table.chats": "Live chats",
   "table.traffic": "Messages and queues",

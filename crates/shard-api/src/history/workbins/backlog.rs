@@ -58,7 +58,8 @@ impl ListReader {
 /// A follow-up stays listed while its thread continues, so a thread keeps its first place and its oldest
 /// wait.
 fn add(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, place: WaitPlace) {
-    let Some(since) = head.listed_wait() else { return };
+    // The other party of a forward is not a customer.
+    let Some(since) = head.listed_wait().filter(|_| head.forwarded_from().is_none()) else { return };
     let assignee = head.inbox.as_ref().and_then(|inbox| inbox.assignee.as_ref());
     let agent = assignee.or_else(|| head.parking.as_ref()?.agent()).filter(|_| place != WaitPlace::FollowUp);
     let customer = WaitingCustomer {
@@ -72,4 +73,29 @@ fn add(threads: &mut BTreeMap<SessionId, WaitingCustomer>, head: Head, place: Wa
     };
     let known = threads.entry(head.thread.unwrap_or(head.id)).or_insert(customer);
     known.since = known.since.min(since);
+}
+
+#[cfg(test)]
+mod tests {
+    use holdfast_base::types::Time;
+    use holdfast_conversation::session::Session;
+    use holdfast_conversation::session::email::EmailLinks;
+
+    use super::*;
+
+    #[test]
+    fn a_thread_counts_once_and_a_forward_not_at_all() {
+        let first = SessionId([1; 16]);
+        let head = |number: u8, since: u64| Head {
+            waiting_since: Some(Time(since)),
+            ..Session::new(SessionId([number; 16])).head()
+        };
+        let links = EmailLinks { forwarded_from: Some(first), ..EmailLinks::default() };
+        let mut threads = BTreeMap::new();
+        add(&mut threads, Head { thread: Some(first), ..head(2, 20) }, WaitPlace::Inbox);
+        add(&mut threads, Head { email: Some(Box::new(links)), ..head(3, 5) }, WaitPlace::Inbox);
+        add(&mut threads, head(1, 10), WaitPlace::FollowUp);
+        let found: Vec<_> = threads.values().map(|customer| (customer.place, customer.since)).collect();
+        assert_eq!(found, [(WaitPlace::Inbox, Time(10))]);
+    }
 }

@@ -30,7 +30,9 @@ impl<'a> Tracker<'a> {
         if let Some(at) = closed {
             self.ledger.at(at, last).add(Measure::Classified, 1);
         }
-        if self.session.data().contains_key(SPAM) {
+        // The other party of a forward is not a customer.
+        let is_forward = self.init.channel.as_ref().is_some_and(|origin| origin.forwarded_from.is_some());
+        if is_forward || self.session.data().contains_key(SPAM) {
             return;
         }
         if let Some(at) = history.own_request() {

@@ -1,7 +1,7 @@
 //! Received and resolved conversations, and first replies.
 
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::Reopened;
+use holdfast_conversation::session::event::{EventKind, Reopened};
 use holdfast_reports::Dimension::{Agent, Queue};
 use holdfast_reports::{Basis, Measure};
 
@@ -64,6 +64,16 @@ fn spam_does_not_count_and_an_open_question_is_not_resolved() {
         .expect("received=0 resolved=0 first_replies=0 classified=2");
     play(INBOX, "0 phone texts Where?; 5 eve says Today.; 7 phone texts When exactly?; 9 eve concludes")
         .expect("received=1 resolved=0 first_replies=1");
+}
+
+#[test]
+fn a_forward_does_not_count() {
+    let center = at_level(6, INBOX);
+    let mut chat = Chat::new(&center, START);
+    chat.run("0 phone texts Which parcel?; 5 eve says Number 4711.; 9 eve concludes");
+    let EventKind::Created(init) = &mut chat.events[0].what else { panic!("not the first event") };
+    init.channel.as_mut().unwrap().forwarded_from = Some(ID);
+    chat.figures().expect("received=0 resolved=0 first_replies=0 classified=2");
 }
 
 #[test]
