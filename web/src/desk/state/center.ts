@@ -73,7 +73,7 @@ export function centerChanges(facts: CenterFacts, event: EventOf<CenterEvent>, m
       return { parked: null };
     case "inbox_changed":
       if (event.why === "routed") return { inbox: null };
-      return { inbox: event, ...(event.state === "open" && { parked: null }) };
+      return { inbox: event, ...(event.state === "open" && { parked: null }), ...(!event.waiting_since && { overdue: null }) };
     case "seen":
       return event.agent === me && event.through >= facts.mention ? { mention: 0 } : {};
     case "completing":

@@ -323,6 +323,8 @@ impl Session {
             }
             EventKind::MessageDeleted(deleted) => self.track_deletion(deleted),
             EventKind::Transferred(_) => state.exchange.has_agent_reply = false,
+            // The customer does not learn of a takeover, and may still confirm the bot's answer.
+            EventKind::Queued { .. } if self.with_bot().is_some() && event.audience == Audience::Staff => {}
             EventKind::Queued { .. } => self.pass_to_agent(event),
             // Customers see only the steps that ask them something.
             EventKind::Step { state: StepState::Done(result), .. } if event.audience == Audience::All => {

@@ -103,6 +103,11 @@ impl Recipient {
         agents.map(|(name, _)| Self::Agent(name.clone())).chain(webhooks).collect()
     }
 
+    fn is_away(&self, center: &Center, now: Time) -> bool {
+        let Self::Agent(name) = self else { return false };
+        center.agents.get(name).and_then(Agent::returns_at).is_some_and(|at| at > now)
+    }
+
     pub(super) fn url<'a>(&self, center: &'a Center) -> Option<&'a str> {
         let rules = center.accounts.as_ref()?;
         let url = match self {
@@ -190,7 +195,8 @@ impl Pending {
         self.expire(now);
         let known = std::mem::take(&mut self.recipients);
         let resume = |to: Recipient| (to.clone(), known.get(&to).copied().unwrap_or_default());
-        self.recipients = Recipient::all(center).into_iter().map(resume).collect();
+        let present = Recipient::all(center).into_iter().filter(|to| !to.is_away(center, now));
+        self.recipients = present.map(resume).collect();
         let covered = self.covered();
         let mut topics = BTreeMap::<&Topic, Vec<&Item>>::new();
         for item in self.items.values().flatten().filter(|item| item.number > covered) {

@@ -67,12 +67,14 @@ fn the_team_takes_over_from_the_bot_with_any_act_or_after_half_the_target() {
         assert!(session.inbox.current.is_some() && session.flow_bot().is_none(), "{step:?}");
         assert_eq!((session.assigned(), session.head().is_with_bot()), (None, false), "{step:?}");
     }
-    let mut world = played(setup, &[BotAnswers]);
+    let mut world = played(setup, &[BotAnswers, Deliver]);
     let asked = world.play.session.born_at();
     world.play.pass(asked.plus(REPLY_TARGET / 2 - 1));
     assert!(world.play.session.head().is_with_bot());
     world.pass(1);
     assert_eq!(world.play.session.inbox().and_then(|inbox| inbox.wait).map(|wait| wait.since), Some(asked));
+    world.perform(Thank, 1);
+    assert_eq!(world.play.session.inbox().map(|inbox| inbox.wait), Some(None), "thanks confirm the answer");
     assert!(played(Setup { level: 5, ..setup }, &[BotMisses]).play.session.head().inbox.is_none());
 }
 
