@@ -294,6 +294,7 @@ impl Session {
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events neither ask nor answer")]
     fn track_exchange(&mut self, event: &Event) {
+        let is_takeover = event.audience == Audience::Staff && self.with_bot().is_some();
         let state = &mut self.follow_up;
         match &event.what {
             EventKind::Joined(party) if party.role == Role::Customer && state.customer.is_none() => {
@@ -324,7 +325,7 @@ impl Session {
             EventKind::MessageDeleted(deleted) => self.track_deletion(deleted),
             EventKind::Transferred(_) => state.exchange.has_agent_reply = false,
             // The customer does not learn of a takeover, and may still confirm the bot's answer.
-            EventKind::Queued { .. } if self.with_bot().is_some() && event.audience == Audience::Staff => {}
+            EventKind::Queued { .. } if is_takeover => {}
             EventKind::Queued { .. } => self.pass_to_agent(event),
             // Customers see only the steps that ask them something.
             EventKind::Step { state: StepState::Done(result), .. } if event.audience == Audience::All => {
