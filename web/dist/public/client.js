@@ -96,18 +96,20 @@ measure(e,t){e!==null&&(this.responseTime+=(Math.min(_,t-e)-this.responseTime)/4
 }
 ,S={visible:1500,hidden:25e3}
 ,C={after:15e3,shortest:500,spread:2500}
-,ee=1
-,te=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new x(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
+,w=1
+,ee=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new x(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
 start(){this.stopListening=r([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
 }
 stop(){this.stopListening?.(),this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,this.stopped=!0,this.closeSocket()
 }
-get open(){return this.socket?.readyState===ee&&this.opened}
+get open(){return this.socket?.readyState===w&&this.opened}
 send(e){return e.op!==`ping`&&(this.lastActiveAt=Date.now()),this.open?(this.socket?.send(JSON.stringify(e)),`id`in e&&(this.watchdog.written(performance.now()),this.schedule()),!0):(this.retryTimer&&this.connect(),!1)}
 probe(){this.retryTimer?this.connect():this.opened&&this.check(0)
 }
 reconnect(){this.socket&&this.drop()
+}
+move(){this.socket&&this.migrate(this.socket,0)
 }
 get isActive(){return this.options.network.isActive??!globalThis.document?.hidden}
 get pingAfter(){return this.isActive?this.options.pingAfterMs??S.visible:S.hidden}
@@ -144,11 +146,11 @@ async drop(e){let n=this.opened
 ;if(this.closeSocket(),n&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(r?this.connect():this.retryTimer=setTimeout(()=>this.connect(),t(this.attempt)+this.idleDelay()))
 }
 }
-,ne=3e3
-,w=e=>`${e.seq} ${e.at} ${e.type}`
-,T=0
-;function E(){return T=Math.max(T+1,Date.now()*1e3)}
-var D=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
+,T=3e3
+,E=e=>`${e.seq} ${e.at} ${e.type}`
+,D=0
+;function te(){return D=Math.max(D+1,Date.now()*1e3)}
+var ne=class{constructor(e){this.seq=0,this.live=!1,this.inFlight=null,this.fingerprints=new Map,this.unverified=!1,this.verifyFailed=!1,this.isDisposed=!1,this.options=e;
 let{name:t,store:n}=e
 ;this.knownSeq=n.get(`${t}.seq`)??0;
 let r=n.keys(`${t}.out.`).map(e=>n.get(e))
@@ -157,8 +159,8 @@ let r=n.keys(`${t}.out.`).map(e=>n.get(e))
 get from(){return this.verifyFailed?this.seq:Math.max(0,this.seq-1)}
 resume(){let{from:e}=this
 ;return this.unverified=this.seq>0&&!this.verifyFailed,this.verifyFailed=!1,e}
-matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===w(e))}
-accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,w(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
+matchesHistory(e){return e.seq>this.seq?!this.unverified:(e.seq===this.seq&&(this.unverified=!1),this.fingerprints.get(e.seq)===E(e))}
+accept(e){if(e.seq<=this.seq||this.isDisposed)return;this.seq=e.seq,this.fingerprints.set(e.seq,E(e)),this.seq>this.knownSeq&&(this.knownSeq=this.seq,this.options.store.set(`${this.options.name}.seq`,this.knownSeq));
 let t=this.outbox.find(t=>t.seq===e.seq||e.id&&t.frame.id===e.id)
 ;this.options.onEvent(e),t&&this.remove(t)
 }
@@ -167,10 +169,10 @@ set shown(e){this.isDisposed||this.options.store.set(`${this.options.name}.shown
 }
 post(t){let n={...t,id:t.id??(this.options.uid??e)()}
 ;(t.op===`send`||t.op===`notice`)&&(n.after=Math.min(n.after??1/0,this.knownSeq));
-let r={n:E(),at:new Date().toISOString(),frame:n,state:`sending`}
+let r={n:te(),at:new Date().toISOString(),frame:n,state:`sending`}
 ;return this.outbox.push(r),this.persist(r),this.changed(),this.live||this.options.onOffline?.(),n.id}
 connected(){this.live=!0,clearTimeout(this.verifyTimer),this.verifyTimer=setTimeout(()=>{this.unverified&&(this.verifyFailed=!0,this.options.onUnverified())
-},ne),this.sendNext()
+},T),this.sendNext()
 }
 get busy(){return this.live&&this.inFlight!==null}
 disconnected(){this.live=!1,this.inFlight=null
@@ -219,12 +221,12 @@ else if(t.event)e.accept(t.event);
 else if(t.ack)e.acknowledge(t.ack);
 else if(t.refused)e.reject(t.refused);
 else return!1;return!0}
-var re={send:`POST /v1/sessions/{session}/messages`,notice:`POST /v1/sessions/{session}/notices`,typing:`POST /v1/sessions/{session}/typing`,data:`POST /v1/sessions/{session}/data`,leave:`POST /v1/sessions/{session}/leave`,close:`POST /v1/sessions/{session}/close`}
-,k={waitSeconds:5,timeoutMs:8e3}
-,A=class{constructor(e){this.polling=!1,this.pollLoop=0,this.stopped=!1;
+var k={send:`POST /v1/sessions/{session}/messages`,notice:`POST /v1/sessions/{session}/notices`,typing:`POST /v1/sessions/{session}/typing`,data:`POST /v1/sessions/{session}/data`,leave:`POST /v1/sessions/{session}/leave`,close:`POST /v1/sessions/{session}/close`}
+,A={waitSeconds:5,timeoutMs:8e3}
+,j=class{constructor(e){this.polling=!1,this.pollLoop=0,this.stopped=!1,this.wasBackground=!1;
 let{thread:t,onState:n,onEnd:r}=e
-;this.options=e,this.socket=new te({path:()=>`v1/sessions/${e.session}/ws?from=${t.from}`,token:e.token,network:e.network,onFrame:e=>this.receive(e),onConnect:()=>{this.polling=!1,t.resume(),n(`connected`),t.connected()
-},onDisconnect:()=>{t.disconnected(),n(`reconnecting`)
+;this.options=e,this.socket=new ee({path:()=>(this.wasBackground=this.isBackground,`v1/sessions/${e.session}/ws?from=${t.from}${this.wasBackground?`&background=true`:``}`),token:e.token,network:e.network,onFrame:e=>this.receive(e),onConnect:()=>{this.polling=!1,t.resume(),n(`connected`),t.connected()
+},onDisconnect:()=>{t.disconnected(),this.hasMoved||n(`reconnecting`)
 },onEnd:e=>r(e===4001?`token`:`over`),onLost:e=>this.onLost(e),busy:()=>t.busy})
 }
 start(){this.options.onState(`connecting`),this.socket.start()
@@ -235,6 +237,10 @@ reconnect(){this.polling?this.options.thread.connected():this.socket.reconnect()
 }
 probe(){this.socket.probe()
 }
+checkBackground(){this.hasMoved&&!this.polling&&this.socket.move()
+}
+get isBackground(){return!!this.options.network.options.isBackground?.()}
+get hasMoved(){return this.isBackground!==this.wasBackground}
 transmit(e){this.polling?this.post(e):this.socket.send(e)
 }
 receive(e){e.typing?this.options.onTyping(e.typing):O(this.options.thread,e)
@@ -243,8 +249,8 @@ async onLost(e){if(this.polling)return n(3e4).then(()=>!0);if(this.options.onSta
 }catch(e){return!this.stopIfFatal(e)}return this.stopped||this.poll(),!0}
 stopIfFatal(e){return!(e instanceof o)||![401,403,404,410].includes(e.status)?!1:(this.stop(),this.options.onEnd(e.status===410?`over`:`token`),!0)}
 async fetch(e){let{session:t,thread:n,token:r,network:i}=this.options
-,a={from:n.seq,wait:e,limit:500}
-,o={token:r(),path:{session:t},query:a,timeoutMs:e?k.timeoutMs:void 0}
+,a={from:n.seq,wait:e,limit:500,background:this.isBackground||void 0}
+,o={token:r(),path:{session:t},query:a,timeoutMs:e?A.timeoutMs:void 0}
 ,s=()=>i.call(`GET /v1/sessions/{session}/events`,o)
 ,c=await(e?s:h(s,()=>i.turn++))().catch(e=>{throw e.code===`rewound`&&n.rewind(),e})
 ;for(let e
@@ -254,7 +260,7 @@ async poll(){let{thread:e,onState:r}=this.options
 ,i=++this.pollLoop
 ;this.polling=!0,r(`connected`),e.connected();
 for(let e=0
-;this.polling&&!this.stopped&&i===this.pollLoop;){try{await this.fetch(e?0:k.waitSeconds),e=0
+;this.polling&&!this.stopped&&i===this.pollLoop;){try{await this.fetch(e?0:A.waitSeconds),e=0
 }catch(a){if(this.stopIfFatal(a)||i!==this.pollLoop)return;e+=1,r(`reconnecting`),await n(t(e))
 }e===0&&this.polling&&r(`connected`)
 }}
@@ -265,30 +271,30 @@ async post(e,t=!1){let{session:n,thread:r,token:i}=this.options
 ,u=performance.now()
 ,d=()=>this.polling&&r.outbox.some(e=>e.frame.id===c&&e.state===`sending`)
 ,f=setTimeout(()=>!t&&d()&&l.spend(performance.now())&&this.post(e,!0),2*l.delay)
-;try{let e=await this.options.network.request(re[a]??``,{token:i(),path:{session:n},body:s})
+;try{let e=await this.options.network.request(k[a]??``,{token:i(),path:{session:n},body:s})
 ;l.measure(u,performance.now()),t&&d()&&this.poll(),c&&r.acknowledge({...e,id:c})
 }catch(e){if(!c||t||!(e instanceof o))return;let{status:n,code:i,message:a,retryAfterMs:s}=e
 ;r.reject({...e.details,id:c,status:n,code:i,detail:a,retry_ms:s})
 }finally{clearTimeout(f)
 }}
 }
-,j=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
-;function M(e){let t=new Map(e.map(e=>[e.seq,e]))
+,M=e=>e.type===`message`||e.type===`notice`&&e.kind===`file`
+;function N(e){let t=new Map(e.map(e=>[e.seq,e]))
 ;for(let n
  of e){let e=n.type===`message_edited`&&t.get(n.of)
 ;e&&e.type===`message`&&t.set(n.of,{...e,text:n.text}),n.type===`message_deleted`&&(t.delete(n.seq),t.set(n.of,{...n,seq:n.of,at:t.get(n.of)?.at??n.at}))
 }return[...t.values()].sort((e,t)=>e.seq-t.seq)}
-var N=(e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``)
-,P=3e3
-,ie=6e4
-,ae=50
-,F=({reply:e,async:t})=>!!(e?.deferred||e?.parked||t&&e?.opens_at)
-,oe=class{constructor(e,t){this.isQueued=!1,this.status=null,this.turn=0,this.load=e,this.onChange=t
+var re=(e,t)=>[...e].map((e,n)=>!t[0]||t.some(({start:e,end:t})=>n>=e&&n<t)?`*`:e).join(``)
+,ie=3e3
+,ae=6e4
+,oe=50
+,P=({reply:e,async:t})=>!!(e?.deferred||e?.parked||t&&e?.opens_at)
+,se=class{constructor(e,t){this.isQueued=!1,this.status=null,this.turn=0,this.load=e,this.onChange=t
 }
 follow(e){if(e.type===`joined`&&e.party.role===`agent`)return this.over();e.type===`queued`&&(this.isQueued=!0);
 let t=e.type===`data`?Object.keys(e.set??{}):[]
 ,n=e.type===`message`&&this.status?.reply?.needs_message
-;(t.includes(`system.deferred`)||t.includes(`customer.email`)||n||e.type===`queued`||e.type===`left`)&&this.schedule(ae)
+;(t.includes(`system.deferred`)||t.includes(`customer.email`)||n||e.type===`queued`||e.type===`left`)&&this.schedule(oe)
 }
 over(){this.cancel(),this.isQueued=!1,this.status=null
 }
@@ -298,22 +304,22 @@ schedule(e){this.cancel(),this.timer=setTimeout(()=>void this.read(),e)
 }
 async read(){let{turn:e}=this
 ,t=await this.load().catch(()=>null)
-;if(e!==this.turn||(t&&t.state!==`online`?this.over():t&&(this.status=t),this.onChange(),e!==this.turn))return;let n=t&&F(t)
-;(!t||n||this.isQueued)&&this.schedule((n?ie:P)+Math.random()*1e3)
+;if(e!==this.turn||(t&&t.state!==`online`?this.over():t&&(this.status=t),this.onChange(),e!==this.turn))return;let n=t&&P(t)
+;(!t||n||this.isQueued)&&this.schedule((n?ae:ie)+Math.random()*1e3)
 }
 }
-,I=30
-,L=8e3
-,R=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
+,F=30
+,ce=8e3
+,I=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
-;this.options=e,this.session=t,this.thread=new D({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
+;this.options=e,this.session=t,this.thread=new ne({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
 }
 isMine(e){return e!==void 0&&this.mine.has(e)}
 party(e){return e===void 0?void 0:this.partyMap.get(e)}
 setTyping({party:e,on:t,preview:n=``}){clearTimeout(this.typingTimers.get(e)),this.typingTimers.delete(e);
 let r=new Map(this.typingMap)
-;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),L))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
+;r.delete(e),t&&!this.mine.has(e)&&(r.set(e,n),this.typingTimers.set(e,setTimeout(()=>this.setTyping({party:e,on:!1}),ce))),(r.size||this.typingMap.size)&&(this.typingMap=r,this.scheduleFlush())
 }
 sendReceipt(e){e<=this.markedRead||!this.thread.live||(this.markedRead=e,this.thread.post({op:`notice`,kind:`read`,seq:e}))
 }
@@ -325,47 +331,49 @@ this.thread.dispose()
 redact({of:e,ranges:t,field:n}){this.eventList=this.eventList.map(r=>{if(r.seq!==e)return r;let{content:i,answer:a,...o}=r
 ,s=n===`text`?r:o
 ,c=n??`text`
-;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&N(s[c],t)}})
+;return this.answerMap=new Map([...this.answerMap].filter(([,e])=>e!==a)),{...s,[c]:s[c]&&re(s[c],t)}})
 }
-apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),j(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),this.scheduleFlush()
+apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.addParty(e.party),e.type===`notice`&&this.applyNotice(e),e.type===`message`&&e.answer&&(this.answerMap=new Map(this.answerMap).set(e.answer.to,e.answer)),this.eventList.push(e),this.options.onEvent?.(e),M(e)&&e.by!==void 0&&this.setTyping({party:e.by,on:!1}),this.scheduleFlush()
 }
 addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
 }
 applyNotice(e){let t=this.party(e.by)
-;e.kind===`nick`&&t&&e.nick&&(this.partyMap=new Map(this.partyMap).set(t.party,{...t,nick:e.nick})),e.kind===`read`&&e.read&&(this.isMine(e.by)?this.markedRead=Math.max(this.markedRead,e.read):this.readUpTo=Math.max(this.readUpTo,e.read))
+;e.kind===`nick`&&t&&e.nick&&(this.partyMap=new Map(this.partyMap).set(t.party,{...t,nick:e.nick})),e.kind===`read`&&e.read&&(this.isMine(e.by)?this.storedRead=Math.max(this.storedRead,e.read):this.readUpTo=Math.max(this.readUpTo,e.read),this.markedRead=Math.max(this.markedRead,this.storedRead))
 }
-clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.flush()
+clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=this.storedRead=0,this.flush()
 }
 scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.flushedAt
-;e>=I?this.flush():this.flushTimer=setTimeout(()=>this.flush(),I-e)
+;e>=F?this.flush():this.flushTimer=setTimeout(()=>this.flush(),F-e)
 }
 flush(){clearTimeout(this.flushTimer),this.flushTimer=void 0,this.flushedAt=performance.now(),this.options.onChange()
 }
 }
-,z=(e,t)=>e.by!==t&&(j(e)||e.type===`notice`&&e.kind===`url`)
-;function B(e,t,n,r){let i=t.find(e=>e.type===`closed`)
+,L=(e,t)=>e.by!==t&&(M(e)||e.type===`notice`&&e.kind===`url`)
+;function R(e,t,n,r){let i=t.find(e=>e.type===`closed`)
 ,a=[]
 ;for(let o
  of t){let t=o.type===`left`&&o.party===n&&o.reason===`own`
 ,s=(r.get(o.by??0)?.role??`flow`)===`flow`
 ,c=i&&s&&o.at>=i.at
-;t||o.by===n&&(j(o)||o===i)?a=[]:o.seq>e&&z(o,n)&&!c&&a.push(o)
+;t||o.by===n&&(M(o)||o===i)?a=[]:o.seq>e&&L(o,n)&&!c&&a.push(o)
 }return a}
-var V=36e5
-,H=24*V
-,U=300
+var z=36e5
+,B=24*z
+,V=300
+,H=2e3
+,U=6e4
 ;function W(e,t){return e.add(t),()=>void e.delete(t)}
-var G=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.line=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>W(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
+var le=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.line=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.lateRead=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>W(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
 ,{status:r,isQueued:i}=this.queue
-,a=this.eventCount===e.eventList.length?this.state.events:M(e.eventList)
+,a=this.eventCount===e.eventList.length?this.state.events:N(e.eventList)
 ,o=a.find(e=>e.seq===this.questionSeq)
-;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.line,ended:t,storageFailed:this.client.store.hasFailed},K(this.listeners,void 0)
+;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.line,ended:t,storageFailed:this.client.store.hasFailed},G(this.listeners,void 0)
 };
 let{session:n,party:r}=t
 ,{network:i,store:a}=e
-;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new oe(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new R({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new A({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.line=e,e===`connected`&&this.settle(),this.publish()
-},onEnd:e=>{this.step=``,this.ended||=e,e===`over`&&this.transcript.thread.end(),this.stop()
-}}),a.onFailure=this.publish,this.connection.start(),this.renewal=setInterval(()=>this.renew(),V),this.renew()
+;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new se(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new I({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new j({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.line=e,e===`connected`&&this.settle(),this.publish()
+},onEnd:e=>{this.step=``,this.ended||=e,e===`over`&&this.transcript.thread.end(),this.stop(),e===`over`&&this.pollReceipts(H)
+}}),a.onFailure=this.publish,this.connection.start(),this.renewal=setInterval(()=>this.renew(),z),this.renew()
 }
 onEvent(e){return W(this.eventListeners,e)}
 get access(){return{token:this.visit.token,path:{session:this.session}}}
@@ -385,8 +393,10 @@ async fileUrl(e){let t={token:this.visit.token,path:{session:this.session,seq:e}
 typing(e,t){this.transcript.thread.live&&this.connection.transmit({op:`typing`,on:e,...e?{preview:t}:{}})
 }
 markRead(){let{thread:e,eventList:t}=this.transcript
-,n=t.filter(e=>z(e,this.party)).pop()?.seq??0
-;n>e.shown&&(e.shown=n),this.ended||this.transcript.sendReceipt(n),this.recount()
+,n=t.filter(e=>L(e,this.party)).pop()?.seq??0
+;n>e.shown&&(e.shown=n),this.sendReceipt(n),this.recount()
+}
+checkBackground(){this.connection.checkBackground()
 }
 recount(){this.findUnread(this.state.events)!==this.state.unread&&this.publish()
 }
@@ -409,32 +419,41 @@ async followUp(){let{client:e}=this
 ;return n&&t()?e.open(this.visit,n):null}
 forget(){this.client.forget(this.visit),this.transcript.dispose()
 }
-stop(){this.isStopped=!0,clearInterval(this.renewal),this.connection.stop(),this.queue.over(),this.publish()
+stop(){this.isStopped=!0,clearInterval(this.renewal),clearTimeout(this.receiptTimer),this.receiptTimer=void 0,this.connection.stop(),this.queue.over(),this.publish()
 }
 clear(){this.ended=`reset`,this.visit.token=this.step=``,this.transcript.dispose(),this.transcript.thread.outbox=[],this.transcript.clear()
 }
-apply(e){this.transcript.eventList.length===1&&(this.ended=this.step=``,this.settledSeq=0),this.settle(),e.type===`flow`&&(this.step=e.state===`begun`?e.step:``),(e.type===`closed`||e.type===`left`&&e.party===this.party)&&(this.ended=`over`),e.type===`message`&&e.content&&!/link|media/.test(e.content.type)&&(this.questionSeq=e.seq),e.type===`message`&&e.by===this.party&&(this.questionSeq=0),this.ended||this.isStopped?this.queue.over():this.queue.follow(e),e.type===`joined`&&this.publish(),K(this.eventListeners,e)
+apply(e){this.transcript.eventList.length===1&&(this.ended=this.step=``,this.settledSeq=0),this.settle(),e.type===`flow`&&(this.step=e.state===`begun`?e.step:``),(e.type===`closed`||e.type===`left`&&e.party===this.party)&&(this.ended=`over`),e.type===`message`&&e.content&&!/link|media/.test(e.content.type)&&(this.questionSeq=e.seq),e.type===`message`&&e.by===this.party&&(this.questionSeq=0),this.ended||this.isStopped?this.queue.over():this.queue.follow(e),e.type===`joined`&&this.publish(),G(this.eventListeners,e)
 }
 settle(){clearTimeout(this.settleTimer),this.settleTimer=setTimeout(()=>{let{seq:e,shown:t}=this.transcript.thread
-;this.settledSeq=e,!this.ended&&t<=e&&this.transcript.sendReceipt(t),this.recount()
-},U)
+;this.settledSeq=e,t<=e&&this.sendReceipt(t),this.recount()
+},V)
+}
+sendReceipt(e){let{transcript:t,party:n}=this
+;if(this.ended||t.sendReceipt(e),this.ended!==`over`)return;let[r]=R(Math.max(this.lateRead,t.storedRead),N(t.eventList),n,t.partyMap)
+;if(!r||r.seq>e)return;this.lateRead=e;
+let i={...this.access,body:{id:`read-${e}`,kind:`read`,seq:e},keepalive:!0}
+;this.client.call(`POST /v1/sessions/{session}/notices`,i).catch(()=>this.lateRead=0)
+}
+pollReceipts(e){this.receiptTimer=setTimeout(async()=>{this.state.unread.length&&(globalThis.document?.hidden||await this.connection.fetch(0).catch(()=>{}),this.receiptTimer&&this.pollReceipts(Math.min(1.2*e,U)))
+},e),Object(this.receiptTimer).unref?.()
 }
 findUnread(e){let{markedRead:t,thread:n,partyMap:r}=this.transcript
-,i=B(Math.max(t,n.shown),e,this.party,r).filter(({seq:e})=>e<=this.settledSeq)
+,i=R(Math.max(t,n.shown),e,this.party,r).filter(({seq:e})=>e<=this.settledSeq)
 ,a=this.state?.unread
 ;return a?.length===i.length&&i.every((e,t)=>e===a[t])?a:i}
 async renew(){let{issued:e=0,expires_at:t}=this.visit
-;if(Date.now()<Math.min(e+H,Date.parse(t)-H))return;let n=await this.client.call(`POST /v1/sessions/{session}/token`,this.access).catch(()=>null)
+;if(Date.now()<Math.min(e+B,Date.parse(t)-B))return;let n=await this.client.call(`POST /v1/sessions/{session}/token`,this.access).catch(()=>null)
 ;n&&this.visit.token&&this.client.update(this.visit,{...n,issued:Date.now()})
 }
 }
-;function K(e,t){for(let n
+;function G(e,t){for(let n
  of e)queueMicrotask(()=>e.has(n)&&n(t))
 }
-function se(){let e=new Map
+function ue(){let e=new Map
 ;return{getItem:t=>e.get(t)??null,setItem:(t,n)=>void e.set(t,n),removeItem:t=>void e.delete(t),key:t=>[...e.keys()][t]??null,get length(){return e.size}}}
-var q=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
-,J=class{constructor(e,t){this.area=se(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
+var K=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
+,q=class{constructor(e,t){this.area=ue(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
 },this.prefix=t;
 try{let t=typeof e==`string`?globalThis[e]:e
 ;`getAllKeys`in t?(this.backing=t,this.reload()):(t.getItem(`probe`),this.area=t)
@@ -443,14 +462,14 @@ try{let t=typeof e==`string`?globalThis[e]:e
 reload(){let{area:e,backing:t,prefix:n,unsaved:r}=this
 ;if(!t)return;let i=async()=>{for(let i
  of new Set([...await t.getAllKeys(),...this.keys(``).map(e=>n+e)])){let a=i.startsWith(n)&&await t.getItem(i)
-;r.has(i)||q(e,i,a||null)
+;r.has(i)||K(e,i,a||null)
 }}
 ;this.settled=Promise.resolve(this.settled).then(i).catch(this.fail)
 }
 write(e,t){let{area:n,backing:r,unsaved:i}=this
-;try{q(n,e,t)
+;try{K(n,e,t)
 }catch{this.fail()
-}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&q(r,e,n.getItem(e))).catch(this.fail))
+}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&K(r,e,n.getItem(e))).catch(this.fail))
 }
 get(e){try{return JSON.parse(this.area.getItem(this.prefix+e)??`null`)}catch{return null}}
 set(e,t){this.write(this.prefix+e,JSON.stringify(t))
@@ -462,39 +481,39 @@ clear(e){for(let t
 }
 keys(e){return Array.from({length:this.area.length},(e,t)=>this.area.key(t)??``).filter(t=>t.startsWith(this.prefix+e)).map(e=>e.slice(this.prefix.length))}
 }
-;function Y(e){let t=e
+;function J(e){let t=e
 ;try{let n=atob((e.split(`.`)[1]??``).replaceAll(`-`,`+`).replaceAll(`_`,`/`))
 ;t=JSON.parse(decodeURIComponent(escape(n))).sub??e
 }catch{}return new TextEncoder().encode(t).reduce((e,t)=>BigInt.asUintN(64,(e^BigInt(t))*1099511628211n),14695981039346656037n).toString(16).padStart(16,`0`)}
-var ce=e=>!!e?.session
-;function le(e,t,n){let{key:r,contact:i,data:a,invitation:o,resume:s,continues:c,invited:l=``}=t
+var Y=e=>!!e?.session
+;function de(e,t,n){let{key:r,contact:i,data:a,invitation:o,resume:s,continues:c,invited:l=``}=t
 ;if(s)return e(`POST /v1/sessions/{session}/resume`,{path:{session:l},body:{token:s}});let[u,d,f]=[t.nick,t.text,t.identity].map(e=>e||void 0)
 ,p={"Idempotency-Key":r}
 ;return c&&d?e(`POST /v1/sessions/{session}/continue`,{path:{session:l},token:c,header:p,body:{text:d}}):o?e(`POST /v1/sessions/{session}/join`,{path:{session:l},header:p,body:{invitation:o,nick:u}}):e(`POST /v1/sessions`,{header:p,body:{service:n,nick:u,text:d,contact:i,data:a,identity:f}})}
-var ue=3e3
-,de=32
+var et=3e3
+,tt=32
 ,X=`unknown`
 ,Z=new WeakMap
 ,Q=new Set
-;function et(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
+;function nt(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
 ,s=(e,t,n)=>{if(!t)throw TypeError(`Holdfast: ${e} must be ${n}`)}
 ;s(`urls`,t?.[0]&&t.every?.(e=>/^https?:\/\/[^?#\s]+$/.test(e)),`a list of HTTP URLs`),s(`service`,n?.trim?.(),`a name`),s(`name`,r?.trim?.(),`a name`),s(`storage`,!i||!!i.setItem&&(`key`in i||i.getAllKeys),`like localStorage or AsyncStorage`),s(`crypto`,a?.getRandomValues,`an object with getRandomValues`);
-let c={fetch:globalThis.fetch,WebSocket:globalThis.WebSocket,identity:s,onRetry:s}
+let c={fetch:globalThis.fetch,WebSocket:globalThis.WebSocket,identity:s,onRetry:s,isBackground:s}
 ;for(let e
  of Object.keys({...c,...o}))s(e,e in c,`a known option`),s(e,typeof(o[e]??c[e])==`function`,`a function`);
-return new tt(e)}
-var $=e=>e?Y(e):``
-,tt=class{constructor(e){this.turn=0,this.options=e,this.network=new l(e),this.call=this.network.call,this.clock=this.network.clock;
+return new rt(e)}
+var $=e=>e?J(e):``
+,rt=class{constructor(e){this.turn=0,this.options=e,this.network=new l(e),this.call=this.network.call,this.clock=this.network.clock;
 let{storage:t}=e
 ,n=t&&Z.get(t)
-;n?.hasFailed||n?.reload(),this.store=n??new J(t??`localStorage`,`holdfast.`),t&&this.store.settled&&Z.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
+;n?.hasFailed||n?.reload(),this.store=n??new q(t??`localStorage`,`holdfast.`),t&&this.store.settled&&Z.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
 }
 visits(){return new Map(this.store.keys(`visit.`).map(e=>[e.slice(6),this.store.get(e)]))}
 async owner(){await this.store.settled;
 let e=this.stored
 ;if(!e||(e.subject??X)!==X)return e?.subject??``;let t=e.session?void 0:$(e.identity)
 ;for(let n=0
-;e.session&&t===void 0&&n<de;n+=1){let n={token:e.token,path:{session:e.session}}
+;e.session&&t===void 0&&n<tt;n+=1){let n={token:e.token,path:{session:e.session}}
 ,r=await p(()=>this.call(`GET /v1/sessions/{session}`,n)).catch(()=>null)
 ;t=r?r.identity_hash:X
 }return t??=X,this.stored?.key===e.key&&this.store.set(this.key,{...this.stored,subject:t}),t}
@@ -506,7 +525,7 @@ let n={...e,key:this.network.uid(),identity:t,subject:$(t)}
 async resume({preferStored:e=!1,anyOwner:t=!1}={}){let n=await this.identify()
 ,{service:r}=this.options
 ,[i,a]=[this.stored,$(n)]
-;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!ce(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}}))).catch(e=>{if(e.status!==405)throw e})
+;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!Y(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}}))).catch(e=>{if(e.status!==405)throw e})
 ;if(this.stored?.key!==i?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...i,subject:a},e)}else if(n&&i&&!e){let e=this.watch()
 ,t=await this.findSuccessor(i,n).catch(()=>null)
 ;e()||u();
@@ -542,7 +561,7 @@ update(e,t){let{stored:n}=this
 }
 open(e,t){let n=t?{...e,...t,issued:Date.now()}:e
 ;if((this.stored??n).key===n.key&&this.store.set(this.key,n),!t&&this.current?.session===n.session)return this.current;this.current&&this.stop(),e.session!==n.session&&this.store.clear(`session.${e.session}.`);
-let[i,a]=[new G(this,n),this.watch()]
+let[i,a]=[new le(this,n),this.watch()]
 ,o=()=>{if(a())return i.recount();this.stop(),i.clear()
 }
 ,s=r([`storage`,`pageshow`],o)
@@ -561,7 +580,7 @@ let t=this.watch()
 ;e===this.turn&&t()||u();
 let{stored:r}=this
 ;return n&&r&&r.subject!==``&&r.subject!==$(n)&&await this.reset([...this.visits()].flatMap(([e,t])=>t?.subject===r.subject?e:[])),n}
-async findSuccessor({session:e,token:t,party:n},r){let i=ue
+async findSuccessor({session:e,token:t,party:n},r){let i=et
 ,a=await this.call(`GET /v1/sessions/{session}`,{token:t,path:{session:e},timeoutMs:i}).then(({state:e,parties:t})=>e===`online`&&t.some(e=>e.party===n),e=>e.retryable)
 ,o={service:this.options.service,identity:r}
 ;return a?null:this.call(`POST /v1/sessions/current`,{body:o,timeoutMs:i})}
@@ -569,7 +588,7 @@ async refresh(e){try{let t=e&&await this.options.identity?.()
 ;return t&&$(t)===e?t:void 0}catch{throw new o(0)}}
 create(e){let{key:t,subject:n,contact:r,invitation:i,text:a}=e
 ,{turn:o}=this
-;return this.creation??=this.retry(async()=>(await this.store.settled,le(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
+;return this.creation??=this.retry(async()=>(await this.store.settled,de(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
 let o=this.open({key:t,subject:n,email:r?.email},e)
 ;return i&&a&&o.send(a),o},t=>{throw o===this.turn&&this.forget(e),t}),this.creation}
 unregister(){for(let e
@@ -578,4 +597,4 @@ unregister(){for(let e
 ;p(()=>this.network.request(`DELETE /v1/sessions/{session}/push/{device}`,n)).then(t,t)
 }}
 }
-;export{o as Problem,J as Store,et as createClient,F as isReplyLater,Y as subjectHash,e as uid,p as withRetry};
+;export{o as Problem,q as Store,nt as createClient,P as isReplyLater,J as subjectHash,e as uid,p as withRetry};

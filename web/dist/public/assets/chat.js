@@ -622,15 +622,15 @@ function ga(e,t){let n=function(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e
 ,o=a?n:ha(n,fa)
 ,s=da(i,fa)>=4.5?fa:pa
 ;return{"--accent":ca(i),"--on-accent":ca(s),"--call":ca(o),"--on-call":ua(o),...a&&{"--fill":ca(n),"--on-fill":ua(n)},"--mine":ca(ma(n,r,.84))}}
-function H(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
-var _a=e=>20+Math.random()*Math.min(4e3,100*2**e)
-,eo=e=>new Promise(t=>setTimeout(t,e))
-;function to(e,t){for(let n
+function _a(e=crypto){return Array.from(e.getRandomValues(new Uint8Array(16)),e=>e.toString(16).padStart(2,`0`)).join(``)}
+var eo=e=>20+Math.random()*Math.min(4e3,100*2**e)
+,to=e=>new Promise(t=>setTimeout(t,e))
+;function no(e,t){for(let n
  of e)globalThis.addEventListener?.(n,t,!0);
 return()=>{for(let n
  of e)globalThis.removeEventListener?.(n,t,!0)
 }}
-var no=class{constructor(){this.skew=0
+var ro=class{constructor(){this.skew=0
 }
 sync(e){let t=Date.parse(e??``)+500-Date.now()
 ;Number.isNaN(t)||(this.skew=Math.abs(t)>2e3?t:0)
@@ -638,16 +638,16 @@ sync(e){let t=Date.parse(e??``)+500-Date.now()
 now(){return Date.now()+this.skew}
 secondsUntil(e){return Math.max(0,Math.ceil((Date.parse(e)-this.now())/1e3))}
 }
-,ro=e=>e===0||e===429||e>=500
-,io=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
+,io=e=>e===0||e===429||e>=500
+,H=class extends Error{constructor(e,t,n){let r=t?.detail||t?.title
 ;super(r||(e?`the server returned HTTP ${e}`:`the server cannot be reached`)),this.status=e,this.details=t??{},this.code=t?.code,this.retryAfterMs=Number(n)>0?Number(n)*1e3:0
 }
-get retryable(){return ro(this.status)}
+get retryable(){return io(this.status)}
 }
 ,ao=6e5
 ;function oo(e,{path:t={},query:n={}}){let r=Object.entries(n).filter(([,e])=>(e??``)!==``).map(e=>e.map(e=>encodeURIComponent(e??``)).join(`=`)).join(`&`)
 ;return e.replace(/\{(\w+)\}/g,(e,n)=>encodeURIComponent(t[n]??``))+(r&&`?${r}`)}
-var so=class{constructor(e){this.clock=new no,this.turn=0,this.uid=()=>H(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
+var so=class{constructor(e){this.clock=new ro,this.turn=0,this.uid=()=>_a(this.options.crypto),this.request=async(e,t={})=>{let{turn:n}=this
 ,{token:r,body:i,header:a,keepalive:o,signal:s,onProgress:c,timeoutMs:l=1e4}=t
 ,[u,d=``]=e.split(` `)
 ,f
@@ -659,10 +659,10 @@ var so=class{constructor(e){this.clock=new no,this.turn=0,this.uid=()=>H(this.op
 }):fetch)
 ;s?.addEventListener(`abort`,h);
 try{f=await _(this.url(oo(d,t)),{method:u,headers:{...i===void 0?{}:{"Content-Type":`application/json`},...r?{Authorization:`Bearer ${r}`}:{},...a},body:t.file??JSON.stringify(i),signal:m.signal,keepalive:o}),p=await f.text()
-}catch{throw new io(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
+}catch{throw new H(0)}finally{clearTimeout(g),s?.removeEventListener(`abort`,h),n===this.turn&&!(f&&f.status<500)&&(this.turn+=1)
 }this.clock.sync(f.headers.get(`Date`));
 let v=uo(p)
-;if(f.ok)return v;throw new io(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
+;if(f.ok)return v;throw new H(f.status,v,f.headers.get(`Retry-After`))},this.call=this.request,this.options=e
 }
 url(e){let{urls:t}=this.options
 ;return t[this.turn%t.length]?.replace(/\/$/,``)+e}
@@ -682,7 +682,7 @@ n.signal?.addEventListener(`abort`,()=>a.abort()),a.upload.onprogress=({loaded:t
 })
 ;function uo(e){try{return e?JSON.parse(e):null}catch{return null}}
 async function fo(e,t=()=>{}){for(let n=0
-;;n+=1)try{return await e()}catch(e){if(!(e instanceof io)||!e.retryable)throw e;t(e),await eo(Math.max(e.retryAfterMs,_a(n)))
+;;n+=1)try{return await e()}catch(e){if(!(e instanceof H)||!e.retryable)throw e;t(e),await to(Math.max(e.retryAfterMs,eo(n)))
 }}
 var po=[1e3,2e3,2e3]
 ;function mo(e,t=()=>{}){let n=0
@@ -690,7 +690,7 @@ var po=[1e3,2e3,2e3]
 ;return new Promise((i,a)=>{let o=()=>{let e=po[n]
 ;e&&(r=setTimeout(s,e*(1+Math.random()/4)))
 }
-,s=()=>{n+=1,t(),e().then(i,e=>{e instanceof io&&e.retryable||a(e)
+,s=()=>{n+=1,t(),e().then(i,e=>{e instanceof H&&e.retryable||a(e)
 }),o()
 }
 ;e().then(i,a),o()
@@ -723,7 +723,7 @@ measure(e,t){e!==null&&(this.responseTime+=(Math.min(go,t-e)-this.responseTime)/
 ,as=1
 ,os=class{constructor(e){this.lastReceivedAt=0,this.watchdog=new ns(Math.random()),this.socket=null,this.second=null,this.opened=!1,this.stopped=!1,this.attempt=0,this.lastActiveAt=Date.now(),this.retryTimer=null,this.options=e
 }
-start(){this.stopListening=to([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
+start(){this.stopListening=no([`online`,`visibilitychange`],()=>this.isActive&&this.probe()),this.connect()
 }
 stop(){this.stopListening?.(),this.retryTimer&&clearTimeout(this.retryTimer),this.retryTimer=null,this.stopped=!0,this.closeSocket()
 }
@@ -732,6 +732,8 @@ send(e){return e.op!==`ping`&&(this.lastActiveAt=Date.now()),this.open?(this.soc
 probe(){this.retryTimer?this.connect():this.opened&&this.check(0)
 }
 reconnect(){this.socket&&this.drop()
+}
+move(){this.socket&&this.migrate(this.socket,0)
 }
 get isActive(){return this.options.network.isActive??!globalThis.document?.hidden}
 get pingAfter(){return this.isActive?this.options.pingAfterMs??rs.visible:rs.hidden}
@@ -765,7 +767,7 @@ let e=this.socket
 idleDelay(){return this.attempt===1&&Date.now()-this.lastActiveAt>is.after?is.shortest+Math.random()*is.spread:0}
 async drop(e){let t=this.opened
 ,n=t&&this.options.busy()&&this.watchdog.spend(performance.now())
-;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),_a(this.attempt)+this.idleDelay()))
+;if(this.closeSocket(),t&&this.options.onDisconnect(),e===4001||e===4002)return this.stop(),this.options.onEnd(e);this.attempt+=1,this.options.network.turn+=1,!await(this.options.onLost?.(this.attempt)??!0)||this.stopped||this.socket||this.retryTimer||(n?this.connect():this.retryTimer=setTimeout(()=>this.connect(),eo(this.attempt)+this.idleDelay()))
 }
 }
 ,ss=3e3
@@ -789,7 +791,7 @@ let t=this.outbox.find(t=>t.seq===e.seq||e.id&&t.frame.id===e.id)
 get shown(){return this.options.store.get(`${this.options.name}.shown`)??0}
 set shown(e){this.isDisposed||this.options.store.set(`${this.options.name}.shown`,e)
 }
-post(e){let t={...e,id:e.id??(this.options.uid??H)()}
+post(e){let t={...e,id:e.id??(this.options.uid??_a)()}
 ;(e.op===`send`||e.op===`notice`)&&(t.after=Math.min(t.after??1/0,this.knownSeq));
 let n={n:us(),at:new Date().toISOString(),frame:t,state:`sending`}
 ;return this.outbox.push(n),this.persist(n),this.changed(),this.live||this.options.onOffline?.(),t.id}
@@ -806,7 +808,7 @@ let n=this.outbox.find(t=>t.frame.id===e)
 reject(e){if(e.code===`rewound`)return this.rewind();let{id:t=``,status:n=0,code:r,retry_ms:i=0}=e
 ;this.clearInFlight(t);
 let a=this.outbox.find(e=>e.frame.id===t)
-;if(!a||a.state===`sent`)return this.changed();ro(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
+;if(!a||a.state===`sent`)return this.changed();io(n)||r===`unknown`?setTimeout(()=>this.sendNext(),Math.max(i,500+Math.random()*500)):(a.state=`refused`,a.refusal=e,a.frame.text?this.persist(a):this.unpersist(a),this.changed())
 }
 end(){for(let{frame:e,state:t}
 of this.outbox)e.op===`send`&&t===`sending`&&this.reject({id:e.id,status:410,code:`session_closed`})
@@ -845,10 +847,10 @@ else if(t.refused)e.reject(t.refused);
 else return!1;return!0}
 var ps={send:`POST /v1/sessions/{session}/messages`,notice:`POST /v1/sessions/{session}/notices`,typing:`POST /v1/sessions/{session}/typing`,data:`POST /v1/sessions/{session}/data`,leave:`POST /v1/sessions/{session}/leave`,close:`POST /v1/sessions/{session}/close`}
 ,ms={waitSeconds:5,timeoutMs:8e3}
-,hs=class{constructor(e){this.polling=!1,this.pollLoop=0,this.stopped=!1;
+,hs=class{constructor(e){this.polling=!1,this.pollLoop=0,this.stopped=!1,this.wasBackground=!1;
 let{thread:t,onState:n,onEnd:r}=e
-;this.options=e,this.socket=new os({path:()=>`v1/sessions/${e.session}/ws?from=${t.from}`,token:e.token,network:e.network,onFrame:e=>this.receive(e),onConnect:()=>{this.polling=!1,t.resume(),n(`connected`),t.connected()
-},onDisconnect:()=>{t.disconnected(),n(`reconnecting`)
+;this.options=e,this.socket=new os({path:()=>(this.wasBackground=this.isBackground,`v1/sessions/${e.session}/ws?from=${t.from}${this.wasBackground?`&background=true`:``}`),token:e.token,network:e.network,onFrame:e=>this.receive(e),onConnect:()=>{this.polling=!1,t.resume(),n(`connected`),t.connected()
+},onDisconnect:()=>{t.disconnected(),this.hasMoved||n(`reconnecting`)
 },onEnd:e=>r(e===4001?`token`:`over`),onLost:e=>this.onLost(e),busy:()=>t.busy})
 }
 start(){this.options.onState(`connecting`),this.socket.start()
@@ -859,15 +861,19 @@ reconnect(){this.polling?this.options.thread.connected():this.socket.reconnect()
 }
 probe(){this.socket.probe()
 }
+checkBackground(){this.hasMoved&&!this.polling&&this.socket.move()
+}
+get isBackground(){return!!this.options.network.options.isBackground?.()}
+get hasMoved(){return this.isBackground!==this.wasBackground}
 transmit(e){this.polling?this.post(e):this.socket.send(e)
 }
 receive(e){e.typing?this.options.onTyping(e.typing):fs(this.options.thread,e)
 }
-async onLost(e){if(this.polling)return eo(3e4).then(()=>!0);if(this.options.onState(`reconnecting`),e<3||e%3!=0)return!0;try{await this.fetch(0)
+async onLost(e){if(this.polling)return to(3e4).then(()=>!0);if(this.options.onState(`reconnecting`),e<3||e%3!=0)return!0;try{await this.fetch(0)
 }catch(e){return!this.stopIfFatal(e)}return this.stopped||this.poll(),!0}
-stopIfFatal(e){return!(e instanceof io)||![401,403,404,410].includes(e.status)?!1:(this.stop(),this.options.onEnd(e.status===410?`over`:`token`),!0)}
+stopIfFatal(e){return!(e instanceof H)||![401,403,404,410].includes(e.status)?!1:(this.stop(),this.options.onEnd(e.status===410?`over`:`token`),!0)}
 async fetch(e){let{session:t,thread:n,token:r,network:i}=this.options
-,a={from:n.seq,wait:e,limit:500}
+,a={from:n.seq,wait:e,limit:500,background:this.isBackground||void 0}
 ,o={token:r(),path:{session:t},query:a,timeoutMs:e?ms.timeoutMs:void 0}
 ,s=()=>i.call(`GET /v1/sessions/{session}/events`,o)
 ,c=await(e?s:mo(s,()=>i.turn++))().catch(e=>{throw e.code===`rewound`&&n.rewind(),e})
@@ -879,7 +885,7 @@ async poll(){let{thread:e,onState:t}=this.options
 ;this.polling=!0,t(`connected`),e.connected();
 for(let e=0
 ;this.polling&&!this.stopped&&n===this.pollLoop;){try{await this.fetch(e?0:ms.waitSeconds),e=0
-}catch(r){if(this.stopIfFatal(r)||n!==this.pollLoop)return;e+=1,t(`reconnecting`),await eo(_a(e))
+}catch(r){if(this.stopIfFatal(r)||n!==this.pollLoop)return;e+=1,t(`reconnecting`),await to(eo(e))
 }e===0&&this.polling&&t(`connected`)
 }}
 async post(e,t=!1){let{session:n,thread:r,token:i}=this.options
@@ -891,7 +897,7 @@ async post(e,t=!1){let{session:n,thread:r,token:i}=this.options
 ,d=setTimeout(()=>!t&&u()&&c.spend(performance.now())&&this.post(e,!0),2*c.delay)
 ;try{let e=await this.options.network.request(ps[a]??``,{token:i(),path:{session:n},body:o})
 ;c.measure(l,performance.now()),t&&u()&&this.poll(),s&&r.acknowledge({...e,id:s})
-}catch(e){if(!s||t||!(e instanceof io))return;let{status:n,code:i,message:a,retryAfterMs:o}=e
+}catch(e){if(!s||t||!(e instanceof H))return;let{status:n,code:i,message:a,retryAfterMs:o}=e
 ;r.reject({...e.details,id:s,status:n,code:i,detail:a,retry_ms:o})
 }finally{clearTimeout(d)
 }}
@@ -928,7 +934,7 @@ async read(){let{turn:e}=this
 }
 ,oc=30
 ,sc=8e3
-,cc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
+,cc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
 ;this.options=e,this.session=t,this.thread=new ds({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
@@ -956,9 +962,9 @@ apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.add
 addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
 }
 applyNotice(e){let t=this.party(e.by)
-;e.kind===`nick`&&t&&e.nick&&(this.partyMap=new Map(this.partyMap).set(t.party,{...t,nick:e.nick})),e.kind===`read`&&e.read&&(this.isMine(e.by)?this.markedRead=Math.max(this.markedRead,e.read):this.readUpTo=Math.max(this.readUpTo,e.read))
+;e.kind===`nick`&&t&&e.nick&&(this.partyMap=new Map(this.partyMap).set(t.party,{...t,nick:e.nick})),e.kind===`read`&&e.read&&(this.isMine(e.by)?this.storedRead=Math.max(this.storedRead,e.read):this.readUpTo=Math.max(this.readUpTo,e.read),this.markedRead=Math.max(this.markedRead,this.storedRead))
 }
-clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.flush()
+clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=this.storedRead=0,this.flush()
 }
 scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.flushedAt
 ;e>=oc?this.flush():this.flushTimer=setTimeout(()=>this.flush(),oc-e)
@@ -978,20 +984,22 @@ flush(){clearTimeout(this.flushTimer),this.flushTimer=void 0,this.flushedAt=perf
 var dc=36e5
 ,fc=24*dc
 ,pc=300
-;function mc(e,t){return e.add(t),()=>void e.delete(t)}
-var hc=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.line=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>mc(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
+,mc=2e3
+,hc=6e4
+;function gc(e,t){return e.add(t),()=>void e.delete(t)}
+var _c=class{constructor(e,t){this.listeners=new Set,this.eventListeners=new Set,this.line=`connecting`,this.ended=``,this.step=``,this.questionSeq=0,this.eventCount=-1,this.isStopped=!1,this.settledSeq=0,this.lateRead=0,this.deviceRequests=Promise.resolve(),this.getSnapshot=()=>this.state,this.subscribe=e=>gc(this.listeners,e),this.publish=()=>{let{transcript:e,ended:t,step:n}=this
 ,{status:r,isQueued:i}=this.queue
 ,a=this.eventCount===e.eventList.length?this.state.events:_s(e.eventList)
 ,o=a.find(e=>e.seq===this.questionSeq)
-;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.line,ended:t,storageFailed:this.client.store.hasFailed},gc(this.listeners,void 0)
+;this.eventCount=e.eventList.length,this.state={events:a,parties:e.partyMap,outbox:e.thread.outbox.map(e=>({...e})),typists:e.typingMap,answers:e.answerMap,read:e.readUpTo,unread:this.findUnread(a),queue:i?{...r?.queue}:null,status:r,question:o?.type===`message`&&(n||!t)?o:null,step:n,connection:t||this.isStopped?`ended`:this.line,ended:t,storageFailed:this.client.store.hasFailed},el(this.listeners,void 0)
 };
 let{session:n,party:r}=t
 ,{network:i,store:a}=e
 ;this.session=n,this.party=r,this.client=e,this.visit=t,this.queue=new ac(()=>e.call(`GET /v1/sessions/{session}`,this.access),this.publish),this.transcript=new cc({session:n,store:a,uid:i.uid,isMe:e=>e.party===r,transmit:e=>this.connection.transmit(e),reconnect:()=>this.connection.reconnect(),probe:()=>this.connection.probe(),onEvent:e=>this.apply(e),onChange:this.publish}),this.connection=new hs({session:n,network:i,token:()=>t.token,thread:this.transcript.thread,onTyping:e=>this.transcript.setTyping(e),onState:e=>{this.line=e,e===`connected`&&this.settle(),this.publish()
-},onEnd:e=>{this.step=``,this.ended||=e,e===`over`&&this.transcript.thread.end(),this.stop()
+},onEnd:e=>{this.step=``,this.ended||=e,e===`over`&&this.transcript.thread.end(),this.stop(),e===`over`&&this.pollReceipts(mc)
 }}),a.onFailure=this.publish,this.connection.start(),this.renewal=setInterval(()=>this.renew(),dc),this.renew()
 }
-onEvent(e){return mc(this.eventListeners,e)}
+onEvent(e){return gc(this.eventListeners,e)}
 get access(){return{token:this.visit.token,path:{session:this.session}}}
 send(e,t){let{thread:n}=this.transcript
 ,r=n.post({op:`send`,text:e,...t})
@@ -1010,7 +1018,9 @@ typing(e,t){this.transcript.thread.live&&this.connection.transmit({op:`typing`,o
 }
 markRead(){let{thread:e,eventList:t}=this.transcript
 ,n=t.filter(e=>lc(e,this.party)).pop()?.seq??0
-;n>e.shown&&(e.shown=n),this.ended||this.transcript.sendReceipt(n),this.recount()
+;n>e.shown&&(e.shown=n),this.sendReceipt(n),this.recount()
+}
+checkBackground(){this.connection.checkBackground()
 }
 recount(){this.findUnread(this.state.events)!==this.state.unread&&this.publish()
 }
@@ -1033,15 +1043,24 @@ async followUp(){let{client:e}=this
 ;return n&&t()?e.open(this.visit,n):null}
 forget(){this.client.forget(this.visit),this.transcript.dispose()
 }
-stop(){this.isStopped=!0,clearInterval(this.renewal),this.connection.stop(),this.queue.over(),this.publish()
+stop(){this.isStopped=!0,clearInterval(this.renewal),clearTimeout(this.receiptTimer),this.receiptTimer=void 0,this.connection.stop(),this.queue.over(),this.publish()
 }
 clear(){this.ended=`reset`,this.visit.token=this.step=``,this.transcript.dispose(),this.transcript.thread.outbox=[],this.transcript.clear()
 }
-apply(e){this.transcript.eventList.length===1&&(this.ended=this.step=``,this.settledSeq=0),this.settle(),e.type===`flow`&&(this.step=e.state===`begun`?e.step:``),(e.type===`closed`||e.type===`left`&&e.party===this.party)&&(this.ended=`over`),e.type===`message`&&e.content&&!/link|media/.test(e.content.type)&&(this.questionSeq=e.seq),e.type===`message`&&e.by===this.party&&(this.questionSeq=0),this.ended||this.isStopped?this.queue.over():this.queue.follow(e),e.type===`joined`&&this.publish(),gc(this.eventListeners,e)
+apply(e){this.transcript.eventList.length===1&&(this.ended=this.step=``,this.settledSeq=0),this.settle(),e.type===`flow`&&(this.step=e.state===`begun`?e.step:``),(e.type===`closed`||e.type===`left`&&e.party===this.party)&&(this.ended=`over`),e.type===`message`&&e.content&&!/link|media/.test(e.content.type)&&(this.questionSeq=e.seq),e.type===`message`&&e.by===this.party&&(this.questionSeq=0),this.ended||this.isStopped?this.queue.over():this.queue.follow(e),e.type===`joined`&&this.publish(),el(this.eventListeners,e)
 }
 settle(){clearTimeout(this.settleTimer),this.settleTimer=setTimeout(()=>{let{seq:e,shown:t}=this.transcript.thread
-;this.settledSeq=e,!this.ended&&t<=e&&this.transcript.sendReceipt(t),this.recount()
+;this.settledSeq=e,t<=e&&this.sendReceipt(t),this.recount()
 },pc)
+}
+sendReceipt(e){let{transcript:t,party:n}=this
+;if(this.ended||t.sendReceipt(e),this.ended!==`over`)return;let[r]=uc(Math.max(this.lateRead,t.storedRead),_s(t.eventList),n,t.partyMap)
+;if(!r||r.seq>e)return;this.lateRead=e;
+let i={...this.access,body:{id:`read-${e}`,kind:`read`,seq:e},keepalive:!0}
+;this.client.call(`POST /v1/sessions/{session}/notices`,i).catch(()=>this.lateRead=0)
+}
+pollReceipts(e){this.receiptTimer=setTimeout(async()=>{this.state.unread.length&&(globalThis.document?.hidden||await this.connection.fetch(0).catch(()=>{}),this.receiptTimer&&this.pollReceipts(Math.min(1.2*e,hc)))
+},e),Object(this.receiptTimer).unref?.()
 }
 findUnread(e){let{markedRead:t,thread:n,partyMap:r}=this.transcript
 ,i=uc(Math.max(t,n.shown),e,this.party,r).filter(({seq:e})=>e<=this.settledSeq)
@@ -1052,13 +1071,13 @@ async renew(){let{issued:e=0,expires_at:t}=this.visit
 ;n&&this.visit.token&&this.client.update(this.visit,{...n,issued:Date.now()})
 }
 }
-;function gc(e,t){for(let n
+;function el(e,t){for(let n
  of e)queueMicrotask(()=>e.has(n)&&n(t))
 }
-function _c(){let e=new Map
+function tl(){let e=new Map
 ;return{getItem:t=>e.get(t)??null,setItem:(t,n)=>void e.set(t,n),removeItem:t=>void e.delete(t),key:t=>[...e.keys()][t]??null,get length(){return e.size}}}
-var el=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
-,tl=class{constructor(e,t){this.area=_c(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
+var nl=(e,t,n)=>n?e.setItem(t,n):e.removeItem(t)
+,rl=class{constructor(e,t){this.area=tl(),this.hasFailed=!1,this.unsaved=new Set,this.fail=()=>{this.hasFailed=!0,this.onFailure?.()
 },this.prefix=t;
 try{let t=typeof e==`string`?globalThis[e]:e
 ;`getAllKeys`in t?(this.backing=t,this.reload()):(t.getItem(`probe`),this.area=t)
@@ -1067,14 +1086,14 @@ try{let t=typeof e==`string`?globalThis[e]:e
 reload(){let{area:e,backing:t,prefix:n,unsaved:r}=this
 ;if(!t)return;let i=async()=>{for(let i
  of new Set([...await t.getAllKeys(),...this.keys(``).map(e=>n+e)])){let a=i.startsWith(n)&&await t.getItem(i)
-;r.has(i)||el(e,i,a||null)
+;r.has(i)||nl(e,i,a||null)
 }}
 ;this.settled=Promise.resolve(this.settled).then(i).catch(this.fail)
 }
 write(e,t){let{area:n,backing:r,unsaved:i}=this
-;try{el(n,e,t)
+;try{nl(n,e,t)
 }catch{this.fail()
-}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&el(r,e,n.getItem(e))).catch(this.fail))
+}r&&!i.has(e)&&(i.add(e),this.settled=this.settled?.then(()=>i.delete(e)&&nl(r,e,n.getItem(e))).catch(this.fail))
 }
 get(e){try{return JSON.parse(this.area.getItem(this.prefix+e)??`null`)}catch{return null}}
 set(e,t){this.write(this.prefix+e,JSON.stringify(t))
@@ -1086,51 +1105,51 @@ clear(e){for(let t
 }
 keys(e){return Array.from({length:this.area.length},(e,t)=>this.area.key(t)??``).filter(t=>t.startsWith(this.prefix+e)).map(e=>e.slice(this.prefix.length))}
 }
-;function nl(e){let t=e
+;function il(e){let t=e
 ;try{let n=atob((e.split(`.`)[1]??``).replaceAll(`-`,`+`).replaceAll(`_`,`/`))
 ;t=JSON.parse(decodeURIComponent(escape(n))).sub??e
 }catch{}return new TextEncoder().encode(t).reduce((e,t)=>BigInt.asUintN(64,(e^BigInt(t))*1099511628211n),14695981039346656037n).toString(16).padStart(16,`0`)}
-var rl=e=>!!e?.session
-;function il(e,t,n){let{key:r,contact:i,data:a,invitation:o,resume:s,continues:c,invited:l=``}=t
+var al=e=>!!e?.session
+;function ol(e,t,n){let{key:r,contact:i,data:a,invitation:o,resume:s,continues:c,invited:l=``}=t
 ;if(s)return e(`POST /v1/sessions/{session}/resume`,{path:{session:l},body:{token:s}});let[u,d,f]=[t.nick,t.text,t.identity].map(e=>e||void 0)
 ,p={"Idempotency-Key":r}
 ;return c&&d?e(`POST /v1/sessions/{session}/continue`,{path:{session:l},token:c,header:p,body:{text:d}}):o?e(`POST /v1/sessions/{session}/join`,{path:{session:l},header:p,body:{invitation:o,nick:u}}):e(`POST /v1/sessions`,{header:p,body:{service:n,nick:u,text:d,contact:i,data:a,identity:f}})}
-var al=3e3
-,ol=32
-,sl=`unknown`
-,cl=new WeakMap
-,ll=new Set
-;function ul(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
+var sl=3e3
+,cl=32
+,ll=`unknown`
+,ul=new WeakMap
+,dl=new Set
+;function fl(e){let{urls:t,service:n,name:r=n,storage:i,crypto:a=globalThis.crypto,...o}=e
 ,s=(e,t,n)=>{if(!t)throw TypeError(`Holdfast: ${e} must be ${n}`)}
 ;s(`urls`,t?.[0]&&t.every?.(e=>/^https?:\/\/[^?#\s]+$/.test(e)),`a list of HTTP URLs`),s(`service`,n?.trim?.(),`a name`),s(`name`,r?.trim?.(),`a name`),s(`storage`,!i||!!i.setItem&&(`key`in i||i.getAllKeys),`like localStorage or AsyncStorage`),s(`crypto`,a?.getRandomValues,`an object with getRandomValues`);
-let c={fetch:globalThis.fetch,WebSocket:globalThis.WebSocket,identity:s,onRetry:s}
+let c={fetch:globalThis.fetch,WebSocket:globalThis.WebSocket,identity:s,onRetry:s,isBackground:s}
 ;for(let e
  of Object.keys({...c,...o}))s(e,e in c,`a known option`),s(e,typeof(o[e]??c[e])==`function`,`a function`);
-return new fl(e)}
-var dl=e=>e?nl(e):``
-,fl=class{constructor(e){this.turn=0,this.options=e,this.network=new so(e),this.call=this.network.call,this.clock=this.network.clock;
+return new ml(e)}
+var pl=e=>e?il(e):``
+,ml=class{constructor(e){this.turn=0,this.options=e,this.network=new so(e),this.call=this.network.call,this.clock=this.network.clock;
 let{storage:t}=e
-,n=t&&cl.get(t)
-;n?.hasFailed||n?.reload(),this.store=n??new tl(t??`localStorage`,`holdfast.`),t&&this.store.settled&&cl.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
+,n=t&&ul.get(t)
+;n?.hasFailed||n?.reload(),this.store=n??new rl(t??`localStorage`,`holdfast.`),t&&this.store.settled&&ul.set(t,this.store),this.name=e.name??e.service,this.key=`visit.${this.name}`
 }
 visits(){return new Map(this.store.keys(`visit.`).map(e=>[e.slice(6),this.store.get(e)]))}
 async owner(){await this.store.settled;
 let e=this.stored
-;if(!e||(e.subject??sl)!==sl)return e?.subject??``;let t=e.session?void 0:dl(e.identity)
+;if(!e||(e.subject??ll)!==ll)return e?.subject??``;let t=e.session?void 0:pl(e.identity)
 ;for(let n=0
-;e.session&&t===void 0&&n<ol;n+=1){let n={token:e.token,path:{session:e.session}}
+;e.session&&t===void 0&&n<cl;n+=1){let n={token:e.token,path:{session:e.session}}
 ,r=await fo(()=>this.call(`GET /v1/sessions/{session}`,n)).catch(()=>null)
-;t=r?r.identity_hash:sl
-}return t??=sl,this.stored?.key===e.key&&this.store.set(this.key,{...this.stored,subject:t}),t}
+;t=r?r.identity_hash:ll
+}return t??=ll,this.stored?.key===e.key&&this.store.set(this.key,{...this.stored,subject:t}),t}
 service(e){return fo(()=>this.call(`GET /v1/services/{service}`,{path:{service:this.options.service},query:{language:e}}))}
 async start(e={}){let t=await this.identify()
 ;if(this.creation)throw Error(`Holdfast: start is in progress`);this.forget();
-let n={...e,key:this.network.uid(),identity:t,subject:dl(t)}
+let n={...e,key:this.network.uid(),identity:t,subject:pl(t)}
 ;return this.store.set(this.key,n),this.create(n)}
 async resume({preferStored:e=!1,anyOwner:t=!1}={}){let n=await this.identify()
 ,{service:r}=this.options
-,[i,a]=[this.stored,dl(n)]
-;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!rl(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}}))).catch(e=>{if(e.status!==405)throw e})
+,[i,a]=[this.stored,pl(n)]
+;if(this.unregister(),i&&i.subject!==``&&!n&&!t)return this.stop(),null;if(i&&!al(i))return this.create(i);if(n&&(!i||Date.parse(i.expires_at)<Date.now())){let e=await this.retry(async e=>(e&&(n=await this.refresh(a)??n),this.call(`POST /v1/sessions/current`,{body:{service:r,identity:n??``}}))).catch(e=>{if(e.status!==405)throw e})
 ;if(this.stored?.key!==i?.key)return this.resume();if(e)return this.open({key:this.network.uid(),...i,subject:a},e)}else if(n&&i&&!e){let e=this.watch()
 ,t=await this.findSuccessor(i,n).catch(()=>null)
 ;e()||co();
@@ -1148,7 +1167,7 @@ for(let n
  of t.keys(`session.`))r.includes(e.split(`.`)[1])||t.remove(e);
 e||t.set(`reset.all`,this.network.uid());
 for(let e
- of ll)e();
+ of dl)e();
 this.unregister(),await t.settled
 }
 stop(){this.turn+=1,this.current?.stop(),this.stopListening?.(),this.current=this.creation=void 0
@@ -1166,11 +1185,11 @@ update(e,t){let{stored:n}=this
 }
 open(e,t){let n=t?{...e,...t,issued:Date.now()}:e
 ;if((this.stored??n).key===n.key&&this.store.set(this.key,n),!t&&this.current?.session===n.session)return this.current;this.current&&this.stop(),e.session!==n.session&&this.store.clear(`session.${e.session}.`);
-let[r,i]=[new hc(this,n),this.watch()]
+let[r,i]=[new _c(this,n),this.watch()]
 ,a=()=>{if(i())return r.recount();this.stop(),r.clear()
 }
-,o=to([`storage`,`pageshow`],a)
-;return ll.add(a),this.stopListening=()=>ll.delete(a)&&o(),this.current=r,r}
+,o=no([`storage`,`pageshow`],a)
+;return dl.add(a),this.stopListening=()=>dl.delete(a)&&o(),this.current=r,r}
 async retry(e){let t=this.watch()
 ,n=0
 ,r=await fo(mo(async()=>t()?e(n++>0):co(),()=>this.network.turn++),this.options.onRetry)
@@ -1184,16 +1203,16 @@ let t=this.watch()
 ,n=await this.options.identity?.()||void 0
 ;e===this.turn&&t()||co();
 let{stored:r}=this
-;return n&&r&&r.subject!==``&&r.subject!==dl(n)&&await this.reset([...this.visits()].flatMap(([e,t])=>t?.subject===r.subject?e:[])),n}
-async findSuccessor({session:e,token:t,party:n},r){let i=al
+;return n&&r&&r.subject!==``&&r.subject!==pl(n)&&await this.reset([...this.visits()].flatMap(([e,t])=>t?.subject===r.subject?e:[])),n}
+async findSuccessor({session:e,token:t,party:n},r){let i=sl
 ,a=await this.call(`GET /v1/sessions/{session}`,{token:t,path:{session:e},timeoutMs:i}).then(({state:e,parties:t})=>e===`online`&&t.some(e=>e.party===n),e=>e.retryable)
 ,o={service:this.options.service,identity:r}
 ;return a?null:this.call(`POST /v1/sessions/current`,{body:o,timeoutMs:i})}
 async refresh(e){try{let t=e&&await this.options.identity?.()
-;return t&&dl(t)===e?t:void 0}catch{throw new io(0)}}
+;return t&&pl(t)===e?t:void 0}catch{throw new H(0)}}
 create(e){let{key:t,subject:n,contact:r,invitation:i,text:a}=e
 ,{turn:o}=this
-;return this.creation??=this.retry(async()=>(await this.store.settled,il(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
+;return this.creation??=this.retry(async()=>(await this.store.settled,ol(this.call,{...e,identity:await this.refresh(n)??e.identity},this.options.service))).then(e=>{this.creation=void 0;
 let o=this.open({key:t,subject:n,email:r?.email},e)
 ;return i&&a&&o.send(a),o},t=>{throw o===this.turn&&this.forget(e),t}),this.creation}
 unregister(){for(let e
@@ -1202,84 +1221,84 @@ unregister(){for(let e
 ;fo(()=>this.network.request(`DELETE /v1/sessions/{session}/push/{device}`,n)).then(t,t)
 }}
 }
-,pl=new tl(`localStorage`,`holdfast.`)
-,ml=()=>pl.set(`hasWidget`,!0)
-;function hl(e){pl.get(`hasWidget`)||pl.remove(e)
+,hl=new rl(`localStorage`,`holdfast.`)
+,gl=()=>hl.set(`hasWidget`,!0)
+;function _l(e){hl.get(`hasWidget`)||hl.remove(e)
 }
-var gl=new URLSearchParams(location.search)
-,_l=function(){let e=new URLSearchParams(location.hash.slice(1))
+var eu=new URLSearchParams(location.search)
+,tu=function(){let e=new URLSearchParams(location.hash.slice(1))
 ,t=e.get(`session`)??``
 ,n=[`invitation`,`resume`,`unsubscribe`].find(t=>e.has(t))
 ,r=n?`link.invited.${t}/${n}`:history.state?.link
-;if(!r)return e;if(window.addEventListener(`pageshow`,({persisted:e})=>{e&&hl(r),e&&!pl.get(r)&&(document.body.replaceChildren(),location.reload())
-}),n)return pl.set(r,`${e}`),history.replaceState({link:r},``,`${location.pathname}${location.search}#${new URLSearchParams({session:t})}`),e;let[i]=performance.getEntriesByType(`navigation`)
-;return i?.type!==`reload`&&hl(r),new URLSearchParams(pl.get(r)??``)}()
-,eu=_l.get(`invitation`)
-,tu=_l.get(`session`)
-;function nu(e){let t=_l.get(e)
-;return tu&&t?{session:tu,token:t}:null}
-var U={service:gl.get(`service`)?.trim()||`support`,title:gl.get(`title`)??``,language:gl.get(`language`)??``,accent:gl.get(`accent`)??``,theme:gl.get(`theme`)??``,invited:eu&&tu?{invitation:eu,session:tu}:null,resume:nu(`resume`),unsubscribe:nu(`unsubscribe`),notify:_l.has(`notify`)}
-,ru=[U.language.replace(`_`,`-`),...navigator.languages].filter(Boolean)
-,iu=window.parent!==window
-,au=iu?void 0:window.HoldfastHost
-,ou=iu||!!au
-,su=Symbol.for(`pv`)
-,cu=0
+;if(!r)return e;if(window.addEventListener(`pageshow`,({persisted:e})=>{e&&_l(r),e&&!hl.get(r)&&(document.body.replaceChildren(),location.reload())
+}),n)return hl.set(r,`${e}`),history.replaceState({link:r},``,`${location.pathname}${location.search}#${new URLSearchParams({session:t})}`),e;let[i]=performance.getEntriesByType(`navigation`)
+;return i?.type!==`reload`&&_l(r),new URLSearchParams(hl.get(r)??``)}()
+,nu=tu.get(`invitation`)
+,ru=tu.get(`session`)
+;function iu(e){let t=tu.get(e)
+;return ru&&t?{session:ru,token:t}:null}
+var U={service:eu.get(`service`)?.trim()||`support`,title:eu.get(`title`)??``,language:eu.get(`language`)??``,accent:eu.get(`accent`)??``,theme:eu.get(`theme`)??``,invited:nu&&ru?{invitation:nu,session:ru}:null,resume:iu(`resume`),unsubscribe:iu(`unsubscribe`),notify:tu.has(`notify`)}
+,au=[U.language.replace(`_`,`-`),...navigator.languages].filter(Boolean)
+,ou=window.parent!==window
+,su=ou?void 0:window.HoldfastHost
+,cu=ou||!!su
+,lu=Symbol.for(`pv`)
+,uu=0
 ;function W(t,n,r,i,a,o){n||={};
 var s
 ,c
 ,l=n
 ;if(`ref`in l&&typeof t!=`function`)for(c in l={},n)c==`ref`?s=n[c]:l[c]=n[c];
-var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:su,__v:--cu,__i:-1,__u:0}
+var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:lu,__v:--uu,__i:-1,__u:0}
 ;return(a||o)&&(u.__source=a,u.__self=o),e.vnode&&e.vnode(u),u}
 var G=e=>({size:t,mirror:n,class:r})=>W(`svg`,{class:`icon ${t??``} ${n?`turn`:``} ${r??``}`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e()})
-,lu=G(()=>W(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
-,uu=G(()=>W(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
-,du=G(()=>W(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
-,fu=G(()=>W(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
-,pu=G(()=>W(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
-,mu=G(()=>W(x,{children:[W(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),W(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
-,hu=G(()=>W(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
-,gu=G(()=>W(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
-,_u=G(()=>W(x,{children:[W(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),W(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
-,ed=G(()=>W(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
-,td=G(()=>W(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
-,nd=G(()=>W(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
-,rd=G(()=>W(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
-,id=G(()=>W(x,{children:[W(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),W(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
-,ad=G(()=>W(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
-,od=G(()=>W(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
-,sd=G(()=>W(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
+,du=G(()=>W(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
+,fu=G(()=>W(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
+,pu=G(()=>W(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
+,mu=G(()=>W(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
+,hu=G(()=>W(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
+,gu=G(()=>W(x,{children:[W(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),W(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
+,_u=G(()=>W(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
+,ed=G(()=>W(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
+,td=G(()=>W(x,{children:[W(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),W(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
+,nd=G(()=>W(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
+,rd=G(()=>W(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
+,id=G(()=>W(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
+,ad=G(()=>W(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
+,od=G(()=>W(x,{children:[W(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),W(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
+,sd=G(()=>W(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
+,cd=G(()=>W(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
+,ld=G(()=>W(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
 ;function K({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
 ,l=i?{"aria-label":i,title:i}:{}
 ;return W(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&W(r,{}),a]})}
-function cd({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=lt()
+function ud({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=lt()
 ,u=o??l
 ,d=n?`${u}-trouble`:void 0
 ,f={id:u,class:`field ${s??``}`,"aria-describedby":d,"aria-invalid":n?!0:void 0}
 ;return W(`div`,{class:`labelled`,children:[W(`label`,{class:`label`,for:u,children:[e,` `,t&&W(`span`,{class:`soft`,children:t})]}),i?W(`select`,{...f,...c,children:[a!==void 0&&W(`option`,{value:``,children:a}),i.map(e=>W(`option`,{value:e.value,children:e.label},e.value))]}):r?W(`textarea`,{rows:r,dir:`auto`,...f,...c}):W(`input`,{dir:`auto`,...f,...c}),n&&W(`p`,{class:`trouble`,id:d,children:n})]})}
-function ld({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
+function dd({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
 ;return W(`span`,{class:`face ${t?`ours`:``} ${r??``}`,"aria-hidden":`true`,children:n?W(n,{}):i})}
-var ud=1e3
-,dd=5e3
-,fd=class{constructor(e){this.sentAt=-1e3,this.isOn=!1,this.notify=e
+var fd=1e3
+,pd=5e3
+,md=class{constructor(e){this.sentAt=-1e3,this.isOn=!1,this.notify=e
 }
-typed(e){if(!e)return this.stop();clearTimeout(this.idleTimer),clearTimeout(this.sendTimer),this.idleTimer=setTimeout(()=>this.stop(),dd),this.sendTimer=setTimeout(()=>this.send(e),Math.max(0,this.sentAt+ud-performance.now()))
+typed(e){if(!e)return this.stop();clearTimeout(this.idleTimer),clearTimeout(this.sendTimer),this.idleTimer=setTimeout(()=>this.stop(),pd),this.sendTimer=setTimeout(()=>this.send(e),Math.max(0,this.sentAt+fd-performance.now()))
 }
 stop(){clearTimeout(this.idleTimer),clearTimeout(this.sendTimer),this.isOn&&(this.isOn=!1,this.sentAt=-1e3,this.notify(!1,``))
 }
 send(e){this.isOn=!0,this.sentAt=performance.now(),this.notify(!0,e)
 }
 }
-,pd=typeof CSS<`u`&&CSS.supports?.(`field-sizing`,`content`)
-;function md(e){let{draft:t,onSend:n,onTyping:r,onKey:i,before:a,after:o,focus:s}=e
+,hd=typeof CSS<`u`&&CSS.supports?.(`field-sizing`,`content`)
+;function gd(e){let{draft:t,onSend:n,onTyping:r,onKey:i,before:a,after:o,focus:s}=e
 ,c=j(null)
 ,l=j(r)
 ;l.current=r;
-let u=ct(()=>new fd((e,t)=>l.current?.(e,t)),[])
+let u=ct(()=>new md((e,t)=>l.current?.(e,t)),[])
 ,d=t.value
 ;st(()=>{let{current:e}=c
-;e&&(e.value!==d&&(e.value=d),pd||(e.style.height=`auto`,e.style.height=`${e.scrollHeight}px`))
+;e&&(e.value!==d&&(e.value=d),hd||(e.style.height=`auto`,e.style.height=`${e.scrollHeight}px`))
 },[d]),ot(()=>(s&&c.current?.focus(),()=>u.stop()),[]);
 let f=()=>{let e=c.current?.value.trimEnd()??``
 ;e.trim()&&(t.value=``,u.stop(),n(e),c.current?.focus())
@@ -1287,57 +1306,57 @@ let f=()=>{let e=c.current?.value.trimEnd()??``
 ;return W(`form`,{id:e.formId,class:`composer ${e.class??``}`,onSubmit:e=>{e.preventDefault(),f()
 },children:[a,W(`textarea`,{ref:c,id:e.id,name:e.name??`text`,rows:1,disabled:e.disabled,dir:`auto`,"aria-label":e.label??B(`write.label`),placeholder:e.hint??B(`write.hint`),enterkeyhint:`send`,...e.list?{"aria-autocomplete":`list`,"aria-controls":e.list.id,"aria-activedescendant":e.list.row}:{},onInput:({currentTarget:e})=>{t.value=e.value,u.typed(e.value)
 },onKeyDown:e=>{i?.(e)||e.key!==`Enter`||e.shiftKey||e.isComposing||e.keyCode===229||(e.preventDefault(),f())
-}}),o??W(K,{type:`submit`,primary:!0,iconLabel:B(`write.send`),icon:rd,class:`send`})]})}
-var hd=new Map
-,gd=new tl(`sessionStorage`,`holdfast.tab.`)
-;function _d(e,t){let n=e.prefix+t
-,r=hd.get(n)
-;if(r)return r;let i=P(gd.get(n)??e.get(t)??``)
-;return I(()=>{gd.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
-}),hd.set(n,i),i}
-var ef=(e,t)=>e.keys(``).some(n=>t(e.prefix+n))||gd.keys(``).some(e=>t(e)&&gd.get(e))
-;function tf(e){for(let[t,n]
-of hd)e(t)&&(n.value=``);
+}}),o??W(K,{type:`submit`,primary:!0,iconLabel:B(`write.send`),icon:ad,class:`send`})]})}
+var _d=new Map
+,ef=new rl(`sessionStorage`,`holdfast.tab.`)
+;function tf(e,t){let n=e.prefix+t
+,r=_d.get(n)
+;if(r)return r;let i=P(ef.get(n)??e.get(t)??``)
+;return I(()=>{ef.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+}),_d.set(n,i),i}
+var nf=(e,t)=>e.keys(``).some(n=>t(e.prefix+n))||ef.keys(``).some(e=>t(e)&&ef.get(e))
+;function rf(e){for(let[t,n]
+of _d)e(t)&&(n.value=``);
 for(let t
- of gd.keys(``).filter(e))gd.remove(t)
+ of ef.keys(``).filter(e))ef.remove(t)
 }
-function nf(e){return e.type===`message`?of(e):e.type===`notice`&&e.kind===`file`?e.name:null}
-var rf={url:!0,custom:!0,file:!0,nick:!1,read:!1}
-,af=({kind:e})=>rf[e]??!0
-;function of({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
-function sf({model:e,audience:t=`all`,low:n=!1,guard:r}){let{files:i}=e
+function af(e){return e.type===`message`?cf(e):e.type===`notice`&&e.kind===`file`?e.name:null}
+var of={url:!0,custom:!0,file:!0,nick:!1,read:!1}
+,sf=({kind:e})=>of[e]??!0
+;function cf({text:e,new_text:t}){return t?[...e].slice(t.start,t.end).join(``):e}
+function lf({model:e,audience:t=`all`,low:n=!1,guard:r}){let{files:i}=e
 ,a=j(null)
 ,o=!!i?.limits.value?.allowed
 ,s=j(void 0)
 ,c=j(void 0)
 ;return c.current=e=>i?.add(e,t,r?.()),ot(()=>void i?.loadLimits(),[i]),ot(()=>{let e=a.current?.closest(`section`)
-;if(i&&e&&o)return lf(e,e=>c.current?.(e))},[i,o]),!i||!o?null:W(x,{children:[W(`input`,{ref:a,type:`file`,hidden:!0,multiple:!0,accept:i.limits.value?.types.join(`,`),onClick:()=>s.current=r?.(),onChange:({currentTarget:e})=>{i.add(e.files??[],t,s.current),e.value=``
-}}),W(K,{bare:!0,small:n,class:`attach`,iconLabel:B(`file.send`),icon:gu,onClick:()=>a.current?.click()})]})}
-var cf=e=>[...e?.files??[]]
-;function lf(e,t){let n=new AbortController
+;if(i&&e&&o)return df(e,e=>c.current?.(e))},[i,o]),!i||!o?null:W(x,{children:[W(`input`,{ref:a,type:`file`,hidden:!0,multiple:!0,accept:i.limits.value?.types.join(`,`),onClick:()=>s.current=r?.(),onChange:({currentTarget:e})=>{i.add(e.files??[],t,s.current),e.value=``
+}}),W(K,{bare:!0,small:n,class:`attach`,iconLabel:B(`file.send`),icon:ed,onClick:()=>a.current?.click()})]})}
+var uf=e=>[...e?.files??[]]
+;function df(e,t){let n=new AbortController
 ,r=(t,r)=>e.addEventListener(t,r,{signal:n.signal})
 ,i=t=>e.classList.toggle(`drops`,t)
-;return r(`paste`,e=>{let n=cf(e.clipboardData)
+;return r(`paste`,e=>{let n=uf(e.clipboardData)
 ;n.length&&!e.clipboardData?.types.includes(`text/plain`)&&(e.preventDefault(),t(n))
 }),r(`dragover`,e=>{e.dataTransfer?.types.includes(`Files`)&&(e.preventDefault(),i(!0))
 }),r(`dragleave`,t=>{e.contains(t.relatedTarget)||i(!1)
 }),r(`drop`,e=>{i(!1);
-let n=cf(e.dataTransfer)
+let n=uf(e.dataTransfer)
 ;n.length&&(e.preventDefault(),t(n))
 }),()=>{i(!1),n.abort()
 }}
-var uf=[410,413,415,422]
-;function df({model:e,explain:t}){let{files:n}=e
-;return n?.uploads.value.length?W(`div`,{class:`pending files`,role:`group`,"aria-label":B(`file.pending`),children:n.uploads.value.map(n=>W(ff,{upload:n,model:e,explain:t},n.id))}):null}
-function ff({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=_i}){let s=ni(t.name)
+var ff=[410,413,415,422]
+;function pf({model:e,explain:t}){let{files:n}=e
+;return n?.uploads.value.length?W(`div`,{class:`pending files`,role:`group`,"aria-label":B(`file.pending`),children:n.uploads.value.map(n=>W(mf,{upload:n,model:e,explain:t},n.id))}):null}
+function mf({upload:{id:e,file:t,sent:n,audience:r,error:i},model:a,explain:o=_i}){let s=ni(t.name)
 ,c=()=>a.files?.cancel(e)
-;return W(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[W(`div`,{class:`what file`,children:[W(ad,{size:`large`}),W(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&W(K,{bare:!0,small:!0,class:`drop`,iconLabel:B(`file.cancel`,{file:s}),icon:td,onClick:c}),!i&&W(`progress`,{max:t.size||1,value:n,"aria-label":B(`file.progress`,{file:s})})]}),i?W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:o(i)}),!uf.includes(i.status??0)&&W(K,{onClick:()=>a.files?.retry(e),children:B(`file.again`)}),W(K,{bare:!0,onClick:c,children:B(`talk.throwAway`)})]}):W(`span`,{class:`at`,children:t.size>0&&B(`file.sent`,{sent:hi(n),all:hi(t.size)})})]})}
-function pf({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
-function mf(e,{picked:t=[],values:n={}}){let r=pf(e).filter(({id:e})=>t.includes(e))
+;return W(`div`,{class:`message mine last ${i?`refused`:`sending`} ${r===`all`?``:`hushed`}`,children:[W(`div`,{class:`what file`,children:[W(sd,{size:`large`}),W(`span`,{class:`cut grow`,dir:`auto`,children:t.name}),!i&&W(K,{bare:!0,small:!0,class:`drop`,iconLabel:B(`file.cancel`,{file:s}),icon:rd,onClick:c}),!i&&W(`progress`,{max:t.size||1,value:n,"aria-label":B(`file.progress`,{file:s})})]}),i?W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:o(i)}),!ff.includes(i.status??0)&&W(K,{onClick:()=>a.files?.retry(e),children:B(`file.again`)}),W(K,{bare:!0,onClick:c,children:B(`talk.throwAway`)})]}):W(`span`,{class:`at`,children:t.size>0&&B(`file.sent`,{sent:hi(n),all:hi(t.size)})})]})}
+function hf({type:e,items:t}){return(e===`cards`?t.flatMap(({actions:e=[]})=>e.filter(({url:e})=>!e)):t).map(({id:e=``,title:t=``})=>({id:e,title:t}))}
+function gf(e,{picked:t=[],values:n={}}){let r=hf(e).filter(({id:e})=>t.includes(e))
 ,i=e.items.filter(({id:e})=>e&&n[e])
 ;return[...r.length?[r.map(({title:e})=>e).join(`, `)]:[],...i.map(({id:e=``,title:t=``})=>`${t}: ${n[e]}`)].join(`
 `)}
-function hf(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase()).filter(Boolean))
+function _f(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase()).filter(Boolean))
 ,r=e.split(`
 `)
 ,i=e=>{let t=e.trim().toLowerCase()
@@ -1345,164 +1364,164 @@ function hf(e,{items:t}){let n=new Set(t.map(({title:e})=>e?.trim().toLowerCase(
 ,a=r.findLastIndex(e=>!i(e))
 ;return a<0?e:r.slice(0,a+1).join(`
 `)}
-function gf(e,t){let n=[]
+function ep(e,t){let n=[]
 ;for(let r
  of e){let e=t(r)
 ,i=n.at(-1)
 ;i?.[0]===e?i[1].push(r):n.push([e,[r]])
 }return n}
-var _f=import.meta.url
-,ep=new URL(`..`,_f)
-,tp=String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`
-,np=String.raw`\p{sc=Latin}\d`
-,rp=`[${np}-]{1,63}`
-,ip=String.raw`[${np}][${np}._%+'-]{0,63}@(?:${rp}\.){1,8}\p{sc=Latin}{2,24}`
-,ap=RegExp(`(${tp})|${ip}`,`giu`)
-,op=String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`
-,sp=new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${op}`,`iu`)
-,cp=200
-,lp={")":`(`,"]":`[`,"}":`{`}
-;function up(e){let t=sp.exec(e)
+var tp=import.meta.url
+,np=new URL(`..`,tp)
+,rp=String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`
+,ip=String.raw`\p{sc=Latin}\d`
+,ap=`[${ip}-]{1,63}`
+,op=String.raw`[${ip}][${ip}._%+'-]{0,63}@(?:${ap}\.){1,8}\p{sc=Latin}{2,24}`
+,sp=RegExp(`(${rp})|${op}`,`giu`)
+,cp=String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`
+,lp=new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${cp}`,`iu`)
+,up=200
+,dp={")":`(`,"]":`[`,"}":`{`}
+;function fp(e){let t=lp.exec(e)
 ,n=t?t.index+t[0].replace(/[^!-~]+$/,``).length:e.length
 ,r=e.search(/[,;|](?:https?:\/\/|www\.)/i)
 ;r>=0&&(n=Math.min(n,r));
 let i=[]
 ;for(let t=0
 ;t<n;t+=1){let r=e.charAt(t)
-;`([{`.includes(r)?i.push({bracket:r,at:t}):lp[r]&&i.pop()?.bracket!==lp[r]&&(n=t)
+;`([{`.includes(r)?i.push({bracket:r,at:t}):dp[r]&&i.pop()?.bracket!==dp[r]&&(n=t)
 }for(n=Math.min(n,i[0]?.at??n);n>0&&`.,:;!?'*`.includes(e.charAt(n-1));)--n;
 return e.slice(0,n)}
-function dp(e){try{let t=new URL(/^www\./i.test(e)?`https://${e}`:e)
+function pp(e){try{let t=new URL(/^www\./i.test(e)?`https://${e}`:e)
 ;return[`http:`,`https:`,`mailto:`].includes(t.protocol)&&!t.username&&!t.password?t.href:null}catch{return null}}
-var fp=/(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu
-,pp=/^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/
-,mp=e=>new URL(dp(e)??`about:blank`).hostname.replace(/^www\./,``)
-;function hp(e,t){let{protocol:n,pathname:r}=new URL(t)
+var mp=/(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu
+,hp=/^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/
+,gp=e=>new URL(pp(e)??`about:blank`).hostname.replace(/^www\./,``)
+;function _p(e,t){let{protocol:n,pathname:r}=new URL(t)
 ,i=n===`mailto:`
 ,a=e.normalize(`NFKC`).replace(/\p{Cf}/gu,``).toLowerCase()
 ,o=r.toLowerCase()
-;if(i&&a.match(new RegExp(ip,`gu`))?.some(e=>e!==o))return!0;let s=mp(i?`https://${o.split(`@`).at(-1)}`:t)
-;return!i&&gp(a).some(e=>typeof e!=`string`&&mp(e.href)!==s)?!0:((i?a.replaceAll(o,` `):a).replace(/(\.\p{L}{2,24})\/\S*/gu,`$1`).match(fp)??[]).some(e=>!pp.test(e)&&!`.${s}`.endsWith(`.${mp(`https://${e}`)}`))}
-function gp(e){let t=[]
+;if(i&&a.match(new RegExp(op,`gu`))?.some(e=>e!==o))return!0;let s=gp(i?`https://${o.split(`@`).at(-1)}`:t)
+;return!i&&em(a).some(e=>typeof e!=`string`&&gp(e.href)!==s)?!0:((i?a.replaceAll(o,` `):a).replace(/(\.\p{L}{2,24})\/\S*/gu,`$1`).match(mp)??[]).some(e=>!hp.test(e)&&!`.${s}`.endsWith(`.${gp(`https://${e}`)}`))}
+function em(e){let t=[]
 ,n=0
-;ap.lastIndex=0;
+;sp.lastIndex=0;
 for(let r=0
-;r<cp;r+=1){let r=ap.exec(e)
-;if(!r)break;let i=r[1]?up(r[1]):r[0]
-,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:dp(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
-;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,ap.lastIndex=n)
+;r<up;r+=1){let r=sp.exec(e)
+;if(!r)break;let i=r[1]?fp(r[1]):r[0]
+,a=/^www/i.test(r[1]??``)&&(/\w/.test(e.charAt(r.index-1))||!/\..+\../.test(i))?null:pp(r[1]?i:`mailto:${i.replaceAll(`%`,`%25`)}`)
+;a&&(t.push(e.slice(n,r.index),{text:i,href:a}),n=r.index+i.length,sp.lastIndex=n)
 }return[...t,e.slice(n)].filter(Boolean)}
-var _p=P(null)
-,em=8
-,tm
-;async function nm(){for(let e=0
-;e<em&&!_p.peek();e+=1){let t=new URL(`assets/markdown.js${e?`?retry=${Date.now()}`:``}`,ep).href
-;try{_p.value=await import(t)
+var tm=P(null)
+,nm=8
+,rm
+;async function im(){for(let e=0
+;e<nm&&!tm.peek();e+=1){let t=new URL(`assets/markdown.js${e?`?retry=${Date.now()}`:``}`,np).href
+;try{tm.value=await import(t)
 }catch{await new Promise(t=>setTimeout(t,50*2**e))
-}}tm=void 0
+}}rm=void 0
 }
-function rm({href:e,dir:t,children:n}){return W(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
-function im({text:e}){return W(x,{children:ct(()=>gp(e),[e]).map((e,t)=>typeof e==`string`?e:W(rm,{href:e.href,dir:`ltr`,children:e.text},t))})}
-function am(e,t=!1){if(typeof e==`string`)return t?e:W(im,{text:e});let{tag:n,children:r,value:i}=e
-,a=n===`a`&&!t?dp(e.href??``):null
-;if(n===`hr`)return W(`hr`,{});if(a&&hp(sm(e),a)){let t=W(rm,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
-;return[sm(e),` (`,t,`)`]}let o=r.map(e=>am(e,t||a!==null))
-;return a?W(rm,{href:a,children:o}):n===`a`?t||!e.href||e.href===sm(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
-function om({text:e,markdown:t}){let n=t?_p.value?.parse:void 0
-;return W(`div`,{class:`text`,dir:`auto`,children:ct(()=>n?.(e)?.map(e=>am(e))??W(im,{text:e}),[e,n])})}
-var sm=e=>typeof e==`string`?e:e.children.map(sm).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
-,cm=e=>_p.value?.parse(e)?.map(sm).join(``).trim()??e
-;function lm({model:e,onEdit:t,explain:n=_i,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
+function am({href:e,dir:t,children:n}){return W(`a`,{href:e,title:e,dir:t,target:`_blank`,rel:`noopener noreferrer nofollow`,children:n})}
+function om({text:e}){return W(x,{children:ct(()=>em(e),[e]).map((e,t)=>typeof e==`string`?e:W(am,{href:e.href,dir:`ltr`,children:e.text},t))})}
+function sm(e,t=!1){if(typeof e==`string`)return t?e:W(om,{text:e});let{tag:n,children:r,value:i}=e
+,a=n===`a`&&!t?pp(e.href??``):null
+;if(n===`hr`)return W(`hr`,{});if(a&&_p(lm(e),a)){let t=W(am,{href:a,dir:`ltr`,children:a.replace(/^mailto:/,``)})
+;return[lm(e),` (`,t,`)`]}let o=r.map(e=>sm(e,t||a!==null))
+;return a?W(am,{href:a,children:o}):n===`a`?t||!e.href||e.href===lm(e)?o:[o,` (${e.href})`]:y(n,n===`code`||n===`pre`?{dir:`ltr`}:{value:i},o)}
+function cm({text:e,markdown:t}){let n=t?tm.value?.parse:void 0
+;return W(`div`,{class:`text`,dir:`auto`,children:ct(()=>n?.(e)?.map(e=>sm(e))??W(om,{text:e}),[e,n])})}
+var lm=e=>typeof e==`string`?e:e.children.map(lm).join(``)+([`p`,`li`,`pre`].includes(e.tag)?` `:``)
+,um=e=>tm.value?.parse(e)?.map(lm).join(``).trim()??e
+;function dm({model:e,onEdit:t,explain:n=_i,describeWrite:r=()=>``,actions:i,id:a}){let o=e.outbox.value.filter(({frame:e,state:t})=>e.op===`send`||e.op===`note`||t===`refused`&&e.kind!==`read`)
 ;return W(`div`,{class:`pending`,id:a,role:`group`,"aria-label":B(`talk.pending`),children:o.map(a=>{let o=a.frame.text??r(a)
 ,s=a.state===`refused`
-;return W(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[W(`div`,{class:`what`,...s?{tabIndex:0}:{},children:W(`p`,{class:`text`,dir:`auto`,children:W(im,{text:a.frame.content?hf(o,a.frame.content):o})})}),s?W(um,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):W(`span`,{class:`at state`,children:[W(mu,{size:`small`}),B(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
-function um({entry:e,reason:t,model:n,onEdit:r}){return W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:t}),e.frame.text!==void 0&&W(K,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:B(`talk.takeBack`)}),W(K,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:B(`talk.throwAway`)})]})}
-var dm={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
-;function fm(e){return ni(e?.nick||B(`talk.someone`))}
-var pm=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
-;return t.isMine(n)||!r||r.role===`flow`?null:B(e,{name:fm(r)})}
-;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return B(`talk.retracted`);case`closed`:return B(dm[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?B(`talk.renamed`,{name:ni(e.nick)}):e.kind===`file`?B(`talk.file`,{name:fm(t.party(e.by)),file:ni(e.name)}):(e.kind,null);default:return e.type,null}}
-;function mm({model:e}){return W(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
-;return W(`div`,{class:`message theirs last`,children:[W(ld,{name:r?.nick??``,highlighted:r?.role!==`customer`}),W(`div`,{class:`what`,children:[W(`span`,{class:`unseen`,children:B(`talk.typing`,{name:fm(r)})}),n?W(`span`,{class:`preview`,dir:`auto`,children:n}):W(`span`,{class:`dots`,"aria-hidden":`true`,children:[W(`i`,{}),W(`i`,{}),W(`i`,{})]})]})]},t)})})}
-function hm({label:e,by:t,model:n}){return e?W(`p`,{class:`author`,children:e}):W(`span`,{class:`unseen`,children:[n.isMine(t)?B(`talk.you`):fm(n.parties.value.get(t??0)),`: `]})}
-function gm({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
-,s=gf(i,({section:e=``})=>e)
+;return W(`div`,{class:`message mine last ${a.state}`,"data-id":a.frame.id,children:[W(`div`,{class:`what`,...s?{tabIndex:0}:{},children:W(`p`,{class:`text`,dir:`auto`,children:W(om,{text:a.frame.content?_f(o,a.frame.content):o})})}),s?W(fm,{entry:a,reason:n(a.refusal??{},a),model:e,onEdit:t}):W(`span`,{class:`at state`,children:[W(gu,{size:`small`}),B(`talk.sending`)]}),i?.(a)]},a.frame.id)})})}
+function fm({entry:e,reason:t,model:n,onEdit:r}){return W(`div`,{class:`why`,role:`alert`,children:[W(`p`,{children:t}),e.frame.text!==void 0&&W(K,{class:`take-back`,onClick:()=>r(n.withdraw(e),e),children:B(`talk.takeBack`)}),W(K,{bare:!0,class:`throw-away`,onClick:()=>n.withdraw(e),children:B(`talk.throwAway`)})]})}
+var pm={empty:`talk.endedEmpty`,longest_wait:`talk.endedWait`,idle:`talk.endedIdle`}
+;function mm(e){return ni(e?.nick||B(`talk.someone`))}
+var hm=(e,t)=>{let n=(e,n)=>{let r=t.party(n)
+;return t.isMine(n)||!r||r.role===`flow`?null:B(e,{name:mm(r)})}
+;switch(e.type){case`joined`:return n(`talk.joined`,e.party.party);case`left`:return e.reason===`closed`?null:n(`talk.left`,e.party);case`away`:return n(`talk.away`,e.party);case`back`:return n(`talk.back`,e.party);case`message_deleted`:return B(`talk.retracted`);case`closed`:return B(pm[e.why]??`talk.ended`);case`notice`:return e.kind===`nick`?B(`talk.renamed`,{name:ni(e.nick)}):e.kind===`file`?B(`talk.file`,{name:mm(t.party(e.by)),file:ni(e.name)}):(e.kind,null);default:return e.type,null}}
+;function gm({model:e}){return W(`div`,{class:`writing`,children:[...e.typists.value].map(([t,n])=>{let r=e.parties.value.get(t)
+;return W(`div`,{class:`message theirs last`,children:[W(dd,{name:r?.nick??``,highlighted:r?.role!==`customer`}),W(`div`,{class:`what`,children:[W(`span`,{class:`unseen`,children:B(`talk.typing`,{name:mm(r)})}),n?W(`span`,{class:`preview`,dir:`auto`,children:n}):W(`span`,{class:`dots`,"aria-hidden":`true`,children:[W(`i`,{}),W(`i`,{}),W(`i`,{})]})]})]},t)})})}
+function _m({label:e,by:t,model:n}){return e?W(`p`,{class:`author`,children:e}):W(`span`,{class:`unseen`,children:[n.isMine(t)?B(`talk.you`):mm(n.parties.value.get(t??0)),`: `]})}
+function eh({content:e,given:t,pick:n}){let{type:r,items:i,multiple:a,button:o}=e
+,s=ep(i,({section:e=``})=>e)
 ,c=e=>s.map(([t,n])=>W(`div`,{class:`picks ${r}`,...t?{role:`group`,"aria-label":t}:{},children:[t&&W(`b`,{class:`section`,children:t}),n.map(e)]},t))
 ;return n?a?W(`form`,{class:`rich`,onSubmit:e=>{e.preventDefault();
 let t=new FormData(e.currentTarget).getAll(`picked`).map(String)
-;t.length&&th(()=>n({picked:t}))(e)
-},children:[c(e=>W(`label`,{class:`reply`,children:[W(`input`,{type:`checkbox`,name:`picked`,value:e.id}),W(_m,{item:e})]},e.id)),W(K,{type:`submit`,primary:!0,children:o||B(`write.send`)})]}):W(`div`,{class:`rich`,children:c(e=>W(`button`,{type:`button`,class:`reply`,onClick:th(()=>n({picked:[e.id??``]})),children:[W(_m,{item:e}),W(hu,{mirror:!0})]},e.id))}):W(x,{children:c(e=>W(eh,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
-var _m=({item:{title:e,text:t}})=>W(`span`,{class:`grow`,dir:`auto`,children:[W(`b`,{children:e}),t&&W(`span`,{class:`soft`,children:t})]})
-;function eh({item:e,isPicked:t}){return W(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&W(du,{size:`small`}),e.title]})}
-var th=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
+;t.length&&rh(()=>n({picked:t}))(e)
+},children:[c(e=>W(`label`,{class:`reply`,children:[W(`input`,{type:`checkbox`,name:`picked`,value:e.id}),W(th,{item:e})]},e.id)),W(K,{type:`submit`,primary:!0,children:o||B(`write.send`)})]}):W(`div`,{class:`rich`,children:c(e=>W(`button`,{type:`button`,class:`reply`,onClick:rh(()=>n({picked:[e.id??``]})),children:[W(th,{item:e}),W(_u,{mirror:!0})]},e.id))}):W(x,{children:c(e=>W(nh,{item:e,isPicked:!!t?.picked?.includes(e.id??``)},e.id))})}
+var th=({item:{title:e,text:t}})=>W(`span`,{class:`grow`,dir:`auto`,children:[W(`b`,{children:e}),t&&W(`span`,{class:`soft`,children:t})]})
+;function nh({item:e,isPicked:t}){return W(`span`,{class:`reply ${t?`picked`:``}`,dir:`auto`,title:e.text,children:[t&&W(pu,{size:`small`}),e.title]})}
+var rh=e=>({currentTarget:t})=>{let n=t instanceof Element?t.closest(`.roll`):null
 ;e(),n?.focus({preventScroll:!0})
 }
-;function nh({content:e,pictures:t}){return W(`div`,{class:`rich`,children:e.items.map(({title:n,text:r,image:i,url:a,file:o},s)=>W(`div`,{class:`slide`,children:[t&&W(oh,{url:i??(e.type===`media`?a:void 0)}),a?W(ah,{url:a,title:n||ih(a)}):W(rh,{title:n,file:o}),r&&W(`span`,{class:`soft`,dir:`auto`,children:W(im,{text:r})})]},s))})}
-var rh=({title:e,file:t})=>W(`span`,{class:`row`,"data-file":t,children:[W(ad,{}),W(`b`,{dir:`auto`,children:e})]})
-,ih=e=>{let t=dp(e)
+;function ih({content:e,pictures:t}){return W(`div`,{class:`rich`,children:e.items.map(({title:n,text:r,image:i,url:a,file:o},s)=>W(`div`,{class:`slide`,children:[t&&W(ch,{url:i??(e.type===`media`?a:void 0)}),a?W(sh,{url:a,title:n||oh(a)}):W(ah,{title:n,file:o}),r&&W(`span`,{class:`soft`,dir:`auto`,children:W(om,{text:r})})]},s))})}
+var ah=({title:e,file:t})=>W(`span`,{class:`row`,"data-file":t,children:[W(sd,{}),W(`b`,{dir:`auto`,children:e})]})
+,oh=e=>{let t=pp(e)
 ;return t?new URL(t).host:e}
-;function ah({url:e,title:t}){return/^https:\/\//i.test(e)?W(`a`,{class:`reply`,href:e,target:`_blank`,rel:`noopener noreferrer nofollow`,title:e,children:[W(_u,{size:`small`}),W(`span`,{class:`grow`,dir:`auto`,children:t}),W(hu,{mirror:!0})]}):W(`span`,{dir:`auto`,children:t})}
-function oh({url:e}){return!e||!/^https:\/\//i.test(e)?null:W(`img`,{src:e,alt:``,loading:`lazy`,referrerpolicy:`no-referrer`,onError:({currentTarget:e})=>{e.hidden=!0
+;function sh({url:e,title:t}){return/^https:\/\//i.test(e)?W(`a`,{class:`reply`,href:e,target:`_blank`,rel:`noopener noreferrer nofollow`,title:e,children:[W(td,{size:`small`}),W(`span`,{class:`grow`,dir:`auto`,children:t}),W(_u,{mirror:!0})]}):W(`span`,{dir:`auto`,children:t})}
+function ch({url:e}){return!e||!/^https:\/\//i.test(e)?null:W(`img`,{src:e,alt:``,loading:`lazy`,referrerpolicy:`no-referrer`,onError:({currentTarget:e})=>{e.hidden=!0
 }})}
-var sh={email:`email`,phone:`tel`,date:`date`}
-,ch={email:`email`,phone:`tel`}
-,lh=({at:e=``,minutes:t})=>t?`${V(e)} – ${V(Date.parse(e)+t*6e4)}`:V(e)
-,uh={quick_replies:gm,list:gm,time:function({content:e,given:t,pick:n}){return W(`div`,{class:`rich`,children:gf(e.items,({at:e=``})=>aa(e)).map(([e,r])=>W(`div`,{class:`picks times`,role:`group`,"aria-label":e,children:[W(`b`,{class:`section`,children:e}),r.map(e=>n?W(`button`,{type:`button`,class:`reply`,title:ra(e.at??``),onClick:th(()=>n({picked:[e.id??``]})),children:lh(e)},e.id):W(eh,{item:{title:lh(e)},isPicked:!!t?.picked?.includes(e.id??``)},e.id))]},e))})},cards:function({content:e,given:t,pick:n,pictures:r}){return W(`ul`,{class:`deck`,children:e.items.map(({title:e,text:i,image:a,actions:o=[]},s)=>W(`li`,{class:`slide`,children:[r&&W(oh,{url:a}),W(`b`,{dir:`auto`,children:e}),i&&W(`span`,{class:`soft`,dir:`auto`,children:W(im,{text:i})}),o.map(({id:e=``,title:r=``,url:i})=>i?W(ah,{url:i,title:r},r):n?W(`button`,{type:`button`,class:`reply`,onClick:th(()=>n({picked:[e]})),children:r},e):W(eh,{item:{title:r},isPicked:!!t?.picked?.includes(e)},e))]},s))})},form:function({content:e,given:t,pick:n}){let{items:r,button:i}=e
+var lh={email:`email`,phone:`tel`,date:`date`}
+,uh={email:`email`,phone:`tel`}
+,dh=({at:e=``,minutes:t})=>t?`${V(e)} – ${V(Date.parse(e)+t*6e4)}`:V(e)
+,fh={quick_replies:eh,list:eh,time:function({content:e,given:t,pick:n}){return W(`div`,{class:`rich`,children:ep(e.items,({at:e=``})=>aa(e)).map(([e,r])=>W(`div`,{class:`picks times`,role:`group`,"aria-label":e,children:[W(`b`,{class:`section`,children:e}),r.map(e=>n?W(`button`,{type:`button`,class:`reply`,title:ra(e.at??``),onClick:rh(()=>n({picked:[e.id??``]})),children:dh(e)},e.id):W(nh,{item:{title:dh(e)},isPicked:!!t?.picked?.includes(e.id??``)},e.id))]},e))})},cards:function({content:e,given:t,pick:n,pictures:r}){return W(`ul`,{class:`deck`,children:e.items.map(({title:e,text:i,image:a,actions:o=[]},s)=>W(`li`,{class:`slide`,children:[r&&W(ch,{url:a}),W(`b`,{dir:`auto`,children:e}),i&&W(`span`,{class:`soft`,dir:`auto`,children:W(om,{text:i})}),o.map(({id:e=``,title:r=``,url:i})=>i?W(sh,{url:i,title:r},r):n?W(`button`,{type:`button`,class:`reply`,onClick:rh(()=>n({picked:[e]})),children:r},e):W(nh,{item:{title:r},isPicked:!!t?.picked?.includes(e)},e))]},s))})},form:function({content:e,given:t,pick:n}){let{items:r,button:i}=e
 ;return n?W(`form`,{class:`rich slide`,onSubmit:e=>{e.preventDefault();
 let t=[...new FormData(e.currentTarget)].map(([e,t])=>[e,String(t).trim()])
 ,r=Object.fromEntries(t.filter(([,e])=>e))
-;Object.keys(r).length&&th(()=>n({values:r}))(e)
-},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>W(cd,{name:e,label:t,hint:n??(i?void 0:B(`form.optional`)),required:i,type:sh[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:ch[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:B(`form.choose`)},e)),W(K,{type:`submit`,primary:!0,children:i||B(`write.send`)})]}):W(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>W(`div`,{children:[W(`dt`,{dir:`auto`,children:n}),W(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:nh,media:nh}
-;function dh({content:e,given:t,pick:n,pictures:r=!1}){let i=uh[e.type]
+;Object.keys(r).length&&rh(()=>n({values:r}))(e)
+},children:[r.map(({id:e=``,title:t,text:n,input:r=`text`,required:i=!1,choices:a})=>W(ud,{name:e,label:t,hint:n??(i?void 0:B(`form.optional`)),required:i,type:lh[r]??`text`,inputMode:r===`number`?`decimal`:void 0,autocomplete:uh[r]??`on`,choices:r===`choice`?a?.map(e=>({value:e,label:e})):void 0,emptyLabel:B(`form.choose`)},e)),W(K,{type:`submit`,primary:!0,children:i||B(`write.send`)})]}):W(`dl`,{class:`filled`,children:r.map(({id:e=``,title:n})=>W(`div`,{children:[W(`dt`,{dir:`auto`,children:n}),W(`dd`,{dir:`auto`,children:t?.values?.[e]??`…`})]},e))})},link:ih,media:ih}
+;function ph({content:e,given:t,pick:n,pictures:r=!1}){let i=fh[e.type]
 ;return i?W(i,{content:e,given:t,pick:n,pictures:r}):null}
-function fh({event:e,model:t,customer:n}){let{content:r,seq:i}=e
+function mh({event:e,model:t,customer:n}){let{content:r,seq:i}=e
 ;if(!r)return null;let a=t.outbox.value.find(({frame:e,state:t})=>e.answer?.to===i&&t!==`refused`)
 ,o=t.answers.value.get(i)??a?.frame.answer
-;if(!n)return W(dh,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
-;return s&&![`cards`,`link`,`media`].includes(r.type)?null:W(dh,{content:r,given:o,pick:s?void 0:e=>n(mf(r,e),{to:i,...e}),pictures:!0})}
-var ph=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
-;function mh(e){let t=e.split(`
+;if(!n)return W(ph,{content:r,given:o});let s=n===`over`||!!o||r.type===`quick_replies`&&t.events.value.some(e=>e.seq>i&&e.type===`message`&&t.isMine(e.by))
+;return s&&![`cards`,`link`,`media`].includes(r.type)?null:W(ph,{content:r,given:o,pick:s?void 0:e=>n(gf(r,e),{to:i,...e}),pictures:!0})}
+var hh=/^(📎 [^\n]*|[^\n]*(\n>[^\n]*)+)$/
+;function gh(e){let t=e.split(`
 
 `)
 ,n=[]
-;for(;ph.test(t.at(-1)??``);)n.unshift(...t.splice(-1));
+;for(;hh.test(t.at(-1)??``);)n.unshift(...t.splice(-1));
 return[t.join(`
 
 `),n.join(`
 
 `)]}
-var hh=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
-;function gh({text:e}){let t=e=>W(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>W(`td`,{children:W(im,{text:e})},t))})
-;return W(`div`,{class:`text`,dir:`auto`,children:e.split(hh).map((e,n)=>n%2==1&&/\S\t/.test(e)?W(`table`,{children:W(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):W(im,{text:e},n))})}
-function _h({event:e,model:t,original:n,shown:r=e.text}){let i=n&&t.originals.value.get(e.seq)
+var _h=/((?:^[^\t\n]*\t.*(?:\n|$)){2,})/m
+;function eg({text:e}){let t=e=>W(`tr`,{children:e.match(/[^\t]*\t|[^\t]+/g)?.map((e,t)=>W(`td`,{children:W(om,{text:e})},t))})
+;return W(`div`,{class:`text`,dir:`auto`,children:e.split(_h).map((e,n)=>n%2==1&&/\S\t/.test(e)?W(`table`,{children:W(`tbody`,{children:e.match(/[^\n]*\n|[^\n]+/g)?.map(t)})},n):W(om,{text:e},n))})}
+function tg({event:e,model:t,original:n,shown:r=e.text}){let i=n&&t.originals.value.get(e.seq)
 ,a=t.party(e.by)?.role
 ,o=e.by===void 0||a!==void 0&&a!==`customer`
 ,s=e.type===`message`&&e.email
 ,c=i?i.text:r||(s?`…`:``)
 ,l=t.events.peek()[0]
-,[u,d]=o&&l?.type===`created`&&l.channel&&l.data[`customer.subject`]?mh(c):[c,``]
-;return W(x,{children:[s&&!o?W(gh,{text:c}):W(om,{text:u,markdown:o}),d&&W(om,{text:d,markdown:!1}),i&&W(`p`,{class:`original`,children:n(i.until)})]})}
-var eg=({at:e})=>W(`time`,{dateTime:e,title:ra(e),children:V(e)})
-;function tg({row:e,model:t,customer:n,whisper:r,author:i,original:a}){let{event:o,mine:s,last:c}=e
-;if(r!==null)return W(rg,{event:o,to:r,model:t,original:a});let l=t.parties.value.get(o.by??0)
+,[u,d]=o&&l?.type===`created`&&l.channel&&l.data[`customer.subject`]?gh(c):[c,``]
+;return W(x,{children:[s&&!o?W(eg,{text:c}):W(cm,{text:u,markdown:o}),d&&W(cm,{text:d,markdown:!1}),i&&W(`p`,{class:`original`,children:n(i.until)})]})}
+var ng=({at:e})=>W(`time`,{dateTime:e,title:ra(e),children:V(e)})
+;function rg({row:e,model:t,customer:n,whisper:r,author:i,original:a}){let{event:o,mine:s,last:c}=e
+;if(r!==null)return W(ag,{event:o,to:r,model:t,original:a});let l=t.parties.value.get(o.by??0)
 ,u=o.type===`message`?o.content:void 0
-,d=o.type===`message`&&W(fh,{event:o,model:t,customer:n})
+,d=o.type===`message`&&W(mh,{event:o,model:t,customer:n})
 ,f=!l||l.role===`bot`||l.role===`flow`
-;return W(`div`,{class:`message ${s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?W(ld,{name:l?.nick??``,highlighted:!f,...f?{icon:id}:{}}):W(`span`,{class:`face none`})),W(`div`,{class:`what`,children:[W(hm,{label:i,by:o.by,model:t}),W(_h,{event:o,model:t,original:a,shown:u?hf(o.text,u):of(o)}),!n&&d]}),n&&d,W(`span`,{class:`at`,children:[s&&W(ng,{seq:o.seq,model:t}),W(eg,{at:o.at})]})]})}
-function ng({seq:e,model:t}){let n=t.read.value>=e
-;return W(x,{children:[W(n?pu:du,{size:`small`}),W(`span`,{class:`mark`,children:B(n?`talk.read`:`talk.sent`)})]})}
-function rg({event:e,to:t,...n}){return W(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[W(fu,{}),W(`div`,{class:`what`,children:[W(`b`,{children:t}),W(_h,{event:e,...n})]}),W(`span`,{class:`at`,children:W(eg,{at:e.at})})]})}
-function ig({event:e,model:t}){let{url:n}=e
-;return W(`p`,{class:`event`,"data-seq":e.seq,children:[B(`talk.shared`,{name:t.isMine(e.by)?B(`talk.you`):fm(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?W(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):W(`span`,{dir:`auto`,children:n})]})}
-var ag=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
-;function og({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
+;return W(`div`,{class:`message ${s?`mine`:`theirs ${!l||l.role===`flow`?`system`:l.role}`} ${c?`last`:``}`,"data-seq":o.seq,"data-id":o.id,children:[!s&&(c?W(dd,{name:l?.nick??``,highlighted:!f,...f?{icon:od}:{}}):W(`span`,{class:`face none`})),W(`div`,{class:`what`,children:[W(_m,{label:i,by:o.by,model:t}),W(tg,{event:o,model:t,original:a,shown:u?_f(o.text,u):cf(o)}),!n&&d]}),n&&d,W(`span`,{class:`at`,children:[s&&W(ig,{seq:o.seq,model:t}),W(ng,{at:o.at})]})]})}
+function ig({seq:e,model:t}){let n=t.read.value>=e
+;return W(x,{children:[W(n?hu:pu,{size:`small`}),W(`span`,{class:`mark`,children:B(n?`talk.read`:`talk.sent`)})]})}
+function ag({event:e,to:t,...n}){return W(`div`,{class:`message whisper ${e.type}`,"data-seq":e.seq,"data-id":e.id,children:[W(mu,{}),W(`div`,{class:`what`,children:[W(`b`,{children:t}),W(tg,{event:e,...n})]}),W(`span`,{class:`at`,children:W(ng,{at:e.at})})]})}
+function og({event:e,model:t}){let{url:n}=e
+;return W(`p`,{class:`event`,"data-seq":e.seq,children:[B(`talk.shared`,{name:t.isMine(e.by)?B(`talk.you`):mm(t.parties.value.get(e.by??0))}),` `,/^https?:\/\//i.test(n)?W(`a`,{href:n,target:`_blank`,rel:`noopener noreferrer nofollow`,dir:`auto`,children:n}):W(`span`,{dir:`auto`,children:n})]})}
+var sg=[`image/png`,`image/jpeg`,`image/gif`,`image/webp`]
+;function cg({event:e,model:t,isGone:n,whisper:r,author:i,isStaff:a,children:o}){let{name:s,bytes:c,mime:l,seq:u,by:d,at:f}=e
 ,p=t.isMine(d)
 ,m=L(!1)
 ,h=()=>t.files?.link(u,!0).then(({url:e})=>{m.value=!1,location.assign(`${e}?download=1`)
 },()=>m.value=!0)
-,g=ag.includes(l)&&!!t.files&&!m.value
-;return W(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&W(fu,{}),!r&&!p&&W(ld,{name:t.party(d)?.nick??``,highlighted:!0}),W(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?W(`b`,{children:r}):W(hm,{label:i,by:d,model:t}),n?W(`p`,{class:`soft`,children:B(`file.gone`,{file:ni(s)})}):g?W(sg,{seq:u,name:s,model:t,onError:()=>m.value=!0}):W(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[W(ad,{size:`large`}),W(`span`,{class:`cut`,dir:`auto`,children:s}),W(`span`,{class:`soft`,children:hi(c)}),t.files&&W(ed,{}),t.files&&W(`span`,{class:`unseen`,children:B(`file.save`)})]}),o,m.value&&!n&&W(`p`,{class:`trouble`,children:B(`file.trouble`)})]}),W(`span`,{class:`at`,children:[p&&!r&&!n&&W(ng,{seq:u,model:t}),W(`time`,{dateTime:f,title:ra(f),children:V(f)}),!n&&t.files?.through===``&&(p||a)&&W(cg,{seq:u,name:s,model:t})]})]})}
-function sg({seq:e,name:t,model:n,onError:r}){let i=L(``)
+,g=sg.includes(l)&&!!t.files&&!m.value
+;return W(`div`,{class:`message shared last ${r?`whisper`:p?`mine`:`theirs ${t.party(d)?.role??``}`}`,"data-seq":u,"data-id":e.id,children:[r&&W(mu,{}),!r&&!p&&W(dd,{name:t.party(d)?.nick??``,highlighted:!0}),W(`div`,{class:`what ${g&&!n?`picture`:`file`}`,children:[r?W(`b`,{children:r}):W(_m,{label:i,by:d,model:t}),n?W(`p`,{class:`soft`,children:B(`file.gone`,{file:ni(s)})}):g?W(lg,{seq:u,name:s,model:t,onError:()=>m.value=!0}):W(`button`,{type:`button`,class:`open`,onClick:h,disabled:!t.files,children:[W(sd,{size:`large`}),W(`span`,{class:`cut`,dir:`auto`,children:s}),W(`span`,{class:`soft`,children:hi(c)}),t.files&&W(nd,{}),t.files&&W(`span`,{class:`unseen`,children:B(`file.save`)})]}),o,m.value&&!n&&W(`p`,{class:`trouble`,children:B(`file.trouble`)})]}),W(`span`,{class:`at`,children:[p&&!r&&!n&&W(ig,{seq:u,model:t}),W(`time`,{dateTime:f,title:ra(f),children:V(f)}),!n&&t.files?.through===``&&(p||a)&&W(ug,{seq:u,name:s,model:t})]})]})}
+function lg({seq:e,name:t,model:n,onError:r}){let i=L(``)
 ,a=L(0)
 ,o=t=>n.files?.link(e,t).then(e=>i.value=e.url,r)
 ;ot(()=>void o(!1),[e]);
@@ -1514,35 +1533,35 @@ let i=window.open(`about:blank`)
 ,c=()=>n.files?.link(e).then(e=>i.value=e.url,()=>{})
 ;return W(`a`,{href:i.value||void 0,target:`_blank`,rel:`noopener noreferrer`,onClick:s,onAuxClick:s,onPointerEnter:c,onFocus:c,"aria-label":B(`file.open`,{file:ni(t)}),children:W(`img`,{src:i.value||void 0,alt:t,onLoad:()=>a.value=0,onError:()=>{i.value&&(a.value+=1,a.value>1?r():o(!0))
 }})})}
-function cg({seq:e,name:t,model:n}){let r=L(!1)
+function ug({seq:e,name:t,model:n}){let r=L(!1)
 ,i=()=>r.value=!1
-;return W(x,{children:[W(K,{bare:!0,small:!0,iconLabel:B(`file.options`,{file:ni(t)}),icon:uu,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&W(K,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:B(`file.sure`)})]})}
-var lg=P(Date.now())
-;setInterval(()=>{new Date().getDate()!==new Date(lg.value).getDate()&&(lg.value=Date.now())
+;return W(x,{children:[W(K,{bare:!0,small:!0,iconLabel:B(`file.options`,{file:ni(t)}),icon:fu,"aria-expanded":r.value,onClick:()=>r.value=!r.value}),r.value&&W(K,{small:!0,class:`delete`,onClick:()=>n.files?.remove(e).catch(i),children:B(`file.sure`)})]})}
+var dg=P(Date.now())
+;setInterval(()=>{new Date().getDate()!==new Date(dg.value).getDate()&&(dg.value=Date.now())
 },3e4);
-function ug({at:e}){return W(`p`,{class:`day`,children:aa(e,lg.value)})}
-var dg=e=>`e${e.seq}`
-;function fg(e,{model:t,describe:n,unread:r}){let i=[]
+function fg({at:e}){return W(`p`,{class:`day`,children:aa(e,dg.value)})}
+var pg=e=>`e${e.seq}`
+;function mg(e,{model:t,describe:n,unread:r}){let i=[]
 ,a=new Set(e.flatMap(e=>e.type===`file_gone`?[e.of]:[]))
 ,o
 ;for(let s
- of e){let e=pg(s,t,n,a)
-;e&&(o&&ia(o.at,s.at)===0||i.push({kind:`day`,key:`d${s.seq}`,at:s.at}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),mg(i.at(-1),e),i.push(e),o=s)
+ of e){let e=hg(s,t,n,a)
+;e&&(o&&ia(o.at,s.at)===0||i.push({kind:`day`,key:`d${s.seq}`,at:s.at}),r!==void 0&&s.seq>=r&&(o?.seq??0)<r&&i.push({kind:`new`,key:`new`}),gg(i.at(-1),e),i.push(e),o=s)
 }return i}
-function pg(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:dg(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:dg(e),event:e};if(e.type===`notice`&&e.kind===`file`&&e.here)return{kind:`file`,key:dg(e),event:e,isGone:r.has(e.seq)};let i=n(e)
-;return i===null?null:{kind:`line`,key:dg(e),event:e,text:i}}
-function mg(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
+function hg(e,t,n,r){if(e.type===`message`||e.type===`note`)return{kind:`message`,key:pg(e),event:e,mine:t.isMine(e.by),last:!0};if(e.type===`notice`&&e.kind===`url`)return{kind:`link`,key:pg(e),event:e};if(e.type===`notice`&&e.kind===`file`&&(e.here||r.has(e.seq)))return{kind:`file`,key:pg(e),event:e,isGone:r.has(e.seq)};let i=n(e)
+;return i===null?null:{kind:`line`,key:pg(e),event:e,text:i}}
+function gg(e,t){if(e?.kind!==`message`||t.kind!==`message`)return;let n=e.event.by===t.event.by&&e.event.audience===t.event.audience
 ,r=Date.parse(t.event.at)-Date.parse(e.event.at)<6e4
 ;n&&r&&(e.last=!1)
 }
-var hg=120
-,gg=80
-;function _g({model:e,events:t=e.events,Row:n=e_,fold:r=e=>e,describe:i=pm,whisper:a,author:o,original:s,customer:c,unread:l,pinned:u=0,id:d,children:f}){let p=j(null)
+var _g=120
+,e_=80
+;function t_({model:e,events:t=e.events,Row:n=n_,fold:r=e=>e,describe:i=hm,whisper:a,author:o,original:s,customer:c,unread:l,pinned:u=0,id:d,children:f}){let p=j(null)
 ,m=j(!0)
 ,h=j(0)
 ,g=j(0)
-,_=L(hg)
-,v=ct(()=>F(()=>(e.parties.value,r(fg(t.value,{model:e,describe:t=>i(t,e),unread:l})))),[e,t,i,l])
+,_=L(_g)
+,v=ct(()=>F(()=>(e.parties.value,r(mg(t.value,{model:e,describe:t=>i(t,e),unread:l})))),[e,t,i,l])
 ,y=ct(()=>F(()=>e.outbox.value.findLast(({frame:e})=>e.op===`send`)?.n),[e]).value
 ,b=v.value.slice(-_.value-u)
 ,x=b.length<v.value.length
@@ -1550,11 +1569,11 @@ var hg=120
 ;e&&m.current&&!u&&(e.scrollTop=e.scrollHeight)
 }
 ,ee=()=>{let{current:e}=p
-;e&&x&&(g.current=e.scrollHeight-e.scrollTop,_.value+=hg)
+;e&&x&&(g.current=e.scrollHeight-e.scrollTop,_.value+=_g)
 }
 ;return st(()=>{p.current&&g.current&&(p.current.scrollTop=p.current.scrollHeight-g.current),g.current=0
 },[_.value]),st(()=>{y&&(m.current=!0)
-},[y]),st(S),st(()=>void(_p.peek()?Promise.resolve():tm??=nm()),[]),ot(()=>{let{current:e}=p
+},[y]),st(S),st(()=>void(tm.peek()?Promise.resolve():rm??=im()),[]),ot(()=>{let{current:e}=p
 ;if(!e)return;let t=new ResizeObserver(S)
 ;t.observe(e);
 for(let n
@@ -1562,98 +1581,108 @@ for(let n
 return()=>t.disconnect()},[u]),W(`section`,{class:`roll`,ref:p,onScroll:()=>{let{current:e}=p
 ;if(!e)return;let t=e.scrollTop<h.current
 ;h.current=e.scrollTop;
-let n=e.scrollHeight-e.scrollTop-e.clientHeight<gg
-;m.current=n||m.current&&!t,e.scrollTop<gg?ee():m.current&&_.value>hg&&(_.value=hg)
+let n=e.scrollHeight-e.scrollTop-e.clientHeight<e_
+;m.current=n||m.current&&!t,e.scrollTop<e_?ee():m.current&&_.value>_g&&(_.value=_g)
 },tabIndex:0,role:`group`,"aria-label":B(`talk.messages`),children:W(`div`,{class:o?`flow authored`:`flow`,children:[x&&W(`button`,{type:`button`,class:`button bare earlier`,onClick:ee,children:B(`talk.earlier`)}),W(`div`,{class:`log`,id:d,role:`log`,"aria-label":B(`talk.messages`),"aria-relevant":`additions`,children:b.map(t=>W(n,{row:t,model:e,whisper:a,author:o,original:s,customer:c},t.key))}),f]})})}
-function e_({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return W(ug,{at:e.at});case`new`:return W(`p`,{class:`fresh`,children:B(`talk.new`)});case`line`:return W(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return W(ig,{event:e.event,model:t});case`file`:return W(og,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return W(tg,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
-var t_={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
-,q=ri({...hr,...t_},fi)
-,n_=512
-,r_=P(!ou)
-,i_=P(null)
+function n_({row:e,model:t,whisper:n,author:r,original:i,customer:a}){switch(e.kind){case`day`:return W(fg,{at:e.at});case`new`:return W(`p`,{class:`fresh`,children:B(`talk.new`)});case`line`:return W(`p`,{class:`event ${e.event.type}`,"data-seq":e.event.seq,children:e.text});case`link`:return W(og,{event:e.event,model:t});case`file`:return W(cg,{event:e.event,isGone:e.isGone,model:t,isStaff:!!n,author:r?.(e.event,t),whisper:n?.(e,t)??null});case`message`:return W(rg,{row:e,model:t,customer:a,whisper:n?.(e,t)??null,author:r?.(e.event,t),original:i})}}
+var r_={"form.hello":`How can we help?`,"form.question":`Your question`,"form.name":`Your name`,"form.missing":`This field is required`,"form.email":`Enter a valid email address`,"form.start":`Start chat`,"form.address":`Your email address`,"form.leave":`Leave us a message`,"form.send":`Send message`,"form.closed":`We are currently closed`,"form.opens":`We open again on {day} at {time}`,"form.opensToday":`We open again today at {time}`,"line.connecting":`Connecting…`,"line.connected":`Connected`,"line.reconnecting":`Connection lost. Your messages will be sent when it is restored.`,"line.ended":`Ended`,"line.here":`online`,"wait.place":`You are number {count} in the queue`,"wait.estimate":`Estimated wait: about {count} min`,"wait.moment":`One moment, please`,"wait.more":`You keep your position if you close this page. You can add details while you wait.`,"wait.limit":`If you close this page, return within {time} to keep your position.`,"wait.details":`You can add details while you wait.`,"reply.soon":`We will reply as soon as we can`,"reply.today":`We will reply today from {time}`,"reply.tomorrow":`We will reply tomorrow from {time}`,"reply.day":`We will reply on {day} from {time}`,"reply.here":`You can close this page. Our reply will be here when you return.`,"reply.email":`You can close this page. If you are away, we will email our reply to {email}.`,"reply.ask":`Get our reply by email`,"reply.save":`Save`,"reply.within":`We aim to reply within {time}`,"reply.change":`Change email address`,"survey.rating":`Your rating`,"survey.comment":`Your comment`,"survey.skip":`Skip`,"survey.stars":`{count} of {all} stars`,"idle.left":{one:`Are you still there? This chat will close in {count} second unless you reply.`,other:`Are you still there? This chat will close in {count} seconds unless you reply.`},"idle.over":`This chat is closing.`,"menu.open":`Menu`,"menu.close":`Close`,"menu.save":`Download transcript`,"menu.sound":`Sound`,"menu.end":`End chat`,"menu.new":`Start a new chat`,"locked.signIn":`To continue your chat, sign in or go back to the page where you started it.`,"peek.open":`Open chat`,"copy.title":`Chat transcript, {day}`,"notify.button":`Notify me`,"notify.ask":`Get a notification when we reply while you are away.`,"notify.done":`Notifications are on.`,"notify.failed":`Notifications could not be turned on. Check your browser settings.`,"emails.button":`Unsubscribe`,"emails.ask":`Stop emails about new messages in this chat?`,"emails.done":`You will get no more emails about this chat.`,"emails.failed":`This link is no longer valid.`}
+,q=ri({...hr,...r_},fi)
+,i_=512
+,a_=5e3
+,o_=P(!cu)
+,s_=P(null)
+,c_=P(!1)
 ,J=P({})
-,a_=P({})
-,o_=P(``)
+,l_=P({})
+,u_=P(``)
 ;function Y(e,t={}){let n={holdfast:e,service:U.service,...t}
-;iu&&window.parent.postMessage(n,`*`),au?.postMessage(JSON.stringify(n))
+;ou&&window.parent.postMessage(n,`*`),su?.postMessage(JSON.stringify(n))
 }
-function s_(e){window.addEventListener(`message`,({source:t,data:n})=>ou&&t===window.parent&&n&&e(n))
+function d_(e){window.addEventListener(`message`,({source:t,data:n})=>cu&&t===window.parent&&n&&e(n))
 }
-s_(e=>{e.holdfast===`shown`&&(r_.value=e.on),e.holdfast===`device`&&au&&(i_.value={kind:e.kind,token:e.token}),e.holdfast===`page`&&(o_.value=String(e.page).slice(0,n_))
+d_(e=>{e.holdfast===`shown`&&(o_.value=e.on),e.holdfast===`device`&&su&&(s_.value={kind:e.kind,token:e.token}),e.holdfast===`downloads`&&su&&(c_.value=e.on),e.holdfast===`page`&&(u_.value=String(e.page).slice(0,i_))
 });
-var c_=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
-,l_=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
-,u_=e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t]))
-,d_=()=>R.value.startsWith(`en`)&&ru[0]||R.value
-;function f_(e,t){let{name:n,email:r,phone:i}=J.value
-,a={...l_({name:n,email:r,phone:i}),...e.contact}
-,o={"customer.language":d_(),...l_({"customer.page":o_.value}),...u_(a_.value),...e.data}
-;return{...l_({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&U.invited?{invitation:U.invited.invitation,invited:U.invited.session}:{}}}
-var p_=`push.${U.service}`
-,m_=P(null)
-;async function h_(e){e?.vapid_key&&`PushManager`in window&&(m_.value=await z(()=>import(`./notify-subscription.js`),[],import.meta.url))
+async function f_(e){let t=e instanceof H&&e.code
+;if(!su||t!==`identity_bad`&&t!==`identity_required`)return!1;let n=J.peek().token
+;return new Promise(e=>{let r=J.subscribe(({token:t})=>{t!==n&&e(!!t&&(!n||il(t)===il(n)))
+})
+;setTimeout(()=>{r(),e(!1)
+},a_),Y(`identity_needed`,{code:t})
+})}
+var p_=e=>Object.fromEntries(Object.entries(e??{}).flatMap(([e,t])=>t==null?[]:[[e,String(t)]]))
+,m_=e=>Object.fromEntries(Object.entries(e).filter(e=>!!e[1]))
+,h_=e=>Object.fromEntries(Object.entries(e).map(([e,t])=>[e.startsWith(`customer.`)?e:`customer.${e}`,t]))
+,g_=()=>R.value.startsWith(`en`)&&au[0]||R.value
+;function __(e,t){let{name:n,email:r,phone:i}=J.value
+,a={...m_({name:n,email:r,phone:i}),...e.contact}
+,o={"customer.language":g_(),...m_({"customer.page":u_.value}),...h_(l_.value),...e.data}
+;return{...m_({nick:e.nick||n,text:e.text}),...Object.keys(a).length&&!t?{contact:a}:{},...Object.keys(o).length&&!t?{data:o}:{},...t&&U.invited?{invitation:U.invited.invitation,invited:U.invited.session}:{}}}
+function e1({resume:e,invitation:t},n){return n instanceof H?e?q(`refused.link`):t&&[401,403,404,410].includes(n.status)?q(`refused.invitation`):_i(n.details):_i({})}
+var t1=`push.${U.service}`
+,n1=P(null)
+;async function r1(e){e?.vapid_key&&`PushManager`in window&&(n1.value=await z(()=>import(`./notify-subscription.js`),[],import.meta.url))
 }
-var g_=class{constructor(e,t){this.choice=P(null),this.hasFailed=P(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(p_),I(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
+var i1=class{constructor(e,t){this.choice=P(null),this.hasFailed=P(!1),this.key=``,this.conversation=null,this.store=e,this.choice.value=e.get(t1),I(()=>{this.key=t.value?.vapid_key??``,t.value&&this.choice.peek()?.key!==this.key&&this.choose(null)
 })
 }
 follow(e){this.conversation=e;
 let t=this.choice.peek()
 ;t&&this.send(t,!0)
 }
-reset(){this.conversation=null,this.choice.value=this.store.get(p_),this.hasFailed.value=!1
+reset(){this.conversation=null,this.choice.value=this.store.get(t1),this.hasFailed.value=!1
 }
-async toggle(){let[e,t,{key:n}]=[this.choice.value,m_.value,this]
-;if(this.hasFailed.value=!1,e)return this.choose(null),this.send(e,!1);try{let e=await(iu?t?.subscribeInWindow():t?.subscribe(n))
-;e&&this.choose({device:H(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
+async toggle(){let[e,t,{key:n}]=[this.choice.value,n1.value,this]
+;if(this.hasFailed.value=!1,e)return this.choose(null),this.send(e,!1);try{let e=await(ou?t?.subscribeInWindow():t?.subscribe(n))
+;e&&this.choose({device:_a(),key:n,subscription:e}),this.conversation&&this.follow(this.conversation)
 }catch{this.hasFailed.value=!0
 }}
-choose(e){this.choice.value=e,e?this.store.set(p_,e):this.store.remove(p_)
+choose(e){this.choice.value=e,e?this.store.set(t1,e):this.store.remove(t1)
 }
 send({device:e,subscription:t},n){this.conversation?.registerDevice(n?{kind:`web`,...t}:null,e).catch(({status:e})=>{e===422&&(this.choose(null),this.hasFailed.value=!0)
 })
 }
 }
-;function __(e){let t=new Map
+;function a1(e){let t=new Map
 ;for(let n
  of e.events.value)n.type===`joined`&&[`agent`,`supervisor`].includes(n.party.role)&&t.set(n.party.party,!1),(n.type===`away`||n.type===`back`)&&t.has(n.party)&&t.set(n.party,n.type===`away`),n.type===`left`&&n.reason!==`closed`&&t.delete(n.party);
 let n=[...t].at(-1)
 ;return n?{nick:e.party(n[0])?.nick??``,isAway:n[1]}:null}
-var X=new tl(`localStorage`,`holdfast.`)
-,e1=e=>ul({urls:[ep.href],service:U.service,storage:X.area,...e})
-,Z=e1()
+var X=new rl(`localStorage`,`holdfast.`)
+,o1=e=>fl({urls:[np.href],service:U.service,storage:X.area,...e})
+,Z=o1()
 ,Q=(e=U.service)=>Z.visits().get(e)??null
-,t1=e=>/^field\.[^/]+$/.test(e)?U.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
-;function n1(e){let t=X.keys(``)
-,n=[...new Set([...Z.visits().keys(),...t.flatMap(e=>t1(e)??[])])].filter(e)
+,s1=e=>/^field\.[^/]+$/.test(e)?U.service:/^(?:link|owner|question|draft|field|page|push)\.([^/]+)/.exec(e)?.[1]
+;function c1(e){let t=X.keys(``)
+,n=[...new Set([...Z.visits().keys(),...t.flatMap(e=>s1(e)??[])])].filter(e)
 ;Z.reset(n);
 for(let e
- of t)n.includes(t1(e)??``)&&X.remove(e);
+ of t)n.includes(s1(e)??``)&&X.remove(e);
 return n}
-var r1=5e3
-,i1=100
-,a1=class{constructor(e){this.key=`page.${U.service}`,this.store=e
+var l1=5e3
+,u1=100
+,d1=class{constructor(e){this.key=`page.${U.service}`,this.store=e
 }
 created(e,t){this.store.set(this.key,{session:e,page:t,count:1,at:Date.now()})
 }
 report({session:e,access:t},n){this.stop();
 let r=this.store.get(this.key)
 ,i=r?.session===e?r:{session:e,page:``,count:0,at:0}
-;if(i.page===n||i.count>=i1)return;let a=Math.min(i.at+r1-Date.now(),r1)
+;if(i.page===n||i.count>=u1)return;let a=Math.min(i.at+l1-Date.now(),l1)
 ;this.timer=setTimeout(()=>{let e={...i,count:i.count+1,at:Date.now()}
 ;this.store.set(this.key,e);
-let r={id:H(),set:{"customer.page":n}}
+let r={id:_a(),set:{"customer.page":n}}
 ;Z.call(`POST /v1/sessions/{session}/data`,{...t,body:r}).then(()=>this.store.set(this.key,{...e,page:n}),()=>null)
 },a)
 }
 stop(){clearTimeout(this.timer)
 }
 }
-,o1=class{constructor(e,t){this.announced=new tl(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new tl(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
+,f1=class{constructor(e,t){this.announced=new rl(`localStorage`,`holdfast.signOuts.${e}.`),this.handledByTab=new rl(`sessionStorage`,this.announced.prefix),this.handled=new Map(this.handledByTab.keys(``).map(e=>[e,this.handledByTab.get(e)])),this.clearTab=t;
 for(let e
  of[`storage`,`pageshow`])globalThis.addEventListener?.(e,()=>this.check());
 this.check()
 }
-announce(e){this.announced.set(e,H()),this.handle(e)
+announce(e){this.announced.set(e,_a()),this.handle(e)
 }
 check(){for(let e
  of this.announced.keys(``))this.announced.get(e)!==this.handled.get(e)&&this.handle(e)
@@ -1662,101 +1691,101 @@ handle(e){let t=this.announced.get(e)
 ;this.handled.set(e,t),this.handledByTab.set(e,t),this.clearTab(e)
 }
 }
-,s1=`*`
-,c1=5e3
-,l1=`owner.${U.service}`
-,u1=P(!1)
+,p1=`*`
+,m1=5e3
+,h1=`owner.${U.service}`
+,g1=P(!1)
 ,$=P(``)
-,d1=P(0)
-,f1=window.name===`holdfast-loader`||!!au
-,p1=!!au
-,m1=!0
-,h1=0
-,g1=e=>e?nl(e):``
-,_1=()=>g1(J.peek().token)
-,e0=e=>Q(e)?.subject||(X.get(`owner.${e}`)?.hash??``)
-,t0=(e,t=0)=>e<t&&t<=Date.now()
-,n0=e=>/^holdfast\.(question|draft|field)\./.test(e)&&t1(e.slice(X.prefix.length))===U.service
-;function r0(){let e=Q()
-;return(e?e.subject||!X.get(l1)?.hasGuest:ef(X,n0))&&e0(U.service)!==_1()?e0(U.service):``}
-function i0(){m1&&($.value=$.peek()||r0())
+,_1=P(0)
+,e0=window.name===`holdfast-loader`||!!su
+,t0=!!su
+,n0=!0
+,r0=0
+,i0=e=>e?il(e):``
+,a0=()=>i0(J.peek().token)
+,o0=e=>Q(e)?.subject||(X.get(`owner.${e}`)?.hash??``)
+,s0=(e,t=0)=>e<t&&t<=Date.now()
+,c0=e=>/^holdfast\.(question|draft|field)\./.test(e)&&s1(e.slice(X.prefix.length))===U.service
+;function l0(){let e=Q()
+;return(e?e.subject||!X.get(h1)?.hasGuest:nf(X,c0))&&o0(U.service)!==a0()?o0(U.service):``}
+function u0(){n0&&($.value=$.peek()||l0())
 }
-function a0(){let e=X.get(l1)
-;e&&!_1()&&X.set(l1,{...e,hasGuest:!0})
+function d0(){let e=X.get(h1)
+;e&&!a0()&&X.set(h1,{...e,hasGuest:!0})
 }
-var o0=U.invited??U.resume
-,s0=o0&&r0()?`invited.${o0.session}`:U.service
-,c0=({subject:e})=>!_1()||e===``||e===_1()
-;function l0(){J.value={},a_.value={}
+var f0=U.invited??U.resume
+,p0=f0&&l0()?`invited.${f0.session}`:U.service
+,m0=({subject:e})=>!a0()||e===``||e===a0()
+;function h0(){J.value={},l_.value={}
 }
-var u0=new o1(`customer`,e=>{let t=t=>!!t&&[s1,t].includes(e)
-;tf(e=>t(t1(e.slice(X.prefix.length)))),t(U.service)&&(_1()&&_1()===e0(U.service)||l0(),d1.value+=1,$.peek()&&($.value=r0()))
+var g0=new f1(`customer`,e=>{let t=t=>!!t&&[p1,t].includes(e)
+;rf(e=>t(s1(e.slice(X.prefix.length)))),t(U.service)&&(a0()&&a0()===o0(U.service)||h0(),_1.value+=1,$.peek()&&($.value=l0()))
 })
-;function d0(e,t){let[n,r]=[g1(e.token),e0(U.service)]
+;function _0(e,t){let[n,r]=[i0(e.token),o0(U.service)]
 ,i=n&&r&&n!==r
-,a=X.get(l1)?.at??0
-;if(i&&t0(t,a))return h1=a,l0();if(n&&_1()&&n!==_1()&&l0(),J.value={...J.value,...e},!n)return;let o=i?n1(e=>e0(e)===r||e.startsWith(`invited.`)):[]
-;X.set(l1,{hash:n,at:t0(t,a)?a:t});
+,a=X.get(h1)?.at??0
+;if(i&&s0(t,a))return r0=a,h0();if(n&&a0()&&n!==a0()&&h0(),J.value={...J.value,...e},!n)return;let o=i?c1(e=>o0(e)===r||e.startsWith(`invited.`)):[]
+;X.set(h1,{hash:n,at:s0(t,a)?a:t});
 for(let e
- of o)u0.announce(e);
+ of o)g0.announce(e);
 n===$.peek()&&($.value=``)
 }
-function f0(){f1||u1.peek()||(o0||i0(),u1.value=!0)
+function ev(){e0||g1.peek()||(f0||u0(),g1.value=!0)
 }
-function p0(){n1(e=>e===U.service||e.startsWith(`invited.`));
-let e=[J.value,a_.value]
-;u0.announce(U.service),[J.value,a_.value]=e
+function tv(){c1(e=>e===U.service||e.startsWith(`invited.`));
+let e=[J.value,l_.value]
+;g0.announce(U.service),[J.value,l_.value]=e
 }
-var m0=P(X.get(`sound`)??!0)
-;I(()=>X.set(`sound`,m0.value));
-var h0=null
-;function g0(){if(m0.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{h0??=new AudioContext;
+var nv=P(X.get(`sound`)??!0)
+;I(()=>X.set(`sound`,nv.value));
+var rv=null
+;function iv(){if(nv.peek()&&navigator.userActivation?.hasBeenActive!==!1)try{rv??=new AudioContext;
 for(let[e,t]
-of[[0,660],[.12,880]])_0(h0,h0.currentTime+e,t)
+of[[0,660],[.12,880]])av(rv,rv.currentTime+e,t)
 }catch{}}
-function _0(e,t,n){let r=e.createOscillator()
+function av(e,t,n){let r=e.createOscillator()
 ,i=e.createGain()
 ;r.frequency.value=n,i.gain.setValueAtTime(1e-4,t),i.gain.exponentialRampToValueAtTime(.12,t+.02),i.gain.exponentialRampToValueAtTime(1e-4,t+.3),r.connect(i).connect(e.destination),r.start(t),r.stop(t+.32)
 }
-var ev=6e4
-,tv=1e3
-,nv=({at:e})=>Z.clock.now()-Date.parse(e)<ev
-,rv=()=>r_.value&&!$.value&&document.visibilityState===`visible`
-,iv=()=>rv()&&(!!au||document.hasFocus())
-,av=class{constructor(){this.count=P(0),this.preview=P(void 0),this.first=P(void 0),this.counted=0,this.appearedAt=0
+var ov=6e4
+,sv=1e3
+,cv=({at:e})=>Z.clock.now()-Date.parse(e)<ov
+,lv=()=>o_.value&&!$.value&&document.visibilityState===`visible`
+,uv=()=>lv()&&(!!su||document.hasFocus())
+,dv=class{constructor(){this.count=P(0),this.preview=P(void 0),this.first=P(void 0),this.counted=0,this.appearedAt=0
 }
 noteAppearance(){this.appearedAt=Z.clock.now()
 }
-isSeen(e){return iv()||rv()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+tv)}
+isSeen(e){return uv()||lv()&&e.length>0&&e.every(({at:e})=>Date.parse(e)<this.appearedAt+sv)}
 show(e){let t=e.at(-1)
-,n=t&&t.seq>this.counted&&nv(t)
+,n=t&&t.seq>this.counted&&cv(t)
 ,r=n?t.seq:this.preview.peek()?.seq
-;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&g0()
+;this.counted=Math.max(this.counted,t?.seq??0),this.count.value=e.length,this.preview.value=e.find(({seq:e})=>e===r),n&&iv()
 }
 clear(){this.counted=0,this.first.value=void 0,this.show([])
 }
 }
-,ov=4
-,sv=24e4
-,cv=class{constructor(e,t,n=``){this.uploads=P([]),this.limits=P(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+,fv=4
+,pv=24e4
+,mv=class{constructor(e,t,n=``){this.uploads=P([]),this.limits=P(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
 }
 add(e,t=`all`,n){let r=this.limits.value?.largest??1/0
-,i=[...e].map(e=>({id:H(),file:e,audience:t,guard:n,sent:0,...e.size>r?{error:{code:`file_too_large`,status:413,limit:r}}:{}}))
+,i=[...e].map(e=>({id:_a(),file:e,audience:t,guard:n,sent:0,...e.size>r?{error:{code:`file_too_large`,status:413,limit:r}}:{}}))
 ;this.uploads.value=[...this.uploads.value,...i],this.run()
 }
-addFromResponse(e,t,n){this.uploads.value=[...this.uploads.value,{id:H(),file:new File([],t),audience:`all`,response:e,guard:n,sent:0}],this.run()
+addFromResponse(e,t,n){this.uploads.value=[...this.uploads.value,{id:_a(),file:new File([],t),audience:`all`,response:e,guard:n,sent:0}],this.run()
 }
 cancel(e){this.current?.id===e&&this.current.request.abort(),this.uploads.value=this.uploads.value.filter(t=>t.id!==e)
 }
-retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:H(),sent:0})),this.run()
+retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:_a(),sent:0})),this.run()
 }
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
-,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),ep).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+sv}),i}
+,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),np).href}))
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+pv}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1764,18 +1793,18 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=ov&&e.status)throw e;a(0)
+,o=e=>{if(i++>=fv&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-;function lv(e){let{session:t,subscribe:n,getSnapshot:r}=e
+;function hv(e){let{session:t,subscribe:n,getSnapshot:r}=e
 ,i=P(r())
 ,a=e=>F(()=>i.value[e])
-;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:P(new Map),files:new cv(t,{call:Z.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e}}
-function uv(e,t){if(!e)return t?q(`reply.within`,{time:sa(t)}):q(`reply.soon`);let n=ia(Date.now(),e)
+;return n(()=>i.value=r()),{session:t,events:a(`events`),parties:a(`parties`),outbox:a(`outbox`),typists:a(`typists`),answers:a(`answers`),read:a(`read`),originals:P(new Map),files:new mv(t,{call:Z.call,token:()=>e.access.token,upload:({file:t},n,r)=>e.upload(t,n,r)}),send:(t,n)=>e.send(t,n),isMine:t=>t===e.party,party:(e=0)=>r().parties.get(e),withdraw:t=>(e.discard(t),t.frame.text??``),state:i,conversation:e}}
+function gv(e,t){if(!e)return t?q(`reply.within`,{time:sa(t)}):q(`reply.soon`);let n=ia(Date.now(),e)
 ;return q(n<1?`reply.today`:n===1?`reply.tomorrow`:`reply.day`,{day:aa(e),time:V(e)})}
-var dv=class{constructor(){this.left=P(null)
+var _v=class{constructor(){this.left=P(null)
 }
 count(e){this.over();
 let t=()=>{this.left.value=Z.clock.secondsUntil(e)
@@ -1785,17 +1814,16 @@ let t=()=>{this.left.value=Z.clock.secondsUntil(e)
 over(){clearInterval(this.timer),this.left.value=null
 }
 }
-,fv=[`customer`,`agent`,`supervisor`,`bot`]
-;function pv(e,t){return e.type===`message`?fv.includes(t.party(e.by)?.role??``):e.type===`notice`?af(e):e.type===`closed`}
-var mv=6e4
-,hv=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
-;function gv({resume:e,invitation:t},n){return n instanceof io?e?q(`refused.link`):t&&[401,403,404,410].includes(n.status)?q(`refused.invitation`):_i(n.details):_i({})}
-var _v=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
-,ey=class{constructor(e){this.view=P(`form`),this.model=P(null),this.conversation=F(()=>this.model.value?.conversation),this.state=F(()=>this.model.value?.state.value),this.request=P(``),this.line=F(()=>this.request.value||(this.state.value?.connection??``)),this.ended=F(()=>this.state.value?.ended??``),this.step=P(``),this.survey=F(()=>this.ended.value?_v.get(this.step.value):void 0),this.asks=F(()=>this.step.value!==``&&!this.survey.value),this.trouble=P(``),this.unread=new av,this.idle=new dv,this.question=_d(X,`question.${s0}`),this.text=_d(X,`draft.${s0}`),this.partner=F(()=>this.model.value?__(this.model.value):null),this.canReopen=F(()=>this.ended.value===`over`&&(this.keepsThread||!!(U.resume&&this.service.value?.continue))),this.isKept=F(()=>this.ended.value!==`token`&&(!!this.model.value||hv(Q()))),this.unreadEvents=F(()=>this.state.value?.unread??[]),this.pages=new a1(X),this.email=``,this.name=U.service,this.service=e,this.push=new g_(X,e);
+,ey=[`customer`,`agent`,`supervisor`,`bot`]
+;function ty(e,t){return e.type===`message`?ey.includes(t.party(e.by)?.role??``):e.type===`notice`?sf(e):e.type===`closed`}
+var ny=6e4
+,ry=e=>!!e?.session&&!(Date.parse(e.expires_at??``)<Date.now())
+,iy=new Map([[`survey.stars`,`stars`],[`survey.comment`,`comment`]])
+,ay=class{constructor(e){this.view=P(`form`),this.model=P(null),this.conversation=F(()=>this.model.value?.conversation),this.state=F(()=>this.model.value?.state.value),this.request=P(``),this.line=F(()=>this.request.value||(this.state.value?.connection??``)),this.ended=F(()=>this.state.value?.ended??``),this.step=P(``),this.survey=F(()=>this.ended.value?iy.get(this.step.value):void 0),this.asks=F(()=>this.step.value!==``&&!this.survey.value),this.trouble=P(``),this.unread=new dv,this.idle=new _v,this.question=tf(X,`question.${p0}`),this.text=tf(X,`draft.${p0}`),this.partner=F(()=>this.model.value?a1(this.model.value):null),this.canReopen=F(()=>this.ended.value===`over`&&(this.keepsThread||!!(U.resume&&this.service.value?.continue))),this.isKept=F(()=>this.ended.value!==`token`&&(!!this.model.value||ry(Q()))),this.unreadEvents=F(()=>this.state.value?.unread??[]),this.pages=new d1(X),this.email=``,this.name=U.service,this.service=e,this.push=new i1(X,e);
 let t=Q()
-,n=hv(t)&&t?.session===U.resume?.session?null:U.resume
+,n=ry(t)&&t?.session===U.resume?.session?null:U.resume
 ,r=U.invited??n
-;r&&(this.name=`invited.${r.session}`),n&&!hv(Q(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
+;r&&(this.name=`invited.${r.session}`),n&&!ry(Q(this.name))?this.enter({resume:n.token,invited:n.session}):this.enter();
 let i=Q(this.name)?.session
 ;window.addEventListener(`storage`,()=>{let e=i
 ;(i=Q(this.name)?.session)!==e&&this.elsewhere()
@@ -1803,16 +1831,16 @@ let i=Q(this.name)?.session
 let{token:a}=J.peek()
 ;J.subscribe(e=>{let t=$.peek()
 ;e.token&&e.token!==a&&queueMicrotask(()=>t?this.enterIdentified():this.elsewhere(!0)),a=e.token
-}),F(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),I(()=>this.updateUnread()),I(()=>{let[e,t]=[o_.value,this.conversation.value]
+}),F(()=>this.state.value?.step??``).subscribe(e=>this.step.value=e),I(()=>this.updateUnread()),I(()=>{let[e,t]=[u_.value,this.conversation.value]
 ;e&&t&&!$.value&&this.line.value===`connected`?this.pages.report(t,e):this.pages.stop()
-}),I(()=>{i_.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(i_.value).catch(console.error)
+}),I(()=>{s_.value&&!$.value&&!this.ended.value&&this.conversation.value?.registerDevice(s_.value).catch(console.error)
 }),I(()=>{this.ended.value&&this.idle.over(),this.findReply()
-}),setInterval(()=>r_.value&&this.findReply(),mv),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
+}),setInterval(()=>o_.value&&this.findReply(),ny),document.addEventListener(`visibilitychange`,()=>{this.unread.noteAppearance(),this.updateUnread(),this.findReply()
 }),window.addEventListener(`focus`,()=>this.updateUnread())
 }
 get isInvited(){return this.name!==U.service}
 get keepsThread(){return!this.isInvited&&!!this.service.value?.reopen}
-begin(e){this.isInvited||a0(),this.enter(f_(e,this.isInvited))
+begin(e){this.isInvited||d0(),this.enter(__(e,this.isInvited))
 }
 say(e){let t=this.conversation.value
 ;this.unread.first.value=void 0,!t||!this.canReopen.value||this.asks.value?t?.send(e):this.keepsThread?this.reopen(t,e):this.enter({text:e,invited:t.session,continues:t.access.token})
@@ -1826,30 +1854,31 @@ again(){let e=this.state.value?.outbox.flatMap(({frame:e})=>e.op===`send`&&e.tex
 reset(){this.leave(),this.push.reset(),this.trouble.value=``,this.elsewhere()
 }
 async reopen(e,t){if(this.text.value=t,this.request.value)return;this.request.value=`connecting`;
-let n=e.getSnapshot().events.some(e=>e.type===`flow`&&e.step===`survey.comment`&&e.state!==`begun`)&&await Z.call(`POST /v1/sessions/{session}/messages`,{...e.access,body:{id:H(),text:t}}).catch(()=>null)
+let n=e.getSnapshot().events.some(e=>e.type===`flow`&&e.step===`survey.comment`&&e.state!==`begun`)&&await Z.call(`POST /v1/sessions/{session}/messages`,{...e.access,body:{id:_a(),text:t}}).catch(()=>null)
 ,r=n||this.conversation.value!==e?e:await e.reopen().catch(()=>null)
 ;if(this.conversation.value===e){if(this.request.value=``,!r)return this.again();n||this.open(r),this.text.value.startsWith(t)&&(this.text.value=this.text.value.slice(t.length).trimStart(),n||this.say(t))
 }}
-async enter(e){let t=Q(this.name)
-,n=e??(t?.session?null:t)
+async enter(e,t=!0){let n=Q(this.name)
+,r=e??(n?.session?null:n)
 ;this.client?.stop();
-let r=e1({name:this.name,identity:J.peek().token&&!this.isInvited?()=>J.peek().token:void 0,onRetry:()=>this.request.value&&=`reconnecting`})
-;this.client=r,n&&(this.view.value=`starting`,this.trouble.value=``,this.request.value=`connecting`);
-try{let i=await(e?r.start(e):r.resume({preferStored:!0,anyOwner:!0}))
-;if(!i||this.client!==r)return;n?this.pages.created(i.session,n.data?.[`customer.page`]??``):t||(this.text.value||=this.question.value),(n||!t)&&(this.question.value=``),this.open(i);
-let a=t&&!n&&J.peek().token&&await r.resume()
-;a&&a!==i&&this.client===r&&this.open(a)
-}catch(e){if(this.client!==r||!n)return;n.resume&&(this.name=U.service),e instanceof io&&(this.question.value||=n.text??``),this.trouble.value=gv(n,e),this.show(null)
+let i=o1({name:this.name,identity:J.peek().token&&!this.isInvited?()=>J.peek().token:void 0,isBackground:()=>!lv(),onRetry:()=>this.request.value&&=`reconnecting`})
+;this.client=i,r&&(this.view.value=`starting`,this.trouble.value=``,this.request.value=`connecting`);
+try{let t=await(e?i.start(e):i.resume({preferStored:!0,anyOwner:!0}))
+;if(!t||this.client!==i)return;r?this.pages.created(t.session,r.data?.[`customer.page`]??``):n||(this.text.value||=this.question.value),(r||!n)&&(this.question.value=``),this.open(t);
+let a=n&&!r&&J.peek().token&&await i.resume()
+;a&&a!==t&&this.client===i&&this.open(a)
+}catch(e){let n=t&&this.client===i&&await f_(e)
+;if(this.client!==i||!r)return;if(n)return this.enter(r,!1);r.resume&&(this.name=U.service),e instanceof H&&(this.question.value||=r.text??``),this.trouble.value=e1(r,e),this.show(null)
 }}
 enterIdentified(){this.show(null),this.enter()
 }
 open(e){e.onEvent(t=>this.happened(t,e)),this.email=Q(this.name)?.email??``,this.push.follow(e),this.show(e)
 }
-show(e){nn(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&lv(e),this.request.value=``,this.view.value=e?`talk`:`form`
+show(e){nn(()=>{this.idle.over(),this.unread.clear(),this.unread.noteAppearance(),this.model.value=e&&hv(e),this.request.value=``,this.view.value=e?`talk`:`form`
 })
 }
 happened(e,t){let n=this.model.value
-;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),pv(e,n)&&this.idle.over(),nf(e)!==null&&nv(e)&&iv()&&t.markRead())
+;n?.conversation===t&&(e.type===`idle_alert`&&!this.ended.value&&this.idle.count(e.closes_at),ty(e,n)&&this.idle.over(),af(e)!==null&&cv(e)&&uv()&&t.markRead())
 }
 async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=await this.conversation.value?.followUp().catch(()=>null)
 ;e&&this.open(e)
@@ -1857,106 +1886,108 @@ async findReply(){if(this.ended.value!==`over`||document.hidden)return;let e=awa
 leave(){this.conversation.value?.forget(),this.client?.stop(),this.client=void 0,this.name=U.service,this.show(null)
 }
 elsewhere(e=!1){let t=Q(this.name)
-;this.view.value===`form`&&(t?t.session&&c0(t):e)&&(t&&!this.isInvited&&!J.peek().token&&i0(),this.enter())
+;this.view.value===`form`&&(t?t.session&&m0(t):e)&&(t&&!this.isInvited&&!J.peek().token&&u0(),this.enter(void 0,!e))
 }
-updateUnread(){let e=this.unreadEvents.value
-;if(!this.unread.isSeen(e))return this.unread.show(e);e[0]&&(this.unread.first.value=e[0].seq),this.unread.show([]),this.conversation.peek()?.markRead()
+updateUnread(){let[e,t]=[this.unreadEvents.value,this.conversation.value]
+,n=this.unread.isSeen(e)
+;n&&e[0]&&(this.unread.first.value=e[0].seq),this.unread.show(n?[]:e),n&&t?.markRead(),t?.checkBackground()
 }
 }
-;function ty(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
+;function oy(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
 ;return n.charAt(0).toLocaleUpperCase()+n.slice(1)}
-var ny=e=>e.replace(/[\u2066-\u2069]/g,``)
-;function ry(e){let t=t=>e.isMine(t)?q(`talk.you`):e.party(t)?.nick||q(`talk.someone`)
-;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${V(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${V(n.at)} ${t(n.by)}: ${n.url}`];let r=pm(n,e)
-;return r?[`${V(n.at)} ${ny(r)}`]:[]})}
-function iy(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
-,r=[t,ra(n),``,...ry(e),``].join(`\r
+var sy=e=>e.replace(/[\u2066-\u2069]/g,``)
+;function cy(e){let t=t=>e.isMine(t)?q(`talk.you`):e.party(t)?.nick||q(`talk.someone`)
+;return e.events.value.flatMap(n=>{if(n.type===`message`)return[`${V(n.at)} ${t(n.by)}: ${n.text}`];if(n.type===`notice`&&n.kind===`url`)return[`${V(n.at)} ${t(n.by)}: ${n.url}`];let r=hm(n,e)
+;return r?[`${V(n.at)} ${sy(r)}`]:[]})}
+function ly(e,t){let n=e.events.value[0]?.at??new Date().toISOString()
+,r=[t,ra(n),``,...cy(e),``].join(`\r
 `)
-,i=document.createElement(`a`)
-;i.href=URL.createObjectURL(new Blob([`﻿`,r],{type:`text/plain;charset=utf-8`})),i.download=`${q(`copy.title`,{day:ny(aa(n))})}.txt`,i.click(),setTimeout(()=>URL.revokeObjectURL(i.href),1e4)
+,i=`${q(`copy.title`,{day:sy(aa(n))})}.txt`
+;if(c_.value)return Y(`download`,{name:i,text:r});let a=document.createElement(`a`)
+;a.href=URL.createObjectURL(new Blob([`﻿`,r],{type:`text/plain;charset=utf-8`})),a.download=i,a.click(),setTimeout(()=>URL.revokeObjectURL(a.href),1e4)
 }
-var ay=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
-;function oy({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
+var uy=()=>document.querySelector(`#chat .roll`)?.focus({preventScroll:!0})
+;function dy({model:e}){let t=e.events.value.findLast(e=>e.type===`message`&&e.content?.type===`quick_replies`)
 ,n=e.outbox.value.some(({frame:e,state:t})=>e.answer&&t!==`refused`)
 ;if(!t?.content||n||e.answers.value.has(t.seq))return null;let{items:r}=t.content
-,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),ay()
+,i=(n,r)=>{e.send(r,{answer:{to:t.seq,picked:[n]}}),uy()
 }
-;return W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>W(K,{bare:!0,icon:od,iconLabel:q(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
-function sy({chat:e,model:t}){let n=()=>{e.step.value=``,ay()
+;return W(`div`,{class:`stars`,role:`group`,"aria-label":q(`survey.rating`),children:r.map(({id:e=``,title:t=``},n)=>W(K,{bare:!0,icon:cd,iconLabel:q(`survey.stars`,{count:n+1,all:r.length}),onClick:()=>i(e,t)},e))})}
+function fy({chat:e,model:t}){let n=()=>{e.step.value=``,uy()
 }
 ;return W(`form`,{class:`comment`,onSubmit:e=>{e.preventDefault();
 let r=String(new FormData(e.currentTarget).get(`comment`)).trim()
 ;r&&t.send(r),n()
-},children:[W(cd,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:2,maxLength:1e3}),W(`div`,{class:`row`,children:[W(K,{type:`submit`,primary:!0,class:`grow`,children:q(`write.send`)}),W(K,{bare:!0,onClick:n,children:q(`survey.skip`)})]})]})}
-var cy=e=>e?.open===!1&&!!(e.leave_message||e.async)
-,ly=()=>Z.service(U.language||navigator.language).catch(()=>null)
-,uy=[`name`,`email`,`phone`]
-,dy={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
-,fy={name:`name`,email:`email`,phone:`tel`}
-;function py(e){let t=e?.fields??[]
+},children:[W(ud,{label:q(`survey.comment`),hint:q(`form.optional`),name:`comment`,lines:2,maxLength:1e3}),W(`div`,{class:`row`,children:[W(K,{type:`submit`,primary:!0,class:`grow`,children:q(`write.send`)}),W(K,{bare:!0,onClick:n,children:q(`survey.skip`)})]})]})}
+var py=e=>e?.open===!1&&!!(e.leave_message||e.async)
+,my=()=>Z.service(U.language||navigator.language).catch(()=>null)
+,hy=[`name`,`email`,`phone`]
+,gy={text:`text`,email:`email`,phone:`tel`,choice:`text`,long:`text`}
+,_y={name:`name`,email:`email`,phone:`tel`}
+;function e2(e){let t=e?.fields??[]
 ,n=e=>t.some(({name:t})=>t===e.name)?[]:[{...e,choices:[]}]
 ,r=n({name:`name`,label:q(`form.name`),kind:`text`,required:t.length===0})
 ,i=n({name:`email`,label:q(`form.address`),kind:`email`,required:!1})
-;return[...r,...cy(e)&&e?.reply_by_email?i:[],...t]}
-var my=e=>/^\S+@\S+\.\S+$/.test(e)
-;function hy(e,t){let n={}
+;return[...r,...py(e)&&e?.reply_by_email?i:[],...t]}
+var t2=e=>/^\S+@\S+\.\S+$/.test(e)
+;function n2(e,t){let n={}
 ;for(let{name:r,kind:i,required:a}
 of e){let e=t[r]?.trim()??``
-;a&&!e?n[r]=q(`form.missing`):i===`email`&&e&&!my(e)&&(n[r]=q(`form.email`))
+;a&&!e?n[r]=q(`form.missing`):i===`email`&&e&&!t2(e)&&(n[r]=q(`form.email`))
 }return n}
-function gy({chat:e,service:t,hidden:n}){let r=L({})
-,i=py(t)
+function r2({chat:e,service:t,hidden:n}){let r=L({})
+,i=e2(t)
 ,a=e.view.value===`starting`
 ;return W(`form`,{id:`welcome`,class:`form`,hidden:n,onSubmit:t=>{if(t.preventDefault(),a)return;let n=t.currentTarget
 ,o=new FormData(n)
 ,s=e=>String(o.get(e)??``)
 ,c=Object.fromEntries(i.map(({name:e})=>[e,s(`field.${e}`)]))
 ,l=s(`first`)
-;e.question.value=l,r.value=hy(i,c);
+;e.question.value=l,r.value=n2(i,c);
 let u=Object.keys(r.value)[0]
 ;if(u)return n.querySelector(`[name="field.${u}"]`)?.focus();let d=Object.entries(c).flatMap(([e,t])=>t.trim()?[[e,t.trim()]]:[])
 ,f=c.name?.trim()
-;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>uy.includes(e))),data:Object.fromEntries(d.filter(([e])=>!uy.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
-},noValidate:!0,children:[W(cd,{label:q(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
-}}),i.map(e=>W(_y,{field:e,trouble:r.value[e.name]},e.name)),W(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),W(K,{type:`submit`,primary:!0,"aria-disabled":a,children:q(a?`line.connecting`:cy(t)?`form.send`:`form.start`)})]})}
-function _y({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
-,s=_d(X,`field.${s0}/${n}`)
+;e.begin({...f?{nick:f}:{},text:l.trimEnd(),contact:Object.fromEntries(d.filter(([e])=>hy.includes(e))),data:Object.fromEntries(d.filter(([e])=>!hy.includes(e)).map(([e,t])=>[`customer.${e}`,t]))})
+},noValidate:!0,children:[W(ud,{label:q(`form.question`),id:`first`,name:`first`,lines:3,value:e.question.value,onInput:({currentTarget:t})=>{e.question.value=t.value
+}}),i.map(e=>W(i2,{field:e,trouble:r.value[e.name]},e.name)),W(`p`,{id:`trouble`,class:e.trouble.value?`trouble`:`unseen`,role:`alert`,children:e.trouble.value||Object.values(r.value)[0]}),W(K,{type:`submit`,primary:!0,"aria-disabled":a,children:q(a?`line.connecting`:py(t)?`form.send`:`form.start`)})]})}
+function i2({field:e,trouble:t}){let{name:n,label:r,kind:i,required:a,choices:o}=e
+,s=tf(X,`field.${p0}/${n}`)
 ,c=J.value[n]
-;return W(cd,{label:r,hint:a?``:q(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:dy[i],autocomplete:fy[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:q(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
+;return W(ud,{label:r,hint:a?``:q(`form.optional`),id:n===`name`?`nick`:`field-${n}`,name:`field.${n}`,type:gy[i],autocomplete:_y[n]??`off`,maxLength:n===`name`?128:1e3,"aria-required":a,error:t,value:s.value||c||``,...i===`long`?{lines:2}:{},...i===`choice`?{choices:o.map(e=>({value:e,label:e})),emptyLabel:q(`form.choose`)}:{},onInput:({currentTarget:e})=>{s.value=e.value
 }})}
-function e2({chat:e}){let t=e.conversation.value
+function a2({chat:e}){let t=e.conversation.value
 ,n=e.partner.value||e.ended.value?null:e.state.value?.status??null
 ,r=!!n&&ic(n)
 ,i=!e.partner.value&&!!e.state.value?.queue
-;return W(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[W(`div`,{role:`status`,children:r?W(n2,{status:n,email:r2(e)}):i&&W(t2,{status:n})}),r&&t&&W(i2,{status:n,conversation:t,known:r2(e)},t.session)]})}
-function t2({status:e}){let{position:t,wait_s:n}=e?.queue??{}
+;return W(`div`,{id:`queue`,class:`place`,hidden:!r&&!i,children:[W(`div`,{role:`status`,children:r?W(s2,{status:n,email:c2(e)}):i&&W(o2,{status:n})}),r&&t&&W(l2,{status:n,conversation:t,known:c2(e)},t.session)]})}
+function o2({status:e}){let{position:t,wait_s:n}=e?.queue??{}
 ;if(!t)return W(`b`,{children:q(`wait.moment`)});let r=e?.reply?.leave_after_s
 ,i=!r&&(e?.reply||e?.async)
 ;return W(x,{children:[W(`b`,{children:q(`wait.place`,{count:t})}),n!==void 0&&W(`p`,{children:q(`wait.estimate`,{count:Math.max(1,Math.round(n/60))})}),W(`p`,{class:`soft`,children:[r&&`${q(`wait.limit`,{time:sa(r)})} `,q(i?`wait.more`:`wait.details`)]})]})}
-function n2({status:{reply:e={},queue:t},email:n}){let r=uv(e.opens_at,e.within_s)
+function s2({status:{reply:e={},queue:t},email:n}){let r=gv(e.opens_at,e.within_s)
 ;return e.needs_message?W(x,{children:[W(`b`,{children:q(`form.leave`)}),W(`p`,{children:r})]}):W(x,{children:[W(`b`,{children:r}),e.deferred===`slow`&&!e.opens_at&&t.position&&W(`p`,{children:q(`wait.place`,{count:t.position})}),W(`p`,{class:`soft`,children:e.by_email&&n?q(`reply.email`,{email:ni(n)}):q(`reply.here`)})]})}
-function r2({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
-function i2({status:{reply:e={}},conversation:t,known:n}){let r=L(!1)
+function c2({model:e,email:t}){return(e.value?.events.value.map(e=>e.type===`created`?e.data?.[`customer.email`]:e.type===`data`?e.set?.[`customer.email`]:void 0))?.findLast(Boolean)??t}
+function l2({status:{reply:e={}},conversation:t,known:n}){let r=L(!1)
 ,i=L(``)
 ;return!e.asks_email&&!r.value?e.by_email&&n&&!e.needs_message?W(K,{bare:!0,class:`change`,onClick:()=>r.value=!0,children:q(`reply.change`)}):null:W(`form`,{class:`address`,onSubmit:a=>{a.preventDefault();
 let o=String(new FormData(a.currentTarget).get(`email`)).trim()
-,s=my(o)&&!(e.asks_email&&o===n)
-;i.value=s?``:q(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,ay())
-},noValidate:!0,children:[W(cd,{label:q(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),W(K,{type:`submit`,children:q(`reply.save`)})]})}
-function a2({chat:e,title:t}){let n=e.model.value
+,s=t2(o)&&!(e.asks_email&&o===n)
+;i.value=s?``:q(`form.email`),s&&(t.setData({"customer.email":o}),r.value=!1,uy())
+},noValidate:!0,children:[W(ud,{label:q(`reply.ask`),name:`email`,type:`email`,dir:`ltr`,autocomplete:`email`,maxLength:254,defaultValue:n,error:i.value}),W(K,{type:`submit`,children:q(`reply.save`)})]})}
+function u2({chat:e,title:t}){let n=e.model.value
 ,r=e.ended.value!==``
 ,i=r&&!e.asks.value
 ,a=e.survey.value
 ,o=!i||e.canReopen.value&&a!==`comment`
-;return W(`section`,{id:`chat`,hidden:!n,"aria-label":t,children:[n&&W(_g,{model:n,id:`log`,unread:e.unread.first.value,customer:i?`over`:(e,t)=>n.send(e,{answer:t}),children:[a===`stars`&&W(oy,{model:n}),W(mm,{model:n}),W(lm,{model:n,id:`pending`,onEdit:t=>e.text.value=s2(e.text.value,t)}),W(df,{model:n}),e.ended.value===`token`&&W(`p`,{class:`event`,children:q(`refused.gone`)})]},n.session),W(e2,{chat:e}),W(o2,{chat:e}),n&&a===`comment`&&W(sy,{chat:e,model:n}),n&&o&&W(md,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!i&&W(sf,{model:n}),onSend:t=>e.say(t),onTyping:(t,n)=>e.conversation.value?.typing(t,n)}),W(`div`,{id:`after`,hidden:!r||e.canReopen.value||a===`comment`,children:[W(K,{primary:!a,id:`again`,icon:nd,onClick:()=>e.again(),children:q(`menu.new`)}),W(K,{icon:ed,onClick:()=>n&&iy(n,t),children:q(`menu.save`)})]})]})}
-function o2({chat:e}){let t=e.idle.left.value
+;return W(`section`,{id:`chat`,hidden:!n,"aria-label":t,children:[n&&W(t_,{model:n,id:`log`,unread:e.unread.first.value,customer:i?`over`:(e,t)=>n.send(e,{answer:t}),children:[a===`stars`&&W(dy,{model:n}),W(gm,{model:n}),W(dm,{model:n,id:`pending`,onEdit:t=>e.text.value=f2(e.text.value,t)}),W(pf,{model:n}),e.ended.value===`token`&&W(`p`,{class:`event`,children:q(`refused.gone`)})]},n.session),W(a2,{chat:e}),W(d2,{chat:e}),n&&a===`comment`&&W(fy,{chat:e,model:n}),n&&o&&W(gd,{id:`text`,formId:`composer`,draft:e.text,focus:document.hasFocus(),before:!i&&W(lf,{model:n}),onSend:t=>e.say(t),onTyping:(t,n)=>e.conversation.value?.typing(t,n)}),W(`div`,{id:`after`,hidden:!r||e.canReopen.value||a===`comment`,children:[W(K,{primary:!a,id:`again`,icon:id,onClick:()=>e.again(),children:q(`menu.new`)}),W(K,{icon:nd,onClick:()=>n&&ly(n,t),children:q(`menu.save`)})]})]})}
+function d2({chat:e}){let t=e.idle.left.value
 ;return W(x,{children:[W(`p`,{id:`idle`,class:`notice`,role:`alert`,hidden:t===null,children:t?q(`idle.left`,{count:t}):q(`idle.over`)}),W(`p`,{class:`notice`,role:`status`,hidden:e.line.value!==`reconnecting`,children:q(`line.reconnecting`)}),e.push.hasFailed.value&&W(`p`,{id:`notify-failed`,class:`notice`,role:`alert`,children:q(`notify.failed`)})]})}
-var s2=(e,t)=>e.trim()?`${t}
+var f2=(e,t)=>e.trim()?`${t}
 ${e}`:t
-;function c2({chat:e,title:t,logo:n}){let r=e.partner.value
+;function p2({chat:e,title:t,logo:n}){let r=e.partner.value
 ,i=e.line.value
-;return W(`header`,{children:[r?W(ld,{name:r.nick??``,highlighted:!0}):n&&W(`img`,{class:`logo`,src:n,alt:``}),W(`div`,{class:`grow`,children:[W(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),W(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${q(`line.here`)}`:i&&i!==`reconnecting`?q(`line.${i}`):``})]}),e.model.value&&W(l2,{chat:e,title:t}),ou&&W(K,{bare:!0,iconLabel:q(`menu.close`),icon:lu,onClick:()=>Y(`close`)})]})}
-function l2({chat:e,title:t}){let n=L(!1)
+;return W(`header`,{children:[r?W(dd,{name:r.nick??``,highlighted:!0}):n&&W(`img`,{class:`logo`,src:n,alt:``}),W(`div`,{class:`grow`,children:[W(`h1`,{id:`title`,class:`cut`,dir:`auto`,children:r?.nick||t}),W(`p`,{id:`line`,class:`cut`,role:`status`,"data-state":i,children:i===`connected`&&r&&!r.isAway?`${t}, ${q(`line.here`)}`:i&&i!==`reconnecting`?q(`line.${i}`):``})]}),e.model.value&&W(m2,{chat:e,title:t}),cu&&W(K,{bare:!0,iconLabel:q(`menu.close`),icon:du,onClick:()=>Y(`close`)})]})}
+function m2({chat:e,title:t}){let n=L(!1)
 ,r=j(null)
 ,i=e.model.value
 ,a=!!e.push.choice.value
@@ -1967,78 +1998,78 @@ function l2({chat:e,title:t}){let n=L(!1)
 let o=e=>()=>{n.value=!1,e()
 }
 ;return W(`div`,{class:`menu`,ref:r,onKeyDown:e=>{e.key===`Escape`&&n.value&&(e.stopPropagation(),n.value=!1,r.current?.querySelector(`button`)?.focus())
-},children:[W(K,{bare:!0,iconLabel:q(`menu.open`),icon:uu,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
-}}),W(`div`,{class:`items`,hidden:!n.value,children:[W(K,{bare:!0,icon:ed,onClick:o(()=>i&&iy(i,t)),children:q(`menu.save`)}),W(K,{bare:!0,icon:sd,"aria-pressed":m0.value,onClick:()=>{m0.value=!m0.value
-},children:[q(`menu.sound`),m0.value?W(du,{}):null]}),m_.value&&!e.ended.value&&W(K,{bare:!0,id:`notify`,icon:nd,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[q(`notify.button`),a?W(du,{}):null]}),e.ended.value?W(K,{bare:!0,icon:nd,onClick:o(()=>e.again()),children:q(`menu.new`)}):W(K,{bare:!0,id:`end`,icon:td,onClick:o(()=>e.conversation.value?.close()),children:q(`menu.end`)})]})]})}
-function u2({chat:e,service:{value:t}}){let n=U.title||ty(U.service,t?.title)
+},children:[W(K,{bare:!0,iconLabel:q(`menu.open`),icon:fu,"aria-expanded":n.value,onClick:()=>{n.value=!n.value
+}}),W(`div`,{class:`items`,hidden:!n.value,children:[W(K,{bare:!0,icon:nd,onClick:o(()=>i&&ly(i,t)),children:q(`menu.save`)}),W(K,{bare:!0,icon:ld,"aria-pressed":nv.value,onClick:()=>{nv.value=!nv.value
+},children:[q(`menu.sound`),nv.value?W(pu,{}):null]}),n1.value&&!e.ended.value&&W(K,{bare:!0,id:`notify`,icon:id,"aria-pressed":a,onClick:()=>e.push.toggle(),children:[q(`notify.button`),a?W(pu,{}):null]}),e.ended.value?W(K,{bare:!0,icon:id,onClick:o(()=>e.again()),children:q(`menu.new`)}):W(K,{bare:!0,id:`end`,icon:rd,onClick:o(()=>e.conversation.value?.close()),children:q(`menu.end`)})]})]})}
+function h2({chat:e,service:{value:t}}){let n=U.title||oy(U.service,t?.title)
 ,r=e.view.value!==`talk`
 ,i=e.unread.count.value
 ;document.title=i?`(${i}) ${n}`:n;
 let a=e.unread.preview.value
-,o=a&&!r_.value&&!$.value&&nf(a)
+,o=a&&!o_.value&&!$.value&&af(a)
 ;return ot(()=>Y(`unread`,{count:i}),[i]),ot(()=>{document.documentElement.classList.toggle(`peeks`,!!o),Y(`peek`,{on:!!o})
-},[!!o]),$.value?W(f2,{chat:e}):o?W(p2,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):W(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&Y(`close`)
-},children:[W(c2,{chat:e,title:n,logo:t?.appearance?.logo}),r&&W(m2,{service:t}),W(gy,{chat:e,service:t,hidden:!r}),W(a2,{chat:e,title:n})]})}
-var d2=P(!ou)
-;setTimeout(()=>d2.value=!0,3e3);
-function f2({chat:e}){let t=e&&d2.value
-;return W(`main`,{class:`chat prompt`,children:[W(`p`,{role:`status`,children:q(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&W(K,{onClick:p0,children:q(`menu.new`)}),ou&&W(K,{onClick:()=>Y(`close`),children:q(`menu.close`)})]})}
-function p2({name:e,text:t,onClose:n}){return W(`div`,{class:`peek`,children:[W(ld,{name:e,highlighted:!0}),W(`button`,{type:`button`,class:`said`,"aria-label":q(`peek.open`),onClick:()=>Y(`open`),children:[W(`b`,{dir:`auto`,children:e}),W(`span`,{dir:`auto`,children:cm(t)})]}),W(K,{bare:!0,iconLabel:q(`menu.close`),icon:td,onClick:n})]})}
-function m2({service:e}){var t
+},[!!o]),$.value?W(_2,{chat:e}):o?W(e4,{name:e.model.value?.party(a.by)?.nick??``,text:o,onClose:()=>e.unread.preview.value=void 0}):W(`main`,{class:r?`chat greets`:`chat`,onKeyDown:e=>{e.key===`Escape`&&Y(`close`)
+},children:[W(p2,{chat:e,title:n,logo:t?.appearance?.logo}),r&&W(t4,{service:t}),W(r2,{chat:e,service:t,hidden:!r}),W(u2,{chat:e,title:n})]})}
+var g2=P(!cu)
+;setTimeout(()=>g2.value=!0,3e3);
+function _2({chat:e}){let t=e&&g2.value
+;return W(`main`,{class:`chat prompt`,children:[W(`p`,{role:`status`,children:q(t?e.ended.value===`token`?`refused.gone`:`locked.signIn`:`line.connecting`)}),t&&W(K,{onClick:tv,children:q(`menu.new`)}),cu&&W(K,{onClick:()=>Y(`close`),children:q(`menu.close`)})]})}
+function e4({name:e,text:t,onClose:n}){return W(`div`,{class:`peek`,children:[W(dd,{name:e,highlighted:!0}),W(`button`,{type:`button`,class:`said`,"aria-label":q(`peek.open`),onClick:()=>Y(`open`),children:[W(`b`,{dir:`auto`,children:e}),W(`span`,{dir:`auto`,children:um(t)})]}),W(K,{bare:!0,iconLabel:q(`menu.close`),icon:rd,onClick:n})]})}
+function t4({service:e}){var t
 ;let n=e?.open===!1
-,r=cy(e)
-;return W(`div`,{class:`hello`,children:[W(`h2`,{dir:`auto`,children:r?q(`form.leave`):n?(t=e.opens_at)?ia(Date.now(),t)===0?q(`form.opensToday`,{time:V(t)}):q(`form.opens`,{day:aa(t),time:V(t)}):q(`form.closed`):e?.appearance?.headline||q(`form.hello`)}),r&&W(`p`,{children:uv(e?.opens_at)}),e?.greeting&&!n&&W(`p`,{dir:`auto`,children:e.greeting}),W(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:W(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
-function h2(e){let t=this.length-1
+,r=py(e)
+;return W(`div`,{class:`hello`,children:[W(`h2`,{dir:`auto`,children:r?q(`form.leave`):n?(t=e.opens_at)?ia(Date.now(),t)===0?q(`form.opensToday`,{time:V(t)}):q(`form.opens`,{day:aa(t),time:V(t)}):q(`form.closed`):e?.appearance?.headline||q(`form.hello`)}),r&&W(`p`,{children:gv(e?.opens_at)}),e?.greeting&&!n&&W(`p`,{dir:`auto`,children:e.greeting}),W(`svg`,{class:`wave`,viewBox:`0 0 400 26`,preserveAspectRatio:`none`,"aria-hidden":`true`,children:W(`path`,{d:`M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z`})})]})}
+function n4(e){let t=this.length-1
 ;for(;t>=0&&!e(this[t],t,this);)--t;
 return t}
-function g2(e){return this[this.findLastIndex(e)]}
+function r4(e){return this[this.findLastIndex(e)]}
 for(let[e,t]
-of Object.entries({findLast:g2,findLastIndex:h2}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
-var _2=P(null)
-,e4=document.documentElement
-;e4.classList.toggle(`framed`,ou),[`light`,`dark`].includes(U.theme)&&e4.classList.add(U.theme);
-function t4(){let e=U.theme?U.theme===`dark`:n4.matches
-,t=U.accent||_2.value?.appearance?.accent||``
-;e4.style.cssText=``;
+of Object.entries({findLast:r4,findLastIndex:n4}))e in Array.prototype||Object.defineProperty(Array.prototype,e,{value:t,writable:!0,configurable:!0});
+var i4=P(null)
+,a4=document.documentElement
+;a4.classList.toggle(`framed`,cu),[`light`,`dark`].includes(U.theme)&&a4.classList.add(U.theme);
+function o4(){let e=U.theme?U.theme===`dark`:s4.matches
+,t=U.accent||i4.value?.appearance?.accent||``
+;a4.style.cssText=``;
 for(let[n,r]
-of Object.entries(ga(t,e)??{}))e4.style.setProperty(n,r)
+of Object.entries(ga(t,e)??{}))a4.style.setProperty(n,r)
 }
-var n4=matchMedia(`(prefers-color-scheme: dark)`)
-;n4.addEventListener(`change`,t4),I(t4);
-var r4=document.getElementById(`page`)
-,i4=async function(e,t){let n=ai([gr.peek()??``,...e],t)
+var s4=matchMedia(`(prefers-color-scheme: dark)`)
+;s4.addEventListener(`change`,o4),I(o4);
+var c4=document.getElementById(`page`)
+,l4=async function(e,t){let n=ai([gr.peek()??``,...e],t)
 ;ei=n;
 try{await Promise.all(ti.map(e=>e(n)))
 }catch{await Promise.all(ti.map(e=>e(`en`)))
 }R.value=e.find(e=>e.toLowerCase().startsWith(n))??n,document.documentElement.lang=R.value,document.documentElement.dir=_r.includes(n)?`rtl`:`ltr`
-}(ru,pi)
-,a4=e=>{_2.value=e,e?.track_page&&Y(`track`),h_(e)
+}(au,pi)
+,u4=e=>{i4.value=e,e?.track_page&&Y(`track`),r1(e)
 }
-,o4=U.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>iu&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
+,d4=U.service===`_preview`?function(e){addEventListener(`message`,({source:t,data:n})=>ou&&t===parent&&n?.holdfast===`preview`&&e(n.service)),addEventListener(`submit`,e=>{e.preventDefault(),e.stopPropagation()
 },!0)
-}(a4):ly().then(a4)
-;e4.classList.add(`early`),Promise.race([Promise.all([i4,o4]),new Promise(e=>setTimeout(e,500))]).then(()=>e4.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
-var s4=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
+}(u4):my().then(u4)
+;a4.classList.add(`early`),Promise.race([Promise.all([l4,d4]),new Promise(e=>setTimeout(e,500))]).then(()=>a4.classList.remove(`early`)),window.addEventListener(`hashchange`,()=>location.reload());
+var f4=()=>{(document.hasFocus()&&document.activeElement===document.body&&matchMedia(`(pointer: fine)`).matches?[...document.querySelectorAll(`#text, #first`)]:[]).find(e=>e.offsetParent)?.focus()
 }
-;window.addEventListener(`focus`,s4);
-function c4(e){let[t,n]=[new ey(_2),d1.peek()]
-;d1.subscribe(r=>{r>n&&t.reset(),O(W(u2,{chat:t,service:_2},r),e),s4()
-}),_2.subscribe(e=>e&&!e.resume_by_identity&&(setTimeout(()=>{(m1=p1||!!_1())||($.value=``)
-},ou?c1:0),void 0)),I(()=>Y(`talking`,{on:!!t.model.value&&!t.ended.value})),I(()=>Y(`kept`,{on:t.isKept.value}))
+;window.addEventListener(`focus`,f4);
+function p4(e){let[t,n]=[new ay(i4),_1.peek()]
+;_1.subscribe(r=>{r>n&&t.reset(),O(W(h2,{chat:t,service:i4},r),e),f4()
+}),i4.subscribe(e=>e&&!e.resume_by_identity&&(setTimeout(()=>{(n0=t0||!!a0())||($.value=``)
+},cu?m1:0),void 0)),I(()=>Y(`talking`,{on:!!t.model.value&&!t.ended.value})),I(()=>Y(`kept`,{on:t.isKept.value}))
 }
-r4&&(U.notify||U.unsubscribe)?O(W(function({service:{value:e}}){let t=L(`ask`)
+c4&&(U.notify||U.unsubscribe)?O(W(function({service:{value:e}}){let t=L(`ask`)
 ,{unsubscribe:n}=U
 ,r=n?`emails`:`notify`
-,i=U.title||ty(U.service,e?.title)
-,a=async()=>{if(!n)return m_.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
+,i=U.title||oy(U.service,e?.title)
+,a=async()=>{if(!n)return n1.value?.subscribeForOpener(e?.vapid_key??``);let{session:t,token:r}=n
 ;await fo(()=>Z.call(`POST /v1/sessions/{session}/unsubscribe`,{path:{session:t},query:{token:r}}))
 }
-;return document.title=i,W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:i}),W(`p`,{role:`status`,children:q(`${r}.${t.value}`)}),W(K,{primary:!0,hidden:t.value===`done`,disabled:!n&&!m_.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:q(`${r}.button`)})]})},{service:_2}),r4):r4&&u1.subscribe(e=>e?c4(r4):O(W(f2,{}),r4)),async function(){ou&&ml();
+;return document.title=i,W(`main`,{class:`chat prompt`,children:[W(`h1`,{dir:`auto`,children:i}),W(`p`,{role:`status`,children:q(`${r}.${t.value}`)}),W(K,{primary:!0,hidden:t.value===`done`,disabled:!n&&!n1.value,onClick:()=>a().then(()=>t.value=`done`,()=>t.value=`failed`),children:q(`${r}.button`)})]})},{service:i4}),c4):c4&&g1.subscribe(e=>e?p4(c4):O(W(_2,{}),c4)),async function(){cu&&gl();
 let e=Z.owner()
-;s_(async t=>{await e,u0.check();
+;d_(async t=>{await e,g0.check();
 let n=`at`in t&&t.at||Date.now()
-,r=!t0(n,h1)&&!t0(n,X.get(`resetAt`)??0)
-;t.holdfast===`shown`&&([f1,p1]=[!1,p1||!!t.identifies]),t.holdfast===`reset`&&function(e){l0(),e!==X.get(`resetAt`)&&(n1(()=>!0),X.set(`resetAt`,e),u0.announce(s1)),Y(`reset`)
-}(n),t.holdfast===`identify`&&r&&d0(c_(t.known),n),t.holdfast===`set`&&r&&(a_.value={...a_.value,...c_(t.data)}),t.holdfast===`reset`&&Y(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&Y(`customer`,{hash:g1(`${t.known.token}`)}),f0()
-}),Y(`ready`),await e,f0()
+,r=!s0(n,r0)&&!s0(n,X.get(`resetAt`)??0)
+;t.holdfast===`shown`&&([e0,t0]=[!1,t0||!!t.identifies]),t.holdfast===`reset`&&function(e){h0(),e!==X.get(`resetAt`)&&(c1(()=>!0),X.set(`resetAt`,e),g0.announce(p1)),Y(`reset`)
+}(n),t.holdfast===`identify`&&r&&_0(p_(t.known),n),t.holdfast===`set`&&r&&(l_.value={...l_.value,...p_(t.data)}),t.holdfast===`reset`&&Y(`customer`,{hash:``}),t.holdfast===`identify`&&t.known?.token&&Y(`customer`,{hash:i0(`${t.known.token}`)}),ev()
+}),Y(`ready`),await e,ev()
 }();

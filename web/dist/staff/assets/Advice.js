@@ -1,2 +1,2 @@
-import{Tn as e,_t as t,gt as n,w as r}from"./shared.js";import{r as i}from"./Fold.js";function a({text:a,section:o=`channel`}){return e(i,{section:o,name:r.value.name,lang:n(a),text:t(a).replace(/(run) `holdfast channel try NAME --register`/gi,(e,t)=>`${t===`Run`?`Choose`:`choose`} “Register at the provider” under Connect`)})}
+import{S as e,ht as t,mt as n,wn as r}from"./shared.js";import{r as i}from"./Fold.js";function a({text:a,section:o=`channel`}){return r(i,{section:o,name:e.value.name,lang:n(a),text:t(a).replace(/(run) `holdfast channel try NAME --register`/gi,(e,t)=>`${t===`Run`?`Choose`:`choose`} “Register at the provider” under Connect`)})}
 export{a as t};

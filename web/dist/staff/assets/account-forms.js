@@ -1,4 +1,4 @@
-import{Et as e,Ir as t,Jn as n,Lr as r,Qr as i,St as a,Tn as o,Tt as s,Ut as c,Vr as l,Xn as u,Yn as d,Zn as f,Zr as p,_r as m,dt as h,er as g,fr as ee,ft as _,mt as v,ni as y,or as te,pt as b,rr as x,ti as ne,tr as re,vt as ie,xr as S,yt as C}from"./shared.js";function w(e){"@babel/helpers - typeof";
+import{Ct as e,Ir as t,Jn as n,Lr as r,Qr as i,Vr as a,Vt as o,Xn as s,Yn as c,Zn as l,Zr as u,_r as d,_t as f,bt as p,dt as m,er as h,fr as g,ft as ee,gt as te,lt as ne,ni as _,or as re,rr as v,ti as ie,tr as y,ut as b,wn as x,wt as S,xr as C}from"./shared.js";function w(e){"@babel/helpers - typeof";
 return w=typeof Symbol==`function`&&typeof Symbol.iterator==`symbol`?function(e){return typeof e}:function(e){return e&&typeof Symbol==`function`&&e.constructor===Symbol&&e!==Symbol.prototype?`symbol`:typeof e},w(e)}
 function ae(e,t){if(w(e)!=`object`||!e)return e;var n
 ;if(typeof Symbol<`u`&&(n=e[Symbol.toPrimitive])!==void 0){var r=n.call(e,t||`default`)
@@ -267,92 +267,92 @@ return e}
 var nn={back:`Back to sign-in`,continue:`Continue`,wait:{one:`Too many attempts. Try again in a minute.`,other:`Too many attempts. Try again in {count} minutes.`},"forgot.title":`Reset your password`,"forgot.explain":`We will email you a link to choose a new password.`,"forgot.send":`Send link`,"forgot.sentTitle":`Check your email`,"forgot.sent":`If this account exists and has an email address, a link is on its way. It works for one hour. If nothing arrives, ask an admin.`,"forgot.askAdmin":`Ask an admin to reset your password. This installation does not send reset emails.`,"link.checking":`Checking your link…`,"link.invalidTitle":`This link no longer works`,"link.invalid":`The link has expired or was already used. Sign in with your password, or ask for a new link.`,"link.welcome":`Welcome, {name}`,"link.choose":`Choose a password for {name}.`,"link.replaces":`This browser is signed in as {name}. All its tabs will switch to the other account.`,"code.label":`Code`,"code.enter":`Enter the code from your authenticator app, or a recovery code.`,"code.lost":`Lost both? An admin can reset two-step verification for you.`,"code.verify":`Verify`,"code.noKey":`The server cannot check codes from apps at the moment. Use a recovery code, or ask an admin.`,"code.wrong":`The code is incorrect or was already used. Try the next one.`,"factor.title":`Two-step verification`,"factor.off":`Two-step verification is off. With it, signing in also takes a code from an app on your phone.`,"factor.on":{one:`Two-step verification is on. You have 1 recovery code left.`,other:`Two-step verification is on. You have {count} recovery codes left.`},"factor.provider":`You sign in with your company account. Set up two-step verification there.`,"factor.required":`Your team requires two-step verification.`,"factor.add":`Set up`,"factor.replace":`Replace app`,"factor.renew":`New recovery codes`,"factor.renewExplain":`Your current recovery codes will stop working.`,"factor.remove":`Turn off`,"factor.removeExplain":`Your password alone will be enough to sign in.`,"enroll.title":`Set up your authenticator app`,"enroll.password":`Confirm your password first. When you finish, your other devices are signed out.`,"enroll.scan":`Scan this with an authenticator app on your phone.`,"enroll.qr":`QR code for your authenticator app`,"enroll.manual":`Or type this key into the app:`,"enroll.code":`6-digit code from the app`,"enroll.current":`Code from your previous app, or a recovery code`,"recovery.title":`Save your recovery codes`,"recovery.explain":`If you lose your phone, each code replaces the app once. Keep them in a safe place; they are not shown again.`,"recovery.download":`Download`,"recovery.saved":`I have saved them`}
 ,rn={back:`Zurück zur Anmeldung`,continue:`Weiter`,wait:{one:`Zu viele Versuche. Bitte warten Sie eine Minute.`,other:`Zu viele Versuche. Bitte warten Sie {count} Minuten.`},"forgot.title":`Passwort zurücksetzen`,"forgot.explain":`Wir senden Ihnen per E-Mail einen Link, mit dem Sie ein neues Passwort wählen.`,"forgot.send":`Link senden`,"forgot.sentTitle":`Prüfen Sie Ihr Postfach`,"forgot.sent":`Wenn dieses Konto existiert und eine E-Mail-Adresse hat, ist ein Link unterwegs. Er gilt eine Stunde. Falls nichts ankommt, wenden Sie sich an einen Administrator.`,"forgot.askAdmin":`Bitten Sie einen Administrator, Ihr Passwort zurückzusetzen. Diese Installation versendet dafür keine E-Mails.`,"link.checking":`Ihr Link wird geprüft…`,"link.invalidTitle":`Dieser Link gilt nicht mehr`,"link.invalid":`Der Link ist abgelaufen oder wurde schon verwendet. Melden Sie sich mit Ihrem Passwort an oder fordern Sie einen neuen Link an.`,"link.welcome":`Willkommen, {name}`,"link.choose":`Wählen Sie ein Passwort für {name}.`,"link.replaces":`Dieser Browser ist als {name} angemeldet. Alle seine Tabs wechseln zum anderen Konto.`,"code.label":`Code`,"code.enter":`Geben Sie den Code aus Ihrer Authenticator-App oder einen Wiederherstellungscode ein.`,"code.lost":`Beides verloren? Ein Administrator kann die zweistufige Anmeldung zurücksetzen.`,"code.verify":`Bestätigen`,"code.noKey":`Der Server kann App-Codes zurzeit nicht prüfen. Nutzen Sie einen Wiederherstellungscode oder fragen Sie einen Administrator.`,"code.wrong":`Der Code ist falsch oder wurde schon verwendet. Versuchen Sie den nächsten.`,"factor.title":`Zweistufige Anmeldung`,"factor.off":`Die zweistufige Anmeldung ist aus. Mit ihr brauchen Sie zum Anmelden auch einen Code aus einer App auf Ihrem Telefon.`,"factor.on":{one:`Die zweistufige Anmeldung ist an. Sie haben noch 1 Wiederherstellungscode.`,other:`Die zweistufige Anmeldung ist an. Sie haben noch {count} Wiederherstellungscodes.`},"factor.provider":`Sie melden sich mit Ihrem Firmenkonto an. Richten Sie die zweistufige Anmeldung dort ein.`,"factor.required":`Ihr Team verlangt die zweistufige Anmeldung.`,"factor.add":`Einrichten`,"factor.replace":`App ersetzen`,"factor.renew":`Neue Wiederherstellungscodes`,"factor.renewExplain":`Ihre bisherigen Wiederherstellungscodes werden ungültig.`,"factor.remove":`Ausschalten`,"factor.removeExplain":`Zum Anmelden genügt dann Ihr Passwort.`,"enroll.title":`Authenticator-App einrichten`,"enroll.password":`Bestätigen Sie zuerst Ihr Passwort. Nach der Einrichtung sind Ihre anderen Geräte abgemeldet.`,"enroll.scan":`Scannen Sie dies mit einer Authenticator-App auf Ihrem Telefon.`,"enroll.qr":`QR-Code für Ihre Authenticator-App`,"enroll.manual":`Oder geben Sie diesen Schlüssel in die App ein:`,"enroll.code":`6-stelliger Code aus der App`,"enroll.current":`Code aus der bisherigen App oder Wiederherstellungscode`,"recovery.title":`Wiederherstellungscodes sichern`,"recovery.explain":`Wenn Sie Ihr Telefon verlieren, ersetzt jeder Code die App einmal. Bewahren Sie sie sicher auf; sie werden nicht noch einmal angezeigt.`,"recovery.download":`Herunterladen`,"recovery.saved":`Ich habe sie gesichert`}
 ,K=t(nn,{de:async()=>({default:rn})})
-;function q(e){return e.code===`too_many_attempts`?K(`wait`,{count:Math.ceil((e.retry_ms||1)/6e4)}):e.code===`internal`&&e.field===`code`?K(`code.noKey`):e.code===`link_invalid`?K(`link.invalid`):e.code===`wrong_code`?K(`code.wrong`):v(e)}
+;function q(e){return e.code===`too_many_attempts`?K(`wait`,{count:Math.ceil((e.retry_ms||1)/6e4)}):e.code===`internal`&&e.field===`code`?K(`code.noKey`):e.code===`link_invalid`?K(`link.invalid`):e.code===`wrong_code`?K(`code.wrong`):ee(e)}
 var J=(e,t)=>String(e.get(t)??``)
-;function Y({title:e,action:t,disabled:n,error:r,isFinal:a,onSubmit:c,onClose:l,children:u}){let d=p(null)
+;function Y({title:t,action:n,disabled:r,error:a,isFinal:o,onSubmit:s,onClose:c,children:l}){let d=u(null)
 ;return i(()=>{d.current?.querySelector(`input:not([hidden]), .button`)?.focus({preventScroll:!0})
-},[e,t]),o(`form`,{ref:d,id:`sign-in`,onSubmit:e=>{e.preventDefault(),n||c?.(new FormData(e.currentTarget))
-},children:[o(`h1`,{children:e}),u,o(ie,{text:r}),t&&o(s,{type:`submit`,primary:!0,disabled:n,children:t}),!a&&o(s,{bare:!!t,onClick:l,children:K(`back`)})]})}
-var X=({name:t=`code`,label:n=K(`code.label`)})=>o(e,{label:n,name:t,autocomplete:`one-time-code`,autocapitalize:`none`,spellcheck:!1,maxLength:64,required:!0})
-;function an({Form:e,codes:t,onDone:n}){let r=`data:text/plain;charset=utf-8,${encodeURIComponent(`${t.join(`\r
+},[t,n]),x(`form`,{ref:d,id:`sign-in`,onSubmit:e=>{e.preventDefault(),r||s?.(new FormData(e.currentTarget))
+},children:[x(`h1`,{children:t}),l,x(te,{text:a}),n&&x(e,{type:`submit`,primary:!0,disabled:r,children:n}),!o&&x(e,{bare:!!n,onClick:c,children:K(`back`)})]})}
+var X=({name:e=`code`,label:t=K(`code.label`)})=>x(S,{label:t,name:e,autocomplete:`one-time-code`,autocapitalize:`none`,spellcheck:!1,maxLength:64,required:!0})
+;function an({Form:t,codes:n,onDone:r}){let i=`data:text/plain;charset=utf-8,${encodeURIComponent(`${n.join(`\r
 `)}\r
 `)}`
-;return o(e,{title:K(`recovery.title`),action:K(`recovery.saved`),isFinal:!0,onSubmit:n,onClose:n,children:[o(`p`,{children:K(`recovery.explain`)}),o(`ul`,{class:`recovery-codes`,children:t.map(e=>o(`li`,{children:e},e))}),o(s,{icon:c,onClick:()=>Object.assign(document.createElement(`a`),{href:r,download:`holdfast-recovery-codes.txt`}).click(),children:K(`recovery.download`)})]})}
-var on=e=>n(`POST /v1/sign-in/second-factor/secret`,{body:{...e,device:u()}})
-;function sn({Form:t,credentials:r,secret:i,replaces:a,onDone:s,onClose:c}){let{busy:d,error:f,run:p}=_(q)
-,m=l(i)
-,h=l(null)
-;ne(()=>{i||p(async()=>m.value=await on(r))
+;return x(t,{title:K(`recovery.title`),action:K(`recovery.saved`),isFinal:!0,onSubmit:r,onClose:r,children:[x(`p`,{children:K(`recovery.explain`)}),x(`ul`,{class:`recovery-codes`,children:n.map(e=>x(`li`,{children:e},e))}),x(e,{icon:o,onClick:()=>Object.assign(document.createElement(`a`),{href:i,download:`holdfast-recovery-codes.txt`}).click(),children:K(`recovery.download`)})]})}
+var on=e=>n(`POST /v1/sign-in/second-factor/secret`,{body:{...e,device:s()}})
+;function sn({Form:e,credentials:t,secret:r,replaces:i,onDone:o,onClose:c}){let{busy:l,error:u,run:d}=b(q)
+,f=a(r)
+,p=a(null)
+;ie(()=>{r||d(async()=>f.value=await on(t))
 },[]);
-let ee=async e=>{let t={code:J(e,`code`),current_code:J(e,`current`)||null}
-,i={...r,...t,secret:m.peek()?.secret??``,device:u()}
+let m=async e=>{let r={code:J(e,`code`),current_code:J(e,`current`)||null}
+,i={...t,...r,secret:f.peek()?.secret??``,device:s()}
 ,a=n(`POST /v1/sign-in/second-factor/enable`,{body:i})
-;g.peek()&&await re(a.then(({signed_in:e})=>e)),h.value=await a
+;h.peek()&&await y(a.then(({signed_in:e})=>e)),p.value=await a
 }
-,{value:v}=h
-;return v?o(an,{Form:t,codes:v.recovery_codes,onDone:()=>s(v.signed_in)}):o(t,{title:K(`enroll.title`),action:m.value&&K(`code.verify`),disabled:d.value,error:f.value,onSubmit:e=>void p(()=>ee(e)),onClose:c,children:[o(`p`,{children:[!g.value&&K(`factor.required`),` `,K(`enroll.scan`)]}),m.value&&o(y,{children:[o(cn,{text:m.value.uri}),o(`p`,{class:`soft`,children:[K(`enroll.manual`),` `,o(`code`,{class:`setup-key`,children:m.value.secret.replace(/.{4}(?!$)/g,`$& `)})]}),o(e,{label:K(`enroll.code`),name:`code`,inputMode:`numeric`,autocomplete:`one-time-code`,maxLength:8,required:!0}),a&&o(X,{name:`current`,label:K(`enroll.current`)})]})]})}
+,{value:g}=p
+;return g?x(an,{Form:e,codes:g.recovery_codes,onDone:()=>o(g.signed_in)}):x(e,{title:K(`enroll.title`),action:f.value&&K(`code.verify`),disabled:l.value,error:u.value,onSubmit:e=>void d(()=>m(e)),onClose:c,children:[x(`p`,{children:[!h.value&&K(`factor.required`),` `,K(`enroll.scan`)]}),f.value&&x(_,{children:[x(cn,{text:f.value.uri}),x(`p`,{class:`soft`,children:[K(`enroll.manual`),` `,x(`code`,{class:`setup-key`,children:f.value.secret.replace(/.{4}(?!$)/g,`$& `)})]}),x(S,{label:K(`enroll.code`),name:`code`,inputMode:`numeric`,autocomplete:`one-time-code`,maxLength:8,required:!0}),i&&x(X,{name:`current`,label:K(`enroll.current`)})]})]})}
 function cn({text:e}){let{data:t,size:n}=en(e,{border:4})
 ,r=t.flatMap((e,t)=>e.map((e,n)=>e?`M${n} ${t}h1v1h-1z`:``))
-;return o(`svg`,{class:`qr-code`,viewBox:`0 0 ${n} ${n}`,"shape-rendering":`crispEdges`,role:`img`,"aria-label":K(`enroll.qr`),children:[o(`rect`,{width:n,height:n,fill:`#fff`}),o(`path`,{d:r.join(``),fill:`#000`})]})}
+;return x(`svg`,{class:`qr-code`,viewBox:`0 0 ${n} ${n}`,"shape-rendering":`crispEdges`,role:`img`,"aria-label":K(`enroll.qr`),children:[x(`rect`,{width:n,height:n,fill:`#fff`}),x(`path`,{d:r.join(``),fill:`#000`})]})}
 var Z=8
-;function ln(e){return e.code===`wrong_password`?S(`password.wrong`):e.code===`no_password`?S(`password.none`):v(e)}
+;function ln(e){return e.code===`wrong_password`?C(`password.wrong`):e.code===`no_password`?C(`password.none`):ee(e)}
 function un(e){let t=J(e,`new`)
-;return[...t].length<Z?S(`password.short`,{length:Z}):t===e.get(`again`)?``:S(`password.differs`)}
-function dn(){let{busy:e,error:t,run:r}=_(ln)
+;return[...t].length<Z?C(`password.short`,{length:Z}):t===e.get(`again`)?``:C(`password.differs`)}
+function dn(){let{busy:e,error:t,run:r}=b(ln)
 ;return{busy:e,error:t,submit:async(e,i,a)=>{let o={current:i,new:J(e,`new`)}
-;return t.value=un(e)||(o.new===i?S(`password.same`):``),!t.value&&r(()=>re(n(`POST /v1/agents/me/password`,{token:a,body:o})))}}}
-var Q=({agent:t})=>o(y,{children:[o(`input`,{hidden:!0,readOnly:!0,name:`agent`,autocomplete:`username`,value:t}),o(e,{label:S(`password.new`),hint:S(`password.hint`,{length:Z}),name:`new`,type:`password`,autocomplete:`new-password`,required:!0}),o(e,{label:S(`password.again`),name:`again`,type:`password`,autocomplete:`new-password`,required:!0})]})
-;function er({onClose:t}){let{busy:n,error:r,submit:i}=dn()
-,a=l(!1)
-,s=async e=>{await i(e,String(e.get(`current`)??``),g.peek()?.token??``)&&(a.value=!0)
+;return t.value=un(e)||(o.new===i?C(`password.same`):``),!t.value&&r(()=>y(n(`POST /v1/agents/me/password`,{token:a,body:o})))}}}
+var Q=({agent:e})=>x(_,{children:[x(`input`,{hidden:!0,readOnly:!0,name:`agent`,autocomplete:`username`,value:e}),x(S,{label:C(`password.new`),hint:C(`password.hint`,{length:Z}),name:`new`,type:`password`,autocomplete:`new-password`,required:!0}),x(S,{label:C(`password.again`),name:`again`,type:`password`,autocomplete:`new-password`,required:!0})]})
+;function er({onClose:e}){let{busy:t,error:n,submit:r}=dn()
+,i=a(!1)
+,o=async e=>{await r(e,String(e.get(`current`)??``),h.peek()?.token??``)&&(i.value=!0)
 }
-;return o(C,{title:S(`password.change`),action:a.value?void 0:S(`password.save`),disabled:n.value,error:r.value,onSubmit:e=>void s(e),onClose:t,children:a.value?o(`p`,{role:`status`,children:S(`password.done`)}):o(y,{children:[o(e,{label:S(`password.current`),name:`current`,type:`password`,autocomplete:`current-password`,required:!0}),o(Q,{agent:g.value?.agent??``})]})},a.value)}
+;return x(f,{title:C(`password.change`),action:i.value?void 0:C(`password.save`),disabled:t.value,error:n.value,onSubmit:e=>void o(e),onClose:e,children:i.value?x(`p`,{role:`status`,children:C(`password.done`)}):x(_,{children:[x(S,{label:C(`password.current`),name:`current`,type:`password`,autocomplete:`current-password`,required:!0}),x(Q,{agent:h.value?.agent??``})]})},i.value)}
 function tr({credentials:e,token:t}){let{busy:n,error:r,submit:i}=dn()
-;return o(Y,{title:S(`password.choose`),action:S(`password.save`),disabled:n.value,error:r.value,onSubmit:n=>void i(n,e.password,t),onClose:d,children:[o(`p`,{children:S(`password.temporary`)}),o(Q,{agent:e.agent})]})}
+;return x(Y,{title:C(`password.choose`),action:C(`password.save`),disabled:n.value,error:r.value,onSubmit:n=>void i(n,e.password,t),onClose:c,children:[x(`p`,{children:C(`password.temporary`)}),x(Q,{agent:e.agent})]})}
 var nr=[300,700,1500,3e3]
-;function rr(){let{busy:t,error:r,run:i}=_()
-,s=l(!1)
-,c=async e=>{await n(`POST /v1/sign-in/forgot-password`,{body:{agent:e,language:a()}}),s.value=!0
+;function rr(){let{busy:e,error:t,run:r}=b()
+,i=a(!1)
+,o=async e=>{await n(`POST /v1/sign-in/forgot-password`,{body:{agent:e,language:p()}}),i.value=!0
 }
-;return o(Y,{title:K(s.value?`forgot.sentTitle`:`forgot.title`),action:s.value?void 0:K(`forgot.send`),disabled:t.value,error:r.value,onSubmit:e=>void i(()=>c(J(e,`agent`))),onClose:d,children:[o(`p`,{role:`status`,children:K(s.value?`forgot.sent`:`forgot.explain`)}),!s.value&&o(e,{label:S(`signIn.name`),name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0})]})}
-var ir=()=>o(Y,{title:K(`forgot.title`),onClose:d,children:o(`p`,{children:K(`forgot.askAdmin`)})})
+;return x(Y,{title:K(i.value?`forgot.sentTitle`:`forgot.title`),action:i.value?void 0:K(`forgot.send`),disabled:e.value,error:t.value,onSubmit:e=>void r(()=>o(J(e,`agent`))),onClose:c,children:[x(`p`,{role:`status`,children:K(i.value?`forgot.sent`:`forgot.explain`)}),!i.value&&x(S,{label:C(`signIn.name`),name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0})]})}
+var ir=()=>x(Y,{title:K(`forgot.title`),onClose:c,children:x(`p`,{children:K(`forgot.askAdmin`)})})
 ,$=()=>history.replaceState(null,``,location.pathname)
 ;async function ar(e,t){for(let n
- of nr)try{return await x(e,t)}catch(e){if(!(e instanceof ee))throw e;await m(n)
-}d()
+ of nr)try{return await v(e,t)}catch(e){if(!(e instanceof g))throw e;await d(n)
+}c()
 }
-function or({link:e}){let{data:t,problem:i}=b(()=>n(`POST /v1/sign-in/link`,{body:e}),e.key)
-,{busy:a,error:s,run:c}=_(q)
+function or({link:e}){let{data:t,problem:i}=m(()=>n(`POST /v1/sign-in/link`,{body:e}),e.key)
+,{busy:a,error:o,run:s}=b(q)
 ,l=async t=>{await n(`POST /v1/sign-in/link/password`,{body:{link:e,new:t}}),$(),await ar(e.account,t)
 }
-,u=e=>{s.value=un(e),s.value||c(()=>l(J(e,`new`)))
+,u=e=>{o.value=un(e),o.value||s(()=>l(J(e,`new`)))
 }
-,f=()=>{$(),d()
+,d=()=>{$(),c()
 }
-,{value:p}=t
-;if(!p)return o(Y,{title:i.value?K(`link.invalidTitle`):S(`password.choose`),onClose:f,children:o(`p`,{role:`status`,children:K(i.value?`link.invalid`:`link.checking`)})});let m=te()
-;return o(Y,{title:p.invitation?K(`link.welcome`,{name:r(p.nick)}):K(`forgot.title`),action:S(`password.save`),disabled:a.value,error:s.value,onSubmit:u,onClose:f,children:[o(`p`,{children:K(`link.choose`,{name:e.account})}),m&&m.agent!==e.account&&o(`p`,{class:`soft`,children:K(`link.replaces`,{name:m.agent})}),o(Q,{agent:e.account})]})}
-function sr({onClose:e}){let t=l(null)
+,{value:f}=t
+;if(!f)return x(Y,{title:i.value?K(`link.invalidTitle`):C(`password.choose`),onClose:d,children:x(`p`,{role:`status`,children:K(i.value?`link.invalid`:`link.checking`)})});let p=re()
+;return x(Y,{title:f.invitation?K(`link.welcome`,{name:r(f.nick)}):K(`forgot.title`),action:C(`password.save`),disabled:a.value,error:o.value,onSubmit:u,onClose:d,children:[x(`p`,{children:K(`link.choose`,{name:e.account})}),p&&p.agent!==e.account&&x(`p`,{class:`soft`,children:K(`link.replaces`,{name:p.agent})}),x(Q,{agent:e.account})]})}
+function sr({onClose:e}){let t=a(null)
 ,n=()=>t.value=null
 ,{value:r}=t
-;return r?r===`add`||r===`replace`?o(dr,{replaces:r===`replace`,onClose:n}):o(ei,{task:r,onClose:n}):o(ur,{onChoose:e=>t.value=e,onClose:e})}
+;return r?r===`add`||r===`replace`?x(dr,{replaces:r===`replace`,onClose:n}):x(ei,{task:r,onClose:n}):x(ur,{onChoose:e=>t.value=e,onClose:e})}
 function cr({password:e,second_factor:t,second_factor_required:n}){return e===`none`?[]:t?n?[`renew`,`replace`]:[`renew`,`replace`,`remove`]:[`add`]}
 function lr({password:e,second_factor:t,recovery_codes:n}){return e===`none`?K(`factor.provider`):t?K(`factor.on`,{count:n}):K(`factor.off`)}
-function ur({onChoose:e,onClose:t}){let{data:r,problem:i}=b(()=>n(`GET /v1/agents/me/account`,{}),``)
-,{value:a}=r
-;return o(C,{title:K(`factor.title`),error:i.value?h(i.value):``,onClose:t,children:[o(`p`,{role:`status`,children:a&&lr(a)}),a&&o(`div`,{class:`factor-tasks`,children:cr(a).map(t=>o(s,{primary:t===`add`,onClick:()=>e(t),children:K(`factor.${t}`)},t))})]},!a)}
-function dr({replaces:t,onClose:n}){let{busy:r,error:i,run:a}=_(e=>e.code===`sign_in_failed`?S(`password.wrong`):q(e))
-,s=l(null)
-,c=async e=>{let t={agent:g.peek()?.agent??``,password:e}
-;s.value={credentials:t,secret:await on(t)}
+function ur({onChoose:t,onClose:r}){let{data:i,problem:a}=m(()=>n(`GET /v1/agents/me/account`,{}),``)
+,{value:o}=i
+;return x(f,{title:K(`factor.title`),error:a.value?ne(a.value):``,onClose:r,children:[x(`p`,{role:`status`,children:o&&lr(o)}),o&&x(`div`,{class:`factor-tasks`,children:cr(o).map(n=>x(e,{primary:n===`add`,onClick:()=>t(n),children:K(`factor.${n}`)},n))})]},!o)}
+function dr({replaces:e,onClose:t}){let{busy:n,error:r,run:i}=b(e=>e.code===`sign_in_failed`?C(`password.wrong`):q(e))
+,o=a(null)
+,s=async e=>{let t={agent:h.peek()?.agent??``,password:e}
+;o.value={credentials:t,secret:await on(t)}
 }
-;return s.value?o(sn,{Form:C,...s.value,replaces:t,onDone:n,onClose:n}):o(C,{title:K(`enroll.title`),action:K(`continue`),disabled:r.value,error:i.value,onSubmit:e=>void a(()=>c(J(e,`password`))),onClose:n,children:[o(`p`,{children:K(`enroll.password`)}),o(e,{label:S(`password.current`),name:`password`,type:`password`,autocomplete:`current-password`,required:!0})]})}
-function ei({task:e,onClose:t}){let{busy:r,error:i,run:a}=_(q)
-,s=l(null)
+;return o.value?x(sn,{Form:f,...o.value,replaces:e,onDone:t,onClose:t}):x(f,{title:K(`enroll.title`),action:K(`continue`),disabled:n.value,error:r.value,onSubmit:e=>void i(()=>s(J(e,`password`))),onClose:t,children:[x(`p`,{children:K(`enroll.password`)}),x(S,{label:C(`password.current`),name:`password`,type:`password`,autocomplete:`current-password`,required:!0})]})}
+function ei({task:e,onClose:t}){let{busy:r,error:i,run:o}=b(q)
+,s=a(null)
 ,c=async r=>{if(e===`remove`)return n(`POST /v1/agents/me/second-factor/remove`,{body:r}).then(t);s.value=(await n(`POST /v1/agents/me/second-factor/recovery-codes`,{body:r})).recovery_codes
 }
-;return s.value?o(an,{Form:C,codes:s.value,onDone:t}):o(C,{title:K(`factor.title`),action:K(`factor.${e}`),disabled:r.value,error:i.value,onSubmit:e=>void a(()=>c({code:J(e,`code`)})),onClose:t,children:[o(`p`,{children:[K(`factor.${e}Explain`),` `,K(`code.enter`)]}),o(X,{})]})}
-function ti({step:e}){switch(e.kind){case`forgot`:return e.byEmail?o(rr,{}):o(ir,{});case`link`:return o(or,{link:e.link});case`code`:return o(ni,{credentials:e.credentials});case`temporary`:return o(tr,{credentials:e.credentials,token:e.token});case`setup`:return o(sn,{Form:Y,credentials:e.credentials,onDone:t=>f(t,e.credentials.password),onClose:d})}}
-function ni({credentials:{agent:e,password:t}}){let{busy:n,error:r,run:i}=_(q)
-;return o(Y,{title:K(`factor.title`),action:K(`code.verify`),disabled:n.value,error:r.value,onSubmit:n=>void i(()=>x(e,t,J(n,`code`))),onClose:d,children:[o(`p`,{children:K(`code.enter`)}),o(X,{}),o(`p`,{class:`soft`,children:K(`code.lost`)})]})}
+;return s.value?x(an,{Form:f,codes:s.value,onDone:t}):x(f,{title:K(`factor.title`),action:K(`factor.${e}`),disabled:r.value,error:i.value,onSubmit:e=>void o(()=>c({code:J(e,`code`)})),onClose:t,children:[x(`p`,{children:[K(`factor.${e}Explain`),` `,K(`code.enter`)]}),x(X,{})]})}
+function ti({step:e}){switch(e.kind){case`forgot`:return e.byEmail?x(rr,{}):x(ir,{});case`link`:return x(or,{link:e.link});case`code`:return x(ni,{credentials:e.credentials});case`temporary`:return x(tr,{credentials:e.credentials,token:e.token});case`setup`:return x(sn,{Form:Y,credentials:e.credentials,onDone:t=>l(t,e.credentials.password),onClose:c})}}
+function ni({credentials:{agent:e,password:t}}){let{busy:n,error:r,run:i}=b(q)
+;return x(Y,{title:K(`factor.title`),action:K(`code.verify`),disabled:n.value,error:r.value,onSubmit:n=>void i(()=>v(e,t,J(n,`code`))),onClose:c,children:[x(`p`,{children:K(`code.enter`)}),x(X,{}),x(`p`,{class:`soft`,children:K(`code.lost`)})]})}
 export{er as PasswordDialog,sr as SecondFactorDialog,ti as Step};

@@ -1,4 +1,4 @@
-import{pt as e,vr as t}from"./shared.js";import{O as n,_ as r}from"./words.js";import{a as i}from"./Link.js";async function a(e,t){let{version:r,entries:i}=await n(e,t)
+import{dt as e,vr as t}from"./shared.js";import{O as n,_ as r}from"./words.js";import{a as i}from"./Link.js";async function a(e,t){let{version:r,entries:i}=await n(e,t)
 ;return i.map(({name:t,values:n})=>({section:e,name:t,version:r,base:n}))}
 function o(...t){let n=i().entries.value
 ,o=e(async()=>(await Promise.all(t.map(e=>a(e)))).flat(),``,r.value).data.value

@@ -1,26 +1,26 @@
-import{C as e,Tn as t,ni as n,w as r}from"./shared.js";import{D as i,_ as a,f as o,g as s,r as c,v as l,w as u,x as d}from"./figures.js";import{t as f}from"./Chart.js";var p={"15m":[4,8,12,24,48,96],hour:[1,2,3,4,6,12,24],day:[1,2,7],week:[1],month:[1,2,3,6,12]}
+import{S as e,ni as t,wn as n,x as r}from"./shared.js";import{S as i,T as a,d as o,g as s,h as c,m as l,r as u,y as d}from"./figures.js";import{t as f}from"./Chart.js";var p={"15m":[4,8,12,24,48,96],hour:[1,2,3,4,6,12,24],day:[1,2,7],week:[1],month:[1,2,3,6,12]}
 ,m=[`first`,`second`,`third`]
 ,h={value:null,text:`–`}
 ,g=e=>(e?.rows??[]).map(e=>({row:e,start:Date.parse(e.start??``),end:Date.parse(e.end??``)}))
 ;function _(e,t,n){let r=g(n)
 ;return e.data.series.rows.map((n,i)=>{let a=r[i]
-;return!a||a.start>e.data.now?h:e.cell(t,a.row,{from:l(a.start),to:l(a.end)})})}
-function v({view:e,...n}){let{selection:r,series:a,now:o}=e.data
-,{step:c,zone:l,range:m}=r
-,h=g(a).map(({start:e,end:t})=>({name:d(e,t,c,l),tick:u(e,c,l,m.from===m.to),isProvisional:s(e,t,o)}))
-;return t(f,{half:!0,slots:h,strides:p[c],axis:i(`step`),...n})}
-function y({view:n}){let{range:s,step:l}=n.data.selection
-,u=a(s)
-,d=u.map(e=>[e,i(`step.${e}`)])
-,f=o([l,...u],r.value.step)
-;return t(c,{label:i(`step`),value:f,options:d,onChange:t=>e({step:t})})}
-function b({view:e,volume:{title:n,bars:r,more:a=[]}}){let s=[...r,...a].map((t,n)=>({...e.column(t),mark:r.includes(t)?`bar`:`none`,color:m[n]??``,cells:_(e,t,e.data.series)}))
-;return t(v,{view:e,title:i(n),series:s,kind:e.kind(o(r,``)),controls:t(y,{view:e})})}
-function x({view:a}){let{trends:s,volume:l}=a.tab
-,u=o(s,r.value.trend)
-,d=[{...a.column(u),mark:`line`,color:`current`,cells:_(a,u,a.data.series)}]
-,f=_(a,u,a.data.previousSeries).map(e=>({...e,heat:``}))
-;f.some(({value:e})=>e)&&d.push({key:`previous`,title:i(`chart.previous`),mark:`line`,color:`previous`,cells:f});
-let p=s.map(e=>[e,i(`metric.${e}`)])
-;return t(v,{view:a,title:i(`chart.trend`),series:d,kind:a.kind(u),target:u===`service_level`?a.target:null,controls:t(n,{children:[t(c,{label:i(`chart.metric`),value:u,options:p,onChange:t=>e({trend:t})}),!l&&t(y,{view:a})]})})}
+;return!a||a.start>e.data.now?h:e.cell(t,a.row,{from:s(a.start),to:s(a.end)})})}
+function v({view:e,...t}){let{selection:r,series:o,now:s}=e.data
+,{step:c,zone:u,range:m}=r
+,h=g(o).map(({start:e,end:t})=>({name:d(e,t,c,u),tick:i(e,c,u,m.from===m.to),isProvisional:l(e,t,s)}))
+;return n(f,{half:!0,slots:h,strides:p[c],axis:a(`step`),...t})}
+function y({view:t}){let{range:i,step:s}=t.data.selection
+,l=c(i)
+,d=l.map(e=>[e,a(`step.${e}`)])
+,f=o([s,...l],e.value.step)
+;return n(u,{label:a(`step`),value:f,options:d,onChange:e=>r({step:e})})}
+function b({view:e,volume:{title:t,bars:r,line:i,more:s=[]}}){let c=[...r,...s].map((t,n)=>({...e.column(t),mark:r.includes(t)?`bar`:`none`,color:m[n]??``,cells:_(e,t,e.data.series)}))
+;return i&&c.push({...e.column(i),mark:`line`,color:`third`,cells:_(e,i,e.data.series)}),n(v,{view:e,title:a(t),series:c,kind:e.kind(o(r,``)),controls:n(y,{view:e})})}
+function x({view:i}){let{trends:s,volume:c}=i.tab
+,l=o(s,e.value.trend)
+,d=[{...i.column(l),mark:`line`,color:`current`,cells:_(i,l,i.data.series)}]
+,f=_(i,l,i.data.previousSeries).map(e=>({...e,heat:``}))
+;f.some(({value:e})=>e)&&d.push({key:`previous`,title:a(`chart.previous`),mark:`line`,color:`previous`,cells:f});
+let p=s.map(e=>[e,a(`metric.${e}`)])
+;return n(v,{view:i,title:a(`chart.trend`),series:d,kind:i.kind(l),target:l===`service_level`?i.target:null,controls:n(t,{children:[n(u,{label:a(`chart.metric`),value:l,options:p,onChange:e=>r({trend:e})}),!c&&n(y,{view:i})]})})}
 export{x as Trend,b as Volume};

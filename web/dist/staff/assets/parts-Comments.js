@@ -1,12 +1,12 @@
-import{En as e,Hn as t,Jn as n,Q as r,Tn as i,Tt as a,Vr as o,ft as s,ti as c}from"./shared.js";import{D as l,b as u,d,i as f}from"./figures.js";function p({selection:p}){let m=o([])
-,h=o(``)
+import{Ct as e,Hn as t,Jn as n,Tn as r,Vr as i,X as a,ti as o,ut as s,wn as c}from"./shared.js";import{T as l,i as u,u as d,v as f}from"./figures.js";function p({selection:p}){let m=i([])
+,h=i(``)
 ,{busy:g,error:_,run:v}=s()
 ,y=async()=>{let e={...d(p),metric:`mean_score`,comments:!0,cursor:h.value??``}
 ,t=await n(`GET /v1/statistics/conversations`,{query:e,timeoutMs:6e4})
 ;m.value=[...m.value,...t.conversations],h.value=t.cursor
 }
-;c(()=>void v(y),[]);
+;o(()=>void v(y),[]);
 let b=m.value.length
 ,x=m.value.filter(({comment:e})=>e)
-;return i(f,{title:l(`comments.title`),note:b?l(`comments.read`,{count:b}):``,children:[i(`ul`,{class:`survey-comments`,"aria-busy":g.value,children:x.map(({record:n,comment:a,numerator:o})=>i(`li`,{children:[i(`b`,{children:l(`comments.score`,{score:o})}),i(`p`,{dir:`auto`,children:a}),i(`a`,{href:r({view:`all`,open:n.session}),children:[n.last_agent?e(n.last_agent):t(n.service),` ·`,` `,u(Date.parse(n.ended??n.started),p.zone)]})]},n.session))}),g.value&&i(`p`,{role:`status`,children:l(`comments.loading`)}),h.value!==``&&x.length===0&&i(`p`,{children:l(`comments.none`)}),_.value&&i(`p`,{role:`alert`,children:_.value}),(h.value||_.value)&&i(`p`,{children:i(a,{small:!0,onClick:()=>void v(y),children:l(`comments.more`)})})]})}
+;return c(u,{title:l(`comments.title`),note:b?l(`comments.read`,{count:b}):``,children:[c(`ul`,{class:`survey-comments`,"aria-busy":g.value,children:x.map(({record:e,comment:n,numerator:i})=>c(`li`,{children:[c(`b`,{children:l(`comments.score`,{score:i})}),c(`p`,{dir:`auto`,children:n}),c(`a`,{href:a({view:`all`,open:e.session}),children:[e.last_agent?r(e.last_agent):t(e.service),` ·`,` `,f(Date.parse(e.ended??e.started),p.zone)]})]},e.session))}),g.value&&c(`p`,{role:`status`,children:l(`comments.loading`)}),h.value!==``&&x.length===0&&c(`p`,{children:l(`comments.none`)}),_.value&&c(`p`,{role:`alert`,children:_.value}),(h.value||_.value)&&c(`p`,{children:c(e,{small:!0,onClick:()=>void v(y),children:l(`comments.more`)})})]})}
 export{p as Comments};

@@ -318,21 +318,21 @@ function an(e){e.__c=e.__()
 function on(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!_e(t,e[n])})}
 function sn(e,t){return typeof t==`function`?t(e):t}
 var cn=Symbol.for(`preact-signals`)
-;function ln(){if(P>1)P--;
+;function ln(){if(mn>1)mn--;
 else{var e
 ,t=!1
-;for((function(){var e=_n
-;for(_n=void 0;e!==void 0;){var t=e.S
+;for((function(){var e=er
+;for(er=void 0;e!==void 0;){var t=e.S
 ;if(t.v===e.v)for(var n=t.t
 ;n!==void 0;n=n.x)n.i===e.i&&(n.i=t.i);
 e=e.o
 }})();pn!==void 0;){var n=pn
-;for(pn=void 0,mn++;n!==void 0;){var r=n.u
-;if(n.u=void 0,n.f&=-3,!(8&n.f)&&nr(n))try{n.c()
+;for(pn=void 0,hn++;n!==void 0;){var r=n.u
+;if(n.u=void 0,n.f&=-3,!(8&n.f)&&rr(n))try{n.c()
 }catch(n){t||=(e=n,!0)
 }n=r
-}}if(mn=0,P--,t)throw e}}
-function un(e){if(P>0)return e();gn=++hn,P++;
+}}if(hn=0,mn--,t)throw e}}
+function un(e){if(mn>0)return e();_n=++gn,mn++;
 try{return e()}finally{ln()
 }}
 var dn
@@ -343,100 +343,100 @@ var dn
 try{return e()}finally{N=t,dn=n
 }}
 var pn=void 0
-,P=0
 ,mn=0
 ,hn=0
 ,gn=0
-,_n=void 0
-,er=0
-;function tr(e){if(N!==void 0){var t=e.n
+,_n=0
+,er=void 0
+,tr=0
+;function nr(e){if(N!==void 0){var t=e.n
 ;if(t===void 0||t.t!==N)return t={i:0,S:e,p:N.s,n:void 0,t:N,e:void 0,x:void 0,r:t},N.s!==void 0&&(N.s.n=t),N.s=t,e.n=t,32&N.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=N.s,t.n=void 0,N.s.n=t,N.s=t),t}}
-function F(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
+function P(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
 }
-F.prototype.brand=cn,F.prototype.h=function(){return!0},F.prototype.S=function(e){var t=this
+P.prototype.brand=cn,P.prototype.h=function(){return!0},P.prototype.S=function(e){var t=this
 ,n=this.t
 ;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?fn(function(){var e
 ;(e=t.W)==null||e.call(t)
 }):n.e=e)
-},F.prototype.U=function(e){var t=this
+},P.prototype.U=function(e){var t=this
 ;if(this.t!==void 0){var n=e.e
 ,r=e.x
 ;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&fn(function(){var e
 ;(e=t.Z)==null||e.call(t)
 }))
-}},F.prototype.subscribe=function(e){var t=this
-;return ur(function(){var n=t.value
+}},P.prototype.subscribe=function(e){var t=this
+;return L(function(){var n=t.value
 ;fn(function(){return e(n)})
-},{name:`sub`})},F.prototype.valueOf=function(){return this.value},F.prototype.toString=function(){return this.value+``},F.prototype.toJSON=function(){return this.value},F.prototype.peek=function(){var e=this
-;return fn(function(){return e.value})},Object.defineProperty(F.prototype,"value",{get:function(){var e=tr(this)
-;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(mn>100)throw Error(`Cycle detected`);{let e=this
-;P!==0&&mn===0&&e.l!==gn&&(e.l=gn,_n={S:e,v:e.v,i:e.i,o:_n})
-}this.v=e,this.i++,er++,P++;
+},{name:`sub`})},P.prototype.valueOf=function(){return this.value},P.prototype.toString=function(){return this.value+``},P.prototype.toJSON=function(){return this.value},P.prototype.peek=function(){var e=this
+;return fn(function(){return e.value})},Object.defineProperty(P.prototype,"value",{get:function(){var e=nr(this)
+;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(hn>100)throw Error(`Cycle detected`);{let e=this
+;mn!==0&&hn===0&&e.l!==_n&&(e.l=_n,er={S:e,v:e.v,i:e.i,o:er})
+}this.v=e,this.i++,tr++,mn++;
 try{for(var t=this.t
 ;t!==void 0;t=t.x)t.t.N()
 }finally{ln()
 }}}});
-function I(e,t){return new F(e,t)}
-function nr(e){for(var t=e.s
-;t!==void 0;t=t.n)if(t.S.i!==t.i||!t.S.h()||t.S.i!==t.i)return!0;return!1}
+function F(e,t){return new P(e,t)}
 function rr(e){for(var t=e.s
+;t!==void 0;t=t.n)if(t.S.i!==t.i||!t.S.h()||t.S.i!==t.i)return!0;return!1}
+function ir(e){for(var t=e.s
 ;t!==void 0;t=t.n){var n=t.S.n
 ;if(n!==void 0&&(t.r=n),t.S.n=t,t.i=-1,t.n===void 0){e.s=t;
 break}}}
-function ir(e){for(var t=e.s
+function ar(e){for(var t=e.s
 ,n=void 0
 ;t!==void 0;){var r=t.p
 ;t.i===-1?(t.S.U(t),r!==void 0&&(r.n=t.n),t.n!==void 0&&(t.n.p=r)):n=t,t.S.n=t.r,t.r!==void 0&&(t.r=void 0),t=r
 }e.s=n
 }
-function ar(e,t){F.call(this,void 0,t),this.x=e,this.s=void 0,this.g=er-1,this.f=4
+function or(e,t){P.call(this,void 0,t),this.x=e,this.s=void 0,this.g=tr-1,this.f=4
 }
-ar.prototype=new F,ar.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===er))return!0;if(this.g=er,this.f|=1,this.i>0&&!nr(this))return this.f&=-2,!0;var e=N
-;try{rr(this),N=this;
+or.prototype=new P,or.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===tr))return!0;if(this.g=tr,this.f|=1,this.i>0&&!rr(this))return this.f&=-2,!0;var e=N
+;try{ir(this),N=this;
 var t=this.x()
 ;(16&this.f||this.v!==t||this.i===0)&&(this.v=t,this.f&=-17,this.i++)
 }catch(e){this.v=e,this.f|=16,this.i++
-}return N=e,ir(this),this.f&=-2,!0},ar.prototype.S=function(e){if(this.t===void 0){this.f|=36;
+}return N=e,ar(this),this.f&=-2,!0},or.prototype.S=function(e){if(this.t===void 0){this.f|=36;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.S(t)
-}F.prototype.S.call(this,e)
-},ar.prototype.U=function(e){if(this.t!==void 0&&(F.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
+}P.prototype.S.call(this,e)
+},or.prototype.U=function(e){if(this.t!==void 0&&(P.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.U(t)
-}},ar.prototype.N=function(){if(!(2&this.f)){this.f|=6;
+}},or.prototype.N=function(){if(!(2&this.f)){this.f|=6;
 for(var e=this.t
 ;e!==void 0;e=e.x)e.t.N()
-}},Object.defineProperty(ar.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=tr(this)
+}},Object.defineProperty(or.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=nr(this)
 ;if(this.h(),e!==void 0&&(e.i=this.i),16&this.f)throw this.v;return this.v}});
-function L(e,t){return new ar(e,t)}
-function or(e){var t=e.j
-;if(e.j=void 0,typeof t==`function`){P++;
+function I(e,t){return new or(e,t)}
+function sr(e){var t=e.j
+;if(e.j=void 0,typeof t==`function`){mn++;
 var n=N
 ;N=void 0;
 try{t()
-}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,sr(e),t}finally{N=n,ln()
+}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,cr(e),t}finally{N=n,ln()
 }}}
-function sr(e){for(var t=e.s
+function cr(e){for(var t=e.s
 ;t!==void 0;t=t.n)t.S.U(t);
-e.s=void 0,or(e)
+e.s=void 0,sr(e)
 }
-function cr(e){if(N!==this)throw Error(`Out-of-order effect`);ir(this),N=e,this.f&=-2;
-try{8&this.f&&sr(this)
+function lr(e){if(N!==this)throw Error(`Out-of-order effect`);ar(this),N=e,this.f&=-2;
+try{8&this.f&&cr(this)
 }finally{ln()
 }}
-function lr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,dn&&dn.push(this)
+function ur(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,dn&&dn.push(this)
 }
-lr.prototype.c=function(){var e=this.S()
+ur.prototype.c=function(){var e=this.S()
 ;try{if(8&this.f||this.x===void 0)return;var t=this.x()
 ;typeof t==`function`&&(this.j=t)
 }finally{e()
-}},lr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,or(this),rr(this),P++;
+}},ur.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,sr(this),ir(this),mn++;
 var e=N
-;return N=this,cr.bind(this,e)},lr.prototype.N=function(){2&this.f||(this.f|=2,this.u=pn,pn=this)
-},lr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||sr(this)
-},lr.prototype.dispose=function(){this.d()
+;return N=this,lr.bind(this,e)},ur.prototype.N=function(){2&this.f||(this.f|=2,this.u=pn,pn=this)
+},ur.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||cr(this)
+},ur.prototype.dispose=function(){this.d()
 };
-function ur(e,t){var n=new lr(e,t)
+function L(e,t){var n=new ur(e,t)
 ;try{n.c()
 }catch(e){throw n.d(),e}var r=n.d.bind(n)
 ;return r[Symbol.dispose]=r,r}
@@ -446,7 +446,7 @@ var dr
 ,mr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
 ,hr=[]
 ,gr=[]
-;ur(function(){dr=this.N
+;L(function(){dr=this.N
 })();
 function _r(t,n){e[t]=n.bind(null,e[t]||function(){})
 }
@@ -461,10 +461,10 @@ function ti(e){var t=this
 var a=ft(function(){for(var e=t
 ,r=t.__v
 ;r=r.__;)if(r.__c){r.__c.__$f|=4;
-break}var a=L(function(){var e=i.value.value
+break}var a=I(function(){var e=i.value.value
 ;return e===0?0:!0===e?``:e||``})
-,o=L(function(){return!Array.isArray(a.value)&&!n(a.value)})
-,s=ur(function(){if(this.N=li,o.value){var t=a.value
+,o=I(function(){return!Array.isArray(a.value)&&!n(a.value)})
+,s=L(function(){if(this.N=li,o.value){var t=a.value
 ;e.__v&&e.__v.__e&&e.__v.__e.nodeType===3&&(e.__v.__e.data=t)
 }})
 ,c=t.__$u.d
@@ -473,18 +473,18 @@ break}var a=L(function(){var e=i.value.value
 ,o=a[0]
 ,s=a[1]
 ;return o.value?s.peek():s.value}
-ti.displayName=`ReactiveTextNode`,Object.defineProperties(F.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ti},props:{configurable:!0,get:function(){var e=this
+ti.displayName=`ReactiveTextNode`,Object.defineProperties(P.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ti},props:{configurable:!0,get:function(){var e=this
 ;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),_r(`__b`,function(e,t){if(ei(),fr=void 0,typeof t.type==`string`){var n
 ,r=t.props
 ;for(var i
  in r)if(i!==`children`){var a=r[i]
-;a instanceof F&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
+;a instanceof P&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
 }}e(t)
 }),_r(`__r`,function(e,t){if(e(t),t.type!==S){ei();
 var n
 ,r=t.__c
 ;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=function(e,t){var n
-;return ur(function(){n=this
+;return L(function(){n=this
 },{name:t}),n.c=e,n}(function(e){return function(){var t
 ;mr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
 }}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),fr=r,ei(n)
@@ -504,9 +504,9 @@ var n
 }}e(t)
 });
 function ni(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
-,a=I(n)
+,a=F(n)
 ;return{o:function(e,t){a.value=e,r=t
-},d:ur(function(){this.N=li;
+},d:L(function(){this.N=li;
 var n=a.value.value
 ;r[t]!==n&&(r[t]=n,i?e[t]=n:n!=null&&(!1!==n||t[4]===`-`)?e.setAttribute(t,n):e.removeAttribute(t))
 })}}
@@ -537,9 +537,9 @@ for(var f
 ;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
  in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
  in this.props)if(!(s in e))return!0;return!1};
-function R(e,t){return ft(function(){return I(e,t)},[])}
+function R(e,t){return ft(function(){return F(e,t)},[])}
 function ri(e,t){var n=dt(e)
-;return n.current=e,fr.__$f|=4,ft(function(){return L(function(){return n.current()},t)},[])}
+;return n.current=e,fr.__$f|=4,ft(function(){return I(function(){return n.current()},t)},[])}
 var ii=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){clearTimeout(n),cancelAnimationFrame(r),e()
 }
 ,n=setTimeout(t,35)
@@ -563,15 +563,15 @@ function li(){gr.push(this)===1&&(e.requestAnimationFrame||ai)(ci)
 function ui(e,t){var n=dt(e)
 ;n.current=e;
 var r=fr
-;M(function(){return ur(function(){if(this.N=si,!(r&&8&r.__$f))return n.current()},t)},[])
+;M(function(){return L(function(){if(this.N=si,!(r&&8&r.__$f))return n.current()},t)},[])
 }
-var z=I(`en`)
-,di=I(null)
+var z=F(`en`)
+,di=F(null)
 ,fi=[`ar`,`fa`,`he`,`ur`]
 ,pi=`en`
 ,mi=[]
 ,hi=e=>`⁨${e}⁩`
-;function gi(e,t={}){let n=I({code:`en`,texts:e})
+;function gi(e,t={}){let n=F({code:`en`,texts:e})
 ,r=async r=>{let i=t[r]
 ;n.value=i?{code:r,texts:(await i()).default}:{code:`en`,texts:e}
 }
@@ -659,7 +659,7 @@ function so(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFul
 ;return ga(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
 function co(e,t=Date.now()){let n=io(t,e)
 ;return n===0?to(e):Math.abs(n)===1?`${ao(n)} ${to(e)}`:`${n>0&&n<7?ga(`weekday`,{weekday:`short`}).format(new Date(e)):so(e,t)} ${to(e)}`}
-var lo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, or a reply failed`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
+var lo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, a reply failed, or a related email arrived`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.completing":`{name} completed this conversation`,"event.completingSpam":`{name} marked this conversation as spam`,"event.undone":`{name} undid that`,"event.keptOpen":`It stays open, because something changed before it closed`,"event.linked.merged_from":`{name} merged another conversation into this one`,"event.linked.merged_into":`{name} merged this conversation into another one`,"event.linked.forward_answered":`The forward was answered`,"event.linked.reopens":`{name} reopened this conversation`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.numbered":`Customer {number}`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyClosed":`The conversation is already closed. You can reopen it.`,"refused.differentCustomer":`Not merged: these conversations may belong to different people.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"colleague.away":`Away until {day}`,"event.waitReturned":`The previous conversation needs a reply again. An answer may not have been delivered.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
 ,uo=[`en`,`de`]
 ,V=gi(lo,{de:()=>B(()=>import(`./staff-de.js`),[],import.meta.url)})
 ;function fo(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
@@ -766,6 +766,8 @@ send(e){return e.op!==`ping`&&(this.lastActiveAt=Date.now()),this.open?(this.soc
 probe(){this.retryTimer?this.connect():this.opened&&this.check(0)
 }
 reconnect(){this.socket&&this.drop()
+}
+move(){this.socket&&this.migrate(this.socket,0)
 }
 get isActive(){return this.options.network.isActive??!globalThis.document?.hidden}
 get pingAfter(){return this.isActive?this.options.pingAfterMs??gs.visible:gs.hidden}
@@ -910,7 +912,7 @@ else if(t.refused)e.reject(t.refused);
 else return!1;return!0}
 var uc=30
 ,dc=8e3
-,fc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
+,fc=class{constructor(e){this.mine=new Set,this.eventList=[],this.partyMap=new Map,this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.storedRead=0,this.typingMap=new Map,this.flushedAt=-30,this.typingTimers=new Map;
 let{session:t,store:n,transmit:r,reconnect:i,probe:a}=e
 ;this.options=e,this.session=t,this.thread=new cc({name:`session.${t}`,store:n,transmit:r,uid:e.uid,onEvent:e=>this.apply(e),onOutbox:()=>this.scheduleFlush(),onRewind:()=>{this.clear(),i()
 },onUnverified:i,...a&&{onOffline:a}})
@@ -938,9 +940,9 @@ apply(e){e.type===`message_redacted`&&this.redact(e),e.type===`joined`&&this.add
 addParty(e){this.partyMap=new Map(this.partyMap).set(e.party,e),this.options.isMe(e)&&this.mine.add(e.party)
 }
 applyNotice(e){let t=this.party(e.by)
-;e.kind===`nick`&&t&&e.nick&&(this.partyMap=new Map(this.partyMap).set(t.party,{...t,nick:e.nick})),e.kind===`read`&&e.read&&(this.isMine(e.by)?this.markedRead=Math.max(this.markedRead,e.read):this.readUpTo=Math.max(this.readUpTo,e.read))
+;e.kind===`nick`&&t&&e.nick&&(this.partyMap=new Map(this.partyMap).set(t.party,{...t,nick:e.nick})),e.kind===`read`&&e.read&&(this.isMine(e.by)?this.storedRead=Math.max(this.storedRead,e.read):this.readUpTo=Math.max(this.readUpTo,e.read),this.markedRead=Math.max(this.markedRead,this.storedRead))
 }
-clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=0,this.flush()
+clear(){this.eventList=[],this.partyMap=new Map,this.mine.clear(),this.answerMap=new Map,this.readUpTo=0,this.markedRead=this.storedRead=0,this.flush()
 }
 scheduleFlush(){if(this.flushTimer!==void 0)return;let e=performance.now()-this.flushedAt
 ;e>=uc?this.flush():this.flushTimer=setTimeout(()=>this.flush(),uc-e)
@@ -970,8 +972,8 @@ handle(e){let t=this.announced.get(e)
 ,nl=new W(`sessionStorage`,`holdfast.tab.`)
 ;function rl(e,t){let n=e.prefix+t
 ,r=tl.get(n)
-;if(r)return r;let i=I(nl.get(n)??e.get(t)??``)
-;return ur(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+;if(r)return r;let i=F(nl.get(n)??e.get(t)??``)
+;return L(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
 }),tl.set(n,i),i}
 function il(e){for(let[t,n]
 of tl)e(t)&&(n.value=``);
@@ -981,7 +983,7 @@ for(let t
 function al(){let e=new URLSearchParams(globalThis.location?.hash.slice(1))
 ,t=e.get(`account`)
 ;return t?{kind:`link`,link:{account:t,key:e.get(`key`)??``,expires:Number(e.get(`expires`))||0}}:null}
-var ol=I(al())
+var ol=F(al())
 ;globalThis.addEventListener?.(`hashchange`,()=>al()&&location.reload());
 function sl(){let e=new URLSearchParams(globalThis.location?.search)
 ;return e.has(`state`)&&(e.has(`code`)||e.has(`error`))}
@@ -1005,10 +1007,10 @@ var ml=()=>G.get(`me`)
 ;function _l(e,t,n){typeof window<`u`&&(window.addEventListener(`storage`,({key:r})=>(r===null||r===e.prefix+t)&&n()),window.addEventListener(`pageshow`,({persisted:e})=>e&&n()))
 }
 var eu=()=>ol.peek()!==null||sl()
-,q=I(eu()?null:hl())
-,tu=L(()=>q.value?.roles?.includes(`supervisor`)??q.value!==null)
-,nu=L(()=>q.value?.roles?.includes(`admin`)??!1)
-,ru=I()
+,q=F(eu()?null:hl())
+,tu=I(()=>q.value?.roles?.includes(`supervisor`)??q.value!==null)
+,nu=I(()=>q.value?.roles?.includes(`admin`)??!1)
+,ru=F()
 ,iu=(e,t)=>el(e,{token:q.peek()?.token,...t})
 ,J=iu
 ,au=((e,t)=>ls(()=>iu(e,t)))
@@ -1064,10 +1066,10 @@ var td=100
 ,rd=1e3
 ,id=5e3
 ,ad=3e4
-,X=I(null)
-,od=I(!1)
-,sd=I(void 0)
-,cd=L(()=>new Map(X.value?.agents.map(e=>[e.agent,e])))
+,X=F(null)
+,od=F(!1)
+,sd=F(void 0)
+,cd=I(()=>new Map(X.value?.agents.map(e=>[e.agent,e])))
 ,ld={requested:new Set,next:[]}
 ,ud
 ;async function dd(){return(!ud||Date.now()-ud.at>ad)&&(ud={at:Date.now(),loaded:J(`GET /v1/choices`,{})}),{agents:(await ud.loaded)?.agents??[],cursor:null}}
@@ -1103,138 +1105,140 @@ var ef=e=>fo(e,X.value?.queues.find(t=>t.queue===e)?.title)
 ,af=e=>X.value?.services.find(t=>t.service===e)
 ,of=()=>X.value?.contacts===!0
 ,sf=()=>X.value?.redact_fields===!0
-,cf=e=>X.value?.channels?.find(t=>t.channel===e)
-,lf=new Map([[`sms`,`SMS`],[`whatsapp`,`WhatsApp`]])
-;function uf(e){let t=cf(e)?.title
-;return fo(e,t&&t!==e?t:lf.get(e))}
-var df=(e,t)=>fo(e,af(t)?.steps?.find(t=>t.step===e)?.title)
-,ff=e=>fo(e,X.value?.tags?.find(t=>t.tag===e)?.title)
-,pf=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
-,mf=(e={})=>Object.entries(e).map(([e,t])=>`${fo(e)} ${t}`).join(`, `)
-,hf=I([])
-;function gf(e){let t=e.match(/^agent:(.*)/)?.[1]
-;return t===void 0?fo(e,hf.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?V(`workbin.own`):V(`workbin.personal`,{name:nf(t)})}
-var _f=e=>e.async||e.leave_message
-,ep=()=>X.value?.services.some(({inbox:e})=>e)??!1
-,tp=Symbol.for(`pv`)
-,np=0
+,cf=()=>X.value?.corrections===!0
+,lf=e=>X.value?.channels?.find(t=>t.channel===e)
+,uf=new Map([[`sms`,`SMS`],[`whatsapp`,`WhatsApp`]])
+;function df(e){let t=lf(e)?.title
+;return fo(e,t&&t!==e?t:uf.get(e))}
+var ff=(e,t)=>fo(e,af(t)?.steps?.find(t=>t.step===e)?.title)
+,pf=e=>fo(e,X.value?.tags?.find(t=>t.tag===e)?.title)
+,mf=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
+,hf=(e={})=>Object.entries(e).map(([e,t])=>`${fo(e)} ${t}`).join(`, `)
+,gf=F([])
+;function _f(e){let t=e.match(/^agent:(.*)/)?.[1]
+;return t===void 0?fo(e,gf.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?V(`workbin.own`):V(`workbin.personal`,{name:nf(t)})}
+var ep=e=>e.async||e.leave_message
+,tp=()=>X.value?.services.some(({inbox:e})=>e)??!1
+,np=Symbol.for(`pv`)
+,rp=0
 ;function Z(t,n,r,i,a,o){n||={};
 var s
 ,c
 ,l=n
 ;if(`ref`in l&&typeof t!=`function`)for(c in l={},n)c==`ref`?s=n[c]:l[c]=n[c];
-var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:tp,__v:--np,__i:-1,__u:0}
+var u={type:t,props:l,key:r,ref:s,__k:null,__:null,__b:0,__e:null,__c:null,constructor:np,__v:--rp,__i:-1,__u:0}
 ;return(a||o)&&(u.__source=a,u.__self=o),e.vnode&&e.vnode(u),u}
-var rp=`M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18`
+var ip=`M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18`
 ,Q=e=>({size:t,mirror:n,class:r})=>Z(`svg`,{class:`icon ${t??``} ${n?`turn`:``} ${r??``}`,viewBox:`0 0 16 16`,"aria-hidden":`true`,children:e()})
-,ip=Q(()=>Z(`path`,{d:rp,transform:`scale(0.667)`,"stroke-width":`1.7`}))
-,ap=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`2.5`,width:`12`,height:`11`,rx:`2`}),Z(`path`,{d:`M6 2.5v11M8.5 6h3M8.5 9h3`})]}))
-,op=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 12.5a6.2 6.2 0 1 1 10 0`}),Z(`path`,{d:`M8 9.5 10.3 6M8 9.5h0`})]}))
-,sp=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5`}),Z(`path`,{d:`M2.5 2.5v3h3M8 5v3.2l2 1.3`})]}))
-,cp=Q(()=>Z(`path`,{d:`M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5`}))
-,lp=Q(()=>Z(S,{children:[Z(`path`,{d:`M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14`}),Z(`circle`,{cx:`9.8`,cy:`5`,r:`1.8`}),Z(`circle`,{cx:`6`,cy:`11`,r:`1.8`})]}))
-,up=Q(()=>Z(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
-,dp=Q(()=>Z(S,{children:[Z(`circle`,{cx:`7`,cy:`7`,r:`4.5`}),Z(`path`,{d:`M10.4 10.4 14 14`})]}))
-,fp=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z`}),Z(`path`,{d:`M6 6c0 2.3 1.7 4 4 4`})]}))
-,pp=Q(()=>Z(S,{children:[Z(`path`,{d:`M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z`}),Z(`path`,{d:`M5.3 7h0M8 7h0M10.7 7h0`})]}))
-,mp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3`,width:`12`,height:`10`,rx:`2`}),Z(`path`,{d:`M2 6.3h12`})]}))
-,hp=Q(()=>Z(S,{children:[Z(`path`,{d:`M14 2.5 2 7.2l4.3 1.9L8.5 13.5z`}),Z(`path`,{d:`M14 2.5 6.3 9.1`})]}))
-,gp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`3`}),Z(`circle`,{cx:`8`,cy:`8`,r:`2.4`}),Z(`path`,{d:`M11.2 4.8h0`})]}))
-,_p=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3.5`,width:`12`,height:`9`,rx:`1.5`}),Z(`path`,{d:`M2.5 4.5 8 8.7l5.5-4.2`})]}))
-,em=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`3.4`,r:`1.4`}),Z(`path`,{d:`M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7`})]}))
-,tm=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 10V8a5 5 0 0 1 10 0v2`}),Z(`rect`,{x:`2`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`}),Z(`rect`,{x:`11.4`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`})]}))
-,nm=Q(()=>Z(`path`,{d:`M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4`}))
-,rm=Q(()=>Z(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
-,im=Q(()=>Z(S,{children:[Z(`path`,{d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}),Z(`path`,{d:`M5.8 8l1.6 1.6 3-3.4`})]}))
-,am=Q(()=>Z(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
-,om=Q(()=>Z(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
-,sm=Q(()=>Z(S,{children:[Z(`path`,{d:`M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z`}),Z(`circle`,{cx:`8`,cy:`8`,r:`1.7`})]}))
-,cm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`8`,height:`8`,rx:`1.5`}),Z(`path`,{d:`M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6`})]}))
-,lm=Q(()=>Z(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
-,um=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
-,dm=Q(()=>Z(`path`,{d:`M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11`}))
-,fm=Q(()=>Z(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
-,pm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`2.5`}),Z(`path`,{d:`M9.3 5.3l-2.6 5.4`})]}))
-,mm=Q(()=>Z(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
-,hm=Q(()=>Z(`path`,{d:`M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0`}))
-,gm=Q(()=>Z(`path`,{d:`M3 8h9.5M8.5 4l4 4-4 4`}))
-,_m=Q(()=>Z(`path`,{"stroke-dasharray":`2 2.2`,d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}))
-,eh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`6.5`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4`})]}))
-,th=Q(()=>Z(`path`,{d:`M8 3v10M3 8h10`}))
-,nh=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`3.5`,width:`11`,height:`10`,rx:`2`}),Z(`path`,{d:`M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5`})]}))
-,rh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
-,ih=Q(()=>Z(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
-,ah=Q(()=>Z(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
-,oh=Q(()=>Z(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
-,sh=Q(()=>Z(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
-,ch=Q(()=>Z(S,{children:[Z(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),Z(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
-,lh=Q(()=>Z(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
-,uh=Q(()=>Z(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
-,dh=Q(()=>Z(`path`,{d:`M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0`}))
-,fh=Q(()=>Z(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
-,ph=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`6`}),Z(`path`,{d:`M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0`})]}))
-,mh=Q(()=>Z(`path`,{d:`M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0`}))
-,hh=Q(()=>Z(`path`,{d:`M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5`}))
-,gh=Q(()=>Z(`path`,{d:`M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14`}))
-,_h=Q(()=>Z(`path`,{d:`M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5`}))
-,eg=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4`})]}))
-,tg=Q(()=>Z(`path`,{d:`M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5`}))
-,ng=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.75`}),Z(`path`,{d:`m4 4 8 8`})]}))
+,ap=Q(()=>Z(`path`,{d:ip,transform:`scale(0.667)`,"stroke-width":`1.7`}))
+,op=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`2.5`,width:`12`,height:`11`,rx:`2`}),Z(`path`,{d:`M6 2.5v11M8.5 6h3M8.5 9h3`})]}))
+,sp=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 12.5a6.2 6.2 0 1 1 10 0`}),Z(`path`,{d:`M8 9.5 10.3 6M8 9.5h0`})]}))
+,cp=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5`}),Z(`path`,{d:`M2.5 2.5v3h3M8 5v3.2l2 1.3`})]}))
+,lp=Q(()=>Z(`path`,{d:`M2.5 2.5v11h11M6 11V8M9 11V4.5M12 11V6.5`}))
+,up=Q(()=>Z(S,{children:[Z(`path`,{d:`M2 5h6M11.6 5H14M2 11h2.2M7.8 11H14`}),Z(`circle`,{cx:`9.8`,cy:`5`,r:`1.8`}),Z(`circle`,{cx:`6`,cy:`11`,r:`1.8`})]}))
+,dp=Q(()=>Z(`path`,{d:`M4.5 6.3 8 9.8l3.5-3.5`}))
+,fp=Q(()=>Z(S,{children:[Z(`circle`,{cx:`7`,cy:`7`,r:`4.5`}),Z(`path`,{d:`M10.4 10.4 14 14`})]}))
+,pp=Q(()=>Z(S,{children:[Z(`path`,{d:`M2.4 13.6l.8-2.8a5.9 5.9 0 1 1 2.2 2.1z`}),Z(`path`,{d:`M6 6c0 2.3 1.7 4 4 4`})]}))
+,mp=Q(()=>Z(S,{children:[Z(`path`,{d:`M3.5 3h9A1.5 1.5 0 0 1 14 4.5v5a1.5 1.5 0 0 1-1.5 1.5H7.5L4.5 13.5V11h-1A1.5 1.5 0 0 1 2 9.5v-5A1.5 1.5 0 0 1 3.5 3z`}),Z(`path`,{d:`M5.3 7h0M8 7h0M10.7 7h0`})]}))
+,hp=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3`,width:`12`,height:`10`,rx:`2`}),Z(`path`,{d:`M2 6.3h12`})]}))
+,gp=Q(()=>Z(S,{children:[Z(`path`,{d:`M14 2.5 2 7.2l4.3 1.9L8.5 13.5z`}),Z(`path`,{d:`M14 2.5 6.3 9.1`})]}))
+,_p=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`3`}),Z(`circle`,{cx:`8`,cy:`8`,r:`2.4`}),Z(`path`,{d:`M11.2 4.8h0`})]}))
+,em=Q(()=>Z(S,{children:[Z(`rect`,{x:`2`,y:`3.5`,width:`12`,height:`9`,rx:`1.5`}),Z(`path`,{d:`M2.5 4.5 8 8.7l5.5-4.2`})]}))
+,tm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`3.4`,r:`1.4`}),Z(`path`,{d:`M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7`})]}))
+,nm=Q(()=>Z(S,{children:[Z(`path`,{d:`M3 10V8a5 5 0 0 1 10 0v2`}),Z(`rect`,{x:`2`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`}),Z(`rect`,{x:`11.4`,y:`9.3`,width:`2.6`,height:`4`,rx:`1`})]}))
+,rm=Q(()=>Z(`path`,{d:`M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4`}))
+,im=Q(()=>Z(`path`,{d:`M3.5 8h0M8 8h0M12.5 8h0`,"stroke-width":`2`}))
+,am=Q(()=>Z(S,{children:[Z(`path`,{d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}),Z(`path`,{d:`M5.8 8l1.6 1.6 3-3.4`})]}))
+,om=Q(()=>Z(`path`,{d:`M3.3 8.6l3 3 6.4-7.2`}))
+,sm=Q(()=>Z(`path`,{d:`M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11`}))
+,cm=Q(()=>Z(S,{children:[Z(`path`,{d:`M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z`}),Z(`circle`,{cx:`8`,cy:`8`,r:`1.7`})]}))
+,lm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`8`,height:`8`,rx:`1.5`}),Z(`path`,{d:`M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6`})]}))
+,um=Q(()=>Z(`path`,{d:`M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4`}))
+,dm=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M8 4.8V8l2.2 1.4`})]}))
+,fm=Q(()=>Z(`path`,{d:`M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11`}))
+,pm=Q(()=>Z(`path`,{d:`M6.3 4.5 9.8 8l-3.5 3.5`}))
+,mm=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`2.5`,width:`11`,height:`11`,rx:`2.5`}),Z(`path`,{d:`M9.3 5.3l-2.6 5.4`})]}))
+,hm=Q(()=>Z(`path`,{d:`M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5`}))
+,gm=Q(()=>Z(`path`,{d:`M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0`}))
+,_m=Q(()=>Z(`path`,{d:`M3 8h9.5M8.5 4l4 4-4 4`}))
+,eh=Q(()=>Z(`path`,{"stroke-dasharray":`2 2.2`,d:`M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z`}))
+,th=Q(()=>Z(S,{children:[Z(`circle`,{cx:`6.5`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4`})]}))
+,nh=Q(()=>Z(`path`,{d:`M8 3v10M3 8h10`}))
+,rh=Q(()=>Z(S,{children:[Z(`rect`,{x:`2.5`,y:`3.5`,width:`11`,height:`10`,rx:`2`}),Z(`path`,{d:`M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5`})]}))
+,ih=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.8`}),Z(`path`,{d:`M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6`})]}))
+,ah=Q(()=>Z(`path`,{d:`M8 2.5v7M5 6.8l3 3 3-3M3 13h10`}))
+,oh=Q(()=>Z(`path`,{d:`M4 4l8 8M12 4l-8 8`}))
+,sh=Q(()=>Z(`path`,{d:`M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z`}))
+,ch=Q(()=>Z(`path`,{d:`M8 13V3.5M4 7.5l4-4 4 4`}))
+,lh=Q(()=>Z(S,{children:[Z(`rect`,{x:`3`,y:`5.5`,width:`10`,height:`7.5`,rx:`2`}),Z(`path`,{d:`M8 5.5V2.8M6 9.2h0M10 9.2h0`})]}))
+,uh=Q(()=>Z(`path`,{d:`M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5`}))
+,dh=Q(()=>Z(`path`,{d:`M8 2l1.8 3.8 4.2.5-3.1 2.9.8 4.1L8 11.3l-3.7 2 .8-4.1L2 6.3l4.2-.5z`}))
+,fh=Q(()=>Z(`path`,{d:`M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0`}))
+,ph=Q(()=>Z(`path`,{d:`M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2`}))
+,mh=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`6`}),Z(`path`,{d:`M6.3 6.5a1.7 1.7 0 1 1 2.5 1.5c-.5.3-.8.6-.8 1.1M8 11.2h0`})]}))
+,hh=Q(()=>Z(`path`,{d:`M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0`}))
+,gh=Q(()=>Z(`path`,{d:`M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5`}))
+,_h=Q(()=>Z(`path`,{d:`M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14`}))
+,eg=Q(()=>Z(`path`,{d:`M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5`}))
+,tg=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`5.5`,r:`2.5`}),Z(`path`,{d:`M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4`})]}))
+,ng=Q(()=>Z(`path`,{d:`M6 3.5 2.5 7 6 10.5M2.5 7h7a4 4 0 0 1 4 4v1.5`}))
+,rg=Q(()=>Z(`path`,{d:`M3.5 2.5v2L8 9v4.5M12.5 2.5v2L8 9M5.5 11 8 13.5l2.5-2.5`}))
+,ig=Q(()=>Z(S,{children:[Z(`circle`,{cx:`8`,cy:`8`,r:`5.75`}),Z(`path`,{d:`m4 4 8 8`})]}))
 ;function $({primary:e,bare:t,small:n,icon:r,iconLabel:i,children:a,class:o,...s}){let c=[e&&`main`,t&&`bare`,n&&`low`,i&&`only`,o].filter(Boolean).join(` `)
 ,l=i?{"aria-label":i,title:i}:{}
 ;return Z(`button`,{type:`button`,class:`button ${c}`,...l,...s,children:[r&&Z(r,{}),a]})}
-function rg({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=ht()
+function ag({label:e,hint:t,error:n,lines:r,choices:i,emptyLabel:a,id:o,class:s,...c}){let l=ht()
 ,u=o??l
 ,d=n?`${u}-trouble`:void 0
 ,f={id:u,class:`field ${s??``}`,"aria-describedby":d,"aria-invalid":n?!0:void 0}
 ;return Z(`div`,{class:`labelled`,children:[Z(`label`,{class:`label`,for:u,children:[e,` `,t&&Z(`span`,{class:`soft`,children:t})]}),i?Z(`select`,{...f,...c,children:[a!==void 0&&Z(`option`,{value:``,children:a}),i.map(e=>Z(`option`,{value:e.value,children:e.label},e.value))]}):r?Z(`textarea`,{rows:r,dir:`auto`,...f,...c}):Z(`input`,{dir:`auto`,...f,...c}),n&&Z(`p`,{class:`trouble`,id:d,children:n})]})}
-function ig({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
+function og({name:e,highlighted:t,icon:n,class:r}){let i=[...(e??``).trim()][0]?.toLocaleUpperCase()
 ;return Z(`span`,{class:`face ${t?`ours`:``} ${r??``}`,"aria-hidden":`true`,children:n?Z(n,{}):i})}
-var ag=()=>gl().get(`preferences`)
-,og=()=>(ag()??{language:K.get(`language`)}).language
-;async function sg(e){e!==di.peek()&&(di.value=e,await ta(navigator.languages,uo))
+var sg=()=>gl().get(`preferences`)
+,cg=()=>(sg()??{language:K.get(`language`)}).language
+;async function lg(e){e!==di.peek()&&(di.value=e,await ta(navigator.languages,uo))
 }
-function cg(e){return gl().set(`preferences`,{language:e}),K.set(`language`,e),sg(e)}
-di.value=og(),_l(cl,`preferences`,()=>void sg(og()));
-async function lg(){if(ag())return;let e=q.peek()?.agent
+function ug(e){return gl().set(`preferences`,{language:e}),K.set(`language`,e),lg(e)}
+di.value=cg(),_l(cl,`preferences`,()=>void lg(cg()));
+async function dg(){if(sg())return;let e=q.peek()?.agent
 ,t=await au(`GET /v1/agents/me/account`,{}).catch(()=>null)
 ;t&&q.peek()?.agent===e&&(t.share_sign_in&&function(){let e=ml()
 ;e&&ll&&(ul()||(document.cookie=`holdfast_open=${H()}${H()}; Path=/; SameSite=Lax`),pl(e)&&G.remove(`me`))
-}(),await cg(t.language))
+}(),await ug(t.language))
 }
-var ug=Promise.resolve()
-;async function dg(e){let t=()=>cg(e).then(()=>J(`PUT /v1/agents/me/language`,{body:{language:e}}))
-;await(ug=ug.then(t,t)).catch(e=>{if(!(e instanceof U)||e.code!==`level_too_low`)throw e})
+var fg=Promise.resolve()
+;async function pg(e){let t=()=>ug(e).then(()=>J(`PUT /v1/agents/me/language`,{body:{language:e}}))
+;await(fg=fg.then(t,t)).catch(e=>{if(!(e instanceof U)||e.code!==`level_too_low`)throw e})
 }
-var fg=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
-;function pg({label:e,class:t,onClose:n,children:r}){let i=dt(null)
+var mg=()=>document.documentElement.lang.startsWith(`de`)?`de`:`en`
+;function hg({label:e,class:t,onClose:n,children:r}){let i=dt(null)
 ,a=dt(!0)
 ;return ut(()=>{let{current:e}=i
 ;return e?.showModal(),()=>{a.current=!1,e?.close()
 }},[]),Z(`dialog`,{ref:i,class:t,"aria-label":e,onClose:()=>a.current&&n(),onClick:({target:e,currentTarget:t})=>{e===t&&n()
 },children:r})}
-function mg({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:s}){return Z(pg,{label:e,class:`form-dialog`,onClose:o,children:Z(`form`,{onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
-},children:[Z(`h2`,{children:e}),s,Z(hg,{text:r}),Z(`div`,{class:`row actions`,children:[!i&&Z($,{onClick:o,children:V(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
-var hg=({text:e})=>e?Z(`p`,{class:`error-line`,role:`alert`,children:e}):null
-;function gg({onSelect:e,detail:t,status:n,children:r,...i}){return Z(`label`,{class:`option`,children:[Z(`input`,{type:`radio`,...i,onChange:e}),Z(`span`,{class:`grow`,children:[Z(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Z(`span`,{class:`small-text soft`,children:t})]}),n&&Z(`span`,{class:`small-text soft`,children:n})]})}
-var _g=600
-,e_=e=>e.replace(/[\\^$.*+?()[\]{}|]/g,`\\$&`)
-;function t_(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(e_).join(`(.*?)`)}$`,`s`),text:t}))
-;return function e(n){if(n.length>_g)return n;for(let{pattern:r,text:i}
+function gg({title:e,action:t,disabled:n,error:r,isFinal:i,onSubmit:a,onClose:o,children:s}){return Z(hg,{label:e,class:`form-dialog`,onClose:o,children:Z(`form`,{onSubmit:e=>{e.preventDefault(),n||a?.(new FormData(e.currentTarget))
+},children:[Z(`h2`,{children:e}),s,Z(_g,{text:r}),Z(`div`,{class:`row actions`,children:[!i&&Z($,{onClick:o,children:V(t?`form.cancel`:`form.close`)}),t&&Z($,{type:`submit`,primary:!0,disabled:n,children:t})]})]})})}
+var _g=({text:e})=>e?Z(`p`,{class:`error-line`,role:`alert`,children:e}):null
+;function e_({onSelect:e,detail:t,status:n,children:r,...i}){return Z(`label`,{class:`option`,children:[Z(`input`,{type:`radio`,...i,onChange:e}),Z(`span`,{class:`grow`,children:[Z(`span`,{class:`cut`,dir:`auto`,children:r}),t&&Z(`span`,{class:`small-text soft`,children:t})]}),n&&Z(`span`,{class:`small-text soft`,children:n})]})}
+var t_=600
+,n_=e=>e.replace(/[\\^$.*+?()[\]{}|]/g,`\\$&`)
+;function r_(e){let t=Object.entries(e).sort(([e],[t])=>t.length-e.length).map(([e,t])=>({pattern:RegExp(`^${e.split(`{}`).map(n_).join(`(.*?)`)}$`,`s`),text:t}))
+;return function e(n){if(n.length>t_)return n;for(let{pattern:r,text:i}
 of t){let t=r.exec(n)?.slice(1)
 ;if(t)return i.replace(/\{([*-]?)\}/g,(n,r)=>{let i=t.shift()??``
 ;return r===`*`?e(i):r?``:i})}return n}}
-var n_=I(e=>e)
-,r_=()=>z.value.toLowerCase().startsWith(`de`)
-;ur(()=>{r_()&&B(()=>import(`./server-de.js`).then(e=>n_.value=t_(e.default),()=>{}),[],import.meta.url)
+var i_=F(e=>e)
+,a_=()=>z.value.toLowerCase().startsWith(`de`)
+;L(()=>{a_()&&B(()=>import(`./server-de.js`).then(e=>i_.value=r_(e.default),()=>{}),[],import.meta.url)
 });
-var i_=e=>r_()?n_.value(e):e
-,a_=e=>i_(e)===e?`en`:z.value
-,o_={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
-;function s_(e){let t=e.code&&o_[e.code]
-;return t?V(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&i_(e.detail??``)||ma(e)}
-var c_=(e,t=s_)=>e instanceof U?t(e.details):String(e)
-,l_=class{constructor(e){this.data=I(null),this.problem=I(null),this.generation=0,this.read=e
+var o_=e=>a_()?i_.value(e):e
+,s_=e=>o_(e)===e?`en`:z.value
+,c_={offer_over:`refused.offerOver`,not_assigned:`refused.notAssigned`,not_in_session:`refused.notAssigned`,not_signed_in:`refused.signedOut`,token_missing:`refused.signedOut`,token_bad:`refused.signedOut`,token_expired:`refused.signedOut`,sign_in_failed:`refused.signIn`,too_many_attempts:`refused.attempts`,agent_state:`refused.state`,no_target:`refused.target`,no_disposition:`refused.disposition`,not_allowed:`refused.notAllowed`,at_capacity:`refused.atCapacity`,already_assigned:`refused.alreadyAssigned`,already_answered:`refused.alreadyAnswered`,already_closed:`refused.alreadyClosed`,different_customer:`refused.differentCustomer`,already_invited:`refused.alreadyInvited`,no_consult:`refused.noConsult`,not_async:`refused.notAsync`,unread_messages:`refused.unreadMessages`,no_tag:`refused.noTag`,no_contact:`refused.noContact`,same_contact:`refused.sameContact`,not_merged:`refused.notMerged`,version_conflict:`refused.versionConflict`,reply_window_closed:`refused.replyWindowClosed`,opted_out:`refused.optedOut`,no_channel:`refused.noChannel`,no_template:`refused.noTemplate`,no_message:`refused.noMessage`,not_failed:`refused.notFailed`,already_sent:`refused.alreadySent`,retract_expired:`refused.retractExpired`,no_identifier:`refused.noIdentifier`,on_hold:`refused.onHold`,session_erased:`refused.erased`,level_too_low:`refused.levelTooLow`}
+;function l_(e){let t=e.code&&c_[e.code]
+;return t?V(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&o_(e.detail??``)||ma(e)}
+var u_=(e,t=l_)=>e instanceof U?t(e.details):String(e)
+,d_=class{constructor(e){this.data=F(null),this.problem=F(null),this.generation=0,this.read=e
 }
 async load(){this.generation+=1;
 let{generation:e}=this
@@ -1247,146 +1251,146 @@ return}await ho(Math.max(n.retryAfterMs,mo(t)))
 cancel(){this.generation+=1
 }
 }
-;function u_(e,t,n=null){let r=ft(()=>new l_(e),[t])
+;function f_(e,t,n=null){let r=ft(()=>new d_(e),[t])
 ;return M(()=>(r.load(),()=>r.cancel()),[r,n]),r}
-function d_(e=s_){let t=R(!1)
+function p_(e=l_){let t=R(!1)
 ,n=R(``)
 ;return{busy:t,error:n,run:async r=>{if(t.peek())return!1;t.value=!0,n.value=``;
-try{return await r(),!0}catch(t){return n.value=c_(t,e),!1}finally{t.value=!1
+try{return await r(),!0}catch(t){return n.value=u_(t,e),!1}finally{t.value=!1
 }}}}
-function f_(e){let t=I(null)
+function m_(e){let t=F(null)
 ,n=!1
 ,r=()=>{n||(n=!0,e().then(e=>t.value=e,()=>t.value=`failed`))
 }
 ;return setTimeout(r),e=>{r();
 let{value:n}=t
 ;return n===`failed`?Z(`p`,{class:`error-line`,role:`alert`,children:V(`part.failed`)}):n&&Z(n,{...e})}}
-var p_=f_(async()=>(await B(async()=>{let{Step:e}=await import(`./account-forms.js`)
+var h_=m_(async()=>(await B(async()=>{let{Step:e}=await import(`./account-forms.js`)
 ;return{Step:e}},__vite__mapDeps([0,1]),import.meta.url)).Step)
-,m_=f_(async()=>(await B(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
+,g_=m_(async()=>(await B(async()=>{let{PasswordDialog:e}=await import(`./account-forms.js`)
 ;return{PasswordDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).PasswordDialog)
-,h_=f_(async()=>(await B(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
+,__=m_(async()=>(await B(async()=>{let{SecondFactorDialog:e}=await import(`./account-forms.js`)
 ;return{SecondFactorDialog:e}},__vite__mapDeps([0,1]),import.meta.url)).SecondFactorDialog)
-;function g_(){let e=q.value?.nick??q.value?.agent??``
+;function e1(){let e=q.value?.nick??q.value?.agent??``
 ,t=R(!1)
 ,n=R(null)
 ,r=()=>n.value=null
-;return M(()=>void lg(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":V(`self.menu`,{name:e}),title:e,children:Z(ig,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(__,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:V(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:V(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ed(),children:V(`self.signOut`)})]}),n.value===`password`&&Z(m_,{onClose:r}),n.value===`secondFactor`&&Z(h_,{onClose:r})]})}
-function __(){let e=R(``)
-,t=t=>{e.value=``,dg(t||null).catch(t=>e.value=c_(t))
+;return M(()=>void dg(),[]),Z(`div`,{class:`self`,children:[Z(`button`,{type:`button`,popovertarget:`self`,"aria-label":V(`self.menu`,{name:e}),title:e,children:Z(og,{name:e,highlighted:!0})}),Z(`div`,{id:`self`,popover:`auto`,class:`menu`,onBeforeToggle:({newState:e})=>t.value=e===`open`,children:[Z(`p`,{children:Z(`b`,{dir:`auto`,children:e})}),t.value&&Z(t1,{}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`password`,children:V(`password.change`)}),Z($,{small:!0,popovertarget:`self`,onClick:()=>n.value=`secondFactor`,children:V(`self.secondFactor`)}),Z($,{small:!0,onClick:()=>void ed(),children:V(`self.signOut`)})]}),n.value===`password`&&Z(g_,{onClose:r}),n.value===`secondFactor`&&Z(__,{onClose:r})]})}
+function t1(){let e=R(``)
+,t=t=>{e.value=``,pg(t||null).catch(t=>e.value=u_(t))
 }
 ,n=e=>new Intl.DisplayNames(e,{type:`language`}).of(e)??e
-;return Z(S,{children:[Z(rg,{label:V(`self.language`),emptyLabel:V(`self.browserLanguage`),choices:uo.map(e=>({value:e,label:n(e)})),value:di.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(hg,{text:e.value})]})}
-var e1=5e3
-,t1=I(_c.now())
-,n1=I(!0)
-,r1=I(_c.now())
-;function i1(e){let t=Date.now()
+;return Z(S,{children:[Z(ag,{label:V(`self.language`),emptyLabel:V(`self.browserLanguage`),choices:uo.map(e=>({value:e,label:n(e)})),value:di.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(_g,{text:e.value})]})}
+var n1=5e3
+,r1=F(_c.now())
+,i1=F(!0)
+,a1=F(_c.now())
+;function o1(e){let t=Date.now()
 ,n=()=>{let n=e()
-;n1.value=Date.now()-(n||t)<e1,n&&(r1.value=n+_c.skew),n1.value&&(t1.value=_c.now())
+;i1.value=Date.now()-(n||t)<n1,n&&(a1.value=n+_c.skew),i1.value&&(r1.value=_c.now())
 }
 ;n();
 let r=setInterval(n,1e3)
 ;return()=>clearInterval(r)}
-var a1=e=>Math.max(0,Math.floor((t1.value-Date.parse(e))/1e3))
-,o1=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
-;function s1(e){let[t,n]=o1.find(([,t])=>e>=t)??[`seconds`,1]
+var s1=e=>Math.max(0,Math.floor((r1.value-Date.parse(e))/1e3))
+,c1=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
+;function l1(e){let[t,n]=c1.find(([,t])=>e>=t)??[`seconds`,1]
 ;return V(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
-function c1(e){let t=Math.round(e)>=3600
+function u1(e){let t=Math.round(e)>=3600
 ,[n,r]=t?[`hours`,`minutes`]:[`minutes`,`seconds`]
 ,i=Math.max(0,Math.round(t?e/60:e))
 ,[a,o]=[V(`wait.${n}`,{count:Math.floor(i/60)}),V(`wait.${r}`,{count:i%60})]
 ;return i<60?o:i%60?`${a} ${o}`:a}
-var l1=e=>e===`inbox`||e===`contacts`
-,u1=()=>tu.value||!!q.value?.roles?.includes(`agent`)
-,d1=[{page:`inbox`,icon:gh,word:`page.inbox`},{page:`contacts`,icon:eg,word:`page.contacts`,isShown:u1},{page:`watch`,icon:op,word:`page.watch`,isShown:()=>tu.value},{page:`reports`,icon:cp,word:`page.reports`},{page:`responses`,icon:pm,word:`page.responses`,isShown:()=>tu.value||nu.value},{page:`admin`,icon:lp,word:`page.admin`,isShown:()=>nu.value}]
-,f1=e=>new URL(e||`.`,mc).href
-,p1=e=>`${f1(``)}?${new URLSearchParams(e)}`
-,m1=`holdfast-desk`
-,h1=`holdfast-beside`
-;function g1(){try{return window.opener?.name===m1}catch{return!1}}
-function _1(e,t,n=!0){return l1(t)?l1(e)?{href:`#${t}`,target:void 0}:{href:`${f1(``)}#${t}`,target:n||g1()?m1:void 0,onClick:({currentTarget:e})=>{g1()&&(e.search=window.opener.location.search)
-}}:{href:f1(t),target:l1(e)&&n?h1:void 0}}
-function e0({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return M(()=>i1(()=>t.lastReceivedAt),[t]),M(()=>{l1(e)&&(window.name=m1)
-},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":V(`page.all`),children:[Z(ip,{class:`mark`}),d1.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{..._1(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:V(r)})]},t)),Z(g_,{})]}),o,Z(`footer`,{class:`status ${n1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[V(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(t0,{state:t.state.value})]})]})}
-function t0({state:e}){let t=no(r1.value)
-;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${n1.value?`on`:``}`}),V(n1.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:n1.value?``:V(`status.away`)})]})}
-var n0=`popup-`
-,r0=500
-,i0=()=>window.parent!==window
-,a0=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
-;function o0(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
+var d1=e=>e===`inbox`||e===`contacts`
+,f1=()=>tu.value||!!q.value?.roles?.includes(`agent`)
+,p1=[{page:`inbox`,icon:_h,word:`page.inbox`},{page:`contacts`,icon:tg,word:`page.contacts`,isShown:f1},{page:`watch`,icon:sp,word:`page.watch`,isShown:()=>tu.value},{page:`reports`,icon:lp,word:`page.reports`},{page:`responses`,icon:mm,word:`page.responses`,isShown:()=>tu.value||nu.value},{page:`admin`,icon:up,word:`page.admin`,isShown:()=>nu.value}]
+,m1=e=>new URL(e||`.`,mc).href
+,h1=e=>`${m1(``)}?${new URLSearchParams(e)}`
+,g1=`holdfast-desk`
+,_1=`holdfast-beside`
+;function e0(){try{return window.opener?.name===g1}catch{return!1}}
+function t0(e,t,n=!0){return d1(t)?d1(e)?{href:`#${t}`,target:void 0}:{href:`${m1(``)}#${t}`,target:n||e0()?g1:void 0,onClick:({currentTarget:e})=>{e0()&&(e.search=window.opener.location.search)
+}}:{href:m1(t),target:d1(e)&&n?_1:void 0}}
+function n0({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return M(()=>o1(()=>t.lastReceivedAt),[t]),M(()=>{d1(e)&&(window.name=g1)
+},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":V(`page.all`),children:[Z(ap,{class:`mark`}),p1.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{...t0(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:V(r)})]},t)),Z(e1,{})]}),o,Z(`footer`,{class:`status ${i1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[V(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(r0,{state:t.state.value})]})]})}
+function r0({state:e}){let t=no(a1.value)
+;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${i1.value?`on`:``}`}),V(i1.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:i1.value?``:V(`status.away`)})]})}
+var i0=`popup-`
+,a0=500
+,o0=()=>window.parent!==window
+,s0=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
+;function c0(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
 }
 ,r=({source:t,origin:r,data:i})=>{t===e&&r===location.origin&&typeof i?.sso==`string`&&n(new URLSearchParams(i.sso))
 }
-,i=setInterval(()=>e.closed&&n(null),r0)
+,i=setInterval(()=>e.closed&&n(null),a0)
 ;addEventListener(`message`,r)
 })}
-var s0=45e3
-,c0=1e3
-,l0=()=>J(`GET /v1/sign-in`,{timeoutMs:s0})
-;async function u0(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
+var l0=45e3
+,u0=1e3
+,d0=()=>J(`GET /v1/sign-in`,{timeoutMs:l0})
+;async function f0(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
 ;return btoa(String.fromCharCode(...t)).replaceAll(`+`,`-`).replaceAll(`/`,`_`).replaceAll(`=`,``)}
-async function d0(e){if(!isSecureContext)return{reason:`insecure`};if(i0())return f0(e);let t=await p0(e,H())
+async function p0(e){if(!isSecureContext)return{reason:`insecure`};if(o0())return m0(e);let t=await h0(e,H())
 ;return`reason`in t?t:(G.set(`sso`,t.pending),location.assign(t.url),null)}
-async function f0(e){let t=a0()
-;if(!t)return{reason:`blocked`};let n=await p0(e,n0+H())
+async function m0(e){let t=s0()
+;if(!t)return{reason:`blocked`};let n=await h0(e,i0+H())
 ;if(`reason`in n)return t.close(),n;t.location.href=n.url.href;
-let r=await o0(t)
-;return r?h0(r,n.pending,pu):{reason:`denied`}}
-async function p0(e,t){let n=await l0().catch(()=>null)
+let r=await c0(t)
+;return r?_0(r,n.pending,pu):{reason:`denied`}}
+async function h0(e,t){let n=await d0().catch(()=>null)
 ;if(!n)return{reason:`silent`};let r=n.providers.find(t=>t.provider===e)
 ;if(!r?.authorize||!/^https?:\/\/[^/]/.test(r.authorize))return{reason:`unavailable`};let[i,a]=[H(),H()+H()]
 ,o={provider:e,issuer:r.issuer,state:t,nonce:i,verifier:a,page:location.href}
 ,s=new URL(r.authorize)
-,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await u0(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
+,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await f0(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
 ;for(let[e,t]
 of Object.entries(c))s.searchParams.set(e,t);
 return{url:s,pending:o}}
-async function m0(){let e=new URLSearchParams(location.search)
+async function g0(){let e=new URLSearchParams(location.search)
 ;if(function(e){let t=window.opener
 ;return!t||!e.get(`state`)?.startsWith(`popup-`)?!1:(t.postMessage({sso:e.toString()},location.origin),!0)}(e))return;let t=G.get(`sso`)
 ;G.remove(`sso`),history.replaceState(null,``,t?.page??mc.href);
-let n=await h0(e,t,fu)
+let n=await _0(e,t,fu)
 ;n&&G.set(`ssoFailure`,n),location.reload()
 }
-async function h0(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
+async function _0(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
 ,[s,c]=[e.get(`iss`),e.get(`code`)]
-;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,c0)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:ou()},timeoutMs:s0})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
-var g0={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
-,_0={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
-,ev=gi(g0,{de:async()=>({default:_0})})
-,tv=e=>e&&{text:ev(e.reason),detail:e.detail}
-;function nv(){let e=ol.value
-;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(ip,{class:`mark`}),!e&&Z(`h1`,{children:V(`signIn.title`)}),e?Z(p_,{step:e}):Z(rv,{})]})})}
-function rv(){let{value:e}=R(sl())
-;return M(()=>{e&&m0()
-},[e]),e?Z(`p`,{role:`status`,children:ev(`finishing`)}):Z(iv,{})}
-function iv(){let e=R(K.get(`methods`))
+;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,u0)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:ou()},timeoutMs:l0})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
+var ev={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
+,tv={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
+,nv=gi(ev,{de:async()=>({default:tv})})
+,rv=e=>e&&{text:nv(e.reason),detail:e.detail}
+;function iv(){let e=ol.value
+;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(ap,{class:`mark`}),!e&&Z(`h1`,{children:V(`signIn.title`)}),e?Z(h_,{step:e}):Z(av,{})]})})}
+function av(){let{value:e}=R(sl())
+;return M(()=>{e&&g0()
+},[e]),e?Z(`p`,{role:`status`,children:nv(`finishing`)}):Z(ov,{})}
+function ov(){let e=R(K.get(`methods`))
 ,t=R(null)
-;M(()=>{t.value=tv(function(){let e=G.get(`ssoFailure`)
-;return G.remove(`ssoFailure`),e}()),ls(l0).then(t=>{K.set(`methods`,t),e.value=t
+;M(()=>{t.value=rv(function(){let e=G.get(`ssoFailure`)
+;return G.remove(`ssoFailure`),e}()),ls(d0).then(t=>{K.set(`methods`,t),e.value=t
 },()=>e.value=null)
 },[e,t]);
 let n=e.value?.providers??[]
 ,r=ru.value
-,i=r&&(r===`sign_out_unconfirmed`?ev(`unconfirmed`):s_({code:r}))
-,a=Z(av,{onForgot:async()=>{ol.value={kind:`forgot`,byEmail:!!(await l0().catch(()=>e.peek()))?.password_reset}
+,i=r&&(r===`sign_out_unconfirmed`?nv(`unconfirmed`):l_({code:r}))
+,a=Z(sv,{onForgot:async()=>{ol.value={kind:`forgot`,byEmail:!!(await d0().catch(()=>e.peek()))?.password_reset}
 },isMain:n.length===0,onTrouble:e=>t.value={text:e}})
 ,o=e.value?.passwords===`admins`
-;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=tv(await d0(e)),children:ev(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:ev(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:ev(`admins`)}),a]}):a]})}
-function av({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
+;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=rv(await p0(e)),children:nv(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:nv(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:nv(`admins`)}),a]}):a]})}
+function sv({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
 ,i=async e=>{let t=new FormData(e)
 ,i=e=>String(t.get(e)??``)
 ;r.value=!0;
 try{await su(i(`agent`).trim(),i(`password`))
-}catch(e){n(!(e instanceof U)||e.status===0?V(`signIn.silent`):s_(e.details)),r.value=!1
+}catch(e){n(!(e instanceof U)||e.status===0?V(`signIn.silent`):l_(e.details)),r.value=!1
 }}
 ;return Z(`form`,{id:`sign-in`,onSubmit:e=>{e.preventDefault(),i(e.currentTarget)
-},children:[Z(rg,{label:V(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(rg,{label:V(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:V(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:V(`signIn.forgot`)})]})}
-var ov=4
-,sv=24e4
-,cv=class{constructor(e,t,n=``){this.uploads=I([]),this.limits=I(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+},children:[Z(ag,{label:V(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(ag,{label:V(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:V(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:V(`signIn.forgot`)})]})}
+var cv=4
+,lv=24e4
+,uv=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
@@ -1404,7 +1408,7 @@ retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:H(),sent:0})),this.ru
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
 ,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),mc).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+sv}),i}
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+lv}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1412,15 +1416,15 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=ov&&e.status)throw e;a(0)
+,o=e=>{if(i++>=cv&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-,lv=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
+,dv=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
 ,l={...i?{response:i}:{audience:r,name:o},...a&&{unless_answered:!0,...a}}
 ;return gc.upload(c,()=>({token:t(),path:{session:e},query:l,file:n}),s)}})
-,uv=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=I([]),this.parties=I(new Map),this.outbox=I([]),this.typists=I(new Map),this.answers=I(new Map),this.originals=I(new Map),this.read=I(0),this.files=e.token?new cv(this.session,lv(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
+,fv=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=F([]),this.parties=F(new Map),this.outbox=F([]),this.typists=F(new Map),this.answers=F(new Map),this.originals=F(new Map),this.read=F(0),this.files=e.token?new uv(this.session,dv(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
 }
 receive(e){return e.typing?(this.setTyping(e.typing),!0):lc(this.thread,e)}
 send(e,t={}){return this.thread.post({op:`send`,text:e,...t})}
@@ -1435,11 +1439,11 @@ publish(){un(()=>{this.parties.value=this.partyMap,this.typists.value=this.typin
 })
 }
 }
-,dv=9e5
-;function fv(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
+,pv=9e5
+;function mv(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
 ;if(t===`cc`&&`cc`in e)return{...e,cc:es(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
 ;return r}return e.type===`joined`?{...e,party:{...e.party,nick:es(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
-var pv=class extends uv{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=I({})
+var hv=class extends fv{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=F({})
 }
 receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?_c.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
 showRedaction(e){let t={...e,type:`message_redacted`,seq:0,at:``,audience:`staff`}
@@ -1452,61 +1456,61 @@ dispose(){for(let e
  of this.originalTimers.values())clearTimeout(e);
 super.dispose()
 }
-redact(e){e.field!==`cc`&&super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?fv(t,e):t);
+redact(e){e.field!==`cc`&&super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?mv(t,e):t);
 for(let t
  of e.field===`nick`?this.eventList:[])t.type===`joined`&&this.addParty(t.party),t.type===`notice`&&this.applyNotice(t);
 this.hideOriginal(e.of)
 }
 showOriginal(e){let{seq:t,until:n}=e
-,r=Math.min(Date.parse(n)-Date.now(),dv)
+,r=Math.min(Date.parse(n)-Date.now(),pv)
 ;r>0&&(clearTimeout(this.originalTimers.get(t)),this.originals.value=new Map(this.originals.value).set(t,e),this.originalTimers.set(t,setTimeout(()=>this.hideOriginal(t),r)))
 }
 hideOriginal(e){let t=new Map(this.originals.value)
 ;t.delete(e)&&(this.originals.value=t)
 }
 }
-,mv=`erased`
-,hv=6e4
-,gv=5e3
-,_v=/\.session\.([^.]+)\.(?:draft|out)\./
-,ey=[K,new W(`sessionStorage`,K.prefix)]
-,ty=new Set
-,ny=0
-;function ry(e){return ty.add(e),()=>void ty.delete(e)}
-function iy(e){let t=t=>t.includes(`.session.${e}.`)
+,gv=`erased`
+,_v=6e4
+,ey=5e3
+,ty=/\.session\.([^.]+)\.(?:draft|out)\./
+,ny=[K,new W(`sessionStorage`,K.prefix)]
+,ry=new Set
+,iy=0
+;function ay(e){return ry.add(e),()=>void ry.delete(e)}
+function oy(e){let t=t=>t.includes(`.session.${e}.`)
 ;for(let t
- of ty)t(e);
+ of ry)t(e);
 il(t);
 for(let e
- of ey)for(let n
+ of ny)for(let n
  of e.keys(``).filter(t))e.remove(n)
 }
-function ay(e){iy(e),K.set(mv,e),K.remove(mv)
+function sy(e){oy(e),K.set(gv,e),K.remove(gv)
 }
-globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+mv&&t&&iy(JSON.parse(t))
+globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+gv&&t&&oy(JSON.parse(t))
 });
-var oy=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
-,sy=e=>e instanceof U&&e.code===`session_erased`
-;async function cy(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>sy(t)&&ay(e))
+var cy=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
+,ly=e=>e instanceof U&&e.code===`session_erased`
+;async function uy(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>ly(t)&&sy(e))
 }
-function ly(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
-,t=ey.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
-;return new Set(t.flatMap(e=>_v.exec(e)?.[1]??[]))}
-async function uy(){ny=Date.now();
+function dy(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
+,t=ny.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
+;return new Set(t.flatMap(e=>ty.exec(e)?.[1]??[]))}
+async function fy(){iy=Date.now();
 for(let e
- of ly())q.peek()&&await cy(e)
+ of dy())q.peek()&&await uy(e)
 }
-globalThis.addEventListener?.(`focus`,()=>Date.now()-ny>=hv&&uy());
-var dy={before:18e5,retry:6e4}
-,fy=1e3
-,py=2**31-1
-,my=class{constructor(e,t){this.state=I(`connecting`),this.models=I(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
+globalThis.addEventListener?.(`focus`,()=>Date.now()-iy>=_v&&fy());
+var py={before:18e5,retry:6e4}
+,my=1e3
+,hy=2**31-1
+,gy=class{constructor(e,t){this.state=F(`connecting`),this.models=F(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
 }
 createSocket(){return new tc({network:gc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=Y.done,q.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
  of this.models.value.values())e.thread.disconnected();
 this.state.value=`reconnecting`
-},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:fy})}
-start(){this.socket.start(),this.scheduleRenewal(),uy()
+},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:my})}
+start(){this.socket.start(),this.scheduleRenewal(),fy()
 }
 stop(){clearTimeout(this.renewTimer),this.socket.stop();
 for(let e
@@ -1518,7 +1522,7 @@ send(e){return this.socket.send(e)}
 probe(){this.socket.probe()
 }
 open(e,{serverStarts:t,serverResumes:n,...r}={}){let i=this.models.value.get(e)
-;if(i)return i;let a=new pv({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
+;if(i)return i;let a=new hv({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
 ;return this.models.value=new Map(this.models.value).set(e,a),n&&this.resumedByServer.add(e),this.unopened.delete(e)&&!t&&!n&&this.socket.send({op:`unwatch`,session:e}),(t||n?this.socket.open:this.socket.send({op:`watch`,session:e,from:a.thread.resume()}))&&a.thread.connected(),a}
 adopt(e){this.resumedByServer.delete(e)
 }
@@ -1540,7 +1544,7 @@ this.options.onConnect?.()
 receive(e){e.token&&q.value?.agent===this.who.agent&&(pu({...q.value,...e.token}),this.scheduleRenewal());
 let t=e.session??e.ack?.session??e.refused?.session
 ,n=t?this.models.value.get(t):void 0
-;if(t&&e.refused?.code===`session_erased`)ay(t);
+;if(t&&e.refused?.code===`session_erased`)sy(t);
 else if(n?.receive(e))return;t&&e.event&&this.unopened.add(t),this.options.onFrame(e)
 }
 async isStillSignedIn(e){if(this.state.value=`reconnecting`,e%3!=0)return!0;try{await J(`GET /v1/agents/me`,{})
@@ -1550,18 +1554,18 @@ end(e){Y.pending?Y.pending.then(()=>this.state.peek()!==`ended`&&this.end(e)):Y.
 scheduleRenewal(){clearTimeout(this.renewTimer);
 let e=Date.parse(q.value?.expires_at??``)
 ;if(Number.isNaN(e))return;let t=e-Date.now()
-,n=Math.min(py,Math.max(0,t-Math.min(dy.before,t/2)))
+,n=Math.min(hy,Math.max(0,t-Math.min(py.before,t/2)))
 ;this.renewTimer=setTimeout(()=>void this.renew(),n)
 }
 async renew(){let{value:e}=q
 ;if(e){try{let t=await J(`POST /v1/agents/me/token`,{body:{}})
 ;q.peek()===e&&pu({...e,...t})
-}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(dy.retry)
+}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(py.retry)
 }this.scheduleRenewal()
 }}
 }
-,hy=8
-;function gy(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
+,_y=8
+;function e2(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
 ,a=dt(null)
 ,o=dt(null)
 ,s=dt(!1)
@@ -1572,142 +1576,140 @@ let{offsetWidth:s,offsetHeight:c}=o.current
 ,l=getComputedStyle(o.current).direction===`rtl`?e.right-s:e.left
 ,u=e.top-r-c
 ,d=e.bottom+r
-,f=n===`below`?d+c<=innerHeight-hy:u<=hy
-;t.left=`${Math.max(hy,Math.min(l,innerWidth-s-hy))}px`,t.top=`${f?d:Math.max(hy,u)}px`
+,f=n===`below`?d+c<=innerHeight-_y:u<=_y
+;t.left=`${Math.max(_y,Math.min(l,innerWidth-s-_y))}px`,t.top=`${f?d:Math.max(_y,u)}px`
 }
 ;return ut(()=>{(t||s.current)&&o.current?.togglePopover(t),s.current=t,t&&c()
 }),{anchor:a,box:o,place:c}}
-function _y({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
+function t2({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
 ,d=ht()
 ,f=i??`menu-${d}`
-,p=gy()
+,p=e2()
 ;return Z(S,{children:[Z(`span`,{ref:p.anchor,class:`opener`,children:Z($,{small:!0,bare:!!n,popovertarget:f,...n?{}:{iconLabel:e},title:e,class:a,children:[Z(t,{...n?{}:{size:`small`}}),n&&Z(`span`,{class:`word`,children:s??e})]})}),Z(`div`,{ref:p.box,id:f,popover:`auto`,role:`group`,"aria-label":e,class:`menu`,onBeforeToggle:({newState:e})=>u.value=e===`open`,onToggle:e=>{let t=e.currentTarget
-;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),e2(t))
+;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),n2(t))
 },onClick:e=>{!r&&e.target.closest(`button`)&&e.currentTarget.hidePopover()
 },onKeyDown:e=>{if(r||![`ArrowDown`,`ArrowUp`].includes(e.key))return;let t=[...e.currentTarget.querySelectorAll(`button`)]
 ;t[(t.indexOf(document.activeElement)+(e.key===`ArrowDown`?1:-1)+t.length)%t.length]?.focus(),e.preventDefault()
 },children:(!o||u.value)&&l})]})}
-function e2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
+function n2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
 }
-var t2=e=>{let t=document.getElementById(e)
-;t?.togglePopover()&&e2(t)
+var r2=e=>{let t=document.getElementById(e)
+;t?.togglePopover()&&n2(t)
 }
-,n2=e=>e&&e!==`Customer`?e:``
-,r2=(e,t)=>n2(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
-,i2=`system.deferred`
-,a2=[`closed`,`unstaffed`,`full`,`slow`]
-,o2=e=>a2.find(t=>t===e[i2])
-,s2=e=>o2(e)!==void 0
-;function c2(e){let t=o2(e)
+,i2=e=>e&&e!==`Customer`?e:``
+,a2=(e,t)=>i2(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
+,o2=`system.deferred`
+,s2=[`closed`,`unstaffed`,`full`,`slow`]
+,c2=e=>s2.find(t=>t===e[o2])
+,l2=e=>c2(e)!==void 0
+;function u2(e){let t=c2(e)
 ;return t?V(`deferred.${t}`):null}
-var l2={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
-,u2=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>l2[e]??e).trim()
-,d2=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
-,f2=({key:e})=>d2.has(e)
-,p2=e=>e.key===`Enter`&&!e.isComposing
-;function m2(e){let t=R(0)
+var d2={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
+,f2=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>d2[e]??e).trim()
+,p2=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
+,m2=({key:e})=>p2.has(e)
+,h2=e=>e.key===`Enter`&&!e.isComposing
+;function g2(e){let t=R(0)
 ,n=R(0)
-,{id:r,count:i,at:a=t,picks:o=p2,onPick:s,onDismiss:c,followsPointer:l}=e
+,{id:r,count:i,at:a=t,picks:o=h2,onPick:s,onDismiss:c,followsPointer:l}=e
 ,u=e=>Math.max(0,Math.min(e,i-1))
 ,d=e=>`${r}-${e}`
 ,f=u(a.value)
 ;return M(()=>void document.getElementById(d(f))?.scrollIntoView({block:`nearest`}),[f,n.value]),{active:f,activeId:i>0?d(f):void 0,moveTo(e){a.value=e,n.value+=1
 },onKey(e){let t=u(a.peek())
-,n=d2.get(e.key)
+,n=p2.get(e.key)
 ;if(n)a.value=(t+n+i)%Math.max(1,i);
 else if(o(e))s(t,e);
 else if(e.key===`Escape`&&c)c();
 else return!1;return e.preventDefault(),!0},option:e=>({id:d(e),role:`option`,tabIndex:-1,"aria-selected":e===f,onPointerMove:l?()=>a.value=e:void 0,onPointerDown:e=>e.preventDefault(),onClick:()=>{a.value=e,s(e)
 }})}}
-var h2=50
-;function g2(e,t){let n=u2(t).split(/\s+/)
-,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=u2(`${e} ${t} ${r}`)
+var _2=50
+;function e4(e,t){let n=f2(t).split(/\s+/)
+,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=f2(`${e} ${t} ${r}`)
 ;return n.every(e=>i.includes(e))})
 ,[i=``]=n
-,a=u2(t)
-,o=({label:e})=>u2(e)===a?0:1
-,s=({label:e})=>+!u2(e).startsWith(i)
+,a=f2(t)
+,o=({label:e})=>f2(e)===a?0:1
+,s=({label:e})=>+!f2(e).startsWith(i)
 ;return r.sort((e,t)=>o(e)-o(t)||(e.group===t.group?s(e)-s(t):0))}
-var _2=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>u2(e)===u2(t)))
-;function e4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ht()
+var t4=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>f2(e)===f2(t)))
+;function n4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ht()
 ,u=R(!1)
-,{anchor:d,box:f}=gy({isOpen:u.value,hasAnchorWidth:!0})
+,{anchor:d,box:f}=e2({isOpen:u.value,hasAnchorWidth:!0})
 ,p=R(!1)
-,m=!p.value&&_2(n,r)!==void 0
-,h=g2(n,m?``:r)
-,g=h.slice(0,h2)
+,m=!p.value&&t4(n,r)!==void 0
+,h=e4(n,m?``:r)
+,g=h.slice(0,_2)
 ,_=e=>{let t=d.current?.value??r
-;return t===r?g[e]:g2(n,t)[0]}
+;return t===r?g[e]:e4(n,t)[0]}
 ,v=e=>{e&&i(e.label),e&&s?.(e),p.value=!1,u.value=!1
 }
 ;ut(()=>{d.current&&d.current.value!==r&&(d.current.value=r)
 },[r]);
-let y=m2({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
+let y=g2({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
 ,b=e=>{u.value=e&&n.length>0,y.moveTo(Math.max(0,m?g.findIndex(({label:e})=>e===r):0))
 }
 ;return Z(`div`,{class:`labelled choose`,children:[Z(`label`,{class:`label`,for:l,children:t}),Z(`input`,{ref:d,id:l,name:e,class:`field`,role:`combobox`,autocomplete:`off`,dir:`auto`,placeholder:a,"aria-expanded":u.value,"aria-controls":`${l}-list`,"aria-autocomplete":`list`,"aria-activedescendant":u.value?y.activeId:void 0,"aria-invalid":o?!0:void 0,"aria-describedby":o?`${l}-trouble`:void 0,onInput:({currentTarget:e})=>{p.value=!0,i(e.value),b(!0),y.moveTo(0)
 },onClick:()=>{p.value=!1,b(!0)
-},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!f2(e))||(f2(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
-}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>h2)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
-function t4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
+},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!m2(e))||(m2(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
+}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>_2)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
+function r4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
 ;return Object.fromEntries(e)}
-var n4=I(t4())
-;addEventListener(`popstate`,()=>n4.value=t4());
-function r4(e,{step:t=!1}={}){let n=Object.entries({...n4.peek(),...e}).filter(([,e])=>e!==``)
+var i4=F(r4())
+;addEventListener(`popstate`,()=>i4.value=r4());
+function a4(e,{step:t=!1}={}){let n=Object.entries({...i4.peek(),...e}).filter(([,e])=>e!==``)
 ,r=new URLSearchParams(n).toString()
 ,i=`${location.pathname}${r&&`?${r}`}`
-;t?history.pushState(null,``,i):history.replaceState(null,``,i),n4.value=Object.fromEntries(n)
+;t?history.pushState(null,``,i):history.replaceState(null,``,i),i4.value=Object.fromEntries(n)
 }
-function i4(e,t=()=>r4(e,{step:!0})){let n=Object.entries({...n4.value,...e}).filter(([,e])=>e!==``)
+function o4(e,t=()=>a4(e,{step:!0})){let n=Object.entries({...i4.value,...e}).filter(([,e])=>e!==``)
 ;return{href:`?${new URLSearchParams(n)}`,onClick:e=>{e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),t())
 }}}
-var a4=100
-,o4=3e3
-,s4=L(()=>{let e=new Map
+var s4=100
+,c4=3e3
+,l4=I(()=>{let e=new Map
 ;for(let{nick:t}
 of X.value?.agents??[])e.set(t,(e.get(t)??0)+1);
 return e})
-,c4=({agent:e,nick:t})=>(s4.value.get(t)??0)>1?`${t} (${e})`:t||e
-;function l4(){let e=new AbortController
+,u4=({agent:e,nick:t})=>(l4.value.get(t)??0)>1?`${t} (${e})`:t||e
+,d4=({away_until:e})=>e&&Date.parse(e)>_c.now()?V(`colleague.away`,{day:so(e)}):``
+;function f4(){let e=new AbortController
 ,t=e=>{e instanceof KeyboardEvent&&(e.key!==`Enter`||e.isComposing)||(e.preventDefault(),e.stopPropagation())
 }
 ;for(let n
  of[`keydown`,`submit`])addEventListener(n,t,{capture:!0,signal:e.signal});
 return()=>e.abort()}
-function u4(e,t=``,n=!1){let r=ft(()=>I(new Map),[ri(()=>X.value?.revision).value,t,n])
+function p4(e,t=``,n=!1){let r=ft(()=>F(new Map),[ri(()=>X.value?.revision).value,t,n])
 ,i=od.value?[...new Set(e(e=>r.value.get(e)===!0))]:[]
 ;M(()=>{if(i.length===0)return;let e=async e=>{if(!n&&typeof r.peek().get(e)==`boolean`)return;let i=await md({q:e,unit:t,availability:n}).catch(()=>null)
 ;r.value=new Map(r.peek()).set(e,i)
 }
-,a=setTimeout(()=>i.map(e),a4)
-,o=setInterval(()=>i.map(e),o4)
+,a=setTimeout(()=>i.map(e),s4)
+,o=setInterval(()=>i.map(e),c4)
 ;return()=>{clearTimeout(a),clearInterval(o)
 }},[JSON.stringify(i),r]);
 let a=i.some(e=>e!==``&&!r.value.has(e))
-;ut(()=>a?l4():void 0,[a]);
+;ut(()=>a?f4():void 0,[a]);
 let o=i.some(e=>r.value.get(e)===null)
 ;return V(a?`choose.searching`:o?`choose.failed`:`choose.none`)}
-function d4(e,t=!0,n=``){return M(()=>{if(!t)return;_d();
-let e=setInterval(()=>od.peek()||_d(),o4)
-;return()=>clearInterval(e)},[t]),u4(()=>t?[e.trim()]:[],n,t)}
-function f4({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
-,o=u4(()=>a.value===null?[]:[a.value.trim()],i)
-;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(e4,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
+function m4(e,t=!0,n=``){return M(()=>{if(!t)return;_d();
+let e=setInterval(()=>od.peek()||_d(),c4)
+;return()=>clearInterval(e)},[t]),p4(()=>t?[e.trim()]:[],n,t)}
+function h4({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
+,o=p4(()=>a.value===null?[]:[a.value.trim()],i)
+;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(n4,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
 },onChoose:({value:e})=>{a.value=null,r(e)
 }})})}
-var p4=[30,60,120,300,600,1800]
-,m4=new W(`localStorage`,`holdfast.watch.`)
-,h4=I(m4.get(`limit`)??120)
-,g4=L(()=>{let e=Number(n4.value.limit)
-;return e>0?e:h4.value})
-;function _4(e){h4.value=e,m4.set(`limit`,e)
+var g4=[30,60,120,300,600,1800]
+,_4=new W(`localStorage`,`holdfast.watch.`)
+,e3=F(_4.get(`limit`)??120)
+,t3=I(()=>{let e=Number(i4.value.limit)
+;return e>0?e:e3.value})
+;function n3(e){e3.value=e,_4.set(`limit`,e)
 }
-function e3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((t1.value-Date.parse(e))/1e3))
-;return{seconds:t,part:Math.min(1,t/g4.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,g4.value)}}
-var t3=()=>!!X.value?.services.some(({inbox:e})=>e)
-;function n3(e){return u_(()=>J(`GET /v1/inbox/counts`,{query:{agents:`none`}}),``,e).data.value?.channels.map(e=>({...e,channel:e.channel??`web`}))}
-var r3=(e,t,n)=>e.reduce((e,r)=>e+(!n||r.channel===n?r[t]:0),0)
-;function i3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
+function r3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((r1.value-Date.parse(e))/1e3))
+;return{seconds:t,part:Math.min(1,t/t3.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,t3.value)}}
+function i3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
 ;return n>100?`hot`:n>0?`warm`:``}
 function a3(e){return new Set(e).size===1?e[0]??null:null}
 var o3=new W(`sessionStorage`,`holdfast.unanswered.`)
@@ -1735,4 +1737,4 @@ var p3=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
 ;return .2126*t+.7152*n+.0722*r}
 var h3=e=>m3(e)>.179?`#000`:`#fff`
 ,g3=`_preview`
-;export{f1 as $,tu as $n,ht as $r,sp as $t,u2 as A,cf as An,to as Ar,ng as At,gv as B,rf as Bn,ri as Br,cm as Bt,r4 as C,mp as Cn,no as Cr,lg as Ct,g2 as D,sd as Dn,ro as Dr,eh as Dt,e4 as E,nf as En,io as Er,rg as Et,n2 as F,of as Fn,B as Fr,am as Ft,oy as G,ff as Gn,L as Gr,_h as Gt,uy as H,tf as Hn,ui as Hr,up as Ht,_y as I,od as In,gi as Ir,lm as It,uv as J,J as Jn,ft as Jr,lh as Jt,ry as K,gf as Kn,ur as Kr,sm as Kt,t2 as L,_d as Ln,hi as Lr,mm as Lt,c2 as M,X as Mn,fa as Mr,oh as Mt,s2 as N,gd as Nn,la as Nr,nh as Nt,_2 as O,pf as On,_a as Or,em as Ot,r2 as P,ep as Pn,ua as Pr,gp as Pt,p1 as Q,nu as Qn,ut as Qr,ph as Qt,gy as R,_f as Rn,z as Rr,um as Rt,u4 as S,dh as Sn,eo as Sr,fg as St,i4 as T,Z as Tn,co as Tr,$ as Tt,ay as U,mf as Un,fn as Ur,ih as Ut,cy as V,af as Vn,R as Vr,ap as Vt,sy as W,df as Wn,un as Wr,hh as Wt,t0 as X,ou as Xn,mt as Xr,rh as Xt,nv as Y,lu as Yn,pt as Yr,op as Yt,e0 as Z,cu as Zn,dt as Zr,tm as Zt,_4 as _,nm as _n,ho as _r,i_ as _t,u3 as a,b as ai,fp as an,mu as ar,i1 as at,c4 as b,sh as bn,uo as br,gg as bt,s3 as c,tg as cn,_c as cr,s1 as ct,i3 as d,gm as dn,W as dr,c_ as dt,ct as ei,hm as en,q as er,u1 as et,t3 as f,pm as fn,U as fr,d_ as ft,g4 as g,mh as gn,H as gr,a_ as gt,p4 as h,uh as hn,mo as hr,r_ as ht,p3 as i,pe as ii,eg as in,ed as ir,n1 as it,i2 as j,uf as jn,ma as jr,ch as jt,m2 as k,sf as kn,so as kr,fh as kt,c3 as l,fm as ln,el as lr,f_ as lt,n3 as m,pp as mn,es as mr,s_ as mt,f3 as n,S as ni,rm as nn,au as nr,r1 as nt,d3 as o,hp as on,fl as or,t1 as ot,r3 as p,lp as pn,ls as pr,u_ as pt,pv as q,hf as qn,I as qr,om as qt,h3 as r,k as ri,dm as rn,su as rr,c1 as rt,l3 as s,th as sn,rl as sr,a1 as st,g3 as t,M as ti,_p as tn,uu as tr,_1 as tt,a3 as u,dp as un,mc as ur,l_ as ut,e3 as v,gh as vn,fo as vr,hg as vt,n4 as w,rp as wn,oo as wr,ig as wt,d4 as x,im as xn,V as xr,pg as xt,f4 as y,_m as yn,po as yr,mg as yt,my as z,ef as zn,ta as zr,ah as zt};
+;export{t0 as $,tu as $n,ht as $r,em as $t,u2 as A,df as An,to as Ar,sh as At,fy as B,rf as Bn,ri as Br,dp as Bt,o4 as C,ip as Cn,no as Cr,$ as Ct,g2 as D,mf as Dn,ro as Dr,ph as Dt,t4 as E,sd as En,io as Er,tm as Et,r2 as F,of as Fn,B as Fr,hm as Ft,hv as G,pf as Gn,I as Gr,sm as Gt,ly as H,tf as Hn,ui as Hr,gh as Ht,e2 as I,od as In,gi as Ir,dm as It,r0 as J,J as Jn,ft as Jr,ih as Jt,fv as K,_f as Kn,L as Kr,uh as Kt,gy as L,_d as Ln,hi as Lr,oh as Lt,a2 as M,gd as Mn,fa as Mr,_p as Mt,i2 as N,cf as Nn,la as Nr,om as Nt,f2 as O,sf as On,_a as Or,ig as Ot,t2 as P,tp as Pn,ua as Pr,um as Pt,f1 as Q,nu as Qn,ut as Qr,gm as Qt,ey as R,ep as Rn,z as Rr,lm as Rt,i4 as S,hp as Sn,eo as Sr,og as St,e4 as T,nf as Tn,co as Tr,th as Tt,cy as U,hf as Un,fn as Ur,eg as Ut,sy as V,af as Vn,R as Vr,ah as Vt,ay as W,ff as Wn,un as Wr,cm as Wt,h1 as X,ou as Xn,mt as Xr,mh as Xt,n0 as Y,lu as Yn,pt as Yr,nm as Yt,m1 as Z,cu as Zn,dt as Zr,cp as Zt,d4 as _,_h as _n,ho as _r,gg as _t,u3 as a,b as ai,gp as an,mu as ar,s1 as at,p4 as b,am as bn,uo as br,mg as bt,s3 as c,pm as cn,_c as cr,d_ as ct,i3 as d,mm as dn,W as dr,f_ as dt,ct as ei,rg as en,q as er,a1 as et,g4 as f,up as fn,U as fr,l_ as ft,h4 as g,rm as gn,H as gr,_g as gt,r3 as h,hh as hn,mo as hr,o_ as ht,p3 as i,pe as ii,pp as in,ed as ir,r1 as it,l2 as j,X as jn,ma as jr,rh as jt,o2 as k,lf as kn,so as kr,lh as kt,c3 as l,fp as ln,el as lr,u_ as lt,n3 as m,dh as mn,es as mr,s_ as mt,f3 as n,S as ni,fm as nn,au as nr,i1 as nt,d3 as o,nh as on,fl as or,l1 as ot,t3 as p,mp as pn,ls as pr,a_ as pt,iv as q,gf as qn,F as qr,sp as qt,h3 as r,k as ri,tg as rn,su as rr,o1 as rt,l3 as s,ng as sn,rl as sr,m_ as st,g3 as t,M as ti,im as tn,uu as tr,u1 as tt,a3 as u,_m as un,mc as ur,p_ as ut,u4 as v,eh as vn,fo as vr,e_ as vt,n4 as w,Z as wn,oo as wr,ag as wt,a4 as x,fh as xn,V as xr,dg as xt,m4 as y,ch as yn,po as yr,hg as yt,uy as z,ef as zn,ta as zr,op as zt};
