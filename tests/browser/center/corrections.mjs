@@ -17,7 +17,12 @@ async = true
 inbox = true
 `;
 
-const email = (name, headers, text, dmarc = "pass") => `Authentication-Results: mx.shop.test; dmarc=${dmarc} header.from=customer.test
+const email = (
+  name,
+  headers,
+  text,
+  dmarc = "pass",
+) => `Authentication-Results: mx.shop.test; dmarc=${dmarc} header.from=customer.test
 From: ${name} <${name.toLowerCase()}@customer.test>
 To: help@shop.test
 ${headers}

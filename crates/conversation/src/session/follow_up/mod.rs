@@ -92,7 +92,7 @@ pub(crate) struct FollowUpState {
     automatic: VecDeque<Seq>,
     /// The replies that the channel did not deliver.
     #[store(6)]
-    failed: VecDeque<Seq>,
+    pub(super) failed: VecDeque<Seq>,
     /// Whether the latest email failed, and the customer has not returned since.
     #[store(7)]
     has_email_failed: bool,

@@ -43,6 +43,10 @@ impl<T: Copy> WaitHistory<T> {
                 self.answers.insert(turn.seq, PersonsAnswer { at: turn.at, author, stands });
             }
         }
+        // An answer that a dismissal has removed from the fold can still fail.
+        for seq in &session.follow_up.failed {
+            self.answers.entry(*seq).and_modify(|answer| answer.stands = false);
+        }
         self.are_requests_final |= !self.answers.is_empty() || waits.turns.len() >= TURNS_MAX;
         // A dismissal empties the fold, but answers nothing.
         if is_open || !waits.turns.is_empty() {
