@@ -335,15 +335,11 @@ impl Waits {
         for (position, _) in open {
             self.turns.remove(position);
         }
-        // The resolution forgets the failures, so a later receipt would restore these.
-        self.turns.retain(|turn| turn.loss.is_none());
     }
 
     /// Staff have dismissed the wait, or answered in another thread.
     pub(super) fn dismiss(&mut self) {
-        // Reports must still learn if one of these answers is lost.
-        self.turns.retain(|turn| turn.kind == TurnKind::Answer && turn.loss.is_none());
-        self.forgotten = Seq(0);
+        (self.turns, self.forgotten) = (VecDeque::new(), Seq(0));
     }
 }
 

@@ -48,8 +48,8 @@ impl<T: Copy> WaitHistory<T> {
             self.answers.entry(*seq).and_modify(|answer| answer.stands = false);
         }
         self.are_requests_final |= !self.answers.is_empty() || waits.turns.len() >= TURNS_MAX;
-        // A dismissal leaves only people's answers in the fold, but answers nothing.
-        if is_open || waits.turns.iter().any(|turn| turn.kind != TurnKind::Answer) {
+        // A dismissal empties the fold, but answers nothing.
+        if is_open || !waits.turns.is_empty() {
             let trust = session.trust(false);
             // The target of a merge is resolved in place of its source.
             self.is_answered =
