@@ -63,6 +63,10 @@ impl Session {
         }
     }
 
+    pub(crate) const fn is_customer_removed(&self) -> bool {
+        self.follow_up.exchange.is_removed
+    }
+
     fn restore_answers(&mut self) {
         self.waits.restore(|seq| self.follow_up.failed.contains(&seq));
     }

@@ -75,6 +75,10 @@ impl DecisionBuilder<'_> {
         if link.kind == LinkKind::MergedFrom {
             self.assignment_for(caller)?;
             self.state.check_mergeable(link.session)?;
+            // A removed customer never waits, so the source's wait would be lost here.
+            if self.state.is_customer_removed() {
+                return Err(Refusal::NotAllowed);
+            }
             let sources = self.state.merged_from();
             if sources.len() >= MERGED_MAX && !sources.contains(&link.session.to_string()) {
                 return Err(Refusal::TooLarge { field: "merges", limit: MERGED_MAX as u64 });
