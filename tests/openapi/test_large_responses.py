@@ -163,6 +163,7 @@ class LargeResponses(unittest.TestCase):
         ):
             yield (f"staff GET /v1/{path}&{period(DAYS)}",)
         yield ("staff GET /v1/statistics/metrics",)
+        yield ("staff GET /v1/statistics/backlog",)
 
     def import_requests(self):
         for word in ("parcel", "refund"):
