@@ -23,6 +23,8 @@ fn assert_bounded<T: Message>(bytes: &[u8]) {
 /// `FULL_SWEEPS` is set, and otherwise every fifth.
 #[track_caller]
 fn survives<T: Message>(samples: Vec<(String, T)>) {
+    // Damaged texts fill the process's bounded interner, so add the texts that other tests expect first.
+    unknown_fields_and_bodies_are_ignored();
     let step = if std::env::var_os("FULL_SWEEPS").is_some() { 1 } else { 5 };
     // The test time grows with the square of a sample's length, so only one of the channel events is tried.
     let is_tried = |name: &str| !name.contains("-channel") || name.ends_with("channel-receipt");
