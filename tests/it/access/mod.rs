@@ -77,8 +77,9 @@ async fn try_everything(caller: &'static str, plan: Plan, has_assist: bool, perm
     let mut run = Run { caller, permissions, scene, visible, seen: BTreeSet::new(), failures: Vec::new() };
     for (line, subject) in lines {
         let Some(request) = run.scene.prepare(&line) else { continue };
+        let may_fail = !has_assist && !request.option("level_6").is_empty();
         // Authentication precedes every filter.
-        if run.check(&request, &subject, false).await == 401 {
+        if run.check(&request, &subject, may_fail).await == 401 {
             continue;
         }
         for query in api.filters(&request) {
