@@ -76,7 +76,7 @@ pub const TOPIC: &str = "email.topic";
 /// The fact of an email that may answer one in another person's thread: the conversation that a reply token
 /// names, or empty. It is not stored.
 pub const PARENT: &str = "email.parent";
-/// The fact with the conversation of an email's reply token, whoever sent it. It is not stored.
+/// The fact with the conversation of an email's reply token, for any sender. It is not stored.
 pub const CITES: &str = "email.cites";
 /// The fact of a note with the conversation that its email was meant for. Such a note needs an answer.
 pub const MEANT_FOR: &str = "email.meant_for";

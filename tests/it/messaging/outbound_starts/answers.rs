@@ -1,4 +1,4 @@
-//! The answers to a forward: they wake its source, and are erased with it whoever sent them.
+//! The answers to a forward: they wake its source, and are erased with it, for any sender.
 
 use serde_json::{Value, json};
 
