@@ -5,8 +5,8 @@ use std::sync::Arc;
 use holdfast_store::store::rows::Rows;
 use holdfast_store::store::rows::embedded::{Options, open};
 
-/// A store in a temporary directory. The store's fatal error handler owns the directory, so it is deleted
-/// when the store is dropped.
+/// Opens an empty store in a temporary directory. The store's fatal error handler owns the directory, so the
+/// directory is deleted when the store is dropped.
 pub fn store() -> Arc<dyn Rows> {
     let directory = tempfile::tempdir().expect("a directory");
     let options = Options { reserve_bytes: 0, cache_bytes: 1 << 20, ..Options::new(directory.path()) };

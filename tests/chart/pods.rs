@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::support::{each, for_each_shape, list, tools};
 
-/// Calls `check` for every pod of every shape.
+/// Calls `check` for every pod that the chart renders, with each example values file.
 fn for_each_pod(mut check: impl FnMut(&super::support::Pod<'_>)) {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| tools.render(shape).pods().iter().for_each(&mut check));
@@ -24,7 +24,7 @@ fn every_pod_meets_the_restricted_security_standard() {
     });
 }
 
-/// The names of Kubernetes' service variables can have the same prefix as Holdfast's settings.
+/// Service links inject environment variables whose names can have the same prefix as Holdfast's settings.
 #[test]
 fn service_links_are_disabled_in_every_pod() {
     for_each_pod(|pod| assert_eq!(pod.spec["enableServiceLinks"], false, "{}", pod.of));

@@ -26,8 +26,8 @@ fn image_environment() -> BTreeMap<String, String> {
     pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
-/// A container's environment as the kubelet would set it for pod 0. Creates the files of its Secrets under
-/// `root`.
+/// Returns a container's environment as the kubelet would set it for pod 0. Also creates the files of the
+/// pod's Secrets under `root`.
 fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
     let mut variables = image_environment();
     for set in list(&pod.container()["env"]) {
@@ -36,7 +36,7 @@ fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
             Some(value) => value.replace("$(HOLDFAST_NODE__NAME)", "chat-holdfast-0"),
             None if from["fieldRef"]["fieldPath"] == "metadata.name" => "chat-holdfast-0".to_owned(),
             None if from["fieldRef"]["fieldPath"] == "status.podIP" => "10.244.1.7".to_owned(),
-            // A zone label, which this Kubernetes node does not have.
+            // The remaining field reference is the zone label. Simulate a Kubernetes node that has none.
             None if !from["fieldRef"].is_null() => String::new(),
             None => "somebody".to_owned(),
         };
@@ -148,7 +148,7 @@ fn every_setting_can_be_set_in_exactly_one_way() {
         let count = ways.iter().filter(|way| **way).count();
         assert_eq!(
             count, 1,
-            "{}: let the chart set it, or `settings`, or leave it out with a reason",
+            "{}: must be either set by the chart, exposed under `settings`, or listed in NOT_EXPOSED",
             key.path
         );
     }

@@ -4,7 +4,7 @@
 use super::support::{Objects, Tools, chart, for_each_shape, tools};
 
 const HELMS: [&str; 2] = ["helm3", "helm4"];
-/// The oldest version is the minimum in `Chart.yaml`.
+/// The oldest and the newest supported Kubernetes version. The oldest is the minimum in `Chart.yaml`.
 const KUBERNETES: [&str; 2] = ["1.30.0", "1.37.0"];
 
 #[test]

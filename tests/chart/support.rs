@@ -13,7 +13,7 @@ pub fn chart() -> PathBuf {
 /// The folder with `helm3`, `helm4`, `kubeconform` and `schemas`.
 pub struct Tools(PathBuf);
 
-/// The tools, or `None` after printing that the test is skipped.
+/// Returns the tools. If they are not configured, prints that the test is skipped and returns `None`.
 pub fn tools() -> Option<Tools> {
     let folder = std::env::var_os("HOLDFAST_CHART_TOOLS").map(PathBuf::from);
     if folder.is_none() {
@@ -48,7 +48,7 @@ impl Tools {
         self.run(helm, &[&["template", "chat", chart, "--namespace", "talk"], more].concat())
     }
 
-    /// The objects of a release; `more` are arguments of `helm template`.
+    /// Renders the chart, and returns its objects. `more` holds extra arguments for `helm template`.
     #[track_caller]
     pub fn render(&self, more: &[&str]) -> Objects {
         self.render_chart(&chart(), more)
@@ -64,7 +64,8 @@ impl Tools {
     }
 }
 
-/// The Helm arguments for each tested values file, and an empty list for the defaults.
+/// Returns the Helm arguments of every shape. A shape is one example values file, or the default values,
+/// which need no arguments.
 pub fn shapes() -> Vec<Vec<String>> {
     let mut files: Vec<PathBuf> = std::fs::read_dir(chart().join("ci"))
         .expect("the folder ci")
@@ -76,7 +77,7 @@ pub fn shapes() -> Vec<Vec<String>> {
     arguments.chain([Vec::new()]).collect()
 }
 
-/// Calls `check` for each shape.
+/// Calls `check` with the Helm arguments of each shape (see [`shapes`]).
 pub fn for_each_shape(mut check: impl FnMut(&[&str])) {
     for shape in shapes() {
         check(&shape.iter().map(String::as_str).collect::<Vec<_>>());

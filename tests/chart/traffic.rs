@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::support::{Objects, Pod, each, for_each_shape, list, tools};
 
-/// Calls `check` for the objects of every shape.
+/// Renders the chart with each example values file, and calls `check` with the objects.
 fn for_each_release(mut check: impl FnMut(&Objects, &str)) {
     let Some(tools) = tools() else { return };
     for_each_shape(|shape| check(&tools.render(shape), &format!("{shape:?}")));

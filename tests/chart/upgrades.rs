@@ -1,4 +1,4 @@
-//! Which upgrades of a release restart pods, and what an upgrade must not change.
+//! Tests which Helm upgrades restart pods, and that an upgrade changes no immutable field.
 
 use serde_json::Value;
 
@@ -85,7 +85,7 @@ fn immutable_fields_do_not_depend_on_the_values() {
             .map(|field| spec[field].clone())
     };
     let one = fixed(&tools.render(&[]));
-    assert_eq!(one, fixed(&tools.render(&CLUSTER)), "embedded or on Cassandra");
+    assert_eq!(one, fixed(&tools.render(&CLUSTER)), "the fields must not depend on the store");
     assert_eq!(
         one,
         fixed(&tools.render(

@@ -1,6 +1,6 @@
-//! Tests every parser of untrusted bytes (`readers`): it must not panic, and what it decodes must survive a
-//! round trip. These tests replay saved fuzzer inputs, and corrupt the golden rows of every release. `cargo
-//! xtask fuzz` searches for new inputs (`engine`).
+//! Tests every parser of untrusted bytes (`readers`). A parser must not panic, and any value that it decodes
+//! must survive a round trip. These tests feed the parsers saved fuzzer inputs, and corrupted copies of the
+//! golden rows of every release. `cargo xtask fuzz` searches for new inputs (`engine`).
 
 mod mutations;
 mod readers;

@@ -96,7 +96,8 @@ async fn the_service_level_uses_the_waits_and_target_of_each_queue() {
     assert!(value(&text, "holdfast_search_free_bytes") > 0.0, "{text}");
 }
 
-/// Waits until one scrape has all these values for the queue `support`. `Q` stands for that label.
+/// Waits until a single scrape contains all of `lines`. In each line, `Q` stands for the label
+/// `queue="support"`.
 async fn expect_support(node: &Node, lines: &[&str]) {
     let expand = |line: &str| format!("holdfast_{}\n", line.replace('Q', "queue=\"support\""));
     until(&lines.join(", "), || async {

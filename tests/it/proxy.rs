@@ -1,5 +1,5 @@
-//! Clients work through nginx, configured as in `docs/runbook/proxy.md` and otherwise with its defaults.
-//! Skipped if nginx is not installed.
+//! Tests that clients work through nginx. nginx has the configuration from `docs/runbook/proxy.md`, and its
+//! defaults for everything else. The tests are skipped if nginx is not installed.
 
 use std::process::{Child, Command, Stdio};
 
@@ -34,7 +34,8 @@ fn documented_config() -> String {
     rest.split_once("```").expect("its end").0.to_owned()
 }
 
-/// Starts nginx in front of a node. `None`, after printing that the test is skipped, if it is not installed.
+/// Starts nginx in front of a node. If nginx is not installed, prints that the test is skipped and returns
+/// `None`.
 async fn nginx(node: &Node) -> Option<Nginx> {
     let program = ["/usr/sbin/nginx", "/usr/bin/nginx", "/usr/local/sbin/nginx"];
     let Some(program) = program.into_iter().find(|path| std::path::Path::new(path).exists()) else {

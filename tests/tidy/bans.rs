@@ -33,7 +33,7 @@ const IMPURE: [&str; 13] = [
 
 /// Libraries, and the only paths that may use them.
 const OWNED: [(&str, &[&str]); 7] = [
-    // Use `holdfast_encryption::cipher`.
+    // No server module may use `aead` directly. Use `holdfast_encryption::cipher` instead.
     ("aead::", &[]),
     ("hyper::", &["src/node/listeners/"]),
     ("redb::", &["crates/store/src/store/rows/embedded/"]),

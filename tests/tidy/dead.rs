@@ -1,5 +1,5 @@
-//! Finds dead code that the compiler cannot: Rust files that no `mod` declares, and metrics that nothing
-//! updates.
+//! Finds dead code that the compiler does not detect: Rust files that no `mod` declares, and metrics that
+//! nothing updates.
 
 use super::tree::{Tree, expect_none};
 

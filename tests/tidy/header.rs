@@ -32,7 +32,7 @@ fn undocumented_items(file: &File) -> Vec<String> {
 }
 
 fn check(tree: &Tree) -> Vec<String> {
-    // The public items of xtask and of benchmarks have no outside users.
+    // Skip xtask and the benchmarks, because no outside code uses their public items.
     let is_internal = |file: &File| file.path.starts_with("xtask/") || file.path.contains("benches/");
     let shared = tree.ending(".rs").filter(|file| !file.is_test() && !is_internal(file));
     let items = shared.flat_map(undocumented_items);

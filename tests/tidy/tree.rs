@@ -15,7 +15,7 @@ pub struct File {
 /// Files, in the order of their paths.
 pub struct Tree(pub Vec<File>);
 
-/// The crates of the server. Each imports only those before it.
+/// The crates of the server. Each crate may import only the crates that are listed before it.
 pub const LAYERS: [&str; 10] =
     ["base", "config", "conversation", "routing", "store", "shard-api", "outbound", "api", "shard", "core"];
 
@@ -105,7 +105,7 @@ impl File {
         lines.filter(|(_, line)| !line.trim_start().starts_with("//"))
     }
 
-    /// Whether it is in `src` of a layer or of the root package.
+    /// Whether the file is in the `src` folder of the root package or of a crate in [`LAYERS`].
     pub fn is_server(&self) -> bool {
         let in_crate = self.path.strip_prefix("crates/").and_then(|path| path.split_once("/src/"));
         self.path.starts_with("src/") || in_crate.is_some_and(|(name, _)| LAYERS.contains(&name))

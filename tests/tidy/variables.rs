@@ -1,5 +1,5 @@
-//! Every `HOLDFAST_…` variable in the repository is a setting or is listed in `OTHERS`, because `config
-//! check` warns of any other.
+//! Every `HOLDFAST_…` variable in the repository must be a setting or be listed in `OTHERS`, because
+//! `holdfast config check` warns about any other variable.
 
 use holdfast::node::config::{KEYS, OTHERS};
 

@@ -1,11 +1,17 @@
-/** Serves the files of `pages/` beside `assets/`: /chat is pages/chat.html, and / is pages/desk.html. */
+/**
+ * A Vite plugin that serves the HTML files of `pages/` at top-level paths, next to `assets/`. For example,
+ * /chat is pages/chat.html, and / is pages/desk.html.
+ */
 
 import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";
 
 const read = (name: string): string => readFileSync(new URL(name, import.meta.url), "utf8");
 
-/** Scripts that pages of the first release request. */
+/**
+ * The scripts that each page of the first release requests. They are replaced by a stub that reloads the
+ * page.
+ */
 const OLDER: Record<string, string[]> = {
   chat: ["customer", "poll", "link", "view"],
   desk: ["agent", "conversation", "link", "view"],
@@ -38,7 +44,8 @@ export function pages(names: readonly string[]): Plugin {
           .replaceAll(" crossorigin ", " ")
           .replace('<script type="module"', `<script src="${assets}again.js"></script>\n    <script type="module"`);
       }
-      // The API reference uses the copy that is built with its listener's pages.
+      // The build of the API reference emits no `again.js`. That page loads the copy that is built with the
+      // other pages of its listener.
       if (!names.includes("docs")) {
         this.emitFile({ type: "asset", fileName: "assets/again.js", source: read("./again.js") });
       }

@@ -3,14 +3,14 @@
 import { gzipSync } from "node:zlib";
 import { minifySync, type Plugin, type Rolldown } from "vite";
 
-/** By page: the maximum gzipped bytes of everything that its first view loads. */
+/** Maps each page to the maximum gzipped size, in bytes, of everything that its first view loads. */
 export type Budgets = Record<string, number>;
 /** The budget of each chunk that loads on demand, such as a language or a dialog. */
 const LATER = 60_000;
 
 const packed = (source: string | Uint8Array): number => gzipSync(source, { level: 9 }).length;
 
-/** Where the statements and methods of a syntax tree end. */
+/** Returns the offsets at which the statements and methods of a syntax tree end. */
 function statementEnds(node: unknown): number[] {
   if (!node || typeof node !== "object") return [];
   const { type = "", end = 0 } = node as { type?: string; end?: number };
@@ -18,7 +18,9 @@ function statementEnds(node: unknown): number[] {
   return [...Object.values(node).flatMap(statementEnds), ...(isStatement ? [end] : [])];
 }
 
-/** Removes a bundle's whitespace, except a line break after each statement, for git. */
+/**
+ * Removes a bundle's whitespace, but keeps a line break after each statement so that git diffs stay small.
+ */
 export const compact: Plugin = {
   name: "holdfast-compact",
   enforce: "post",

@@ -1,5 +1,6 @@
-//! `holdfast apply`, `diff` and `export`, for the contact center configuration of a running node. `apply`
-//! sends the version that its change is based on, so it fails instead of overwriting a concurrent change.
+//! The commands `holdfast apply`, `diff` and `export`, which work on the contact center configuration of a
+//! running node. `apply` sends the version that its change is based on, so it fails instead of overwriting a
+//! concurrent change.
 
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
@@ -20,7 +21,8 @@ pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     read_for_store(files, || false)
 }
 
-/// Reads files as one configuration, for a store that may be encrypted.
+/// Like [`read`], but omits the warnings about plain-text secrets if `is_encrypted` reports that the store is
+/// encrypted.
 pub fn read_for_store(
     files: &[PathBuf],
     is_encrypted: impl FnOnce() -> bool,
@@ -37,12 +39,12 @@ pub fn read_for_store(
     Ok((center, text))
 }
 
-/// Reads files as one configuration, without printing warnings. A node uses this, because it logs the
-/// warnings when it activates the version.
+/// Like [`read`], but prints no warnings. A starting node uses this function, because the node logs the
+/// warnings itself when it activates the configuration.
 pub fn read_quietly(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
-    // A file that an earlier release accepted must not keep an upgraded node from starting. The file is used
-    // only if the store is empty, and in that case it is checked against the current rules when it is
-    // applied.
+    // Use the lenient rules, so that a file that an earlier release accepted does not keep an upgraded node
+    // from starting. The node uses the file only if the store is empty. In that case, applying the file
+    // checks it against the current rules.
     read_files(files, Origin::Stored).map(|(center, text, _)| (center, text))
 }
 
@@ -99,7 +101,8 @@ fn parse(texts: &[(String, String)], origin: Origin) -> Read {
     Ok((center, text, warnings))
 }
 
-/// Checks an earlier version against this release's rules, which may be stricter, before it is applied again.
+/// Checks an earlier version before it is applied again. This release's rules may be stricter than the rules
+/// under which the version was stored.
 fn check_rollback(version: u64, text: String, is_encrypted: bool) -> Result<(Center, String), Wrong> {
     let (center, text, warnings) = parse(&[(format!("version {version}"), text)], Origin::New).map_err(|errors| {
         Wrong(format!(
@@ -112,7 +115,7 @@ fn check_rollback(version: u64, text: String, is_encrypted: bool) -> Result<(Cen
     Ok((center, text))
 }
 
-/// Applies files, or an older version.
+/// Runs `apply`, which activates either the given files or an earlier version.
 pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
     let files = match options.version {
@@ -131,8 +134,9 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
         };
         warn_of_retention(&node, &center, &text).await;
         let is_interactive = std::io::stdin().is_terminal() && std::io::stderr().is_terminal();
-        // Confirm only if the base is the active version. The node rejects any other base, including one that
-        // becomes outdated while the prompt is open.
+        // Ask for confirmation only if the change is based on the active version. The node rejects a change
+        // with any other base. It also rejects the change if another version becomes active while the prompt
+        // is open.
         if is_interactive && !options.yes && base == current {
             confirm_overwrite(&node, current, &text).await?;
         }
@@ -145,7 +149,7 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
     })
 }
 
-/// Shows what applying would change.
+/// Runs `diff`, which prints the changes that `apply` would make.
 pub fn diff(options: &Diff) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
     let (new, new_text) = read_for_node(&options.files, &options.node)?;
@@ -171,7 +175,7 @@ pub fn diff(options: &Diff) -> anyhow::Result<Exit> {
     Ok(Exit::Failed)
 }
 
-/// Prints one version.
+/// Runs `export`, which prints one version of the configuration.
 pub fn export(options: &Export) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
     let (version, text) = block_on(node.fetch(CONFIG, options.version))?;

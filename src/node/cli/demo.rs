@@ -1,5 +1,5 @@
-//! The demo contact center, and the greeting that `serve --demo` prints. Its passwords are public, so it must
-//! not serve real customers.
+//! The demo contact center, and the greeting that `serve --demo` prints. The demo's passwords are public, so
+//! the demo must not serve real customers.
 
 use clap::Args;
 pub use holdfast_sample::DEMO_CENTER as CENTER;
@@ -38,19 +38,19 @@ fn parse_time(text: &str) -> Result<Time, &'static str> {
 /// The initial data that a node writes to a store that has no configuration.
 #[derive(Clone, Debug)]
 pub enum Initial {
-    /// This configuration, if there is one.
+    /// The text of a contact center configuration, or `None` if there is nothing to write.
     Center(Option<String>),
     /// Generated history, and the configuration that fits it.
     Sample(SampleOptions),
 }
 
-/// Added to the greeting if the store may hold sample data.
+/// Returns the line that is added to the greeting if the store may hold sample data.
 #[must_use]
 pub fn sample_greeting(addresses: &Addresses) -> String {
     format!("To see the sample data, sign in as sue at {0}/reports or {0}/history\n", addresses.staff)
 }
 
-/// The demo's URLs and accounts.
+/// Returns the greeting, which lists the demo's URLs and accounts.
 #[must_use]
 pub fn greeting(addresses: &Addresses) -> String {
     format!(

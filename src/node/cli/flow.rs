@@ -83,7 +83,7 @@ pub fn run(command: Flow) -> anyhow::Result<Exit> {
     Ok(if differ == 0 { Exit::Stopped } else { Exit::Failed })
 }
 
-/// The scene files among these paths, with each directory replaced by its `*.scene` files.
+/// Lists the scene files. Each directory in `paths` is replaced with the `*.scene` files that it contains.
 fn scene_files(paths: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for path in paths {

@@ -374,7 +374,8 @@ fn canaries(options: &DrillArgs) -> anyhow::Result<Exit> {
     Ok(Exit::Stopped)
 }
 
-/// Runs the helper that freezes a node. It reports errors to the node on stdout, so nothing is printed here.
+/// Runs the helper process that freezes a node. `hold` already reports its error to the node on stdout, so
+/// this function prints nothing.
 fn freeze(node: i32, for_ms: u64) -> ExitCode {
     let held = hold(node, Duration::from_millis(for_ms));
     held.map_or_else(|_| Exit::Failed.into(), |()| Exit::Stopped.into())
@@ -464,6 +465,6 @@ mod tests {
         let files = vec![root.join("flows.example.toml")];
         let scenes = vec![root.join("scenes")];
         let tried = super::flow::Flow::Test { files, scenes, write: false };
-        assert!(matches!(super::flow::run(tried).expect("they can be played"), Exit::Stopped));
+        assert!(matches!(super::flow::run(tried).expect("the scenes run"), Exit::Stopped));
     }
 }

@@ -23,7 +23,7 @@ pub struct Node {
     key: SecretString,
 }
 
-/// A node has rejected a request, or failed to serve it.
+/// The error for a request that the node rejected or failed to serve.
 #[derive(Debug, thiserror::Error)]
 #[error("{message}")]
 pub struct ErrorResponse {
@@ -55,15 +55,15 @@ struct Acted {
 }
 
 impl Node {
-    /// The node that the options name.
+    /// Creates a client for the node that the command-line options name.
     pub fn of(options: &Remote) -> anyhow::Result<Self> {
         Self::new(&options.ops, options.key_file.as_deref(), |builder| {
             builder.timeout(Duration::from_secs(30))
         })
     }
 
-    /// A client for downloads. Its requests have no overall timeout, and time out only if the response
-    /// stalls.
+    /// Creates a client for downloads. Its requests have no overall timeout, and time out only if the
+    /// response stalls.
     pub fn for_downloads(url: &str, key_file: Option<&Path>) -> anyhow::Result<Self> {
         Self::new(url, key_file, |builder| builder.read_timeout(Duration::from_secs(600)))
     }
@@ -88,7 +88,8 @@ impl Node {
         Ok(Self { client, url, key: SecretString::from(key.trim().to_owned()) })
     }
 
-    /// The number and text of a version; `None` selects the active one.
+    /// Fetches one version of the document at `path`, and returns its version number and text. If `version`
+    /// is `None`, the active version is fetched.
     pub async fn fetch(&self, path: &str, version: Option<u64>) -> anyhow::Result<(u64, String)> {
         let path = version.map_or_else(|| path.to_owned(), |version| format!("{path}/{version}"));
         let response = self.send(self.client.get(format!("{}{path}", self.url))).await?;
@@ -98,12 +99,12 @@ impl Node {
         Ok((number, response.text().await?))
     }
 
-    /// Reads JSON.
+    /// Sends a GET request, and parses the response as JSON.
     pub async fn get<T: DeserializeOwned>(&self, path: &str, query: &[(&str, &str)]) -> anyhow::Result<T> {
         Ok(self.open(path, query).await?.json().await?)
     }
 
-    /// Gets a successful response whose body is not read yet.
+    /// Sends a GET request, and returns the successful response without reading its body.
     pub async fn open(&self, path: &str, query: &[(&str, &str)]) -> anyhow::Result<reqwest::Response> {
         self.send(self.request(reqwest::Method::GET, path, query)).await
     }
@@ -118,18 +119,19 @@ impl Node {
         Ok(self.send(self.client.post(format!("{}{path}", self.url)).body(text)).await?.json().await?)
     }
 
-    /// Applies a text that is based on the version `base`, and returns the new version.
+    /// Replaces the document at `path` with `text`, and returns the new version number. The node rejects the
+    /// change unless `base` is the active version.
     pub async fn apply(&self, path: &str, base: u64, text: String) -> anyhow::Result<u64> {
         let request = self.client.put(format!("{}{path}", self.url)).header("if-match", base).body(text);
         Ok(self.send(request).await?.json::<Applied>().await?.version)
     }
 
-    /// Stores the file of a standard response.
+    /// Uploads an attachment of a standard response.
     pub async fn store_file(&self, bytes: Vec<u8>) -> anyhow::Result<()> {
         self.send(self.client.post(format!("{}/v1/response-files", self.url)).body(bytes)).await.map(drop)
     }
 
-    /// The cluster report as JSON text.
+    /// Fetches the cluster report as JSON text.
     pub async fn cluster(&self) -> anyhow::Result<String> {
         Ok(self.send(self.client.get(format!("{}/cluster.json", self.url))).await?.text().await?)
     }
@@ -142,7 +144,7 @@ impl Node {
         Ok(self.send(request).await?.json::<Acted>().await?.outcome == "done")
     }
 
-    /// A request to a path, for [`Self::send`].
+    /// Builds a request to `path`. Pass the result to [`Self::send`].
     pub fn request(
         &self,
         method: reqwest::Method,
@@ -153,7 +155,7 @@ impl Node {
         self.client.request(method, format!("{}{path}?{query}", self.url))
     }
 
-    /// Sends a request with the key. A response with an error status is an [`ErrorResponse`].
+    /// Sends a request with the API key. Fails with an [`ErrorResponse`] if the response has an error status.
     pub async fn send(&self, request: reqwest::RequestBuilder) -> anyhow::Result<reqwest::Response> {
         let request = request.bearer_auth(self.key.expose_secret());
         let response = request.send().await.with_context(|| format!("no response from {}", self.url))?;

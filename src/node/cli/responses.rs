@@ -102,12 +102,14 @@ fn read_local(file: &Path) -> anyhow::Result<Local> {
     let mut files = BTreeSet::new();
     let find = |path: &str, stored: Option<LibraryId>| {
         let path = PathBuf::from(path.replace('\\', "/"));
-        // Supervisors can edit this text too, so a path must not reach other files on the admin's machine.
+        // Supervisors can edit the responses too, so an attachment's path must not reach arbitrary files on
+        // the admin's machine.
         if !path.components().all(|part| matches!(part, Component::Normal(_) | Component::CurDir)) {
             return Err(format!("must be in the directory of {name} or below it"));
         }
         let path = file.with_file_name(path);
-        // The output of `show` can be applied again without local copies of its attachments.
+        // If there is no local copy, keep the stored attachment. This lets an admin apply the output of
+        // `show` again without downloading the attachments.
         if let Some(stored) = stored.filter(|_| !path.exists()) {
             return Ok(stored);
         }

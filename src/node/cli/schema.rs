@@ -85,7 +85,7 @@ pub struct At {
 }
 
 impl At {
-    /// The flags that were given, by key.
+    /// Returns the options that were given on the command line, keyed by the setting that each one overrides.
     #[must_use]
     pub fn flags(&self) -> Flags {
         let given = [
@@ -127,8 +127,8 @@ pub(super) async fn store(settings: &Settings) -> Result<OpenStore, KeyError> {
     encryption::open(&settings.encryption, store).await
 }
 
-/// Identifies this schema run by host and process. Other runs print this text while they wait for this run's
-/// lease.
+/// Returns the name of this schema run, which consists of the host and the process id. Other runs print the
+/// name while they wait for this run to release its lease.
 pub(super) fn owner(settings: &Settings) -> String {
     let host = std::fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default();
     let host = if host.trim().is_empty() { settings.node.name.as_str() } else { host.trim() };
@@ -173,7 +173,8 @@ async fn status(settings: Settings) -> anyhow::Result<Exit> {
     Ok(Exit::Stopped)
 }
 
-/// One line for each step that this binary or the keyspace knows, and one for the lease.
+/// Formats one line for each schema step that this binary defines or the keyspace has recorded. If a schema
+/// run holds the lease, a last line names that run.
 fn lines(state: &State) -> Vec<String> {
     let known = STEPS.iter().map(|step| (step.number, step.name.to_owned()));
     let mut names: std::collections::BTreeMap<u32, String> = known.collect();

@@ -41,7 +41,7 @@ pub struct Cassandra {
     pub look_pace_ms: u64,
     /// The maximum number of concurrent fence checks.
     pub looks_in_flight: usize,
-    /// The minimum milliseconds after which a slow request is also sent to a second server.
+    /// The minimum time that a request waits before it is also sent to a second server, in milliseconds.
     pub speculative_ms: u64,
     /// The request timeout, in milliseconds.
     pub timeout_ms: u64,
@@ -70,7 +70,8 @@ impl Default for Cassandra {
     }
 }
 
-/// The keyspace's name is inserted into statements unquoted, so it must be a plain identifier.
+/// Whether `name` is a valid keyspace name. The name is inserted into statements unquoted, so it must be a
+/// plain identifier.
 fn is_keyspace(name: &str) -> bool {
     let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '_';
     (1..=48).contains(&name.len())

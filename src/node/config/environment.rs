@@ -9,7 +9,8 @@ use super::finding::{Finding, Origin, may_be_empty};
 use super::keys::{KEYS, Key};
 use super::layers::SECRETS;
 
-/// The variables of commands and tests that are not settings, without the prefix `HOLDFAST_`.
+/// The environment variables that commands and tests read, but that are not settings. The names are listed
+/// without the prefix `HOLDFAST_`.
 pub const OTHERS: [&str; 50] = [
     "ADAPTER_TESTS",
     "ADMIN_KEY",
@@ -70,8 +71,8 @@ const PREFIX: &str = "HOLDFAST_";
 pub struct UnknownVariable {
     /// What to report.
     pub finding: Finding,
-    /// Whether it is almost certainly a misspelled setting. Other names, such as `HOLDFAST_VERSION`, are
-    /// often the operator's own.
+    /// Whether the name is almost certainly a misspelled setting. Other unknown names, such as
+    /// `HOLDFAST_VERSION`, are often variables that the operator defined for another purpose.
     pub is_near_miss: bool,
 }
 
@@ -151,7 +152,8 @@ pub(super) fn coerce(path: &str, text: &str) -> Value {
     }
 }
 
-/// Applies [`coerce`] to every string of a table, recursively, and drops the empty tables of settings.
+/// Applies [`coerce`] to every string of a table, recursively. Also removes each empty table that counts as
+/// absent.
 pub(super) fn coerce_all(path: &str, values: Dict) -> Dict {
     let convert = |(name, value): (String, Value)| {
         let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };

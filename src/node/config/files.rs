@@ -47,8 +47,8 @@ pub enum FilesAt {
 }
 
 impl Settings {
-    /// Where uploaded files are stored. The default is a directory beside the embedded store, or else
-    /// Cassandra, which all nodes of a cluster share.
+    /// Returns where uploaded files are stored. With the embedded store, the default is a directory beside
+    /// the store. With Cassandra, the default is the store itself, because all nodes share it.
     #[must_use]
     pub fn files_at(&self) -> FilesAt {
         match self.files.url.as_deref().map(str::trim) {
@@ -72,13 +72,13 @@ impl Settings {
     }
 }
 
-/// The access key id and the secret key in the content of a key file.
+/// Splits the content of a key file into the access key id and the secret key.
 pub(super) fn split_key(key: &SecretString) -> Option<(String, SecretString)> {
     let mut words = key.expose_secret().split_whitespace();
     Some((words.next()?.to_owned(), SecretString::from(words.next()?.to_owned())))
 }
 
-/// Checks a bucket's endpoint and key, each given with the name of its setting.
+/// Validates a bucket's endpoint and key. Each argument is a pair of the setting's name and its value.
 pub(super) fn check_bucket(
     endpoint: (&'static str, Option<&str>),
     key: (&'static str, Option<&SecretString>),

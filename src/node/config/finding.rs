@@ -84,7 +84,8 @@ impl Lines {
         Err(explain(text, &errors))
     }
 
-    /// The line of a key, or of the nearest table above it.
+    /// Returns the line number of a key. If the text lacks the key, returns the line of the nearest enclosing
+    /// table.
     #[must_use]
     pub fn line(&self, key: &str) -> usize {
         let mut key = key;
@@ -109,8 +110,8 @@ impl Lines {
     }
 }
 
-/// Whether an empty table at `path` counts as absent. For encryption it is an error, because ignoring it
-/// would create an unencrypted store.
+/// Whether an empty table at `path` is treated as if it were absent. An empty encryption table is an error
+/// instead, because ignoring it would create an unencrypted store.
 pub(super) fn may_be_empty(path: &str) -> bool {
     is_table(path) && !path.starts_with("encryption")
 }

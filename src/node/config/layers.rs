@@ -31,7 +31,7 @@ const EDGE_SECRET_VARIABLE: &str = "HOLDFAST_CLUSTER__EDGE_SECRET";
 /// The variable that holds the password for Cassandra.
 const PASSWORD_VARIABLE: &str = "HOLDFAST_STORE__CASSANDRA__PASSWORD";
 
-/// The variable that holds the key of a bucket.
+/// The variable that holds the key of the bucket for uploaded files.
 const KEY_VARIABLE: &str = "HOLDFAST_FILES__KEY";
 
 /// The variable that holds the key of the export's bucket.
@@ -40,7 +40,7 @@ const EXPORT_KEY_VARIABLE: &str = "HOLDFAST_EXPORT__KEY";
 /// The variable that holds the key of the decision log's bucket.
 const DECISION_LOG_KEY_VARIABLE: &str = "HOLDFAST_DECISION_LOG__KEY";
 
-/// Variables that hold secrets, and the keys of the files that may hold them instead.
+/// Each variable that holds a secret, paired with the setting that can name a file with that secret instead.
 pub(super) const SECRETS: [(&str, &str); 6] = [
     (SECRET_VARIABLE, "cluster.secret_file"),
     (EDGE_SECRET_VARIABLE, "cluster.edge_secret_file"),
@@ -70,10 +70,11 @@ pub struct Sources {
 }
 
 impl Sources {
-    /// The sources with this process's environment.
+    /// Creates the sources from a file, the flags and this process's environment.
     #[must_use]
     pub fn of_process(file: Option<PathBuf>, flags: Flags) -> Self {
-        // A variable that is not Unicode is ignored, unless that could turn encryption off.
+        // A variable whose value is not valid Unicode is ignored. Encryption variables are the exception,
+        // because ignoring one could turn encryption off.
         let text = |(name, value): (OsString, OsString)| {
             let name = name.into_string().ok()?;
             let is_kept = value.to_str().is_some() || name.starts_with("HOLDFAST_ENCRYPTION_");
@@ -150,8 +151,8 @@ pub fn load(sources: &Sources) -> Result<Settings, Findings> {
     if reading.findings.is_empty() { Ok(settings) } else { Err(Findings(reading.findings)) }
 }
 
-/// The variables that are settings. Others are ignored, because Kubernetes injects names such as
-/// `HOLDFAST_PORT`.
+/// Collects the environment variables that correspond to settings. All other variables are ignored, because
+/// Kubernetes injects names such as `HOLDFAST_PORT`.
 fn environment(sources: &Sources) -> Dict {
     let set =
         KEYS.iter().filter_map(|key| Some((key.path, sources.environment.get(&key.variable())?.clone())));
@@ -326,7 +327,8 @@ impl Reading {
         None
     }
 
-    /// Extracts all sections before it fails, so that each can report its first error.
+    /// Extracts the settings. Every section is extracted even if an earlier one is invalid, so that each
+    /// section reports its first error.
     fn settings(&mut self) -> Option<Settings> {
         let public = self.section("listen.public");
         let staff = self.section("listen.staff");

@@ -79,13 +79,14 @@ pub struct Settings {
     /// The location of the nightly export.
     #[serde(default)]
     pub export: Export,
-    /// The key of its bucket, from `export.key_file` or `HOLDFAST_EXPORT__KEY`. Never printed.
+    /// The key of the export's bucket, from `export.key_file` or `HOLDFAST_EXPORT__KEY`. Never printed.
     #[serde(skip)]
     pub export_key: Option<SecretString>,
     /// The location of the decision log.
     #[serde(default)]
     pub decision_log: Export,
-    /// The key of its bucket, from `decision_log.key_file` or `HOLDFAST_DECISION_LOG__KEY`. Never printed.
+    /// The key of the decision log's bucket, from `decision_log.key_file` or `HOLDFAST_DECISION_LOG__KEY`.
+    /// Never printed.
     #[serde(skip)]
     pub decision_log_key: Option<SecretString>,
     /// The key of the file bucket, from `files.key_file` or `HOLDFAST_FILES__KEY`. Never printed.
@@ -241,13 +242,13 @@ pub struct PeerTls {
     pub name: Option<String>,
 }
 
-/// `[create]`: the sessions per minute that customers without a verified identity may create. 0 means no
+/// `[create]`: how many sessions customers without a verified identity may create per minute. 0 means no
 /// limit.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Create {
-    /// From one address.
+    /// The limit for each client address.
     pub per_address: u32,
-    /// On this node.
+    /// The limit for this node as a whole.
     pub per_node: u32,
 }
 
@@ -311,7 +312,8 @@ pub struct Cluster {
     pub ip: Option<IpAddr>,
     /// The number of Raft voters, once the cluster has that many nodes.
     pub voters: usize,
-    /// The names of the preferred voters. Other nodes vote only in place of one that is down.
+    /// The names of the preferred voters. Another node becomes a voter only to replace a preferred voter that
+    /// is down.
     #[serde(default, deserialize_with = "addresses::string_list", skip_serializing_if = "Vec::is_empty")]
     pub electorate: Vec<String>,
     /// Whether the nodes are Kubernetes pods. The pod of an evicted node is then marked as not ready.

@@ -1,5 +1,5 @@
-//! A process's role, and the settings that an edge must not have. A node's credentials on an edge are either
-//! a mistake, or would be exposed if the edge were compromised.
+//! A process's role, and the settings that an edge must not have. An edge never needs a node's credentials,
+//! and they would be exposed if the edge were compromised.
 
 use std::net::IpAddr;
 

@@ -27,7 +27,7 @@ fn load_given(given: &Given) -> Result<Settings, Vec<String>> {
 }
 
 fn wrong(text: &'static str) -> Vec<String> {
-    load_given(&Given { text, environment: &[], flags: &[] }).expect_err("it is wrong")
+    load_given(&Given { text, environment: &[], flags: &[] }).expect_err("it is invalid")
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn later_layers_win() {
         ],
         flags: &[("store.directory", "from-flag")],
     })
-    .expect("it is right");
+    .expect("it is valid");
     assert_eq!(settings.node.name, "file");
     assert_eq!(settings.store.directory, std::path::Path::new("from-flag"));
     assert_eq!(settings.listen.public.connections, 7);
@@ -62,9 +62,9 @@ fn frame_ancestors_are_origins() {
 #[test]
 fn proxies_are_addresses_and_networks() {
     let given = |text, environment| load_given(&Given { text, environment, flags: &[] });
-    let written = given("", &[("HOLDFAST_LISTEN__PROXIES", "10.0.0.0/8, 2001:db8::7")]).expect("it is right");
+    let written = given("", &[("HOLDFAST_LISTEN__PROXIES", "10.0.0.0/8, 2001:db8::7")]).expect("it is valid");
     let listed =
-        given("[listen]\nproxies = [\"10.0.0.0/8\", \"2001:db8::7/128\"]\n", &[]).expect("it is right");
+        given("[listen]\nproxies = [\"10.0.0.0/8\", \"2001:db8::7/128\"]\n", &[]).expect("it is valid");
     assert_eq!(written.listen.proxies, listed.listen.proxies);
     let findings = wrong("[listen]\nproxies = \"nginx.local\"\n");
     assert!(
@@ -127,7 +127,7 @@ fn case_quotes_and_whitespace_in_values_are_tolerated() {
         ("HOLDFAST_STORE__DIRECTORY", "'/srv/chat'\n"),
         ("HOLDFAST_CLUSTER__PODS", "False"),
     ];
-    let settings = load_given(&Given { text, environment, flags: &[] }).expect("it is right");
+    let settings = load_given(&Given { text, environment, flags: &[] }).expect("it is valid");
     assert_eq!((settings.log.format, settings.store.kind), (LogFormat::Text, StoreKind::Embedded));
     assert_eq!((settings.node.drills, settings.node.threads), (false, 3));
     assert_eq!(settings.store.directory, std::path::Path::new("/srv/chat"));
@@ -168,7 +168,7 @@ fn secrets_stay_secret() {
         environment: &[("HOLDFAST_CLUSTER__SECRET", "0123456789012345678901234567890123456789")],
         flags: &[],
     })
-    .expect("it is right");
+    .expect("it is valid");
     assert_eq!(settings.secret.as_ref().map(ExposeSecret::expose_secret), Some(secret));
     assert!(!format!("{settings:?}").contains(secret));
     let short =
@@ -213,7 +213,8 @@ fn durations_and_sizes_round_trip() {
 #[test]
 fn contact_points_are_a_list_or_a_comma_separated_variable() {
     let text = "store.kind = \"cassandra\"\n[store.cassandra]\ncontact_points = [\"a\", \"10.0.0.1:9043\", \"[::1]\", \"::1\"]\ndatacenter = \"dc1\"\n";
-    let found = load_given(&Given { text, environment: &[], flags: &[] }).expect_err("one is wrong");
+    let found =
+        load_given(&Given { text, environment: &[], flags: &[] }).expect_err("one address is invalid");
     assert_eq!(found.len(), 1, "{found:?}");
     assert!(found[0].contains("contact_points: \"::1:9042\" is not a valid address"), "{found:?}");
     let environment = &[
@@ -223,7 +224,7 @@ fn contact_points_are_a_list_or_a_comma_separated_variable() {
         ("HOLDFAST_STORE__CASSANDRA__TLS_VERIFY_HOST", "false"),
         ("HOLDFAST_STORE__CASSANDRA__TIMEOUT_MS", "900"),
     ];
-    let settings = load_given(&Given { text: "", environment, flags: &[] }).expect("it is right");
+    let settings = load_given(&Given { text: "", environment, flags: &[] }).expect("it is valid");
     let cassandra = &settings.store.cassandra;
     assert_eq!(settings.store.kind, StoreKind::Cassandra);
     assert_eq!(cassandra.contact_points.0, ["a:9042", "10.0.0.1:9043", "[::1]:9042"]);
@@ -254,7 +255,7 @@ fn missing_and_invalid_cassandra_settings_are_reported() {
 fn the_password_comes_from_a_variable_or_a_file_only() {
     let environment = &[("HOLDFAST_STORE__CASSANDRA__PASSWORD", "hunter2hunter2")];
     let text = "store.cassandra.username = \"hf\"\n";
-    let settings = load_given(&Given { text, environment, flags: &[] }).expect("it is right");
+    let settings = load_given(&Given { text, environment, flags: &[] }).expect("it is valid");
     assert_eq!(settings.cassandra_password.as_ref().map(ExposeSecret::expose_secret), Some("hunter2hunter2"));
     assert!(!format!("{settings:?}").contains("hunter2"));
     let inline = wrong("store.cassandra.password = \"hunter2\"\n");
@@ -285,21 +286,21 @@ fn edge(
 
 #[test]
 fn an_edge_requires_its_secret_a_seed_and_tls_except_on_loopback() {
-    let settings = edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,[::1]:7083")]).expect("it is right");
+    let settings = edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,[::1]:7083")]).expect("it is valid");
     assert_eq!(settings.node.role, Role::Edge);
     assert!(settings.edge_secret.is_some() && !format!("{settings:?}").contains(EDGE_SECRET.1));
-    let found = edge(&[], &[]).expect_err("it knows nothing");
+    let found = edge(&[], &[]).expect_err("the secret and the seed are missing");
     assert!(found.iter().any(|line| line.contains("cluster.edge_secret_file: is missing")), "{found:?}");
     assert!(found.iter().any(|line| line.contains("cluster.join: is missing")), "{found:?}");
     let found =
-        edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,10.0.0.1")]).expect_err("it leaves the machine");
+        edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,10.0.0.1")]).expect_err("a remote seed needs TLS");
     assert!(
         found[0].contains("listen.peer.tls_certificate: is missing: nodes send keys to edges"),
         "{found:?}"
     );
     let flags = &[("listen.peer.address", "10.0.0.1:7083")];
-    let found =
-        load_given(&Given { text: "", environment: &[EDGE_SECRET], flags }).expect_err("a node as well");
+    let found = load_given(&Given { text: "", environment: &[EDGE_SECRET], flags })
+        .expect_err("a node needs TLS too");
     assert!(found[0].contains("listen.peer.tls_certificate: is missing"), "{found:?}");
 }
 
@@ -320,7 +321,7 @@ fn an_edge_rejects_the_settings_of_a_node() {
         ("cluster.found", "once"),
         ("cluster.voters", "5"),
     ];
-    let found = edge(environment, flags).expect_err("none of it is for edges");
+    let found = edge(environment, flags).expect_err("these settings are for nodes only");
     let keys: Vec<&str> = found.iter().filter_map(|finding| finding.split(": ").nth(1)).collect();
     let expected = [
         "store.kind",
@@ -360,7 +361,7 @@ fn the_edge_secret_must_differ_from_the_cluster_secret() {
         ("HOLDFAST_CLUSTER__SECRET", "one secret for both, 32 characters long"),
         ("HOLDFAST_CLUSTER__EDGE_SECRET", "one secret for both, 32 characters long"),
     ];
-    let found = load_given(&Given { text: "", environment, flags: &[] }).expect_err("one for both");
+    let found = load_given(&Given { text: "", environment, flags: &[] }).expect_err("the secrets are equal");
     assert!(found[0].contains("an edge could act as a node") && !found[0].contains(same), "{found:?}");
     let short = &[("HOLDFAST_CLUSTER__EDGE_SECRET", "hunter2")];
     let found = load_given(&Given { text: "", environment: short, flags: &[] }).expect_err("too short");

@@ -15,8 +15,9 @@ use holdfast_shard_api::api::Wait;
 use holdfast_store::runtime::Runtime;
 use hyper::body::{Body as HttpBody, Frame, Incoming, SizeHint};
 
-/// Bytes of a rejected body that are discarded before the connection is closed. Closing a socket with unread
-/// data resets it, and a client that is still sending never sees the response.
+/// The maximum number of bytes of a rejected body that are read and discarded before the connection is
+/// closed. Closing a socket with unread data resets the connection, so a client that is still sending would
+/// never see the response.
 const DISCARDED_BYTES: usize = 32 << 20;
 
 /// Applies the timeouts to a request's body.
@@ -43,8 +44,8 @@ struct Timed {
     runtime: Arc<dyn Runtime>,
     /// False while the client waits for `100 Continue`.
     is_sending: bool,
-    /// The remaining time that the server will wait for the body. Waiting reduces it, and received bytes add
-    /// to it.
+    /// How much longer the server will wait for the body. Time spent waiting reduces this credit, and each
+    /// received byte increases it.
     credit_ms: u64,
     /// When the current wait began, and its timer.
     waiting: Option<(u64, Wait<()>)>,

@@ -1,5 +1,5 @@
-//! Serves one connection: the TLS handshake, its requests and its shutdown. It occupies a slot of the
-//! listener's connection limit until it is closed, even after an upgrade to a WebSocket.
+//! Serves one connection: the TLS handshake, the requests and the shutdown. A connection occupies one slot of
+//! the listener's connection limit until it is closed, even after an upgrade to a WebSocket.
 
 use std::convert::Infallible;
 use std::io;
@@ -34,7 +34,8 @@ use super::{App, Closing, body, response};
 /// The header with a request's id, in both the request and its response.
 pub(in crate::node) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
-/// A slot of the listener's connection limit. The gauge of open connections counts it until it is dropped.
+/// A slot of the listener's connection limit. The gauge of open connections includes the connection until
+/// this value is dropped.
 #[derive(Debug)]
 pub struct Counted {
     /// The listener's name; `None` for a connection that is being rejected, which is not counted.
@@ -83,7 +84,7 @@ pub(super) struct Connection {
     pub peer: SocketAddr,
     pub tls: Option<TlsAcceptor>,
     pub counted: Counted,
-    /// With fewer free slots than this, the shorter idle timeout applies.
+    /// If the listener has fewer free slots than this, the connection uses the shorter idle timeout.
     pub min_free_slots: usize,
     pub closing: Closing,
 }
@@ -178,7 +179,8 @@ struct Requests {
 }
 
 impl Requests {
-    /// Serves a request in a span with its id, so that every log line about it can be found by that id.
+    /// Serves a request inside a tracing span that carries the request id, so that a search for the id finds
+    /// every log line of the request.
     async fn answer(self: Arc<Self>, mut request: hyper::Request<Incoming>) -> Result<Response, Infallible> {
         self.pace.asked();
         let id = self.id(&request);

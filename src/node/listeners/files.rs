@@ -1,6 +1,7 @@
 //! Fits the connection limits to the process's open-file limit, because each connection takes a file
-//! descriptor. It raises the open-file limit to what the settings need. If the system does not allow that, it
-//! lowers the connection limits, so that descriptors remain for the store and for operators.
+//! descriptor. The node first raises the open-file limit to what the settings need. If the system does not
+//! allow that, the node lowers the connection limits, so that descriptors remain for the store and for the
+//! ops listener.
 
 use std::fmt;
 

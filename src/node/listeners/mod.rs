@@ -1,5 +1,5 @@
-//! A listener accepts connections on one address, with its own routes, TLS and connection limit, and drains
-//! them at shutdown.
+//! The listeners. Each one accepts connections on one address, and has its own routes, TLS configuration and
+//! connection limit. At shutdown, a listener drains its connections.
 
 mod body;
 mod connection;
@@ -79,7 +79,7 @@ pub struct Listener {
     tls: Option<Arc<Tls>>,
     limit: u32,
     slots: Arc<Semaphore>,
-    /// Slots for connections over the limit, which they hold while they are being rejected.
+    /// The slots that connections over the limit hold while the listener sends them a rejection.
     rejection_slots: Arc<Semaphore>,
 }
 
@@ -134,7 +134,8 @@ impl Listener {
         self.tls.clone()
     }
 
-    /// Accepts and serves connections until shutdown, and then waits for the open ones, including WebSockets.
+    /// Accepts and serves connections until shutdown. Then waits for the open connections, including
+    /// WebSockets, to close.
     pub async fn serve(self, app: App, runtime: Arc<dyn Runtime>, closing: Closing) {
         loop {
             let accepted = tokio::select! {

@@ -1,7 +1,8 @@
 //! The request head timeout and the idle timeout of a connection.
 //!
-//! A proxy reuses connections, and loses a request that it sends just as the server closes one. The idle
-//! timeout is therefore longer than those of common proxies, unless the listener is nearly full.
+//! A proxy reuses connections. If the server closes a connection just as the proxy sends a request on it,
+//! that request is lost. The server's idle timeout is therefore longer than the idle timeouts of common
+//! proxies, unless the listener is nearly full.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};

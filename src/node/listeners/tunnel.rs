@@ -30,8 +30,8 @@ pub async fn serve(tunnel: impl AsyncRead + AsyncWrite + Unpin, router: Router, 
     }
 }
 
-/// Sends a request from the edge. `None` means that no response arrived, so the outcome is unknown. Both
-/// bodies are streamed, and are aborted when `lost` completes.
+/// Sends a request from the edge. Returns `None` if no response arrived, in which case the outcome is
+/// unknown. The request and response bodies are streamed, and both are aborted when `lost` completes.
 pub async fn send(
     tunnel: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
     request: Request,

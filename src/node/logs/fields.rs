@@ -1,5 +1,6 @@
-//! Declares every log field with its description. `tracing` requires literal field names at each call, so a
-//! test checks those against this list. `docs/reference/logs.md` is generated from it.
+//! Declares every log field with its description. `tracing` requires a literal field name at each call site,
+//! so a test checks the names at the call sites against this list. `docs/reference/logs.md` is generated from
+//! the list.
 
 /// The log target of audit lines, such as sign-ins, configuration changes, transcript reads and drains.
 pub const AUDIT: &str = "audit";

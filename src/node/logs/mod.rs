@@ -20,8 +20,9 @@ pub use traces::{TraceError, Traces};
 /// Default levels for libraries, which `log.level` can override by naming the same target.
 ///
 /// Three modules of openraft log every failed heartbeat, replication and vote request, many times a second
-/// while a peer is down. They stay off even with `openraft=warn`. The failure detector logs the outage once,
-/// and the cluster crate logs a fatal Raft error. rlibphonenumber would log phone numbers.
+/// while a peer is down. These modules stay off even with `openraft=warn`. Nothing is lost, because the
+/// failure detector logs the outage once, and the cluster crate logs any fatal Raft error. rlibphonenumber is
+/// off because it would log phone numbers.
 const QUIET: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=warn,scylla=warn,openraft=error,\
                      openraft::core::heartbeat=off,openraft::core::raft_core=off,openraft::replication=off,\
                      rlibphonenumber=off";
@@ -44,8 +45,8 @@ pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
     Ok(traces)
 }
 
-/// The filter for log lines. Both of the combined filters need a maximum level hint; otherwise every `trace`
-/// call in every library would be evaluated just to be rejected.
+/// Builds the filter for log lines by combining two filters. Each of the two must provide a maximum level
+/// hint. Otherwise every `trace` call in every library would be evaluated just to be rejected.
 fn log_filter<S>(level: &str) -> impl Filter<S> + use<S> {
     let filter = EnvFilter::new(format!("{QUIET},{}", targets::expand(level)));
     filter.and(filter_fn(is_safe_to_log).with_max_level_hint(LevelFilter::TRACE))
@@ -57,7 +58,8 @@ fn is_safe_to_log(line: &Metadata<'_>) -> bool {
     *line.level() <= Level::INFO || line.target().starts_with("holdfast") || line.target() == fields::AUDIT
 }
 
-/// Logs an audit line with the actor, the action, its object and the outcome. None may contain chat text.
+/// Logs an audit line with the actor, the action, its object and the outcome. No argument may contain chat
+/// text.
 pub fn audit(who: &str, what: &'static str, whom: &str, outcome: &'static str) {
     tracing::info!(target: fields::AUDIT, who, what, whom, outcome, "audit");
 }

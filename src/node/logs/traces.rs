@@ -17,7 +17,7 @@ use super::super::config::Settings;
 #[error("traces.endpoint: {0}")]
 pub struct TraceError(String);
 
-/// A layer that feeds the exporter; none without an endpoint.
+/// The tracing layer that feeds the exporter. It is `None` if no endpoint is set.
 type Spans<S> = Option<Box<dyn Layer<S> + Send + Sync>>;
 
 /// The exporter of this process, if there is one.

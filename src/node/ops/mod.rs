@@ -165,8 +165,9 @@ impl Ops {
     }
 }
 
-/// Passes on requests for the admin API, whose router exists only once the store is open. This is a fallback
-/// because a wildcard route would pass an extra path parameter to the admin API's handlers.
+/// Forwards requests to the admin API, whose router exists only once the store is open. This handler is the
+/// router's fallback, because a wildcard route would pass an extra path parameter to the admin API's
+/// handlers.
 async fn fallback(ops: Ops, role: Role, request: Request) -> Result<Response, Problem> {
     if role == Role::Edge || !holdfast_api::staff::admin::contains(request.uri().path()) {
         return Err(Problem::new(StatusCode::NOT_FOUND, "not_found", "path not found"));

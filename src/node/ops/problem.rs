@@ -1,5 +1,5 @@
-//! The errors of the ops listener, as `application/problem+json` in the same shape as those of the other
-//! APIs.
+//! The error responses of the ops listener. They are `application/problem+json`, in the same shape as the
+//! errors of the other APIs.
 
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};

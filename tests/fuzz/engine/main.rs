@@ -1,5 +1,5 @@
-//! Runs libFuzzer on the reader that `HOLDFAST_FUZZ` names. `cargo xtask fuzz` builds and starts it. It is
-//! outside the workspace, because its build needs coverage instrumentation.
+//! Runs libFuzzer on the fuzz target that `HOLDFAST_FUZZ` names. `cargo xtask fuzz` builds and starts this
+//! program. The crate is outside the workspace, because its build needs coverage instrumentation.
 
 #![no_main]
 

@@ -1,4 +1,4 @@
-//! Stored data: events, states and journal rows, which any release may have written.
+//! The fuzz targets for stored data: events, states and journal rows, which any release may have written.
 
 use std::sync::LazyLock;
 
@@ -79,8 +79,8 @@ static CENTER: LazyLock<Center> = LazyLock::new(|| {
     parse(&[Source { name: "demo.toml", text }]).expect("the demo configuration is valid")
 });
 
-/// With any journal content, a session must replay, have a state that survives a round trip, and handle a
-/// wake-up.
+/// Replays arbitrary rows as a session's journal. The resulting state must survive a round trip, and the
+/// session must accept a clock input.
 fn session_replay(bytes: &[u8]) {
     let mut session = Session::new(SessionId([7; 16]));
     for (place, row) in several(bytes).enumerate() {

@@ -55,7 +55,7 @@ async fn a_widget_gets_the_form_and_hours_of_a_service() {
     assert_eq!(show("nothing").await.code(), "no_service");
 }
 
-/// An export has no new keys unless they are set, so that the previous release can read it.
+/// An export omits new keys that are not set, so that the previous release can read the export.
 #[tokio::test]
 async fn a_configuration_without_new_keys_is_stored_and_exported_without_them() {
     let node = Node::start().await;
@@ -157,7 +157,8 @@ async fn an_agent_reads_only_the_current_customers_earlier_conversations() {
     }
     for customer in [&before, &other] {
         customer.ask("POST", "/close").json(&json!({"id": "end"})).send().await.good();
-        // Every agent of the unit may read a conversation while it needs a follow-up.
+        // Dismiss the follow-up, because every agent of the unit may read a conversation that still needs
+        // one.
         let dismissed = ben.ask("POST", &format!("/v1/follow-ups/{}/dismiss", customer.session)).send().await;
         assert!(dismissed.status < 300, "{}", dismissed.text);
     }

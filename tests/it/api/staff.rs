@@ -125,8 +125,8 @@ async fn an_agent_sees_only_what_they_took_part_in() {
     assert_eq!(ben.ask("POST", &path).json(&silent).send().await.code(), "not_allowed");
 }
 
-/// After a reconnect, a watched conversation resumes after the given seq, and any other starts from its
-/// beginning.
+/// After a reconnect, a conversation that the agent watches resumes after the given seq. The agent's other
+/// conversations start from their beginning.
 #[tokio::test]
 async fn a_reconnected_agent_receives_the_missed_events() {
     let node = Node::start().await;

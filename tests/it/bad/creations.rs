@@ -54,7 +54,7 @@ async fn a_creation_key_is_bound_to_every_field() {
         .await
         .good();
     refused(&with(&others[2]).await, 409, "creation_key_reused");
-    assert_eq!(with(&full).await.good()["repeated"], true, "after the close");
+    assert_eq!(with(&full).await.good()["repeated"], true, "a retry must succeed after the close");
 }
 
 #[tokio::test]

@@ -21,7 +21,7 @@ const DISK: u64 = 160;
 struct Disk(PathBuf);
 
 impl Disk {
-    /// Returns `None`, after printing that the test is skipped, if mounting is not permitted.
+    /// Mounts the disk. If mounting is not permitted, prints that the test is skipped and returns `None`.
     fn mount() -> Option<Self> {
         let at = tempfile::tempdir().expect("a directory").keep();
         let options = format!("size={DISK}m");
@@ -217,7 +217,8 @@ async fn with_no_byte_left_sends_are_rejected_and_nothing_is_lost() {
     fill_and_recover(0).await;
 }
 
-/// A node with `left` bytes free, and the ids of an archived and a parked conversation in its search index.
+/// Starts a node with one archived and one parked conversation in its search index, and then fills the disk
+/// until `left` bytes are free. Returns the node and the two session ids.
 async fn full_with_conversations(disk: &Disk, left: u64) -> (Node, [String; 2]) {
     let inbox = "[privacy]\n[service.inbox]\nunit = \"demo\"\nqueue = \"support\"\nasync = true\n";
     let node = node_on(disk, inbox).await;

@@ -1,4 +1,5 @@
-//! A restrictive host: a low open file limit, and directories that may be traversed but not read.
+//! Tests a node on a restrictive host, which has a low open-file limit or directories that may be traversed
+//! but not read.
 
 use std::os::unix::fs::{PermissionsExt as _, chown};
 use std::os::unix::process::CommandExt as _;

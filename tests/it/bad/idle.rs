@@ -54,7 +54,7 @@ async fn open_connections(node: &Node) -> f64 {
     line.and_then(|value| value.parse().ok()).unwrap_or(f64::NAN)
 }
 
-/// Resident memory of the node, KiB.
+/// The node's resident memory, in KiB.
 async fn memory(node: &Node) -> f64 {
     let text = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
     let line = text.lines().find_map(|line| line.strip_prefix("process_resident_memory_bytes "));

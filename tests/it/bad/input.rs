@@ -79,7 +79,7 @@ async fn repeated_ids_closed_sessions_and_foreign_tokens() {
     );
 
     one.ask("POST", "/close").json(&json!({"id": "bye"})).send().await.good();
-    // No agent served it, so the session may stop immediately after the close.
+    // No agent served this session, so it may stop immediately after the close.
     let late = one.send("m2", "late").await;
     assert!(late.status == 410 && ["session_closed", "session_stopped"].contains(&late.code().as_str()));
     assert_eq!(one.send("m1", "hello").await.good()["repeated"], true, "a retry after the close");

@@ -1,5 +1,5 @@
-//! Bad input, slow readers, full disks and invalid tokens. Each gets a specific error, other clients are still
-//! served, and nothing acknowledged is lost.
+//! Tests bad input, slow readers, full disks and invalid tokens. In each case the affected client gets a
+//! specific error, other clients are still served, and nothing that was acknowledged is lost.
 
 mod clock;
 mod creations;

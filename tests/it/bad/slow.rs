@@ -11,8 +11,8 @@ use crate::support::{Customer, Socket};
 /// The number of messages to send: more than fit into a connection's buffers and its mailbox of 1,024
 /// entries.
 const MESSAGES: usize = 1_400;
-/// This many messages are large, to fill the buffers. The rest are small, because the mailbox must overflow
-/// before the blocked write times out.
+/// The number of large messages, which fill the connection's buffers. The remaining messages are small,
+/// because the mailbox must overflow before the blocked write times out.
 const LARGE: usize = 300;
 /// The number of sends that the fast client has in flight.
 const IN_FLIGHT: usize = 48;
@@ -56,7 +56,7 @@ async fn a_stalled_reader_is_disconnected_and_resumes_without_loss() {
         }
     };
     let before = seen.last().copied().unwrap_or(0);
-    assert!(before < last, "it was not slow enough to be cut off: it saw {before} of {last}");
+    assert!(before < last, "the slow reader was not cut off: it saw {before} of {last} events");
     assert_eq!(code, 4000, "after {before} of {last}");
     let mut page = customer.socket(before).await.expect("a socket");
     while seen.last() < Some(&last) {

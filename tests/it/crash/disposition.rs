@@ -62,8 +62,8 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
     println!("seed {}: {rounds} interactions, {kills} kills, {requests} requests", dice.seed);
 }
 
-/// Sends a request and kills the node at a random moment. Then restarts it, and retries with the same id
-/// until there is a response.
+/// Sends a request and kills the node at a random moment. Then restarts the node, and retries the request
+/// with the same id until there is a response.
 async fn send_through_kill(
     node: &mut Node,
     ann: &Agent,

@@ -1,6 +1,6 @@
 //! Twenty kills under load. While conversations run through the public API, the node is killed with SIGKILL
-//! at random moments, and restarted on the same directory and ports. The checker must find every message
-//! unchanged.
+//! at random moments, and restarted on the same directory and ports. The load tool's checker must then find
+//! that every message is unchanged.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead as _, BufReader};
@@ -22,11 +22,12 @@ const KILLS: usize = 20;
 const HITS: usize = 15;
 /// The next kill comes within this many milliseconds after sends have resumed.
 const SPAN: u64 = 1_000;
-/// Sends count as resumed once the node has acknowledged this many.
+/// Sends count as resumed once the restarted node has acknowledged this many of them.
 const FLOWING: u64 = 30;
 /// The duration of a load run. On an idle machine, twenty kills take two thirds of it.
 const RUN_TIME: Duration = Duration::from_secs(45);
-/// No kill is started during this final part of a load run, because sends might not resume before it ends.
+/// The length of the final part of a load run, in which no kill starts. After a kill that late, sends might
+/// not resume before the run ends.
 const SPARED: Duration = Duration::from_secs(6);
 const SESSIONS: usize = 24;
 
@@ -37,7 +38,7 @@ async fn twenty_kills_under_load_lose_nothing() {
     let center = center().replace("capacity = 5", "capacity = 100");
     let mut node = Plan::new().center(&center).start().await;
     let mut hits = Vec::new();
-    // A load run has a fixed length, so a busy machine needs more than one.
+    // A load run has a fixed duration, so a busy machine needs several runs to complete all the kills.
     while hits.len() < KILLS {
         let options = options(&node);
         let history = options.history.clone();

@@ -22,7 +22,8 @@ struct Dice {
 }
 
 impl Dice {
-    /// Uses the seed from [`SEED`], or a random one. If the test fails, dropping it prints the seed.
+    /// Creates a generator with the seed from [`SEED`], or with a random seed. If the test fails, the
+    /// generator prints its seed when it is dropped.
     fn new() -> Self {
         let given = std::env::var(SEED).ok().and_then(|text| text.parse().ok());
         let seed = given.unwrap_or_else(|| u64::from(std::process::id()) ^ began_millis());

@@ -1,5 +1,5 @@
-//! Timers fire on time after a kill, even if no client sends anything (promise P6): an offer expires, the
-//! next customer is offered, and an idle alert fires.
+//! Timers fire on time after a kill, even if no client sends anything (P6 in `docs/promises.md`). An offer
+//! expires, the next customer is offered to the agent, and an idle alert fires.
 
 use serde_json::{Value, json};
 
@@ -75,7 +75,7 @@ async fn timers_fire_on_time_after_a_kill_without_traffic() {
     }
 }
 
-/// Waits for the session's first event that matches `wanted`, as staff see it.
+/// Polls the session's staff transcript until an event matches `wanted`, and returns the first such event.
 async fn event(node: &Node, session: &str, wanted: impl Fn(&Value) -> bool) -> Value {
     let url = format!("{}/v1/sessions/{session}/transcript", node.staff());
     until("an event", || async {

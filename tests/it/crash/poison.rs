@@ -1,5 +1,5 @@
-//! A journal that cannot be replayed is quarantined without affecting other sessions. Its published events
-//! stay readable, its sends get `503 quarantined`, and a metric counts it.
+//! A journal that cannot be replayed is quarantined without affecting other sessions. The published events of
+//! the quarantined session stay readable, sends to it get `503 quarantined`, and a metric counts it.
 
 use std::sync::Arc;
 
@@ -41,9 +41,9 @@ async fn a_damaged_epoch_start_affects_no_other_session() {
     check_isolation(Poison::Cut, 1).await;
 }
 
-/// Corrupts one session, and checks the node over three restarts. Up to `unsure` of the session's last events
-/// may be unreadable. When a journal cannot be read completely, the node serves only the events that a later
-/// row marks as final.
+/// Corrupts one session, and checks the node over three restarts. When a journal cannot be read completely,
+/// the node serves only the events that a later row marks as final. `unsure` is the number of events that may
+/// therefore be missing from the end of the session.
 async fn check_isolation(poison: Poison, unsure: usize) {
     let mut node = Node::start().await;
     let mut others = Vec::new();

@@ -1,5 +1,5 @@
-//! After a restore from a backup that lacks events which clients have already seen, those clients get the
-//! error `rewound`, read again from the beginning, and continue.
+//! A restored backup may lack events that clients have already seen. Those clients get the error `rewound`,
+//! read the conversation again from the beginning, and continue.
 
 use std::path::Path;
 

@@ -39,8 +39,8 @@ async fn foreign_requests_are_forwarded_unchanged() {
     check(&ours);
     assert!(seen.lock().expect("no panic").is_empty(), "with a share of 100, Holdfast starts every chat");
 
-    // Holdfast did not issue this `secureKey`. Parsing and re-encoding would change this body, so it shows
-    // whether the request is forwarded byte for byte.
+    // Holdfast did not issue this `secureKey`, so it must forward the request. Parsing and re-encoding would
+    // change this body, which lets the test detect whether the body is forwarded byte for byte.
     let body = "secureKey=4ee1aaaa1c343c8e&message=a+b%20c&&userId=0075";
     let sent = ask("POST", &format!("{base}/2/chat/support/0001/send?x=1"))
         .header("content-type", "application/x-www-form-urlencoded")

@@ -135,7 +135,7 @@ async fn a_lost_poll_response_with_a_message_forces_a_new_handshake() {
     let node = node().await;
     let client = Client::begin(&node).await;
     let at_once = json!({"channel": "/meta/connect", "clientId": client.id, "advice": {"timeout": 0}});
-    assert_eq!(client.raw("", &at_once).await[0]["successful"], true, "the first poll of every client");
+    assert_eq!(client.raw("", &at_once).await[0]["successful"], true, "a client's first poll must succeed");
     client.publish(json!({"operation": "requestChat", "nickname": "Ada"})).await;
     client.data().await;
     assert_eq!(client.raw("", &at_once).await[0]["error"], "402::Unknown client");

@@ -1,4 +1,4 @@
-//! Many polling clients, while the node is killed repeatedly: every message is delivered once and in order.
+//! Many clients poll while the node is killed repeatedly. Every message must be delivered once and in order.
 //! `HOLDFAST_POLLERS=1000` runs more conversations than CI does, at the polling rate of real widgets.
 
 use std::collections::BTreeMap;
@@ -74,7 +74,7 @@ impl Widget {
     }
 }
 
-/// Sends the other side's message through the native API, and retries it with the same id.
+/// Sends a reply to the customer through the native API, and retries with the same id until it succeeds.
 async fn send_reply(staff: &str, session: &str, id: usize, text: &str) {
     let url = format!("{staff}/v1/sessions/{session}/messages");
     let body = json!({"id": format!("a{id}"), "text": text});

@@ -97,7 +97,7 @@ async fn files(chat: &mut Chat, public: &str) {
     assert_eq!(chat.await_event("FileDeleted").await["messages"][1]["userData"]["file-id"], *id);
 }
 
-/// After leaving, the customer can still read but cannot send.
+/// Leaves the chat, and checks that the customer can still read but can no longer send.
 async fn leaves(chat: &mut Chat) {
     let left = chat.does("disconnect", &[]).await;
     assert_eq!(
@@ -112,7 +112,7 @@ async fn leaves(chat: &mut Chat) {
     assert_eq!((&late["statusCode"], &late["chatEnded"]), (&json!(2), &json!(true)), "{late}");
 }
 
-/// Widgets require every limit, each as a string.
+/// Asserts that the response has every file limit as a string, which widgets require.
 fn limits(response: &Value) {
     let notice = &response["messages"][0];
     assert_eq!(

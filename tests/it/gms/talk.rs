@@ -19,7 +19,7 @@ async fn messages_and_typing_reach_the_client_through_a_kill() {
     let typing = json!({"op": "typing", "session": chat.id, "on": true});
     assert!(desk.send(&typing).await);
     assert_eq!(chat.await_event("TypingStarted").await["messages"][0]["from"]["type"], "Agent");
-    assert!(types(&chat.does("refresh", &[]).await).is_empty(), "it is shown once");
+    assert!(types(&chat.does("refresh", &[]).await).is_empty(), "typing is reported only once");
     ann.say(&mut desk, &chat.id, ("a1", "Let me look.")).await;
     let response = chat.does("refresh", &[]).await;
     assert_eq!(
@@ -39,7 +39,7 @@ async fn messages_and_typing_reach_the_client_through_a_kill() {
     assert_eq!(over["chatEnded"], true, "{over}");
 }
 
-/// Widgets render quick replies from a JSON string in the event attributes.
+/// Checks that quick replies arrive as a JSON string in the event attributes, where widgets expect them.
 async fn choices(ann: &Agent, chat: &mut Chat) {
     let items = json!([{"id": "y", "title": "Yes"}, {"id": "n", "title": "No"}]);
     let asked = json!({"text": "Today?", "content": {"type": "quick_replies", "items": items}});
@@ -53,8 +53,8 @@ async fn choices(ann: &Agent, chat: &mut Chat) {
     );
 }
 
-/// GMS clients send no message ids. The same text with the same transcript position is a duplicate, even
-/// after a restart.
+/// Checks how retries are detected. GMS clients send no message ids, so a message counts as a duplicate if it
+/// repeats both the text and the transcript position. This must work even after a restart.
 async fn check_retries(node: &Node, chat: &mut Chat, mut before: Chat) {
     assert_eq!(texts_of(&before.clone().does("send", &[("message", "Thank you")]).await), ["Thank you"]);
     assert_eq!(

@@ -1,5 +1,5 @@
 //! The released names that programs, scripts and dashboards depend on: flags, settings, metrics with their
-//! labels, log fields and chart values. The files have one name per line.
+//! labels, log fields and chart values. Each release records them in files with one name per line.
 
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -1,6 +1,7 @@
-//! Compatibility with earlier releases: their clients still work, and their stores still open. Each release
-//! has a folder with its recorded requests and responses, store directory, flags, settings, metrics, log
-//! fields and chart values. A folder never changes; `record` creates the next one.
+//! Tests compatibility with earlier releases: their clients still work, and their stores still open. Each
+//! release has a folder with its recorded requests and responses, store directory, flags, settings, metrics,
+//! log fields and chart values. An existing folder never changes. The `record` module creates the folder for
+//! a new release.
 
 mod clock;
 mod file_modes;
@@ -25,12 +26,13 @@ use crate::support::Node;
 const DATA: &str = "data.tar.gz";
 const LOG: &str = "decisions.tar.gz";
 
-/// The releases whose stores must be raised to level 3.
+/// The folders of the releases whose stores are below storage level 3.
 pub fn below_level_3() -> Vec<PathBuf> {
     releases().into_iter().take_while(|folder| !folder.ends_with("format-3")).collect()
 }
 
-/// Extracts a release's archived data directory into `data`, and its decision log, if any, next to it.
+/// Extracts a release's archived data directory into `data`. If the release has a decision log, the log is
+/// extracted next to `data`.
 fn unpack(folder: &Path, data: &Path) {
     extract(&folder.join(DATA), data);
     if folder.join(LOG).exists() {

@@ -1,6 +1,6 @@
 //! Records a release's directory in `tests/released` by running its binary; see
-//! `docs/development/releasing.md`. Stories run twice. For a value that differs between the runs, only its
-//! JSON type is recorded.
+//! `docs/development/releasing.md`. A story (a sequence of requests) runs twice when its responses are
+//! recorded. If a value differs between the two runs, only its JSON type is recorded.
 
 use std::path::{Path, PathBuf};
 
@@ -55,12 +55,13 @@ async fn record() {
     let second = requests.play(other.addresses(), &mut names()).await;
     story(&folder, "requests.jsonl", &first.both(&second, false));
     write(&folder, "metrics.txt", lists::metrics(&other).await);
-    // Warnings depend on the machine, such as on its open-file limit.
+    // Record only INFO lines, because warnings depend on the machine, for example on its open-file limit.
     let log = other.log();
     let log: Vec<_> = log.lines().filter(|line| line.contains(r#""level":"INFO""#)).collect();
     write(&folder, "log-fields.txt", lists::log_fields(&log.join("\n")));
 
-    // Adds the rows of a restore to the store. The next story releases the restore's hold.
+    // Run a restore, so that the archived store contains the rows that a restore writes. The restore puts the
+    // store on hold, and `data.jsonl` releases that hold.
     assert!(node.stop().await.success());
     restore(&node.data(), &[]).await;
     node.start_again().await;

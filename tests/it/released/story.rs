@@ -46,13 +46,13 @@ pub fn names() -> Names {
     Names::from([("key".to_owned(), KEY.into())])
 }
 
-/// [`names`], plus the ids in a release's archived store.
+/// Returns [`names`], plus the values that were saved with a release's archived store.
 pub fn kept(folder: &Path) -> Names {
     let kept: Names = serde_json::from_str(&read(folder, "names.json")).expect("names");
     kept.into_iter().chain(names()).collect()
 }
 
-/// Saves only the ids and the values whose name begins with `saved_`. Other tokens would expire.
+/// Saves only the ids and the values whose name begins with `saved_`. The rest, such as tokens, may expire.
 pub fn save_names(file: &Path, mut names: Names) {
     names.retain(|name, value| {
         name.starts_with("saved_") || value.as_str().is_some_and(|text| text.len() == 36)
@@ -170,7 +170,7 @@ pub struct Line {
     pub before: String,
     pub status: u16,
     /// The expected JSON, in which `~string`, `~number` and so on match any value of that type. For a text
-    /// response, its beginning.
+    /// response, this is the expected beginning of the text.
     #[serde(skip_serializing_if = "Value::is_null")]
     pub answer: Value,
 }
@@ -187,9 +187,9 @@ impl Line {
         is_list || is_archived || (self.ask.starts_with("GET ") && self.answer["state"] == "stopped")
     }
 
-    /// A GET request that waits until the session is in the state in which this request was recorded. A
-    /// session stops only after the agent's journal confirms that it released the session. Until then, every
-    /// Holdfast version responds as it does for a closed chat.
+    /// Returns a GET request that waits for the session to stop, if this request was recorded on a stopped
+    /// session. A session stops only after the agent's journal confirms that it released the session. Until
+    /// then, every Holdfast version responds as it does for a closed chat.
     fn precondition(&self) -> Option<Self> {
         let (session, _) = self.ask.strip_prefix("POST ")?.rsplit_once('/')?;
         (self.answer["code"] == "session_stopped").then(|| Self {
@@ -473,7 +473,7 @@ fn a_response_may_add_but_not_remove_or_change() {
     let is_compatible = |now: Value| holds(&was, &now).is_ok();
     assert!(is_compatible(serde_json::json!({"a": 1, "b": ["x", "y", {"c": "d", "e": 2}], "f": null})));
     assert!(!is_compatible(serde_json::json!({"a": 2, "b": ["x", {"c": "d"}]})));
-    assert!(!is_compatible(serde_json::json!({"a": 1, "b": [{"c": "d"}, "x"]})), "in this order");
+    assert!(!is_compatible(serde_json::json!({"a": 1, "b": [{"c": "d"}, "x"]})), "order matters");
     assert!(!is_compatible(serde_json::json!({"a": 1, "b": ["x", {"c": 7}]})));
     assert!(!is_compatible(serde_json::json!({"b": ["x", {"c": "d"}]})));
 }

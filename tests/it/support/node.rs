@@ -1,5 +1,5 @@
 //! Runs a node as a child process, with a temporary directory and reserved ports. A test can kill, stop and
-//! restart it. Its log is printed if the test fails.
+//! restart the node. The node's log is printed if the test fails.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Output};
@@ -50,15 +50,15 @@ impl Plan {
         self
     }
 
-    /// Starts from the data of release 0.2.0, because a new store would get the newest storage level. The
-    /// stored configuration has the unit `demo`, the service `support`, the agents `ann`, `ben` and `sue`,
-    /// and [`KEY`].
+    /// Starts from the data of release 0.2.0, which is at storage level 2. A new store would get the newest
+    /// level. The stored configuration has the unit `demo`, the service `support`, the agents `ann`, `ben`
+    /// and `sue`, and [`KEY`].
     pub fn at_level_2(self) -> Self {
         self.unpack("tests/released/format-2-fd73bb3/data.tar.gz")
     }
 
-    /// Starts from a store without conversations that release 0.3.0 created. The plan's configuration is
-    /// applied after startup. The store stays at level 3 unless that configuration uses a key that needs a
+    /// Starts from a store that release 0.3.0 created, which has no conversations. The plan's configuration
+    /// is applied after startup. The store stays at level 3 unless that configuration uses a key that needs a
     /// higher level.
     pub fn at_level_3(mut self) -> Self {
         self.applies_center = true;
@@ -73,7 +73,8 @@ impl Plan {
         self
     }
 
-    /// With generated history and its configuration, instead of the default test configuration.
+    /// Starts with generated history and the configuration that belongs to it, instead of the default test
+    /// configuration.
     pub fn sample(mut self, conversations: u32, days: u32) -> Self {
         self.flags.push(SAMPLE_DATA.to_owned());
         self.flags
@@ -102,7 +103,7 @@ impl Plan {
         command
     }
 
-    /// Starts it and waits until it is ready.
+    /// Starts the node, and waits until it is ready.
     pub async fn start(self) -> Node {
         let process = node::Node::new(self.command(), self.directory.path().join("log"));
         let mut node = Node { process, plan: self, addresses: None };
@@ -117,7 +118,8 @@ impl Plan {
 
 /// A running node.
 pub struct Node {
-    /// Dropped before the plan, whose directory holds the log.
+    /// This field comes before `plan` so that it is dropped first, because the plan's directory holds the
+    /// log.
     process: node::Node,
     plan: Plan,
     addresses: Option<Addresses>,
@@ -205,7 +207,7 @@ impl Node {
         self.ended().await
     }
 
-    /// Everything that it logged.
+    /// Everything that the node has logged.
     pub fn log(&self) -> String {
         self.process.log()
     }
@@ -219,7 +221,8 @@ impl Node {
     }
 }
 
-/// A command for the binary under test, without the settings in the caller's environment.
+/// Creates a command for the binary under test. It does not inherit Holdfast settings from the test's
+/// environment.
 pub fn holdfast() -> Command {
     node::command(super::binary())
 }

@@ -78,7 +78,8 @@ impl Provider {
         code.to_owned()
     }
 
-    /// Sets what UserInfo returns after this code is exchanged; without it, UserInfo fails.
+    /// Sets the claims that the UserInfo endpoint returns after this code is exchanged. If a test does not
+    /// call this method, the endpoint fails.
     pub fn describes(&self, code: &str, claims: &Value) {
         self.inner.user_info.lock().insert(format!("Bearer {code}"), claims.clone());
     }
@@ -101,7 +102,8 @@ async fn keys(State(provider): State<Provider>) -> Json<Value> {
     Json(json!({ "keys": [provider.inner.public] }))
 }
 
-/// Exchanges a code. It is valid once, and only with the client's credentials and the PKCE verifier.
+/// The token endpoint. An authorization code can be exchanged only once, and only with the client's
+/// credentials and the PKCE verifier.
 async fn token(
     State(provider): State<Provider>,
     headers: HeaderMap,

@@ -1,5 +1,5 @@
-//! A WebSocket client that connects as the web pages do. Every read has a timeout, and it sends no frames
-//! other than those of the test.
+//! A WebSocket client that connects as the web pages do. Every read has a timeout. The client sends only the
+//! frames that the test gives it.
 
 use futures_util::{SinkExt as _, StreamExt as _};
 use serde_json::Value;
@@ -24,7 +24,7 @@ pub enum Next {
     Closed(u16),
 }
 
-/// The handshake of a socket.
+/// Builds the handshake request of a WebSocket.
 pub fn request(url: &str, token: &str) -> Request<()> {
     let mut request = url.replacen("http", "ws", 1).into_client_request().expect("a URL");
     let protocols = format!("holdfast.v1, bearer.{token}");
@@ -39,8 +39,8 @@ impl Socket {
         Some(Self { stream })
     }
 
-    /// Connects with a tiny receive buffer, so that a client that stops reading soon blocks the server's
-    /// writes.
+    /// Connects with a tiny receive buffer. The server's writes then block soon after the client stops
+    /// reading.
     pub async fn open_narrow(url: &str, token: &str) -> Self {
         let address = url.trim_start_matches("http://").split('/').next().unwrap_or_default();
         let narrow = tokio::net::TcpSocket::new_v4().expect("a socket");

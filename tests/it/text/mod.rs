@@ -35,8 +35,8 @@ async fn next_of(socket: &mut Socket, party: &Value) -> String {
     socket.find(text_of).await.expect("a text")
 }
 
-/// The customer and the agent send every text, alternating between REST and WebSocket, and each must receive
-/// the other's. Returns the expected transcript.
+/// Makes the customer and the agent send every text, alternating between REST and WebSocket. Asserts that
+/// each side receives the other side's texts, and returns the expected transcript.
 async fn talk(customer: &Customer, page: &mut Socket, ann: &Agent, desk: &mut Socket) -> NamedTexts {
     let agent = page.joined("agent").await["party"]["party"].clone();
     let party = json!(customer.party);
@@ -71,7 +71,7 @@ async fn customer_reads(customer: &Customer, expected: &NamedTexts) {
     same("customer's SSE", expected, &of_sse(customer.ask("GET", "/events"), expected.len()).await);
 }
 
-/// Checks every way in which staff can read it.
+/// Checks every way in which staff can read the conversation.
 async fn staff_read(ann: &Agent, session: &str, expected: &NamedTexts) {
     for part in ["sessions", "records"] {
         let path = format!("/v1/{part}/{session}/transcript");

@@ -1,7 +1,8 @@
-//! Texts in many scripts and directions, and texts that are hard to escape. They must be returned unchanged
-//! except for line breaks, so they have no control characters other than tab, line feed and carriage return.
+//! Texts in many scripts and directions, and texts that are hard to escape. The server must return them
+//! unchanged, except for line breaks. They therefore contain no control characters other than tab, line feed
+//! and carriage return.
 
-/// Name and text.
+/// Pairs of a descriptive name and a text.
 pub const TEXTS: [(&str, &str); 31] = [
     ("latin", "Zażółć gęślą jaźń, œuvre, ß, İstanbul, naïve"),
     ("greek and cyrillic", "Ξεσκεπάζω τὴν ψυχοφθόρα — Съешь ещё этих мягких булок"),

@@ -128,7 +128,7 @@ async fn a_center_file_that_does_not_replace_the_demo_agents_causes_a_warning() 
     let mut node = Node::start().await;
     node.kill();
     node.start_again().await;
-    assert!(!node.log().contains(WARNING), "the file has these agents too");
+    assert!(!node.log().contains(WARNING), "no warning while the file also defines the demo agents");
     node.kill();
     std::fs::write(node.scratch().join("center.toml"), "[unit.shop]\ntitle = \"Shop\"\n").expect("written");
     node.start_again().await;

@@ -24,7 +24,7 @@ fn with_test_paths(text: &str, home: &Path) -> String {
         .replace("/var/lib/holdfast", &format!("{home}/data"))
 }
 
-/// `holdfast drill rolling` depends on this.
+/// `holdfast drill rolling` relies on systemd to restart a node that has exited cleanly.
 #[test]
 fn the_service_restarts_after_a_clean_exit() {
     assert_eq!((value("Restart"), value("RestartPreventExitStatus")), ("always", "2"));

@@ -12,7 +12,7 @@ use crate::support::{Agent, Customer, Node};
 const CARD: &str = "4111111111111111";
 const ARABIC: &str = "٤١١١ ١١١١ ١١١١ ١١١١";
 const IBAN: &str = "DE89370400440532013000";
-/// A text that is not masked, which proves that the search finds stored text.
+/// A text that is not masked. Finding it in the data directory proves that `is_in` can find stored text.
 const PLAIN: &str = "Xyzzyq7";
 
 /// Whether any file below the directory contains the text.

@@ -29,14 +29,14 @@ impl Comparison<'_> {
         all.findings
     }
 
-    /// `in_request` means that the value describes what a client sends, where nothing new may become
-    /// required.
+    /// Compares an old value with a new one. `in_request` is true if the values describe what a client sends.
+    /// In a request, nothing new may become required.
     fn value(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
         let old = resolve(self.old, old);
         let new = resolve(self.new, new);
         match (old, new) {
             (Value::Object(olds), Value::Object(news)) => {
-                // Below `properties` a key is a field's name.
+                // The keys of a `properties` object are field names, so they never count as documentation.
                 let is_documentation =
                     |key: &str| DOCUMENTATION_KEYS.contains(&key) && !at.ends_with(" properties");
                 for (key, old) in olds.iter().filter(|(key, _)| !is_documentation(key)) {
@@ -46,7 +46,8 @@ impl Comparison<'_> {
                         Some(new) if key == "required" && in_request => self.value(new, old, &at, in_request),
                         Some(new) => self.value(old, new, &at, in_request),
                         None if key == "required" && in_request => {}
-                        // An object may be composed of others.
+                        // An object schema may lose its `type` if it is now composed of other schemas with
+                        // `allOf`.
                         None if key == "type" && old == "object" && news.contains_key("allOf") => {}
                         None => self.findings.push(format!("{at}: is gone")),
                     }

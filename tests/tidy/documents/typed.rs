@@ -1,6 +1,6 @@
 //! Every command in the documentation is run by a test, or the page says why not. A page with a block marked
-//! `sh` or `bash` must be included by a test. Any other block of commands must follow `<!-- not run: WHY
-//! -->`.
+//! `sh` or `bash` must be included by a test. Any other block of commands must be preceded by the comment
+//! `<!-- not run: WHY -->`.
 
 use crate::tidy::tree::{Tree, expect_none};
 

@@ -1,5 +1,6 @@
 /**
- * The widget's conversation: the queue position, the timeline, the composer, and the actions after the end.
+ * The widget's conversation view: the queue position, the timeline, the composer, and the buttons that appear
+ * once the chat has ended.
  */
 
 import { Attach, Composer, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/view.ts";
@@ -13,7 +14,7 @@ import { Waiting } from "./Waiting.tsx";
 export function Conversation({ chat, title }: { chat: Chat; title: string }) {
   const model = chat.model.value;
   const hasEnded = chat.ended.value !== "";
-  // A flow may still ask a question after the end.
+  // A flow may still ask a question after the chat has ended.
   const isOver = hasEnded && !chat.asks.value;
   const survey = chat.survey.value;
   const canWrite = !isOver || (chat.canReopen.value && survey !== "comment");

@@ -23,8 +23,9 @@ const TYPES: Record<Asked["kind"], "text" | "email" | "tel"> = {
 const COMPLETE: Record<string, string> = { name: "name", email: "email", phone: "tel" };
 
 /**
- * The service's fields, with a name unless they have one; it is required only if there are no others. A message
- * that can be answered by email also asks for the address.
+ * Returns the fields of the form. A name field is added unless the service defines one, and it is required
+ * only if the service has no fields of its own. An email field is added if the customer is leaving a message
+ * that can be answered by email.
  */
 export function fieldsOf(service: ServiceShown | null): Asked[] {
   const own = service?.fields ?? [];

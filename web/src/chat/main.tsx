@@ -51,8 +51,8 @@ void Promise.race([Promise.all([spoken, described]), new Promise((done) => setTi
 );
 // Browsers do not reload the page for a link that differs only in its fragment.
 window.addEventListener("hashchange", () => location.reload());
-// Focuses the message box when the page gets the focus. Not on touch screens, where the keyboard would cover
-// half of it.
+// Focuses the message box when the page gets the focus. Touch screens are excluded, because the on-screen
+// keyboard would cover half of the page.
 const toWriting = () => {
   const isFree = document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches;
   const places = isFree ? [...document.querySelectorAll<HTMLElement>("#text, #first")] : [];
@@ -64,7 +64,8 @@ function startChat(page: HTMLElement): void {
   const [chat, first] = [new Chat(service), resets.peek()];
   resets.subscribe((count) => {
     if (count > first) chat.reset();
-    // A new key also discards what only the elements hold, such as autofilled values.
+    // Changing the key recreates the elements. That also discards state that exists only in the DOM, such as
+    // autofilled values.
     render(<Page key={count} chat={chat} service={service} />, page);
     toWriting();
   });

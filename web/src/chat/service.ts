@@ -7,11 +7,14 @@ import type { ServiceShown } from "../api/index.ts";
 import { asked, isFramed } from "./asked.ts";
 import { client } from "./storage.ts";
 
-/** Whether the service is closed, but keeps a message for the next agent. */
+/** Whether the service is closed, but lets the customer leave a message for the next agent. */
 export const takesMessage = (service: ServiceShown | null): boolean =>
   service?.open === false && !!(service.leave_message || service.async);
 
-/** Shows the unapplied settings that the console sends, instead of those of a service. */
+/**
+ * Runs the page as the admin console's preview. The page shows the unapplied service settings that the
+ * console sends, and its forms cannot be submitted.
+ */
 export function followPreview(show: (service: ServiceShown) => void): void {
   addEventListener(
     "message",
@@ -24,6 +27,9 @@ export function followPreview(show: (service: ServiceShown) => void): void {
   addEventListener("submit", block, true);
 }
 
-/** Null if the request fails. The form then asks only for a name and a question. */
+/**
+ * Fetches the service's description. Resolves to null if the request fails, and the form then asks only for a
+ * name and a question.
+ */
 export const describe = (): Promise<ServiceShown | null> =>
   client.service(asked.language || navigator.language).catch(() => null);

@@ -163,7 +163,8 @@ fn drain(options: &Drain) -> anyhow::Result<Exit> {
     })
 }
 
-/// Polls until a node has no shards, and prints the number that are left.
+/// Polls until the node called `name` has no shards. Prints the number of remaining shards whenever it
+/// changes.
 async fn wait_until_drained(node: &Node, name: &str) -> anyhow::Result<()> {
     let mut ticks = tokio::time::interval(limits::DRAIN_GLANCE);
     let mut last_printed = usize::MAX;

@@ -8,7 +8,7 @@ use super::super::super::ops::cluster::{Node, Report, Takeover};
 /// The number of recent takeovers that are shown.
 const TAKEOVERS_SHOWN: usize = 8;
 
-/// The whole report, ending with a line break.
+/// Formats the whole report. The text ends with a line break.
 pub(super) fn render(report: &Report) -> String {
     let mut text = head(report);
     text.push('\n');

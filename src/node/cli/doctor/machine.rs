@@ -1,5 +1,5 @@
-//! Checks of the node's machine: data directory, free space, running process, ports, certificates, secrets
-//! and the open-file limit. They change nothing, but bind each port briefly.
+//! Checks the node's machine: data directory, free space, running process, ports, certificates, secrets and
+//! the open-file limit. The checks change nothing, although the port check binds each port briefly.
 
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
@@ -82,7 +82,7 @@ fn space(settings: &Settings) -> Finding {
     Finding::ok("space", format!("{shown} free"))
 }
 
-/// The node that runs on this directory, if one does.
+/// Returns the addresses of the node that is running in this data directory, or `None` if no node is.
 pub(super) fn running(directory: &Path) -> Option<Addresses> {
     addresses::read(directory).filter(|found| alive(found.pid))
 }

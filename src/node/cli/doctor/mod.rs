@@ -87,7 +87,8 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
     Ok(if worst(&findings) == Severity::Refuse { Exit::Failed } else { Exit::Stopped })
 }
 
-/// The metrics of the node that is running in the data directory.
+/// Fetches the metrics page of the node that is running in the data directory. Returns `None` if no node is
+/// running there, or if the request fails.
 async fn scrape(settings: &Settings) -> Option<String> {
     let node = machine::running(&settings.store.directory)?;
     let client =

@@ -1,5 +1,5 @@
-//! Mutual TLS between nodes: one certificate for both directions, and the CAs for verifying the other side. A
-//! reload affects only new connections.
+//! Mutual TLS between nodes. A node uses one certificate for both inbound and outbound connections, and
+//! verifies its peers against the configured CAs. A reload affects only new connections.
 
 use std::sync::Arc;
 use std::time::SystemTime;
@@ -25,7 +25,7 @@ pub struct Mutual {
     inward: Mutex<Arc<ServerConfig>>,
     /// For outbound connections.
     outward: Arc<DialerTls>,
-    /// The peer port, once it is open. A reload updates it.
+    /// The peer port, once it is open. Each reload gives the port the new inbound configuration.
     port: Mutex<Option<Arc<Port>>>,
 }
 

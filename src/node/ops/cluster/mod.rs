@@ -28,8 +28,8 @@ pub trait ClusterAdmin: Send + Sync + 'static {
     /// The cluster's status, as this node sees it.
     fn report(&self) -> Report;
 
-    /// Returns the report after a test read from the store, which detects a store outage before the circuit
-    /// breaker does.
+    /// Makes a test read from the store, and then returns the report. The test read detects a store outage
+    /// before the circuit breaker does.
     fn probe(&self) -> Wait<Report> {
         Box::pin(std::future::ready(self.report()))
     }

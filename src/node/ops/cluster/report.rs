@@ -1,5 +1,6 @@
-//! The cluster report that `/cluster.json` returns and the command line reads. New fields must be optional,
-//! so that commands and nodes of different releases work together. It contains no conversation data.
+//! The cluster report that `/cluster.json` returns and the command line reads. The report contains no
+//! conversation data. New fields must be optional, so that commands and nodes of different releases work
+//! together.
 
 use serde::{Deserialize, Serialize};
 
@@ -38,7 +39,8 @@ pub struct Report {
 pub struct Store {
     /// The cluster's keyspace.
     pub keyspace: String,
-    /// The data center and replication factor, such as `dc1:3`. Only a probe reads it.
+    /// The data center and replication factor, such as `dc1:3`. It is set only in a report that was requested
+    /// with `probe=true`.
     pub replication: Option<String>,
     /// Why the node cannot store messages now.
     pub error: Option<String>,
@@ -61,7 +63,7 @@ pub struct Raft {
     pub applied: u64,
     /// The index of the last entry in its snapshot.
     pub snapshot: u64,
-    /// Milliseconds since a quorum last responded. Only the leader reports it.
+    /// Milliseconds since a quorum last responded. It is set only if the reporting node is the leader.
     pub quorum_silent_ms: Option<u64>,
     /// The fatal error that stopped Raft on this node, which must then be restarted.
     pub failed: Option<String>,
@@ -93,9 +95,10 @@ pub struct Node {
     pub shards: usize,
     /// The highest storage level that its release supports.
     pub level: u32,
-    /// The number of Raft entries that it lacks. Only the leader reports it.
+    /// The number of Raft entries that this node lacks. It is set only if the reporting node is the leader.
     pub lag: Option<u64>,
-    /// The state of the reporting node's link to it; `None` for that node itself, or if there is no link.
+    /// The state of the link from the reporting node to this node. It is `None` if there is no link, or if
+    /// this node is the reporting node.
     pub link: Option<String>,
 }
 
@@ -127,7 +130,7 @@ pub struct Takeover {
     pub at: u64,
     /// The number of shards that changed their owner.
     pub shards: usize,
-    /// How many of those the reporting node received.
+    /// The number of shards that the reporting node received.
     pub gained: usize,
     /// The number of sessions in the received shards.
     pub sessions: usize,

@@ -17,18 +17,18 @@ use rustix::process::{PTracer, set_ptracer};
 
 /// The line that the helper prints once it has attached.
 const READY: &str = "ready";
-/// The helper retries attaching, because the node may not have allowed it yet.
+/// How many times the helper retries attaching. An attempt fails if the node has not permitted tracing yet.
 const ATTACH_RETRIES: u32 = 50;
 const ATTACH_PAUSE: Duration = Duration::from_millis(20);
 
-/// Starts the helper. Returns `Ok` once the helper has attached and is about to freeze this process, or else
-/// the reason why it failed.
+/// Starts the helper. Returns `Ok` once the helper has attached and is about to freeze this process. The
+/// error says why the helper failed.
 pub(super) async fn begin(runtime: &Arc<dyn Runtime>, within: Duration) -> Result<(), String> {
     let (sender, receiver) = oneshot::channel();
     runtime.beside(Box::new(move || {
         let mut helper = match helper(within) {
             Ok(helper) => helper,
-            // The caller may have been canceled.
+            // Ignore a failed send, because the caller may have been canceled.
             Err(why) => return drop(sender.send(Err(why))),
         };
         let _ = sender.send(Ok(()));
@@ -47,8 +47,8 @@ fn helper(within: Duration) -> Result<Child, String> {
         .stderr(Stdio::null())
         .spawn()
         .map_err(|error| format!("cannot start the helper process: {error}"))?;
-    // Yama may allow only ancestors to trace a process, so permit the helper explicitly. Without Yama, this
-    // call fails harmlessly.
+    // The Yama security module may allow only ancestors to trace a process, so permit the helper explicitly.
+    // Without Yama, this call fails harmlessly.
     let _ = set_ptracer(PTracer::ProcessID(rustix::process::Pid::from_child(&helper)));
     let mut line = String::new();
     if let Some(out) = helper.stdout.take() {

@@ -35,7 +35,7 @@ const WHAT: &str = "drill";
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Asked {
-    /// Identifies the drill. While one is running, others are rejected.
+    /// Identifies the drill. While a drill is running, the node rejects requests with any other id.
     drill: String,
     #[serde(rename = "harm")]
     fault: Fault,
@@ -57,7 +57,7 @@ struct Holder {
 pub(super) struct Held(Arc<Mutex<Option<Holder>>>);
 
 impl Held {
-    /// Acquires or extends the lock. Fails with the holder if another drill has it.
+    /// Acquires or extends the lock. If another drill holds the lock, the error is that holder.
     fn take(&self, now: u64, new: Holder) -> Result<(), Holder> {
         let mut held = self.0.lock();
         match held.as_mut().filter(|other| now < other.until) {

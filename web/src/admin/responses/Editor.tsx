@@ -14,7 +14,10 @@ import { tResponses as t } from "./i18n.ts";
 import { type Draft, type Library, NEW } from "./library.ts";
 import { preview } from "./placeholders.ts";
 
-/** The text of an error. For an invalid template, it is the server's message, which names the mistake. */
+/**
+ * Returns the text to show for an error. For an invalid template, this is the server's message, which names
+ * the mistake.
+ */
 export function reason(problem: unknown): string {
   if (!(problem instanceof Problem)) throw problem;
   return problem.code === "malformed_field" ? quoteNames(serverText(problem.message)) : staffErrorText(problem.details);
@@ -43,7 +46,10 @@ interface EditorProps {
   saved: Signal<string | null>;
 }
 
-/** Saves a draft, or without `to` deletes its response. Returns the error text, or "" on success. */
+/**
+ * Saves `to` as the new wording of the draft's response, or deletes the response if `to` is null. Returns the
+ * error text, or "" on success.
+ */
 async function store({ library, name, open, saved }: EditorProps, draft: Draft, to: Wording | null): Promise<string> {
   if (to && Object.keys(to.text).length === 0) return t("text.needed");
   if (to && !to.units?.length && !isAdmin.value) return t("units.needed");

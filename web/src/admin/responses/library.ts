@@ -11,13 +11,15 @@ import { backoff, Problem, Store, wait } from "../../transport/index.ts";
 export interface Draft {
   name: string;
   wording: Wording;
-  /** The stored response when typing began; null for a new one. */
+  /** The wording that was stored when the user began typing. It is null for a new response. */
   from: Wording | null;
 }
 
 /** The key of the draft of a new response, which has no name yet. */
 export const NEW = "";
-/** The maximum attempts to save, after version conflicts or lost responses. */
+/**
+ * The maximum number of attempts to save. A save is retried after a version conflict or a retryable error.
+ */
 const TRIES = 6;
 
 const spelled = (one: Wording | null) =>
@@ -25,7 +27,7 @@ const spelled = (one: Wording | null) =>
 
 export class Library {
   readonly entries = signal<ResponseEntries | null>(null);
-  /** By name. They survive a reload. */
+  /** The unsaved drafts, by response name. They survive a reload of the page. */
   readonly drafts = signal(new Map<string, Draft>());
   readonly #store: Store;
 
@@ -48,13 +50,13 @@ export class Library {
 
   async load(): Promise<void> {
     const read = await callStaff("GET /v1/responses/entries", {});
-    // Another node may still return an older version.
+    // Ignore an older version, which a node that lags behind may still return.
     if (read.version >= (this.entries.value?.version ?? 0)) this.entries.value = read;
   }
 
   /**
-   * Replaces a response with `to`, or deletes it. Returns false if it no longer equals `from`. Changes to
-   * other responses are no conflict.
+   * Replaces a response's wording with `to`, or deletes the response if `to` is null. Returns false if the
+   * stored wording no longer equals `from`. Changes to other responses do not count as a conflict.
    */
   async change(name: string, from: Wording | null, to: Wording | null): Promise<boolean> {
     for (let attempt = 0; ; attempt += 1) {

@@ -16,7 +16,10 @@ export interface Known {
   phone?: string;
 }
 
-/** `at` is the time of the site's call. The loader of an earlier release sends none. */
+/**
+ * A message from the host. `at` is the time at which the site made the call. The loader script of an earlier
+ * release does not send `at`.
+ */
 type FromSite =
   | { holdfast: "page"; page: string }
   | { holdfast: "shown"; on: boolean; identifies?: boolean }
@@ -33,11 +36,13 @@ const RENEW_WITHIN_MS = 5000;
 export const isShown = signal(!isHosted);
 /** The app's push token. */
 export const appDevice = signal<PushRegistration | null>(null);
-/** Whether the app saves files, which a web view cannot download from a `blob:` URL. */
+/**
+ * Whether the app saves files for this page. A web view cannot download a file from a `blob:` URL by itself.
+ */
 export const appSaves = signal(false);
 export const known = signal<Known>({});
 export const data = signal<Record<string, string>>({});
-/** The site's origin and path. The site sends them only after `track`. */
+/** The origin and path of the site's current page. The site sends them only after it has received `track`. */
 export const sitePage = signal("");
 
 /**
@@ -50,7 +55,10 @@ export function tellSite(holdfast: string, more: Record<string, unknown> = {}): 
   app?.postMessage(JSON.stringify(message));
 }
 
-/** In a web view the page is its own parent, so only a script that the app runs in it is accepted. */
+/**
+ * Calls `receive` for each message from the parent window. In a web view, the page is its own parent, so the
+ * only accepted messages come from scripts that the app runs in the page.
+ */
 export function onSite(receive: (message: FromSite) => void): void {
   window.addEventListener(
     "message",
@@ -65,7 +73,10 @@ onSite((message) => {
   if (message.holdfast === "page") sitePage.value = String(message.page).slice(0, PAGE_LENGTH_MAX);
 });
 
-/** If the server rejected the identity, asks the app for a new one. Resolves to whether the same customer got one. */
+/**
+ * Asks the app for a new identity token if the server rejected the current one. Resolves to true if the app
+ * supplies a new token for the same customer in time.
+ */
 export async function renewIdentity(problem: unknown): Promise<boolean> {
   const code = problem instanceof Problem && problem.code;
   if (!app || (code !== "identity_bad" && code !== "identity_required")) return false;

@@ -1,6 +1,6 @@
 /**
- * Alerts the agent to offers and new messages, even while the desk is in the background. It never takes the
- * focus.
+ * Alerts the agent to offers and new messages, even while the desk is in the background. An alert never takes
+ * the focus.
  */
 
 import { computed, effect, signal } from "@preact/signals";
@@ -22,7 +22,7 @@ export { isMute } from "./bell.ts";
 const PAUSE = 10_000;
 
 const settings = new Store("localStorage", "holdfast.desk.");
-/** The volume levels. The choice is stored in this browser. */
+/** The volume levels. The agent's choice is stored in this browser. */
 export const LOUDNESS = { off: 0, low: 0.06, full: 0.25 } as const;
 export type Loudness = keyof typeof LOUDNESS;
 export const loudness = signal<Loudness>(settings.get<Loudness>("loudness") ?? "full");
@@ -38,7 +38,7 @@ export function allowNotifications(): void {
   if (typeof Notification !== "undefined" && Notification.permission === "default") void Notification.requestPermission();
 }
 
-/** Alerts to the desk's offers and messages until the returned function is called. */
+/** Starts alerting the agent to offers and messages. Returns the function that stops the alerts. */
 export function beginAlarm(desk: Desk): () => void {
   const tabs = new Tabs(desk.agent);
   const ringing = new Map<string, () => void>();

@@ -8,7 +8,7 @@ const draw = (ground: string, ink: string, more = ""): string =>
       `<path d="${LOGO_PATH}" fill="none" stroke="${ink}" stroke-width="1.7" stroke-linecap="round"/>${more}</svg>`,
   )}`;
 
-/** For no news, unread messages, and an offer. */
+/** The tab's icons: `calm` if nothing is new, `unread` for unread messages, and `rings` for an offer. */
 const ICONS = {
   calm: draw("#0b5f74", "#fff"),
   unread: draw("#0b5f74", "#fff", '<circle cx="19" cy="5" r="5" fill="#f3b766"/>'),

@@ -15,10 +15,14 @@ import { keyOf } from "./keys.ts";
 import "./palette.css";
 
 const GROUPS = ["here", "self", "others", "contacts"] as const;
-/** The maximum rows per group, without and with a search text. */
+/**
+ * The maximum number of rows per group. `all` applies without a search text, and `found` applies with one.
+ */
 const SHOWN = { all: 8, found: 12 };
 
-/** The commands in whose label every search word is the start of a word. Pure. */
+/**
+ * Returns the commands that match the search text. Each search word must be the start of a word in the label.
+ */
 export function findCommands(all: readonly Command[], text: string): Command[] {
   const words = fold(text).split(/\s+/).filter(Boolean);
   return all.filter(({ label }) => {
@@ -28,7 +32,7 @@ export function findCommands(all: readonly Command[], text: string): Command[] {
 }
 
 interface PaletteProps {
-  /** A snapshot from when the palette opened, so that no row moves while the user chooses. */
+  /** The commands as they were when the palette opened, so that no row moves while the user chooses. */
   all: readonly Command[];
   customer: string;
   onContact: (contact: ContactSummary) => void;
@@ -57,7 +61,7 @@ export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
   const run = (command: Command | undefined) => {
     if (!command) return;
     onClose();
-    // Runs after the dialog has restored the focus.
+    // Defer the command until the closing dialog has restored the focus.
     setTimeout(command.run);
   };
   const list = useSuggestions({ id: "commands", count: rows.length, onPick: (row) => run(rows[row]), followsPointer: true });

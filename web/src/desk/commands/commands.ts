@@ -47,7 +47,7 @@ export interface Command {
 export interface Page {
   showCommands: () => void;
   showKeys: () => void;
-  /** Opens or closes the contact panel in a narrow window. A wide one always shows it. */
+  /** Opens or closes the contact panel in a narrow window. A wide window always shows the panel. */
   showPerson: (open?: boolean) => void;
 }
 
@@ -194,7 +194,10 @@ function whisper(desk: Desk): void {
   writeOn();
 }
 
-/** The first press shows what will be stored, and the second completes. */
+/**
+ * Handles the shortcut that completes a conversation. The first press opens or focuses the form, so that the
+ * agent sees what will be stored. The second press submits the form.
+ */
 function finish(): void {
   const form = document.getElementById(FINISH);
   if (form?.contains(document.activeElement)) submitFinish();

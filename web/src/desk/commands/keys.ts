@@ -6,7 +6,7 @@
 import { signal } from "@preact/signals";
 import { Store } from "../../transport/index.ts";
 
-/** The default shortcuts. A command without one is only in the palette. */
+/** The default shortcuts. A command without a shortcut is available only in the palette. */
 export const KEYS = {
   commands: "Ctrl K",
   keys: "?",
@@ -22,7 +22,8 @@ export const KEYS = {
   finish: "Ctrl E",
   part: "F6",
   write: "Esc",
-  // Last, so that a key which a user assigned to another command keeps its meaning.
+  // These shortcuts are listed last because the first match wins. If a user has already assigned one of these
+  // keys to another command, the key keeps running that command.
   invite: "Alt I",
   tag: "Alt G",
   park: "Alt L",
@@ -38,7 +39,10 @@ const own = signal<Partial<Record<KeyName, string>>>(store.get("keys") ?? {});
 
 export const keyOf = (name: KeyName): string => own.value[name] ?? KEYS[name];
 
-/** Assigns a shortcut, or with null restores the default. Returns false if another command has it. */
+/**
+ * Assigns a shortcut to a command, or restores the default if `key` is null. Returns false if another command
+ * already uses the shortcut.
+ */
 export function changeKey(name: KeyName, key: string | null): boolean {
   const names = Object.keys(KEYS) as KeyName[];
   if (key && names.some((other) => other !== name && keyOf(other) === key)) return false;
@@ -53,9 +57,9 @@ const NAMES: Record<string, string> = { ArrowDown: "↓", ArrowUp: "↑", Escape
 type Press = Pick<KeyboardEvent, "key" | "code" | "altKey" | "ctrlKey" | "metaKey" | "shiftKey">;
 
 /**
- * A key press in the notation of `KEYS`. The character counts if it is a plain letter or digit, and otherwise
- * the physical key, because Option+A types "å" on a Mac. Cmd counts as Ctrl. AltGr types characters, and is
- * never a shortcut.
+ * Converts a key press to the notation of `KEYS`. A plain letter or digit is identified by the typed
+ * character. Other Alt combinations are identified by the physical key, because Option+A types "å" on a Mac.
+ * Cmd counts as Ctrl. Returns null for AltGr, which types characters and is never a shortcut.
  */
 export function pressed({ key, code, altKey, ctrlKey, metaKey, shiftKey }: Press): string | null {
   if (altKey && ctrlKey) return null;
@@ -66,7 +70,9 @@ export function pressed({ key, code, altKey, ctrlKey, metaKey, shiftKey }: Press
   return [...held, name.length === 1 && held.length ? name.toLocaleUpperCase("en") : name].join(" ");
 }
 
-/** The command of a key that was pressed, and for `nth` the number. */
+/**
+ * Returns the command for a key press, or null if there is none. For `nth`, the result includes the digit.
+ */
 export function commandOf(press: Press): { name: KeyName; nth?: number } | null {
   const key = pressed(press);
   if (!key) return null;

@@ -1,4 +1,4 @@
-/** The conversations of a view other than All. The agent's live chats are listed above it. */
+/** Lists the conversations of any view except All. The agent's live chats are shown above this list. */
 
 import { useComputed, useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
@@ -25,7 +25,7 @@ const Review = deferred(async () => (await import("../../channels/review/Review.
 
 type ListView = Exclude<View, "all" | "contacts">;
 
-/** Rows of the board that are added at a time. */
+/** The number of board rows that are shown at first, and that each click on the "more" button adds. */
 const BOARD_ROWS = 50;
 
 function queriesOf(view: ListView, { agent = "", queue = "" }: Asked): Query[] {
@@ -41,19 +41,23 @@ function queriesOf(view: ListView, { agent = "", queue = "" }: Asked): Query[] {
   }[view];
 }
 
-/** The desk keeps the agent's own list current. Others load only while they are shown. */
+/**
+ * Returns the listing of a view. The desk always keeps the agent's own listing current. Any other listing
+ * loads only while it is shown.
+ */
 function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
   const queries = queriesOf(view, asked.value);
   const listing = useMemo(() => (isOwn ? desk.lists.mine : new Listing(queries)), [JSON.stringify(queries)]);
   const count = useComputed(() => counts(desk)[view]).value;
-  // No row moves while the user is selecting.
+  // Skip the reload while rows are selected, so that no row moves during a selection.
   const reload = () => isOwn || desk.bulk.selected.peek().length > 0 || void listing.load();
   useEffect(() => {
     void listing.load();
     return isOwn ? undefined : () => listing.cancel();
   }, [listing, isOwn || desk.lists.revision.value]);
   useEffect(() => {
-    // The team's number changes all day, so an idle page follows it only to show the first or the last row.
+    // The team's count changes all day. An idle page therefore reloads only when the list becomes empty or
+    // stops being empty, or when it shows follow-ups.
     const isRare = view === "follow_up" || !count || listing.entries.peek().length === 0;
     if (listing.data.peek() && (isInUse() || (isRare && !document.hidden))) reload();
   }, [count]);
@@ -61,7 +65,10 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
   return listing;
 }
 
-/** Reading a mention removes it from the server's list, but its row stays while it is open. */
+/**
+ * Returns the agent's assigned conversations. The server removes a mention from its list once the agent has
+ * read it, so this hook keeps the mention's row while its conversation is open.
+ */
 function useAssigned(desk: Desk): InboxEntry[] {
   const mention = useRef<InboxEntry>(undefined);
   const { value: entries } = desk.lists.assigned;
@@ -69,7 +76,10 @@ function useAssigned(desk: Desk): InboxEntry[] {
   return mention.current ? [mention.current, ...entries] : entries;
 }
 
-/** A selected row stays when a reload no longer has it, so that its action and the reason for a failure are shown. */
+/**
+ * Returns the loaded rows, plus any selected row that a reload has dropped. Keeping that row lets the user
+ * see the action on it, and the reason if the action failed.
+ */
 function useKeptSelection(desk: Desk, loaded: InboxEntry[]): InboxEntry[] {
   const shown = useRef(loaded);
   const rows = [...loaded];
@@ -102,7 +112,7 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
   useLayoutEffect(() => {
     desk.lists.viewRows.value = all;
   });
-  // Live chats also belong to these views, so a view that has only those is not empty.
+  // Live chats also belong to these views, so a view that has only live chats is not empty.
   const hasLive = (isOwn || !!board) && chatsOf(desk, live).some((one) => isWanted(toEntry(one)));
   const hasMore = onBoard.length > boardRows.value || listing.data.value?.some(({ cursor }) => cursor);
   const showMore = () => {
@@ -135,7 +145,7 @@ export function List({ desk, view, calm: { order, handlers } }: { desk: Desk; vi
   );
 }
 
-/** Why the list is empty or incomplete. */
+/** Explains why the list is empty or incomplete. */
 function Remarks({ listing, view, isEmpty, omitted }: { listing: Listing; view: ListView; isEmpty: boolean; omitted: number }) {
   const [pages, problem] = [listing.data.value, listing.problem.value];
   if (problem) return <ErrorLine text={servesCustomers() ? problemText(problem) : ""} />;

@@ -1,6 +1,6 @@
 /**
- * The agent's status control: one click makes them available, and a menu has the reasons for being
- * unavailable.
+ * The agent's status control. One click toggles whether the agent is available, and a menu lists the reasons
+ * for being unavailable.
  */
 
 import { useSignal } from "@preact/signals";

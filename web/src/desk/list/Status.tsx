@@ -8,7 +8,7 @@ import { isMute, loudness } from "../alarm/index.ts";
 import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
-/** The number of queues in the bar. Those with the longest waits are shown. */
+/** The maximum number of queues in the bar. The queues with the most waiting customers are shown. */
 const QUEUES = 2;
 
 const isText = ({ frame }: OutboxEntry): boolean => frame.op === "send" || frame.op === "note";

@@ -1,4 +1,6 @@
-/** Builds a message's structured content from the agent's choices or from a standard response. Pure. */
+/**
+ * Pure functions that build a message's structured content from the agent's choices or a standard response.
+ */
 
 import type { Content } from "../../api/index.ts";
 import { introText, numbered } from "../../conversation/index.ts";
@@ -7,8 +9,8 @@ import { introText, numbered } from "../../conversation/index.ts";
 const FEW = { choices: 5, letters: 24 };
 
 /**
- * The standard response's content (`shown`, as JSON) if there is one, or else one choice for each of the
- * `lines`.
+ * Returns the structured content to send with a message. `shown` is a standard response's content as JSON,
+ * and is used if it is not empty. Otherwise each line of `lines` becomes one choice.
  */
 export function beside(shown: string, lines: string): Content | undefined {
   if (shown) return JSON.parse(shown) as Content;

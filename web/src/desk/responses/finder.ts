@@ -7,14 +7,17 @@ import { signal } from "@preact/signals";
 import type { StandardResponse } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
 
-/** The search text after a slash that starts the last line; null if there is none. */
+/**
+ * Returns the search text, which follows a slash at the start of the last line. Returns null if there is
+ * none.
+ */
 export const typedIn = (text: string): string | null => text.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null;
 
 /** Replaces the slash and the search text with a response. */
 export const withResponse = (text: string, response: string): string => text.replace(/\/[^\n/]*$/, () => response);
 
 export class Finder {
-  /** Null until the server first responds. */
+  /** The search results. The value is null until the server first responds. */
   readonly found = signal<readonly StandardResponse[] | null>(null);
   readonly at = signal(0);
   private readonly session: string;
@@ -25,7 +28,7 @@ export class Finder {
     this.session = session;
   }
 
-  /** Searches for this text, or with null ends the search. Results are not cached. */
+  /** Searches for this text, or ends the search if `typed` is null. Results are not cached. */
   look(typed: string | null): void {
     if (typed === this.typed) return;
     this.typed = typed;
@@ -34,7 +37,7 @@ export class Finder {
     else this.answer = this.ask(typed);
   }
 
-  /** The active response, once the results for the latest text have arrived. */
+  /** Waits for the results of the latest search, and returns the highlighted response. */
   async take(): Promise<StandardResponse | undefined> {
     await this.answer;
     return this.found.value?.[this.at.value];

@@ -15,7 +15,10 @@ interface Search {
   onKey: (key: KeyboardEvent) => boolean;
 }
 
-/** `text` is the draft; `shown` and `file` are its structured content and attachment. `isOn` enables the search. */
+/**
+ * Connects the search to the composer. `text` is the draft, `shown` is the draft's structured content, and
+ * `file` is its attachment. The search runs only if `isOn` is true.
+ */
 export function useSearch(
   session: string,
   { text, shown, file, isOn }: { text: Signal<string>; shown: Signal<string>; file: Signal<string>; isOn: boolean },
@@ -26,10 +29,11 @@ export function useSearch(
   const onPick = useMemo(() => {
     let isTaking = false;
     let sends = false;
-    /** Replaces the search text with the active response. */
+    /** Replaces the search text with the highlighted response. */
     const take = async () => {
       isTaking = true;
-      // The page may not have rendered the last character yet.
+      // Search for the current text first, because the page may not have rendered the last typed character
+      // yet.
       finder.look(typedIn(text.peek()));
       const response = await finder.take();
       if (response) {

@@ -1,4 +1,4 @@
-/** The form with all filters, filled in with the active ones. */
+/** The form for all search filters. It starts with the values of the active filters. */
 
 import { type Signal, useSignal } from "@preact/signals";
 import { isolate } from "../../../i18n/index.ts";
@@ -23,9 +23,9 @@ import { DEADLINES, fromDay, STATES, tagsOf, toDay, viewOf, WEB } from "../searc
 import { channelName } from "./Chips.tsx";
 import { fieldFilter } from "./SearchField.tsx";
 
-/** Fields whose text is the filter's value. */
+/** The fields whose text is used unchanged as the filter's value. */
 const PLAIN = ["contact", "queue", "service", "state", "disposition", "channel", "missed_deadline"];
-/** The server's limit. */
+/** The maximum number of tags that the server accepts in one search. */
 const TAGS_MAX = 8;
 
 export function Filters() {
@@ -40,7 +40,7 @@ export function Filters() {
 const agentChoices = (): Choice[] => choices.value?.agents.map((one) => ({ value: one.agent, label: colleagueLabel(one) })) ?? [];
 
 function Form({ held }: { held: Asked }) {
-  /** Null until it is edited. */
+  /** The text of the agent field. It is null until the user edits the field. */
   const agent = useSignal<string | null>(null);
   const trouble = useSignal("");
   const isItems = viewOf(held) === "items";
@@ -134,7 +134,7 @@ function Selects({ held }: { held: Asked }) {
   );
 }
 
-/** A separate component, so that typing here does not render the other fields again. */
+/** The agent filter. It is a separate component, so that typing in it does not re-render the other fields. */
 function Agent({ held, text, trouble }: { held: string; text: Signal<string | null>; trouble: Signal<string> }) {
   const empty = useColleagues(() => (text.value ? [text.value] : []));
   return (
@@ -157,13 +157,13 @@ interface SelectProps {
   name: "queue" | "service" | "state" | "disposition" | "channel" | "missed_deadline" | "tag";
   held: Asked;
   any: string;
-  /** Without choices, the field accepts any text. */
+  /** The choices, as pairs of a value and a label. Without choices, the field accepts any text. */
   all: string[][] | undefined;
 }
 
 function Select({ name, held, any, all }: SelectProps) {
   const value = held[name] ?? "";
-  // A search for colleagues renders the form again.
+  // Keep the choice in a signal, because a search for colleagues re-renders the form and would reset it.
   const chosen = useSignal(value);
   const label = tHistory(`filter.${name}`);
   if (!all) return <Field label={label} name={name} defaultValue={value} />;
