@@ -27,13 +27,13 @@ use holdfast::types::{
     AgentId, Audience, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time,
 };
 
-/// Shards of a new store.
+/// The number of shards in a new store.
 const SHARDS: u16 = holdfast::limits::SHARDS;
 /// Mutations per batch.
 const BATCH: usize = 3_000;
 /// Batches in flight.
 const BATCHES_IN_FLIGHT: usize = 4;
-/// The number of ids that are printed.
+/// The number of session ids that are printed as a sample.
 const PRINTED_IDS: u64 = 100;
 /// The service of all sessions. The configuration must define it, with timers of several months.
 const SERVICE: &str = "async";
@@ -112,7 +112,8 @@ struct Template {
 }
 
 impl Template {
-    /// A customer writes, an agent accepts, they exchange messages, and the session is then idle for months.
+    /// Builds the events of a conversation in which a customer writes, an agent accepts, and the two exchange
+    /// messages. The session is then idle for months.
     fn new(center: &Center, now: Time, texts: u64) -> Result<Self> {
         let service = center.services.get(SERVICE).context("the center has no service for this")?;
         let queue = center.queues.get(&service.queue).context("the service has no queue")?;

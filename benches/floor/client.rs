@@ -23,14 +23,14 @@ struct CreatedSession {
     token: String,
 }
 
-/// A server frame. Both fields are `None` unless it is the response to a send.
+/// A frame from the server. Both fields are `None` unless the frame is the response to a sent message.
 #[derive(Deserialize)]
 struct Frame {
     ack: Option<serde_json::Value>,
     refused: Option<serde_json::Value>,
 }
 
-/// Sends for `seconds` after the warm-up, and prints the results as JSON.
+/// Sends messages for `seconds` after the warm-up, and prints the results as JSON.
 #[expect(clippy::disallowed_methods, reason = "a benchmark uses real time and tasks")]
 pub async fn run(url: &str, sessions: u64, seconds: u64, bytes: usize) -> Result<()> {
     let mut customers = Vec::new();
@@ -75,7 +75,8 @@ async fn open_session(url: &str, number: u64) -> Result<WebSocketStream<TcpStrea
 }
 
 #[expect(clippy::disallowed_methods, reason = "a benchmark uses real time and tasks")]
-/// Returns the latencies after the warm-up, and the total number of sends.
+/// Sends messages until the time is up. Returns the latencies that were measured after the warm-up, and the
+/// total number of messages sent.
 async fn converse(
     mut socket: WebSocketStream<TcpStream>,
     text: &str,

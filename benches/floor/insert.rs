@@ -1,4 +1,5 @@
-//! The baseline's prepared statements, on the driver that the node uses. They are not retried.
+//! The baseline's prepared statements. They run on the same Cassandra driver as the node, and are not
+//! retried.
 
 use std::sync::Arc;
 

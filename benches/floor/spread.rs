@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use hdrhistogram::Histogram;
 
-/// Longer latencies are recorded as this value, in microseconds.
+/// The longest latency that the histogram can hold, in microseconds. Longer latencies are recorded as this
+/// value.
 const LONGEST: u64 = 60_000_000;
 
 /// Latencies in microseconds.

@@ -105,7 +105,7 @@ pub struct ApiState {
     /// On a node, the decision log, if one is configured.
     #[doc(hidden)]
     pub decisions: OnceLock<DecisionLog>,
-    /// The legal holds that requests have read.
+    /// A cache of the legal holds that earlier requests have read from the store.
     pub(super) holds: HoldCache,
     pub(super) heartbeats: crate::policy::presence::Heartbeats,
     /// On a node, its client for external systems.
@@ -228,14 +228,14 @@ impl ApiState {
         let some = requests.count() > 0;
         requests.drain(&*self.runtime, GOODBYE_WITHIN).await;
         if some {
-            // Wait for the requests that they sent before they were notified.
+            // Wait for the requests that the clients sent before they were notified.
             self.runtime.sleep(Duration::from_millis(ON_THE_WAY)).await;
         }
     }
 
-    /// Tells WebSockets one by one to resume elsewhere, and then ends all remaining streams with "resume".
-    /// Waits briefly for the sockets to send their pending responses and close. Call it before the workers
-    /// stop.
+    /// Tells WebSocket clients one by one to resume on another node, and then ends all remaining streams with
+    /// the same instruction. Waits briefly for the sockets to send their pending responses and close. Call it
+    /// before the shard workers stop.
     pub async fn close(&self) {
         self.streams.sockets.drain(&*self.runtime, GOODBYE_WITHIN + CLOSE_WITHIN).await;
         self.streams.stopping.cancel();

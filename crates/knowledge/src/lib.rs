@@ -1,7 +1,7 @@
-//! Holdfast's help articles: import, retrieval and the checks of generated answers. Pure: it knows neither the
-//! configuration, the store nor a model server.
+//! Imports and searches Holdfast's help articles, and checks the answers that a model generates from them.
+//! This crate does not depend on the configuration, the store or a model server.
 //!
-//! Of this workspace, it imports `spreadsheet` and `tokens`. Start at `index.rs`.
+//! Within this workspace, it depends on the crates `spreadsheet` and `tokens`. Start reading at `index.rs`.
 //!
 //! | Module | Purpose |
 //! |---|---|

@@ -34,7 +34,7 @@ type Spare = Option<Box<dyn Pipe>>;
 type LockedSpare = OwnedMutexGuard<Spare>;
 
 struct Slot {
-    /// Locked during a connection attempt, so a route has at most one at a time.
+    /// Locked during a connection attempt, so a route has at most one attempt in progress.
     spare: Arc<Mutex<Spare>>,
     requested_at: Instant,
 }
@@ -63,7 +63,8 @@ impl Spares {
     }
 }
 
-/// The peer never sends first, so a spare that is readable has been closed.
+/// Drops the spare if the peer has closed it. The peer never sends data first, so a readable spare must have
+/// been closed.
 fn discard_if_closed(spare: &mut Spare) {
     spare.take_if(|pipe| pipe.recv().now_or_never().is_some());
 }
@@ -73,7 +74,8 @@ fn timed_out(route: &Route) -> String {
 }
 
 impl Net {
-    /// Takes the route's spare, or connects. The attempt continues even if the future is dropped.
+    /// Takes the route's spare, or opens a new connection if there is no spare. The connection attempt
+    /// continues even if the future is dropped.
     pub(super) async fn take_pipe(self: &Arc<Self>, route: &Route) -> Result<Box<dyn Pipe>, String> {
         let taking = async {
             let mut spare = self.spares.request(route).lock_owned().await;
@@ -87,7 +89,8 @@ impl Net {
         timeout(limits::CONNECT_WAIT, taking).await.map_err(|_| timed_out(route))?
     }
 
-    /// Starts to open the missing spares to another voter.
+    /// Starts opening the connections to another voter that a change of leader would need, unless they
+    /// already exist as spares.
     pub fn prepare_failover(self: &Arc<Self>, voter: u64, peer: &Peer) {
         for (lane, purpose) in FAILOVER_ROUTES {
             let route = Route { to: Some(voter), peer: peer.clone(), lane, purpose };

@@ -50,9 +50,11 @@ pub struct Attempts {
 #[derive(Debug)]
 pub struct Attempt<'a> {
     attempts: &'a Attempts,
-    /// Charged in advance, so that concurrent guesses have the same limit as sequential ones.
+    /// The key that is charged before the password is verified, so that concurrent guesses have the same
+    /// limit as sequential ones.
     counted: Scope,
-    /// Charged only after a failure, so that many concurrent valid sign-ins do not block each other.
+    /// The keys that are charged only after a failure, so that many concurrent valid sign-ins do not block
+    /// each other.
     later: Vec<Scope>,
 }
 
@@ -144,8 +146,8 @@ fn add(restored_at: &mut BTreeMap<Scope, u64>, of: &Scope, now: u64) {
     evict(restored_at, now);
 }
 
-/// If the map exceeds its limit, removes the expired entries, and then if necessary the half with the
-/// earliest times.
+/// Shrinks the map if it exceeds its limit. Expired entries are removed first. If that is not enough, the
+/// half of the entries with the earliest times is removed too.
 fn evict<K: Ord>(known: &mut BTreeMap<K, u64>, expired_by: u64) {
     if known.len() <= ATTEMPT_KEYS {
         return;

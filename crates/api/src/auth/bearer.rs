@@ -1,5 +1,6 @@
-//! Extracts a request's token from the `Authorization` header, or from the WebSocket subprotocols, because
-//! browsers cannot set headers on a WebSocket. Tokens are not read from the URL, because URLs are logged.
+//! Extracts a request's token from the `Authorization` header or from the WebSocket subprotocols. Browsers
+//! use a subprotocol because they cannot set headers on a WebSocket. Tokens are not read from the URL,
+//! because URLs are logged.
 
 use axum::http::{HeaderMap, header};
 

@@ -1,4 +1,5 @@
-//! Extractors: the verified caller of a request. A handler that takes one cannot be reached without it.
+//! Axum extractors that authenticate the caller of a request. A handler that takes such an extractor runs
+//! only if authentication succeeds.
 #![expect(deprecated, reason = "creates the identity that the policy reads")]
 
 use std::net::IpAddr;
@@ -24,13 +25,14 @@ pub use holdfast_shard_api::password_mark;
 
 use crate::staff::admin;
 
-/// The lifetime of a single sign-on token, in milliseconds. It is then renewed if the account is still valid.
+/// The lifetime of a single sign-on token, in milliseconds. The token can be renewed as long as the account
+/// is still valid.
 const PROVIDER_TOKEN: u64 = 3_600_000;
 
 /// The only paths that a sign-in with a temporary password may use.
 const WITH_TEMPORARY_PASSWORD: [&str; 2] = ["/v1/agents/me/password", "/v1/sign-out"];
 
-/// A customer, in the session of the path.
+/// An authenticated customer of the session that the request path names.
 #[derive(Clone, Debug)]
 pub struct Customer {
     /// The session id, which is the same in the path and in the token.
@@ -108,7 +110,7 @@ impl FromRequestParts<Arc<ApiState>> for Session {
     }
 }
 
-/// The party that the path names.
+/// The party id in the request path.
 #[derive(Clone, Copy, Debug)]
 pub struct Party(pub PartyId);
 
@@ -122,7 +124,7 @@ impl FromRequestParts<Arc<ApiState>> for Party {
     }
 }
 
-/// The event that the path names.
+/// The sequence number of the event that the request path names.
 #[derive(Clone, Copy, Debug)]
 pub struct Event(pub Seq);
 
@@ -149,9 +151,9 @@ pub struct Staff {
     pub expires: Option<Time>,
     /// What is needed to issue the next token; `None` for integrations.
     pub renewal: Option<Renewal>,
-    /// For checking later that the caller still has these rights.
+    /// The caller's rights at the time of authentication, kept to check later that the caller still has them.
     pub grant: Grant,
-    /// For audit entries.
+    /// Where the request came from, for audit entries.
     pub origin: Origin,
 }
 
@@ -171,7 +173,7 @@ impl Origin {
         Self { address: Address::of(parts, shared).0, request_id: request_id.to_owned() }
     }
 
-    /// An action of this request, for the audit log.
+    /// Creates an audit event for an action that this request performs.
     #[must_use]
     pub fn event(&self, actor: impl Into<String>, action: &'static str) -> holdfast_audit::Event {
         let address = self.address;
@@ -194,14 +196,14 @@ impl FromRequestParts<Arc<ApiState>> for Origin {
     }
 }
 
-/// The sign-in behind a staff token, which determines whether it can be renewed.
+/// Describes the sign-in for which a staff token was issued. It determines whether the token can be renewed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Renewal {
     /// A fingerprint of the password or of the identity provider.
     pub mark: u64,
     /// The deadline for renewals.
     pub until: Time,
-    /// Whether its tokens are short-lived.
+    /// Whether the tokens of this sign-in are short-lived.
     pub is_short: bool,
 }
 
@@ -238,7 +240,7 @@ impl Renewal {
         if self.is_short { self.until.min(now.plus(PROVIDER_TOKEN)) } else { self.until }
     }
 
-    /// The claim of a token.
+    /// Builds the claim to put in a token for this sign-in.
     #[must_use]
     pub fn claim(&self, agent: &AgentId, device: &str) -> Claim {
         Claim::Staff {
@@ -281,13 +283,13 @@ impl Staff {
         }
     }
 
-    /// An action of this caller, for the audit log.
+    /// Creates an audit event for an action that this caller performs.
     #[must_use]
     pub fn event(&self, action: &'static str) -> holdfast_audit::Event {
         self.origin.event(self.name(), action)
     }
 
-    /// The name for audit lines.
+    /// The caller's name in the audit log.
     #[must_use]
     pub fn name(&self) -> String {
         actor_name(&self.who.by)

@@ -13,7 +13,7 @@ use jsonwebtoken::{Algorithm, DecodingKey, Validation, decode};
 use serde::Deserialize;
 use serde_json::Value;
 
-/// Times are seconds and may have fractions (RFC 7519, NumericDate).
+/// The claims of a signed identity. Times are in seconds and may have fractions (RFC 7519, NumericDate).
 #[derive(Deserialize)]
 struct Claims {
     sub: String,
@@ -43,19 +43,19 @@ impl Claims {
     }
 }
 
-/// What a verified identity states.
+/// The contents of a signed identity that has been verified.
 pub struct Identity {
     pub subject: String,
     /// Further identifiers, by their key in [`signed`].
     pub identifiers: BTreeMap<String, String>,
 }
 
-/// The verified subject of an identity.
+/// Verifies a signed identity, and returns only its subject.
 pub fn verify(service: &Service, jwt: &str, now: Time) -> Result<String, Problem> {
     read(service, jwt, now).map(|identity| identity.subject)
 }
 
-/// Verifies an identity.
+/// Verifies a signed identity, and returns its subject and identifiers.
 pub fn read(service: &Service, jwt: &str, now: Time) -> Result<Identity, Problem> {
     let reject = |detail: &'static str| Problem::field(Code::IdentityInvalid, "identity", detail);
     let key = service

@@ -24,7 +24,7 @@ pub fn find<'a>(center: &'a Center, key: &str) -> Option<(&'a str, &'a ApiKey)> 
         .next()
 }
 
-/// Lower-case hexadecimal.
+/// Encodes bytes as lowercase hexadecimal.
 #[must_use]
 pub fn hex(bytes: &[u8]) -> String {
     hex::encode(bytes)

@@ -17,13 +17,13 @@ const DUMMY_HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$
 /// The shortest password that is accepted, in characters.
 pub const MIN_CHARS: usize = 8;
 
-/// The parameters of a temporary password's hash. Its 100 random bits make a slow hash unnecessary, and
-/// thousands may be generated in one request.
+/// The Argon2 parameters for temporary passwords. They make hashing fast, because one request may generate
+/// thousands of passwords. A slow hash is unnecessary, because each password has 100 random bits.
 const TEMPORARY_PARAMS: Params = match Params::new(32, 1, 1, None) {
     Ok(params) => params,
     Err(_) => panic!("the Argon2 parameters are invalid"),
 };
-/// 32 characters without `i`, `l`, `o` and `u`, which are easily misread.
+/// The alphabet of temporary passwords. It omits `i`, `l`, `o` and `u`, which are easily misread.
 const TEMPORARY_ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
 /// A generated password that an admin gives to a user, and the hash to store as `password_hash`.
@@ -35,8 +35,8 @@ pub struct TemporaryPassword {
     pub hash: String,
 }
 
-/// Derives a temporary password from 128 secret random bits. The same bits give the same password and hash. It
-/// takes microseconds.
+/// Derives a temporary password from 128 secret random bits. The same bits give the same password and hash.
+/// The function takes only microseconds.
 #[must_use]
 pub fn temporary(random: u128) -> TemporaryPassword {
     let password = readable(random);
@@ -57,7 +57,7 @@ pub(super) fn readable(random: u128) -> String {
     groups.join("-")
 }
 
-/// The hash of a chosen password, in PHC format. It blocks for about 50 ms.
+/// Hashes a password that a user chose, and returns the hash in PHC format. Blocks for about 50 ms.
 pub fn hash(password: &str) -> Result<String, HashError> {
     Ok(Argon2::default().hash_password(composed(password).as_bytes())?.to_string())
 }
@@ -83,7 +83,8 @@ impl Passwords {
     pub async fn verify(&self, hash: Option<String>, password: String) -> Result<bool, Problem> {
         self.run(move || {
             let is_match = hash.as_deref().is_some_and(|hash| matches(hash, &password));
-            // Otherwise the response time would reveal unknown names and accounts with a temporary password.
+            // Spend the time of a normal verification. Otherwise the response time would reveal which names
+            // are unknown and which accounts have a temporary password.
             if hash.as_deref().is_none_or(is_temporary) {
                 std::hint::black_box(matches(DUMMY_HASH, &password));
             }

@@ -1,6 +1,6 @@
 //! Signed, expiring tokens that are opaque to clients. Their keys are derived from the cluster's secret, so
-//! every node verifies them locally. Customers and staff have separate keys, so an edge, which gets only the
-//! customer key, cannot issue or accept staff tokens.
+//! every node verifies them locally. Customers and staff have separate keys. An edge gets only the customer
+//! key, so it cannot issue or accept staff tokens.
 //!
 //! A token is the base64url encoding of `kind, expiry, fields, HMAC-SHA256`. It must never appear in logs or
 //! `Debug` output.
@@ -36,7 +36,8 @@ pub enum Claim {
         /// A fingerprint of the password or other sign-in method, so that changing it invalidates older
         /// tokens.
         password: u64,
-        /// If the token is shorter-lived than a working day, the time until which it can be renewed.
+        /// The time until which the token can be renewed. Set only if the token's lifetime is shorter than a
+        /// working day.
         until: Option<Time>,
     },
     /// The right to join one session as its customer.
@@ -57,7 +58,7 @@ pub enum Claim {
     Emailed { session: SessionId, party: PartyId, address: u64, purpose: Purpose },
 }
 
-/// The claim that a [`Claim::Emailed`] stands for. The number is part of the token.
+/// The kind of claim that a [`Claim::Emailed`] stands for. The discriminant is encoded in the token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     Resumed = 0,
@@ -153,8 +154,9 @@ impl Signer {
     }
 
     /// Derives 128 bits from the inputs. Every node computes the same value, and nobody without the key can
-    /// predict it. The value changes when the keys are rotated or a backup is restored. Never put it in a
-    /// link, because only a [`Credential`] is removed from received text.
+    /// predict it. The value changes when the keys are rotated or a backup is restored. Never put the value
+    /// in a link: the server removes only a [`Credential`] from the text that it receives, and would not
+    /// recognize this value.
     #[must_use]
     pub fn derive(&self, purpose: &'static str, parts: &[&str]) -> u128 {
         self.with_key(Credential::Staff, |key| derive_with(key, purpose, parts))
@@ -178,8 +180,8 @@ impl Signer {
         self.with_secret(kind, rotated, run)
     }
 
-    /// Whether `verify` accepts one of the keys that are valid for a kind of token, or were `grace`
-    /// milliseconds ago.
+    /// Whether `verify` succeeds with any key that is valid for this kind of token. Keys that were still
+    /// valid `grace` milliseconds ago count too.
     fn any_key(&self, kind: Credential, grace: u64, verify: impl Fn(&hmac::Key) -> bool) -> bool {
         let Some((status, runtime)) = &self.rotation else { return self.with_secret(kind, None, verify) };
         let now = Time(runtime.now().0.saturating_sub(grace));
@@ -276,7 +278,8 @@ pub fn random_secret() -> [u8; 32] {
     secret
 }
 
-/// The key for customer tokens and invitations. Edges receive this instead of the secret.
+/// Derives the key for customer tokens and invitations. Edges receive this key instead of the cluster's
+/// secret.
 #[must_use]
 pub fn customers_key(secret: &[u8; 32]) -> [u8; 32] {
     derived(secret, b"holdfast token v1")

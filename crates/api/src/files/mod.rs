@@ -1,6 +1,6 @@
 //! File handling shared by the public routes, the staff routes and other interfaces. The right to upload is
-//! checked before the first byte, and again by the session's owner after the last. A caller may download a
-//! file if they may see the event that shared it.
+//! checked before the first byte is read. The session's owner checks it again once the whole file has
+//! arrived. A caller may download a file if they may see the event that shared it.
 
 mod contents;
 pub(crate) mod converted;

@@ -45,7 +45,8 @@ pub async fn intercept(
     request: Request,
     next: Next,
 ) -> Response {
-    // A request for the limits can be answered even if no node has a file store.
+    // A request for the file limits is not relayed here, because it must be answered even if no node has a
+    // file store.
     let is_upload = route.as_str().ends_with("/files") && request.method() == Method::POST;
     if is_upload || route.as_str().contains("/files/") {
         return forward(&shared, request).await.into_response();

@@ -98,8 +98,9 @@ async fn is_deleted(
     }
 }
 
-/// A link to a file, for a caller who may see the event that shared it. A staff member's link works only
-/// while `grant` is valid and, if `through` is set, while they hold that conversation.
+/// Creates a download link for a caller who may see the event that shared the file. A staff member's link
+/// works only while `grant` is valid. If `through` is set, the staff member must also still hold that
+/// conversation.
 pub async fn link(
     shared: &Arc<ApiState>,
     who: Principal,
@@ -219,7 +220,8 @@ pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64
     }))
 }
 
-/// The file that a link names, unless the link is invalid, expired, or was issued to staff who have lost access.
+/// Returns the file that a link refers to. Returns `None` if the link is invalid or expired, or if it was
+/// issued to a staff member who has since lost access.
 fn open_link(shared: &ApiState, token: &str) -> Option<SharedFile> {
     let (Claim::File(file), _) = shared.signer.open(token, shared.runtime.patient()).ok()? else {
         return None;
@@ -247,8 +249,8 @@ fn text(value: &str) -> HeaderValue {
     HeaderValue::from_str(value).unwrap_or(HeaderValue::from_static("application/octet-stream"))
 }
 
-/// Parses a single byte range. `None` for an unsupported header, which selects the whole file; `Some(None)`
-/// for a range outside the file.
+/// Parses a `Range` header with a single byte range. Returns `None` if the header is unsupported, in which
+/// case the whole file is served. Returns `Some(None)` if the range is outside the file.
 fn wanted(range: &str, size: u64) -> Option<Option<(u64, u64)>> {
     let (from, to) = range.trim().strip_prefix("bytes=")?.split_once('-')?;
     let number = |text: &str| text.trim().parse::<u64>().ok();
@@ -301,7 +303,7 @@ pub async fn remove(
         // A stopped conversation accepts no events, but a supervisor may still delete its files.
         Err(RequestError::Refused(Refusal::Stopped))
             if Rights::at_least(&who).may(Permission::DeleteOldFiles) => {}
-        // An earlier request deleted it, or recorded the deletion and then failed.
+        // An earlier request deleted the file, or recorded the deletion and then failed.
         Err(RequestError::Refused(Refusal::NoFile))
             if is_deleted(shared, &who, session, seq).await? || !files.is_available(copy).await? => {}
         Err(error) => return Err(error.into()),

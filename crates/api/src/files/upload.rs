@@ -59,11 +59,12 @@ pub(super) struct Received {
     pub(super) start: Vec<u8>,
 }
 
-/// Stores a file and shares it in the conversation. It runs to its end even if the request is canceled.
+/// Stores a file and shares it in the conversation. The upload runs to completion even if the request is
+/// canceled.
 ///
 /// # Errors
-/// The file is rejected, as early as possible. If the outcome is unknown, the client can retry with the same
-/// id.
+/// The file is rejected. Each check fails as early as possible. If the outcome is unknown, the client can
+/// retry with the same id.
 pub async fn upload(shared: &Arc<ApiState>, file: NewFile, body: Body) -> Result<Receipt, Problem> {
     upload_at_least(shared, file, 0, body).await
 }
@@ -172,8 +173,9 @@ async fn admit(
     Ok((admission, slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?))
 }
 
-/// Rejects `..` and reduces an absolute path, which apps send for photos, to its last part. The server never
-/// uses the name as a path, but a client may save a download under it.
+/// Rejects a file name that has a `..` component. Reduces an absolute path, which some apps send for photos,
+/// to its last component. The server never uses the name as a path, but a client may save a download under
+/// that name.
 fn plain_name(name: &str) -> Result<String, Problem> {
     const BETWEEN: [char; 2] = ['/', '\\'];
     if name.split(BETWEEN).any(|part| part.trim() == "..") {
@@ -184,8 +186,8 @@ fn plain_name(name: &str) -> Result<String, Problem> {
     Ok(last.unwrap_or(name).to_owned())
 }
 
-/// Whether a recent file event of this sender has this id. A retry after a lost response must succeed even if
-/// the first attempt used up the quota.
+/// Whether this upload is a retry, which means that the sender recently shared a file under the same message
+/// id. A retry after a lost response must succeed even if the first attempt used up the quota.
 async fn is_repeat(shared: &ApiState, file: &NewFile, last: Seq) -> Result<bool, RequestError> {
     let from = Seq(last.0.saturating_sub(limits::PAGE_EVENTS as u64));
     let page = shared.sessions().page(file.who.clone(), file.session, from, limits::PAGE_EVENTS).await?;
@@ -304,7 +306,7 @@ pub(super) async fn receive(
     Ok(received)
 }
 
-/// The media type of a file that is arriving.
+/// Detects the media type of a file while the file is being received.
 #[derive(Default)]
 struct Head {
     detector: Detector,
@@ -313,7 +315,7 @@ struct Head {
 }
 
 impl Head {
-    /// Rejects a type that is not allowed as soon as it is known.
+    /// Inspects the next chunk. Rejects the file as soon as its type is known and is not allowed.
     fn see(&mut self, part: &[u8], of: (&NewFile, &Admission)) -> Result<(), Problem> {
         self.detector.push(part);
         self.start.extend(part.iter().take(Contents::START_BYTES - self.start.len()));

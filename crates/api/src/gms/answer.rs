@@ -1,5 +1,5 @@
-//! The response object of every GMS operation, with all fields that real clients require, and the GMS error
-//! codes.
+//! The response object that every GMS operation returns, and the GMS error codes. The object has all the
+//! fields that real clients require.
 
 use std::collections::BTreeMap;
 

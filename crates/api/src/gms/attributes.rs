@@ -1,5 +1,6 @@
 //! The `messageType` and `eventAttributes` of a customer's message. They are stored so that clients get them
-//! back unchanged. If they refer to a question, the message is stored as its answer.
+//! back unchanged. If the attributes refer to a question, the message is stored as the answer to that
+//! question.
 
 use std::collections::BTreeMap;
 
@@ -31,7 +32,8 @@ pub async fn kept(shared: &ApiState, chat: &Chat, form: &Form, text: &str) -> Re
     Ok((!kept.is_empty()).then_some(Rich::Attributes(kept)))
 }
 
-/// The position of the event that the attributes refer to, if they contain nothing else.
+/// The transcript position of the event that the attributes refer to. `None` if they contain anything besides
+/// that reference.
 fn related(attributes: &Value) -> Option<u64> {
     let index = attributes["general-properties"]["related-event-id"].as_str()?.parse().ok()?;
     (*attributes == relating_to(index)).then_some(index)

@@ -140,7 +140,7 @@ impl Chat {
     pub async fn page(&self, shared: &Arc<ApiState>, from: Seq) -> Result<EventPage, RequestError> {
         let mut page = shared.sessions().page(self.who(), self.session, from, PAGE_EVENTS).await?;
         if page.voices.is_empty() && page.phase == Phase::Online {
-            // A node that runs the first release does not return the authors.
+            // A node that runs Holdfast's first release does not return the authors.
             let parties = shared.sessions().summary(self.who(), self.session).await?.parties;
             page.voices = parties
                 .into_iter()

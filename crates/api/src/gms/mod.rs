@@ -1,6 +1,6 @@
 //! The Genesys Mobile Services (GMS) chat API, version 2, so that existing clients work unchanged. Every GMS
-//! operation maps to a public API operation, and nothing is kept here that another node would need. Never
-//! sends an event type that those clients do not know.
+//! operation maps to a public API operation, and nothing is kept here that another node would need. This
+//! module never sends an event type that GMS clients do not know.
 
 mod answer;
 mod attributes;
@@ -58,8 +58,9 @@ pub async fn serve_files(State(shared): State<Arc<ApiState>>, request: Request) 
     Problem::from(Code::NotFound).into_response()
 }
 
-/// CORS for the GMS API, which allows any origin. Some clients send cookies, for which browsers do not accept
-/// `*`, so the origin is echoed. Cookies authenticate nothing here.
+/// CORS for the GMS API, which allows any origin. Some clients send cookies, and browsers do not accept the
+/// origin `*` for such requests, so the request's origin is echoed instead. This is safe because cookies are
+/// not used for authentication.
 pub async fn cross_origin(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     let origin = request.headers().get(header::ORIGIN).cloned();
     let (Some(origin), Some(_)) = (origin, below(&shared.center(), request.uri().path())) else {

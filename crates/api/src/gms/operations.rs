@@ -27,9 +27,9 @@ use crate::http::Key;
 use crate::http::ids::{self, Caller};
 use crate::http::meter::Sent;
 
-/// Milliseconds in which the same text from the same transcript position counts as a duplicate.
+/// For this many milliseconds, the same text sent from the same transcript position counts as a duplicate.
 const REPEATED_WITHIN: u64 = 120_000;
-/// The derived ids that are tried for one text and position, before a random id is used.
+/// How many derived message ids are tried for one text and position before a random id is used.
 const MAX_DERIVED_IDS: u8 = 8;
 
 /// An operation in an existing conversation.
@@ -45,7 +45,7 @@ pub enum Operation {
     /// Share a URL.
     PushUrl,
     UpdateNickname,
-    /// Send data for programs.
+    /// Send application-defined data.
     CustomNotice,
     UpdateData,
     ReadReceipt,
@@ -299,7 +299,8 @@ async fn write_once(
             match ask(shared, chat, derived_id(place, &content, attempt), &act).await {
                 // The id belongs to a different text with the same short hash.
                 Err(RequestError::Refused(Refusal::IdReused)) => {}
-                // Too old for a retry: this is a new message from a client whose position never advances.
+                // The stored message is too old for this request to be its retry. The request is a new
+                // message from a client whose position never advances.
                 Ok(receipt)
                     if receipt.repeated && shared.runtime.now().since(receipt.at) > REPEATED_WITHIN => {}
                 answer => return Ok(answer?),

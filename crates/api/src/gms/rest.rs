@@ -1,4 +1,5 @@
-//! The GMS operations over HTTP. Each is a POST that returns one JSON object, before the client's timeout.
+//! The GMS operations over HTTP. Each operation is a POST that returns one JSON object. The server responds
+//! before the client's own timeout expires.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -55,7 +56,7 @@ impl Route {
         }
     }
 
-    /// Whether it is a file operation.
+    /// Whether this route is a file operation.
     pub fn is_of_files(&self) -> bool {
         match self {
             Self::Files => true,
@@ -69,7 +70,7 @@ impl Route {
         *self == Self::Files || self.is_upload(&Form::default())
     }
 
-    /// Whether this form is an upload when it is sent to this route.
+    /// Whether sending this form to this route uploads a file.
     pub fn is_upload(&self, form: &Form) -> bool {
         OfFile::of(self.operation(form), form) == Some(OfFile::Upload)
     }
@@ -181,8 +182,8 @@ fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
     if is_new { known.refused(problem) } else { known.refused_in_chat(problem) }.into_response()
 }
 
-/// Whether a request belongs to the upstream server. New conversations are assigned at random, and existing
-/// ones by their key.
+/// Whether a request belongs to the upstream server. A new conversation is assigned to one of the two servers
+/// at random. For an existing conversation, the `secureKey` identifies the server.
 fn belongs_upstream(shared: &ApiState, old: &Upstream, route: &Route, form: &Form) -> bool {
     if matches!(route, Route::Create(_)) {
         return upstream::starts_upstream(shared, old);

@@ -33,7 +33,8 @@ impl Address {
     }
 }
 
-/// The address for rate limits. IPv6 is reduced to its /64 prefix, which providers assign to one customer.
+/// The address under which a client is rate limited. An IPv6 address is reduced to its /64 prefix, because
+/// providers assign a whole /64 to one customer.
 #[must_use]
 pub fn network(address: IpAddr) -> IpAddr {
     match address.to_canonical() {
@@ -101,7 +102,7 @@ fn hop(text: &str) -> Option<IpAddr> {
     address.map(|address: IpAddr| address.to_canonical())
 }
 
-/// The `for` of one element of `Forwarded` (RFC 7239).
+/// Parses the `for` parameter of one element of the `Forwarded` header (RFC 7239).
 fn forwarded(element: &str) -> Option<IpAddr> {
     let pairs = element.split(';').filter_map(|pair| pair.split_once('='));
     let (_, client) = pairs.into_iter().find(|(name, _)| name.trim().eq_ignore_ascii_case("for"))?;

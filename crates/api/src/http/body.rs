@@ -92,7 +92,7 @@ fn describe(path: &str, message: &str) -> String {
     format!("{of}{message}{place}")
 }
 
-/// The field in ``missing field `text` at line 1``.
+/// Extracts the field name from a serde message such as ``missing field `text` at line 1``.
 fn field_in_message(message: &str) -> Option<String> {
     let rest = message.strip_prefix("missing field `").or_else(|| message.strip_prefix("unknown field `"))?;
     rest.split_once('`').map(|(field, _)| field.to_owned())

@@ -16,7 +16,7 @@ pub const UNMETERED_BYTES: usize = 16 * 1024;
 /// Bytes that all buffered request bodies may take together.
 pub static REQUESTS: Semaphore = Semaphore::const_new(64 << 20);
 
-/// Reads a whole body. One that declares a length above the limit is rejected unread.
+/// Reads a whole body. A body that declares a length above the limit is rejected without being read.
 ///
 /// # Errors
 /// The body is too large or incomplete, or the budget is exhausted.
@@ -25,7 +25,7 @@ pub async fn read(body: Body, limit: usize) -> Result<Bytes, Problem> {
     whole.ok_or_else(|| Problem::too_large("body", limit as u64))
 }
 
-/// A body whose beginning is in memory.
+/// Reads a body incrementally, and keeps the part that it has read in memory.
 pub struct Reader {
     declared: Option<usize>,
     buffer: Buffer,
@@ -34,7 +34,7 @@ pub struct Reader {
     rest: BodyDataStream,
 }
 
-/// Holds its share of the budgets until it is dropped.
+/// Buffered bytes, which hold their share of the memory budgets until they are dropped.
 #[derive(Default)]
 struct Buffer {
     data: Vec<u8>,
@@ -102,7 +102,7 @@ impl Reader {
         Bytes::from_owner(self.buffer)
     }
 
-    /// The body from its first byte, with the remainder streamed.
+    /// Rebuilds the whole body: the buffered bytes come first, and the remainder is streamed.
     pub fn into_body(self) -> Body {
         let beginning = [Bytes::from_owner(self.buffer), self.unread];
         Body::from_stream(stream::iter(beginning.map(Ok)).chain(self.rest))
@@ -127,7 +127,8 @@ impl Buffer {
     }
 }
 
-/// Counts memory that is derived from a body against the same budget, for as long as the permit is held.
+/// Charges memory that is derived from a body, such as parsed JSON, to the budget for request bodies. The
+/// charge lasts until the permit is dropped.
 ///
 /// # Errors
 /// The budget is exhausted.

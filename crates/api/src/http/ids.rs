@@ -34,7 +34,8 @@ impl<S: Send + Sync> FromRequestParts<S> for Key {
 }
 
 impl Key {
-    /// The id of a write: from the body, else from the key, else random.
+    /// The message id of a write. It is the id in the body if there is one. Otherwise it is based on the
+    /// `Idempotency-Key`, or is random if the request has no key.
     pub fn id(&self, shared: &Arc<ApiState>, body: Option<&str>) -> Result<MessageId, Problem> {
         match (body, &self.0) {
             (Some(id), _) => acts::message_id(id),
@@ -58,8 +59,8 @@ impl Key {
         }
     }
 
-    /// The id of a new session. With a key, it is derived from the key (protocol F12), so that a retry finds
-    /// the same session.
+    /// The id of a new session. With a key, it is derived from the key (F12 in `docs/protocol.md`), so that a
+    /// retry finds the same session.
     pub fn session(
         &self,
         shared: &ApiState,

@@ -18,7 +18,7 @@ use super::meter;
 use crate::ApiState;
 use crate::shared::Streams;
 
-/// The header that carries a request's id, in and out.
+/// The header that carries a request's id, in both the request and the response.
 pub const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
 /// The listener, as a metrics label.
@@ -136,7 +136,8 @@ async fn observe(
     request.headers_mut().insert(REQUEST_ID, id.clone());
     let method = request.method().clone();
     let route = request.extensions().get::<MatchedPath>().map(|route| route.as_str().to_owned());
-    // The duration of a file transfer depends on its size and the client's bandwidth.
+    // A file transfer counts as a stream, because its duration depends on the file's size and the client's
+    // bandwidth.
     let stream = is_stream(&request) || request.uri().path().contains("/files");
     let mut response = next.run(request).await;
     let status = response.status().as_u16();

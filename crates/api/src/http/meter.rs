@@ -11,8 +11,8 @@ pub fn request(surface: &'static str, outcome: &'static str, seconds: f64) {
     holdfast_store::metrics::edge(surface, outcome, seconds);
 }
 
-/// Measures a client's write until it is dropped. If it has no response by then, because the client
-/// disconnected or the node stopped, its outcome counts as unknown.
+/// Measures the latency of a client's write, and records it on drop. If the write has no response by then,
+/// because the client disconnected or the node stopped, its outcome counts as unknown.
 pub struct Sent {
     runtime: Arc<dyn Runtime>,
     began: u64,
@@ -32,7 +32,8 @@ impl Sent {
         }
     }
 
-    /// Counts the change separately if a drill sent it.
+    /// Records the write in separate metrics if its id shows that a drill (a fault-injection exercise) sent
+    /// it.
     pub(crate) fn with_id(mut self, id: &MessageId) -> Self {
         self.is_canary = id.0.ends_with(MessageId::CANARY_SUFFIX);
         self
@@ -80,7 +81,7 @@ pub const fn outcome(status: u16) -> &'static str {
     }
 }
 
-/// Counts a socket as open until it is dropped.
+/// A guard that counts a socket as open until the guard is dropped.
 #[derive(Debug)]
 pub struct Socket(&'static str);
 

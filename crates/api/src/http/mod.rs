@@ -1,5 +1,5 @@
-//! What all HTTP routes share: parsing of bodies and parameters, with errors that name the field; request
-//! ids; and middleware.
+//! Code that all HTTP routes share: middleware, request ids, and parsers for bodies and parameters. A parse
+//! error names the offending field.
 
 pub mod address;
 pub mod body;

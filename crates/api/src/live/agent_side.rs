@@ -1,5 +1,6 @@
-//! An agent's own feed on a socket: offers, their outcomes and the agent's state. The view is built from a
-//! summary and the events after it, and is used only for display.
+//! An agent's own feed on a socket: offers, their outcomes and the agent's state. The socket builds its view
+//! of the agent from a summary of the agent's journal and the events that follow the summary. The view is
+//! used only for display.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -13,7 +14,7 @@ use holdfast_outbound::json::frames::{
 use holdfast_outbound::json::time::Moment;
 use holdfast_shard_api::api::{AgentSummary, EventPage, Summary};
 
-/// The most alerts that a socket remembers, to show each only once.
+/// The maximum number of alerts that a socket remembers so that it shows each alert only once.
 const ALERTS_MAX: usize = 256;
 
 /// The agent's side of a staff socket.
@@ -210,7 +211,8 @@ fn stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> O
     Some(held.session)
 }
 
-/// Marks the reservation as engaged. A pull was never shown as an offer, so there is no offer to end.
+/// Marks the reservation as engaged. If the agent pulled the conversation, no offer was shown, so there is no
+/// offer to end.
 fn engaged(view: &mut AgentSummary, reservation: ReservationId) -> Vec<Follows> {
     let Some(session) = stage(view, reservation, Stage::Engaged) else { return Vec::new() };
     let was_offered = view.held.get(&reservation).is_some_and(|held| held.terms.purpose != Purpose::Pull);
@@ -273,7 +275,7 @@ pub struct About {
     invitation: Option<Invited>,
 }
 
-/// The request behind the offer of a consult or conference.
+/// The request that caused a consult or conference to be offered to the agent.
 #[derive(Debug)]
 struct Invited {
     mode: ConsultMode,
@@ -296,8 +298,8 @@ impl Invited {
 }
 
 impl About {
-    /// Builds the details from the session's summary, its first and latest events and, for a consult, the
-    /// event that requested it.
+    /// Builds the details from the session's summary and from `pages`, which hold its first and latest
+    /// events. For a consult, `request` is the event that requested the consult.
     #[must_use]
     pub fn new(summary: Summary, pages: &[EventPage], request: Option<&Event>) -> Self {
         let invitation = request.and_then(|request| Invited::new(request, &summary));
@@ -333,7 +335,7 @@ impl About {
 #[must_use]
 pub fn offer<'a>(reservation: ReservationId, held: &'a Held, about: Option<&About>) -> OfferDetails<'a> {
     let invitation = about.and_then(|about| about.invitation.as_ref());
-    // If the request could not be read, the offer must still not look like an assignment.
+    // Even if the consult request could not be read, the offer must not look like an ordinary assignment.
     let default_mode = matches!(held.terms.purpose, Purpose::Consult(_)).then_some(ConsultMode::Consult);
     let (summary, head) = about.map(|about| (&about.summary, &about.summary.head)).unzip();
     let customer =

@@ -1,5 +1,6 @@
-//! The task of one WebSocket. It reads requests, calls the router, and writes the deliveries in its mailbox,
-//! many per flush. Its only state is the pending requests and the position of each stream.
+//! The task of one WebSocket. It reads requests and passes them to the router. It also writes the deliveries
+//! from its mailbox to the socket, several per flush. Its only state is the pending requests and the position
+//! of each stream.
 
 use std::collections::VecDeque;
 use std::pin::Pin;
@@ -43,13 +44,13 @@ const RENEWED_BEFORE: u64 = 900_000;
 pub struct Peer {
     /// The caller's identity for the router.
     pub who: Principal,
-    /// A customer's one session; `None` for staff.
+    /// The only session that a customer may access; `None` for staff.
     pub only: Option<SessionId>,
-    /// A signed-in agent.
+    /// The agent's state, if the client is a signed-in agent.
     pub agent: Option<Box<AtWork>>,
-    /// The rights that staff connected with.
+    /// The rights that a staff member had when they connected.
     pub grant: Option<Box<Grant>>,
-    /// Set for a customer who came by an emailed link.
+    /// The email's recipient, if the customer connected through an emailed link.
     pub recipient: Option<Box<Recipient>>,
     /// When the token expires.
     pub expires: Option<Time>,
@@ -61,8 +62,9 @@ pub struct AtWork {
     pub side: AgentSide,
     /// The router for the agent's journal.
     pub router: Arc<dyn StaffRouter>,
-    /// The watches that the client has announced but not started. The agent's feed waits for them, because it
-    /// would stream every unwatched conversation from its first event.
+    /// The number of watches (subscriptions to conversations) that the client has announced but not yet
+    /// started. The agent's feed starts only after these watches, because the feed would stream every
+    /// unwatched conversation from its first event.
     pub watches: usize,
     /// The client's subscriptions other than conversations.
     pub follows: Follows,
@@ -88,9 +90,10 @@ pub struct Asked {
     /// Set if the server joined the session because the client follows this agent. The client then gets no
     /// response.
     pub follows: Option<AgentId>,
-    /// A copy of the request, kept if the session may first require the agent's capacity to be reserved.
+    /// A copy of the request, kept in case the session responds that the agent's capacity must be reserved
+    /// first.
     pub pending: Option<Box<ActRequest>>,
-    /// For the metrics.
+    /// Measures the request's latency and outcome for the metrics.
     pub sent: Sent,
 }
 
@@ -286,8 +289,8 @@ impl Connection {
         }
     }
 
-    /// Writes the rendered frames. This also runs before a close, because they are a valid prefix of the
-    /// stream.
+    /// Writes the rendered frames. This also runs before the socket closes, because the frames rendered so
+    /// far are a valid prefix of the stream.
     async fn write(&mut self, socket: &mut WebSocket) -> Result<(), End> {
         if let Some(recipient) = self.peer.recipient.as_deref().filter(|_| !self.out.frames.is_empty()) {
             // Boxed to keep idle sockets small.
@@ -326,7 +329,8 @@ impl Connection {
         Ok(())
     }
 
-    /// Waits for pending responses, unless this node is isolated and none will arrive.
+    /// Starts closing the socket. The socket first waits for its pending responses, unless this node is
+    /// isolated and no response will arrive.
     fn stop(&mut self) -> Result<(), End> {
         let isolated = !self.shared.streams.stopping.is_cancelled();
         if isolated { Err(End::Resume) } else { self.leave(Leaving::Stopping) }
@@ -341,8 +345,8 @@ impl Connection {
         Ok(())
     }
 
-    /// The time until the next tick: the next shutdown stage, or else a ping or the token's expiry, whichever
-    /// is sooner.
+    /// The time until the next tick. During a shutdown, that is the start of the next stage. Otherwise it is
+    /// the next ping or the token's expiry, whichever comes first.
     fn pause(&self) -> Duration {
         match self.leaving {
             Leaving::No => {}

@@ -20,7 +20,7 @@ use super::connection::{Connection, Leaving};
 use super::jobs::{self, Done};
 use super::socket::End;
 
-/// Consecutive failed attaches after which the client is told to reconnect.
+/// How many times in a row subscribing to a session may fail before the client is told to reconnect.
 const MAX_ATTACH_FAILURES: u8 = 5;
 
 impl Connection {
@@ -138,7 +138,8 @@ impl Connection {
         self.end_watch(session)
     }
 
-    /// Reattaches a watch. An inactive session is deferred if many others are resuming.
+    /// Subscribes to a watched session again. If the session is inactive and many other sessions are
+    /// resuming, the subscription is delayed.
     pub(super) fn resume(&mut self, session: SessionId) {
         let Some(watch) = self.watches.get(session) else { return };
         let last = watch.last;
@@ -198,7 +199,7 @@ impl Connection {
 
     fn attached(&mut self, session: SessionId, result: Result<Seq, RequestError>) -> Result<(), End> {
         let Some(watch) = self.watches.get(session) else {
-            // Unwatched meanwhile: cancel the subscription.
+            // The client stopped watching the session in the meantime, so cancel the subscription.
             self.shared.sessions().detach(session, &self.mailbox);
             return Ok(());
         };

@@ -1,6 +1,6 @@
-//! A supervisor's subscriptions to the board and to agents. The socket silently joins each conversation of a
-//! followed agent. Access is checked elsewhere: the board is rendered for the caller, and a session's owner
-//! accepts or rejects the join.
+//! A supervisor's subscriptions to the board (the live overview of queues and agents) and to individual
+//! agents. The socket silently joins each conversation of a followed agent. Access is checked elsewhere: the
+//! board is rendered for the caller, and a session's owner accepts or rejects the join.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -30,8 +30,8 @@ const AGENTS: usize = 16;
 /// The subscriptions of one socket.
 #[derive(Debug, Default)]
 pub struct Follows {
-    /// The number of the latest subscription. It identifies late results of a replaced one, which are
-    /// ignored.
+    /// The number of the latest subscription. Each result carries the number of its subscription, so that
+    /// late results of a replaced subscription can be ignored.
     number: u64,
     board: Option<Board>,
     agents: BTreeMap<AgentId, Followed>,
@@ -187,7 +187,8 @@ impl Connection {
             self.mark(agent, session, Joined::Themselves);
             return self.say_followed(agent, session, false);
         }
-        // At the limit of watches, the next poll tries again.
+        // If the socket has reached its limit of watches, the join is retried at the next poll of the agent's
+        // state.
         if self.watches.is_full() {
             return;
         }

@@ -41,9 +41,9 @@ pub enum Done {
     Attached(SessionId, Result<Seq, RequestError>),
     /// A fetched page.
     Page(SessionId, Result<EventPage, RequestError>),
-    /// The delay before a session is attached again is over.
+    /// The delay has elapsed, and the session can be attached again.
     Rested(SessionId),
-    /// The delay before the agent's own journal is attached again is over.
+    /// The delay has elapsed, and the agent's own journal can be attached again.
     AgentDue,
     /// The request of [`prioritize`] has finished. Its result is not needed.
     Hurried,
@@ -109,8 +109,8 @@ pub fn delay(jobs: &Jobs, shared: &Arc<ApiState>, session: SessionId, wait_for: 
     }));
 }
 
-/// Makes a session's owner load its journal first. Owners load journals with requests before those that only
-/// have subscribers, so any request will do.
+/// Makes a session's owner load this session's journal ahead of others. An owner loads journals that have
+/// pending requests before journals that only have subscribers, so sending any request is enough.
 pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId) {
     let asked = shared.sessions().summary(who, session);
     jobs.push(Box::pin(async move {
@@ -119,7 +119,7 @@ pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: 
     }));
 }
 
-/// Completes a request for which the session has asked for an agent's capacity.
+/// Completes a request after the session has responded that the agent's capacity must be reserved first.
 pub fn meet_demand(
     jobs: &Jobs,
     shared: &ApiState,
@@ -169,7 +169,8 @@ pub async fn about(
     Some(About::new(summary, &pages, request.as_deref()))
 }
 
-/// Waits for an update of the board. The first call may use the current value.
+/// Waits for an update of the board. If `is_first` is set and the board already has a value, the job finishes
+/// immediately.
 pub fn board(jobs: &Jobs, number: u64, mut seen: watch::Receiver<Seen>, is_first: bool) {
     jobs.push(Box::pin(async move {
         if !is_first || seen.borrow_and_update().at == Time(0) {
@@ -196,7 +197,7 @@ pub(super) fn board_after(
     }));
 }
 
-/// Fetches a followed agent's state; with `again`, after the polling interval.
+/// Fetches a followed agent's state. If `again` is set, waits for the polling interval first.
 pub fn followed(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, whom: (u64, AgentId), again: bool) {
     let router = Arc::clone(&at.router);
     let pause = again.then(|| shared.runtime.sleep(FOLLOW_EVERY));
@@ -227,7 +228,8 @@ pub fn attach_agent(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, mailbox: M
     ));
 }
 
-/// See [`attach_agent`].
+/// Does the work of [`attach_agent`]: signs the device in if necessary, subscribes to the agent's journal,
+/// and returns the journal's summary.
 pub async fn present(
     (shared, router): (&Arc<ApiState>, &Arc<dyn StaffRouter>),
     agent: AgentId,

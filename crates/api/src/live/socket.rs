@@ -84,7 +84,8 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &A
     }
     let _charge = account.charge(bytes);
     tokio::select! {
-        // A close frame would only wait behind the unread ones. Boxed to keep idle sockets small.
+        // Send no close frame, because it would only queue behind the unread frames. The future is boxed to
+        // keep idle sockets small.
         () = Box::pin(account.evicted()) => Err(End::Gone),
         done = all => done.map_err(|_| End::Gone),
         () = shared.runtime.sleep(Duration::from_millis(WRITE_WITHIN)) => {
@@ -94,7 +95,7 @@ pub async fn write(socket: &mut WebSocket, frames: &mut Vec<Message>, shared: &A
     }
 }
 
-/// Sends the close frame, and briefly waits for the client's, so that the close code is not lost.
+/// Sends the close frame, and briefly waits for the client's close frame, so that the close code is not lost.
 pub async fn close(socket: &mut WebSocket, end: End, shared: &ApiState) {
     let Some((code, reason)) = end.frame() else {
         return;

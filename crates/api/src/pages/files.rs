@@ -17,10 +17,10 @@ use rust_embed::Embed;
 #[cfg_attr(not(packaged), folder = "../../web/dist/")]
 struct Dist;
 
-/// One file.
+/// An embedded file.
 #[derive(Debug)]
 pub(super) struct File {
-    /// Relative to `web/dist/`.
+    /// The path relative to `web/dist/`.
     path: String,
     kind: &'static str,
     plain: Bytes,
@@ -59,7 +59,8 @@ fn kind(path: &str) -> &'static str {
     }
 }
 
-/// A listener's files with their URLs: its own, and those of `docs/`, which both listeners serve.
+/// The files that a listener serves, each with its URL. These are the files in the listener's own directory
+/// and the files in `docs/`, which both listeners serve.
 pub(super) fn of(listener: &'static str) -> impl Iterator<Item = (String, &'static File)> {
     FILES.iter().flat_map(move |file| {
         let own = file.path.strip_prefix(listener).or_else(|| file.path.strip_prefix("docs"));
@@ -106,7 +107,7 @@ impl File {
         response
     }
 
-    /// A copy of a text file with one part replaced.
+    /// Returns a copy of a text file in which `from` is replaced with `to`.
     pub(super) fn replacing(&self, from: &str, to: &str) -> Self {
         let text = String::from_utf8_lossy(&self.plain).replace(from, to);
         let tag = format!("\"{:.32}\"", holdfast_config::center::version::text_hash(&text));

@@ -1,5 +1,5 @@
-//! The web pages of a listener, which `cargo xtask web` builds into `web/dist` and which are embedded in the
-//! binary, and their Content Security Policy. Pages fetch their data from the API; only `chat.js` is a
+//! Serves a listener's web pages with their Content Security Policy. `cargo xtask web` builds the pages into
+//! `web/dist`, which is embedded in the binary. Pages fetch their data from the API; only `chat.js` is a
 //! template.
 
 mod files;
@@ -21,8 +21,9 @@ use self::loader::Loader;
 use super::ApiState;
 use super::staff::admin::config::public_url;
 
-/// Any site may embed the customer's page in a frame, as `chat.js` does. Scripts and connections are
-/// restricted to the page's own origin, but images in structured messages may come from any HTTPS origin.
+/// The policy for public pages. Any site may embed the customer's page in a frame, as `chat.js` does. Scripts
+/// and connections are restricted to the page's own origin, but images in structured messages may come from
+/// any HTTPS origin.
 const PUBLIC_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
                              img-src 'self' data: https:; form-action 'self'; base-uri 'none'; frame-ancestors *";
 /// The policy for staff pages. The origins that may embed the page in a frame are appended to it.
@@ -59,7 +60,8 @@ fn routes(folder: &'static str, policy: impl Fn(&str) -> HeaderValue) -> Router<
     })
 }
 
-/// Lets a page frame the origin of `url`. `None` if a policy cannot name that origin.
+/// Extends `policy` so that the page may embed the origin of `url` in a frame. Returns `None` if that origin
+/// cannot be written in a policy.
 fn allow_frame(policy: &HeaderValue, url: &str) -> Option<HeaderValue> {
     let url: Uri = url.parse().ok()?;
     let is_plain =

@@ -1,4 +1,4 @@
-//! Tests that the pages' assets are served, and of compression and revalidation.
+//! Tests that the pages' assets are served, compressed and revalidated.
 
 use std::io::Read as _;
 

@@ -1,8 +1,12 @@
-//! Access to a customer's other conversations by `through=SESSION`. An agent may read them while they hold or
-//! are offered a conversation with that customer that was routed to them: those of the same contact, and in
-//! their own units those of its thread. A conversation without a contact is recognized by an attribute that
-//! identifies a customer. Access is checked and audited at every request. `initiator` decides for a thread
-//! that an agent started.
+//! Access to a customer's other conversations through the query parameter `through=SESSION`.
+//!
+//! `SESSION` must be a conversation that was routed to the agent, and the agent must currently hold it or
+//! have an offer for it. The agent may then read the other conversations of the same contact. Within the
+//! agent's own units, they may also read the other conversations of the same thread. If a conversation has no
+//! contact, it is matched by an attribute that identifies the customer, such as an email address.
+//!
+//! Access is checked and audited on every request. The module `initiator` has the rule for threads that an
+//! agent started.
 
 use holdfast_base::types::{ContactId, Purpose, SessionId};
 use holdfast_config::center::Center;
@@ -29,13 +33,13 @@ use crate::staff::contacts::errors::unavailable;
 /// Permission to read one customer's other conversations.
 #[derive(Clone, Debug)]
 pub struct RelatedAccess {
-    /// The conversation that grants it.
+    /// The conversation that grants the permission.
     pub session: SessionId,
-    /// The first conversation of its thread.
+    /// The first conversation in the thread of `session`.
     thread: SessionId,
-    /// Its strongest attribute that identifies a customer.
+    /// The key and value of the attribute of `session` that identifies the customer most reliably.
     pub attribute: Option<(String, String)>,
-    /// The conversation's contact; `None` below the level of contacts.
+    /// The conversation's contact; `None` if the cluster's storage level does not support contacts yet.
     pub contact: Option<ContactId>,
     /// The caller's own units.
     pub units: Vec<String>,
@@ -49,7 +53,8 @@ pub fn through_session(params: &Params) -> Result<Option<SessionId>, Problem> {
     params.text("through").map(|text| SessionId::parse(text).ok_or_else(invalid)).transpose()
 }
 
-/// The access that `through=SESSION` grants, or `None` without that parameter. No filter changes it.
+/// The access that `through=SESSION` grants, or `None` without that parameter. `_filter` does not affect the
+/// result.
 pub async fn requested_access(
     shared: &ApiState,
     router: &dyn StaffRouter,
@@ -95,7 +100,7 @@ fn history_reader(center: &Center, caller: &Staff) -> Principal {
     Principal { by: Actor::Integration("through".into()), roles: Vec::new(), units }
 }
 
-/// The state of a conversation that the caller may pass as `through`.
+/// Returns a conversation's summary. Fails unless the caller may pass that conversation as `through`.
 pub async fn held_summary(shared: &ApiState, caller: &Staff, session: SessionId) -> Result<Summary, Problem> {
     let (summary, who) = own_summary(shared, caller, session).await?;
     if summary.head.state == RecordState::Closed {
@@ -116,7 +121,8 @@ pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId)
     Ok(summary.head.state != RecordState::Closed && is_routed_to(shared, who, &summary).await?)
 }
 
-/// Whether the agent holds, is offered or is assigned the conversation, and did not choose its customer.
+/// Whether the conversation was routed to the agent. The agent must hold it, have an offer for it, or be its
+/// assignee. A conversation does not count if the agent chose its customer by starting the thread.
 async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
     let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
     let status = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
@@ -132,8 +138,8 @@ async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> 
     Ok((holds || is_assignee) && Initiator::of(shared, session).await?.admits(agent))
 }
 
-/// A record that the caller reads as part of a customer's history, and the identity for reading it. `None`
-/// means that the caller's own rights apply.
+/// Returns a record that the caller reads as part of a customer's history, and the identity to read it with.
+/// `None` means that the caller's own rights apply.
 pub async fn related_record(
     shared: &ApiState,
     router: &dyn StaffRouter,
@@ -160,7 +166,8 @@ pub(super) async fn related_summary(
     if let Some(listed) = super::follow_ups::listed_summary(shared, router, caller, session).await? {
         return Ok(Some(listed));
     }
-    // A supervisor also reads the linked conversations of units that `reads` lists.
+    // A supervisor may also read the conversations of the units that their own unit lists under `reads`, but
+    // only conversations that are linked to a contact.
     let who = history_reader(&shared.center(), caller);
     let own = &caller.who.units;
     let rights = Rights::new(&shared.center(), &caller.who);
@@ -174,12 +181,14 @@ pub(super) async fn related_summary(
 }
 
 impl RelatedAccess {
-    /// The contact, unless the conversation is only its own.
+    /// The conversation's contact, or `None` if the contact id is just the conversation's own id, as it is
+    /// for a conversation that is not linked to a contact.
     fn linked_contact(&self) -> Option<ContactId> {
         self.contact.filter(|contact| *contact != ContactId::from(self.session))
     }
 
-    /// The contact whose history lists the customer's conversations; `None` if the attribute does.
+    /// The contact by which to list the customer's conversations. `None` if they are listed by `attribute`
+    /// instead.
     pub(crate) fn listed_contact(&self) -> Option<ContactId> {
         if self.attribute.is_some() { self.linked_contact() } else { self.contact }
     }
@@ -194,7 +203,8 @@ impl RelatedAccess {
             && self.attribute.as_ref().is_some_and(|(key, value)| head.contact.get(key) == Some(value));
         let Some(contact) = self.contact else { return Ok(has_attribute) };
         let other = contact_id_of(router, head.id).await?;
-        // Two contacts are two people, whatever they share.
+        // Conversations that are linked to different contacts belong to different people, even if they have
+        // an attribute in common.
         let are_linked = self.linked_contact().is_some() && other != ContactId::from(head.id);
         Ok((other == contact && self.who.units.contains(&head.unit)) || (has_attribute && !are_linked))
     }

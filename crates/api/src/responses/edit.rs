@@ -35,8 +35,8 @@ impl From<&Response> for Wording {
     }
 }
 
-/// The document with response `name` changed from `old` to `new`, or removed if `new` is `None`. Returns
-/// `None` if `text` is not a responses document.
+/// Returns the document `text` with the response `name` changed from `old` to `new`. If `new` is `None`, the
+/// response is removed. Returns `None` if `text` is not a responses document.
 #[must_use]
 pub fn edit(text: &str, name: &str, old: &Wording, new: Option<&Wording>) -> Option<String> {
     edit_all(text, [(name, old, new)])
@@ -92,7 +92,8 @@ fn set(entry: &mut dyn TableLike, key: &str, item: Option<Item>) {
     }
 }
 
-/// `text = …`, or a line `text.en = …` for each language.
+/// Builds the TOML for a response's text: `text = …` if there is only a default text, and otherwise a line
+/// such as `text.en = …` for each language.
 fn texts(texts: &BTreeMap<String, String>) -> Item {
     if let (1, Some(only)) = (texts.len(), texts.get("")) {
         return value(only);

@@ -1,5 +1,6 @@
 //! Standard responses: prepared texts that agents send, rendered for the session in the customer's language.
-//! They are one versioned TOML document. This module parses, searches and renders it, and never stores it.
+//! All responses are kept in one versioned TOML document. This module parses, searches and renders the
+//! document, but does not store it.
 
 mod edit;
 mod fill;
@@ -32,13 +33,13 @@ pub type Responses = BTreeMap<String, Response>;
 /// A standard response.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Response {
-    /// An abbreviation that ranks it first in a search.
+    /// An abbreviation. A search for it ranks this response first.
     pub shortcut: Option<String>,
     /// Its category, such as `orders/refunds`.
     pub category: Option<String>,
     /// The units that may use it; empty for all.
     pub units: Vec<String>,
-    /// A template by language.
+    /// The text template for each language.
     pub text: Label,
     /// Structured content that is shown with the text, by language.
     pub content: BTreeMap<String, Content>,
@@ -53,21 +54,22 @@ impl Response {
         self.units.is_empty() || self.units.iter().any(|unit| units.contains(unit))
     }
 
-    /// Whether it belongs only to these units, so that their supervisor may change it.
+    /// Whether the response belongs only to these units, in which case their supervisor may change it.
     #[must_use]
     pub fn is_within(&self, units: &[String]) -> bool {
         !self.units.is_empty() && self.units.iter().all(|unit| units.contains(unit))
     }
 }
 
-/// A warning for a change that removes all responses. `old` and `new` are their numbers.
+/// A warning for a change that removes all responses. `old` and `new` are the number of responses before and
+/// after the change.
 #[must_use]
 pub fn removal_warning(old: usize, new: usize) -> Option<String> {
     let warning = || format!("the file has no responses, so all {old} existing responses were removed");
     (new == 0 && old > 0).then(warning)
 }
 
-/// The active version, parsed once.
+/// Caches the parsed responses of the document's active version.
 #[derive(Debug, Default)]
 pub struct Latest {
     parsed: ArcSwap<(u64, Responses)>,

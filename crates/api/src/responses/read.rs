@@ -13,7 +13,7 @@ use toml::Spanned;
 
 use super::{Response, Responses};
 
-/// The whole text.
+/// The structure of the responses document.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
@@ -113,7 +113,7 @@ fn read_with(
         });
         match checked {
             Ok(response) => drop(responses.insert(key, response)),
-            // Lines are counted only for findings, whose number is bounded.
+            // Computing a line number scans the text, so it is done only for errors, whose number is bounded.
             Err(why) => findings.push(format!("{name}:{}: response.{key}: {why}", line_of(text, start))),
         }
         if findings.len() >= limits::PROBLEMS_MAX {
@@ -196,7 +196,8 @@ fn response(entry: Entry, file: Option<(String, LibraryId)>) -> Result<Response,
     })
 }
 
-/// `content = { type = … }`, or one for each language.
+/// Parses a response's `content`, which is either a single `{ type = … }` table or one such table for each
+/// language.
 fn contents(table: toml::Table) -> Result<BTreeMap<String, Content>, String> {
     let each = if table.contains_key("type") {
         vec![(String::new(), toml::Value::Table(table))]

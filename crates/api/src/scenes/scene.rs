@@ -84,7 +84,7 @@ pub fn read(text: &str) -> Result<Vec<Scene>, String> {
     Ok(scenes)
 }
 
-/// The rest of a line that starts with a keyword and any kind of space.
+/// Returns the text after `keyword`, if the line starts with that keyword followed by any whitespace.
 fn after_keyword<'a>(line: &'a str, keyword: &str) -> Option<&'a str> {
     line.strip_prefix(keyword).filter(|rest| rest.starts_with(char::is_whitespace))
 }
@@ -126,7 +126,7 @@ fn one(number: usize, text: &str) -> Result<Line, String> {
     Ok(Line { number, at, what })
 }
 
-/// `m:ss` or `h:mm:ss` as milliseconds.
+/// Parses `m:ss` or `h:mm:ss` into milliseconds.
 pub fn time(text: &str) -> Option<u64> {
     let parts: Option<Vec<u64>> =
         text.split(':').map(|part| part.parse::<u32>().ok().map(u64::from)).collect();
@@ -134,7 +134,7 @@ pub fn time(text: &str) -> Option<u64> {
     Some(parts.iter().fold(0, |sum, part| sum * 60 + part) * 1_000)
 }
 
-/// Milliseconds as `m:ss` or `h:mm:ss`.
+/// Formats milliseconds as `m:ss` or `h:mm:ss`.
 pub fn stamp(millis: u64) -> String {
     let seconds = millis / 1_000;
     match seconds / 3_600 {

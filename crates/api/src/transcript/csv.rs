@@ -1,5 +1,6 @@
-//! Record lists as CSV. Cells can contain customer input, so any that a spreadsheet could evaluate as a
-//! formula gets a leading apostrophe, whichever separator the spreadsheet uses.
+//! Formats lists of records as CSV. Cells can contain customer input, so a cell that a spreadsheet could
+//! evaluate as a formula gets a leading apostrophe. This protection works whichever separator the spreadsheet
+//! uses.
 
 use holdfast_base::types::SessionId;
 use holdfast_conversation::session::Head;

@@ -1,5 +1,6 @@
-//! Writes a session's transcript as JSON or as the XML of classic chat servers. It is streamed page by page,
-//! so that a long one is never in memory at once. The session's owner decides which events the reader sees.
+//! Writes a session's transcript as JSON or as the XML of classic chat servers. The transcript is streamed
+//! page by page, so that it is never in memory as a whole. The session's owner decides which events the
+//! reader sees.
 
 pub mod csv;
 pub mod xml;
@@ -31,7 +32,7 @@ use super::http::unread::{self, Charge};
 use super::live::paging;
 use super::policy::client_page;
 
-/// Retries of a page after the response has begun, and the pause before each.
+/// How often fetching a page is retried after the response has begun, and the pause before each retry.
 const PAGE_RETRIES: usize = 5;
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
 

@@ -1,7 +1,7 @@
 //! Limits of the Cassandra store.
 
-/// TCP connections to each Cassandra server. A single one lets the server read and write in larger chunks;
-/// with two, each message cost a busy store 10% more.
+/// TCP connections to each Cassandra server. A single connection lets the server read and write in larger
+/// chunks. With two connections, each message cost a busy store 10% more.
 pub const CASSANDRA_CONNECTIONS_PER_NODE: usize = 1;
 /// Request timeout in milliseconds. After it, a read has failed and the outcome of a write is unknown.
 pub const CASSANDRA_REQUEST_MS: u64 = 2_000;
@@ -19,12 +19,13 @@ pub const CASSANDRA_SPECULATE_MS: u64 = 60;
 pub const CASSANDRA_SPECULATE_MEDIANS: u32 = 16;
 /// Maximum delay before speculative execution, in milliseconds.
 pub const CASSANDRA_SPECULATE_MAX_MS: u64 = 500;
-/// Statements that a new session prepares concurrently.
+/// Statements that a new driver session prepares concurrently.
 pub const CASSANDRA_PREPARES_AT_ONCE: usize = 16;
 /// Write requests in flight per partition. Further writes wait, and are then sent as one request.
 pub const CASSANDRA_LANE_REQUESTS: usize = 2;
-/// Write requests in flight in total, excluding full and slow ones. Further writes wait and are batched. With
-/// 100 senders on a saturated store, this gives a third more throughput than one request per row.
+/// The total number of write requests in flight, not counting requests that are full or slow. Further writes
+/// wait and are batched. With 100 senders on a saturated store, batching gives a third more throughput than
+/// one request per row.
 pub const CASSANDRA_WRITE_REQUESTS: usize = 4;
 /// The maximum number of partitions that are tracked after a failed write. Such a partition is not batched
 /// with others until a write to it succeeds.
@@ -39,13 +40,14 @@ pub const CASSANDRA_BATCH_ROWS: usize = 500;
 /// Bytes of keys and values per write request, far below Cassandra's limit of half a commit log segment. A
 /// larger row is sent by itself.
 pub const CASSANDRA_BATCH_BYTES: usize = 512 << 10;
-/// Partitions per write request. Cassandra logs a warning for more.
+/// Partitions per write request. Cassandra logs a warning for a batch with more partitions.
 pub const CASSANDRA_TOGETHER_LANES: usize = 10;
 /// Rows per multi-partition write request.
 pub const CASSANDRA_TOGETHER_ROWS: usize = 20;
 /// Bytes of keys and values per multi-partition write request. Cassandra logs a warning above 5 KiB.
 pub const CASSANDRA_TOGETHER_BYTES: usize = 4 << 10;
-/// Batches that may be queued or in flight. New input is rejected from three quarters of this limit.
+/// Batches that may be queued or in flight. New input is rejected once three quarters of this limit are in
+/// use.
 pub const CASSANDRA_HELD_BATCHES: i64 = 16_384;
 /// Total bytes of the batches that are queued or in flight.
 pub const CASSANDRA_HELD_BYTES: i64 = 64 << 20;
@@ -65,18 +67,19 @@ pub const CASSANDRA_PAGE_BYTES: usize = 1 << 20;
 /// The maximum number of rejected requests while reading one slice. After each rejection, the range is split
 /// and retried.
 pub const CASSANDRA_HALVES: usize = 64;
-/// Milliseconds that a request waits for a session, or for the circuit breaker to close, before it is
+/// Milliseconds that a request waits for a driver session, or for the circuit breaker to close, before it is
 /// rejected.
 pub const CASSANDRA_PATIENCE_MS: u64 = 1_000;
 /// Initial reconnect backoff in milliseconds. It doubles up to [`CASSANDRA_RECONNECT_MAX_MS`].
 pub const CASSANDRA_RECONNECT_MS: u64 = 100;
 /// Maximum reconnect backoff, in milliseconds.
 pub const CASSANDRA_RECONNECT_MAX_MS: u64 = 2_000;
-/// Milliseconds between checks of how long the session has been idle.
+/// Milliseconds between checks of how long the driver session has been idle.
 pub const CASSANDRA_PULSE_MS: u64 = 200;
 /// Milliseconds without a response after which a liveness probe is sent.
 pub const CASSANDRA_SILENCE_MS: u64 = 1_000;
-/// Milliseconds without a response after which the session is replaced, if the circuit breaker is open.
+/// Milliseconds without a response after which the driver session is replaced, if the circuit breaker is
+/// open.
 pub const CASSANDRA_RENEW_MS: u64 = 5_000;
 /// Consecutive failures that open the circuit breaker, once they span [`CASSANDRA_CIRCUIT_MS`].
 pub const CASSANDRA_CIRCUIT_FAULTS: u32 = 4;

@@ -4,11 +4,11 @@
 pub const CONTENT_BYTES: usize = 16 * 1024;
 /// Maximum number of choices, form fields or time slots in one message.
 pub const CONTENT_ITEMS: usize = 50;
-/// Cards of one message.
+/// Maximum number of cards in one message.
 pub const CONTENT_CARDS: usize = 10;
-/// Actions of one card.
+/// Maximum number of actions on one card.
 pub const CARD_ACTIONS: usize = 5;
-/// Characters of the id of a choice, a field or an action.
+/// Maximum length of the id of a choice, field or action, in characters.
 pub const CONTENT_ID_CHARS: usize = 64;
 /// Total bytes of the text of all standard responses.
 pub const RESPONSES_BYTES: usize = 1024 * 1024;

@@ -8,16 +8,16 @@ pub const TLS_HANDSHAKE_MS: u64 = 10_000;
 pub const TLS_RELOAD_MS: u64 = 10_000;
 /// Timeout for a request head, in milliseconds. It is also the idle timeout when a listener is nearly full.
 pub const REQUEST_HEAD_MS: u64 = 120_000;
-/// Idle timeout of a connection, in milliseconds. It exceeds those of Google's load balancers (10 minutes)
-/// and Envoy (one hour), so that the proxy closes the connection first.
+/// Idle timeout of a connection, in milliseconds. It exceeds the idle timeouts of Google's load balancers (10
+/// minutes) and Envoy (one hour), so that the proxy closes the connection first.
 pub const KEEP_ALIVE_MS: u64 = 3_660_000;
 /// Milliseconds between checks of a connection's idle timeout.
 pub const KEEP_ALIVE_LOOK_MS: u64 = 30_000;
 /// [`KEEP_ALIVE_MS`] applies only while at least `limit / KEEP_ALIVE_FREE` of a listener's connection slots
 /// are free.
 pub const KEEP_ALIVE_FREE: usize = 10;
-/// Connections over a listener's limit that are kept open until the client has received the rejection.
-/// Further ones are closed right after it is written.
+/// How many connections over a listener's limit are kept open until the client has received the rejection.
+/// Any further connection is closed as soon as the rejection is written.
 pub const TURNED_AWAY: usize = 128;
 /// Milliseconds for which a rejected connection is kept open.
 pub const TURNED_AWAY_MS: u64 = 1_000;

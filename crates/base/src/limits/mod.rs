@@ -1,5 +1,5 @@
-//! Limits that several modules share, with their units. Declare a new limit that only one module uses in that
-//! module.
+//! Limits that several modules share, with their units. If only one module uses a new limit, declare the
+//! limit in that module.
 
 mod cassandra;
 mod content;
@@ -20,8 +20,8 @@ pub use tools::*;
 // Connections, request bodies, tokens and sign-in attempts.
 /// Maximum bytes of a request body or WebSocket message. JSON escapes can triple the size of a 32 KiB text.
 pub const WIRE_BYTES: usize = 256 * 1024;
-/// Initial bytes of a WebSocket's read buffer, which fit most messages. The library's default of 128 KiB
-/// would cost a gigabyte at 9,000 sockets.
+/// Initial size of a WebSocket's read buffer in bytes, enough for most messages. The library's default of 128
+/// KiB would cost a gigabyte at 9,000 sockets.
 pub const SOCKET_READ_BYTES: usize = 1024;
 /// Bytes that a WebSocket buffers before it writes without a flush. They are not allocated in advance.
 pub const SOCKET_GATHER_BYTES: usize = 8 * 1024;
@@ -45,7 +45,7 @@ pub const QUIET_LONGEST: u64 = 3_000;
 pub const HELD_FRAMES: usize = 8;
 /// Sessions that one staff socket may watch.
 pub const WATCHES: usize = 256;
-/// The server pings a WebSocket this often, milliseconds.
+/// Milliseconds between the server's pings on a WebSocket.
 pub const PING_EVERY: u64 = 20_000;
 /// Milliseconds without input after which a WebSocket is considered dead.
 pub const SILENT_AFTER: u64 = 45_000;
@@ -57,7 +57,7 @@ pub const CLOSE_WITHIN: u64 = 2_000;
 pub const GOODBYE_WITHIN: u64 = 2_000;
 /// Microseconds between the resume notices to two clients, so that the clients do not all reconnect at once.
 pub const GOODBYE_APART: u64 = 5_000;
-/// Milliseconds within which all clients get that notice, regardless of their number.
+/// Milliseconds within which all clients get their resume notice, regardless of their number.
 pub const GOODBYE_SPREAD_MAX: u64 = 4_000;
 /// Milliseconds allowed for requests that were already in transit when their client was redirected.
 pub const ON_THE_WAY: u64 = 200;
@@ -102,9 +102,9 @@ pub const PASSWORDS_AT_ONCE: usize = 2;
 pub const PASSWORDS_WAITING: usize = 2_000;
 /// Maximum bytes of a staff device name.
 pub const DEVICE_BYTES: usize = 64;
-/// Shortest creation key of an anonymous customer, characters: 128 bits in base64.
+/// Minimum length of an anonymous customer's creation key, in characters. This is 128 bits in base64.
 pub const CREATION_KEY_MIN: usize = 22;
-/// Longest creation key, characters.
+/// Maximum length of a creation key, in characters.
 pub const CREATION_KEY_MAX: usize = 128;
 // The embedded store.
 
@@ -122,7 +122,8 @@ pub const STORE_QUEUE_BYTES: usize = 64 << 20;
 pub const STORE_COMMIT_OPS: usize = 4_096;
 /// Bytes of changes in one commit: 4 MiB.
 pub const STORE_COMMIT_BYTES: usize = 4 << 20;
-/// Bytes of the write-ahead log. A checkpoint flushes one half, and crash recovery replays at most both.
+/// Size of the write-ahead log in bytes. A checkpoint flushes one half of the log, and crash recovery replays
+/// at most both halves.
 pub const STORE_LOG_BYTES: usize = 16 << 20;
 /// Rows that one commit removes for partition deletes, so that deleting a long journal delays no other write.
 pub const STORE_DELETE_ROWS_PER_COMMIT: usize = 2_000;
@@ -143,7 +144,7 @@ pub const AGENT_ABSENT_AFTER: u64 = 60_000;
 /// Maximum length of an agent's working day, in milliseconds.
 pub const AGENT_DAY_MAX: u64 = 86_400_000;
 /// Milliseconds after an offer's deadline until the session is asked whether it still holds the reservation.
-/// It exceeds the clock skew between nodes, so that the deadline has passed for the session too.
+/// The delay exceeds the clock skew between nodes, so that the deadline has passed for the session too.
 pub const AGENT_HOLDS_GRACE: u64 = 5_000;
 /// Milliseconds between checks of whether a session still uses an accepted reservation.
 pub const AGENT_ENGAGED_CHECK: u64 = 600_000;
@@ -153,9 +154,9 @@ pub const AGENT_PAST_MAX: usize = 256;
 pub const AGENT_DEVICES_MAX: usize = 8;
 /// Devices per agent whose last activity is tracked.
 pub const AGENT_SEEN_MAX: usize = 32;
-/// Characters of a device's name and of a state's reason.
+/// Maximum length in characters of a device name, and of the reason that an agent gives for their state.
 pub const AGENT_NAME_MAX: usize = 64;
-/// Queues that one agent serves.
+/// Maximum number of queues that one agent may serve.
 pub const AGENT_QUEUES_MAX: usize = 256;
 /// The highest capacity of an agent.
 pub const AGENT_CAPACITY_MAX: u32 = 1_000;
@@ -170,29 +171,29 @@ pub const PROPOSAL_MAX: u64 = 5_000;
 /// Milliseconds before a session may be offered again to an agent who just declined it. Other agents may get
 /// the offer meanwhile.
 pub const AVOID_PAUSE: u64 = 2_000;
-/// Milliseconds for which an agent who rejected a proposal gets no other, unless their availability is
-/// announced again.
+/// Milliseconds for which an agent who rejected a proposal gets no further proposal, unless their
+/// availability is announced again.
 pub const REFUSED_PAUSE: u64 = 1_000;
-/// Routing requests that the matchmaker tracks.
+/// Maximum number of routing requests that the matchmaker tracks.
 pub const SEEKS_MAX: usize = 100_000;
-/// Agents that a session avoids.
+/// Maximum number of agents that a session's routing request may ask the matchmaker to avoid.
 pub const AVOID_MAX: usize = 16;
 /// Proposals per matching round. The rest follow in the next round.
 pub const PROPOSALS_MAX: usize = 256;
-/// Skipped agents that are listed in the explanation of an offer.
+/// Maximum number of skipped agents that the explanation of an offer lists.
 pub const SKIPPED_MAX: usize = 8;
 
 // Configuration files.
 
-/// Bytes of one configuration file.
+/// Maximum bytes of one configuration file.
 pub const CONFIG_FILE_MAX: usize = 16 * 1024 * 1024;
 /// Errors and warnings that are reported for one configuration.
 pub const PROBLEMS_MAX: usize = 100;
-/// Characters of a title, a nickname or a disposition code in the configuration.
+/// Maximum characters of a title, a nickname or a disposition code in the configuration.
 pub const TITLE_MAX: usize = 128;
-/// Bytes of a message that a service sends.
+/// Maximum bytes of a message that a service sends.
 pub const SAID_MAX: usize = 8 * 1024;
-/// Entries of one list in the configuration.
+/// Maximum entries of one list in the configuration.
 pub const CONFIG_LIST_MAX: usize = 1_000;
 /// Sessions that may wait in one queue.
 pub const QUEUE_LIMIT_MAX: u32 = 100_000;
@@ -213,9 +214,9 @@ pub const SHARD_TURN: usize = 256;
 pub const SESSION_HELD: usize = 1_024;
 /// The number of a session's latest events that are kept in memory, for readers who are nearly up to date.
 pub const RECENT_EVENTS: usize = 64;
-/// The most bytes of those events: 64 KiB.
+/// Maximum total size of the recent events that a session keeps in memory: 64 KiB.
 pub const RECENT_BYTES: usize = 64 * 1024;
-/// Followers of one session.
+/// Maximum number of subscribers to one session.
 pub const SESSION_FOLLOWERS: usize = 256;
 /// Events between two checkpoints. An open session therefore keeps the buffers of at most this many rows.
 pub const CHECKPOINT_EVENTS: u64 = 128;
@@ -227,13 +228,13 @@ pub const EVENT_BYTES: usize = 95 * 1024;
 /// relisted so that the list's mark (where reads start) can advance. Scanning this many takes a few
 /// milliseconds; Cassandra warns at 1,000.
 pub const LIST_TOMBSTONES: usize = 700;
-/// The fewest tombstones that a new mark of the active list must skip to be worth writing.
+/// A new mark of the active list is written only if it skips at least this many tombstones.
 pub const LIST_MARK_EVERY: usize = 200;
 /// Rows at the start of the active list that are considered for relisting.
 pub const LIST_AHEAD: usize = 16;
-/// Journals that are relisted for each deleted row.
+/// The number of journals that are relisted each time a row of the active list is deleted.
 pub const LIST_ANEW: usize = 2;
-/// The fewest handled wake-ups that a new mark of the wake-up list must skip to be worth writing.
+/// A new mark of the wake-up list is written only if it skips at least this many handled wake-ups.
 pub const WAKEUPS_MARK_EVERY: usize = 200;
 /// A queued customer is not told that the service has closed if the flow sent a message within this many
 /// milliseconds before closing time.
@@ -255,11 +256,12 @@ pub const DORMANT_AHEAD: u64 = 60_000;
 pub const REPEAT_AFTER: u64 = 1_000;
 /// Initial backoff in milliseconds before a write with an unknown outcome is retried. It doubles each time.
 pub const REWRITE_AFTER: u64 = 50;
-/// Maximum backoff of such a write, in milliseconds.
+/// Maximum backoff before a write with an unknown outcome is retried, in milliseconds.
 pub const REWRITE_MAX: u64 = 2_000;
-/// The default number of concurrent fence checks. With eight, an acknowledgement waits on average a sixteenth
-/// of a check's latency for its own check to start, and one slow check delays no others. With ten senders on
-/// three busy servers, latency was 8.4 to 9.5 ms with eight checks and 11.0 to 13.5 ms with four.
+/// The default number of concurrent fence checks. An acknowledgement has to wait for the next check to start.
+/// With eight checks, that wait averages a sixteenth of a check's latency, and one slow check delays no
+/// others. With ten senders on three busy servers, latency was 8.4 to 9.5 ms with eight checks and 11.0 to
+/// 13.5 ms with four.
 pub const LOOKS_IN_FLIGHT: usize = 8;
 /// The highest configurable number of concurrent fence checks.
 pub const LOOKS_IN_FLIGHT_MAX: usize = 16;
@@ -271,8 +273,8 @@ pub const PAGE_BYTES: usize = 1 << 20;
 pub const REQUEST_WAIT: u64 = 10_000;
 /// Initial backoff in milliseconds before an unreachable owner is retried. A change of owner ends the wait.
 pub const OWNER_AGAIN: u64 = 20;
-/// How many times that backoff doubles. Without backoff, the retries for all sessions of a dead owner would
-/// take the CPU time that is needed to assign the next one.
+/// How many times the backoff of [`OWNER_AGAIN`] doubles. Without backoff, the retries for all sessions of a
+/// dead owner would use up the CPU time that is needed to assign a new owner.
 pub const OWNER_AGAIN_DOUBLES: u32 = 4;
 /// Milliseconds that a call from another node waits for a worker that is about to start.
 pub const OWNER_WAIT: u64 = 500;
@@ -280,9 +282,9 @@ pub const OWNER_WAIT: u64 = 500;
 pub const STALE_TRIES: u32 = 50;
 /// Frames that may be queued on a stream to an owner. It exceeds a connection's limit of pending requests.
 pub const STREAM_FRAMES: usize = 256;
-/// Milliseconds that an evicted node has to rejoin before it sends its clients to other nodes.
+/// Milliseconds that an evicted node may spend trying to rejoin before it sends its clients to other nodes.
 pub const ADRIFT_AFTER: u64 = 1_000;
-/// Milliseconds between checks, during that time, of whether the node still reaches a quorum.
+/// Milliseconds between checks, during [`ADRIFT_AFTER`], of whether the evicted node still reaches a quorum.
 pub const ADRIFT_GLANCE: u64 = 50;
 /// Milliseconds between heartbeats from a node to an edge.
 pub const EDGE_BEAT: u64 = 250;
@@ -297,10 +299,11 @@ pub const EDGE_FORGOTTEN: u32 = 240;
 pub const EDGE_AGAIN: u64 = 200;
 /// Minimum seconds between log lines about denied edge requests. The metric counts all of them.
 pub const EDGE_DENIED_TOLD: u64 = 5;
-/// An incarnation that ends within this many milliseconds is short-lived. After two such incarnations in a
-/// row, a node backs off before it rejoins.
+/// An incarnation (one period of a node's cluster membership) that ends within this many milliseconds is
+/// short-lived. After two such incarnations in a row, a node backs off before it rejoins.
 pub const SHORT_LIFE: u64 = 10_000;
-/// Initial backoff before such a rejoin, in milliseconds. It doubles each time.
+/// Initial backoff in milliseconds before a node rejoins after short-lived incarnations. It doubles each
+/// time.
 pub const REST: u64 = 250;
 /// Maximum backoff before a rejoin, in milliseconds.
 pub const REST_MAX: u64 = 10_000;
@@ -311,11 +314,13 @@ pub const JOIN_AGAIN: u64 = 200;
 /// Milliseconds after a change of owners until pending messages are sent once more, to reach workers that
 /// have started meanwhile.
 pub const MOVED_AGAIN: u64 = 300;
-/// Shards that a node hands over concurrently. The next one waits until the new owner has read the journals.
+/// Shards that a node hands over concurrently. The next shard waits until the new owner has read the journals
+/// of the previous shard.
 pub const HANDED_OVER_AT_ONCE: usize = 1;
 /// Milliseconds that a handover waits for the new owner to read the shard's journals.
 pub const RECOVERED_WITHIN: u64 = 1_000;
-/// The largest clock shift that a drill may inject, in milliseconds in either direction.
+/// The largest clock shift that a drill (a fault-injection exercise) may inject, in milliseconds in either
+/// direction.
 pub const DRILL_AHEAD_MS: u64 = 60_000;
 /// The longest fault that a drill may inject, in milliseconds.
 pub const DRILL_MS: u64 = 60_000;
@@ -339,9 +344,10 @@ pub const DRILL_WARM_UP: std::time::Duration = std::time::Duration::from_secs(60
 pub const DRILL_FLOOD: usize = 1_000;
 /// Seconds of recent traffic from which a drill decides whether it is affecting real customers.
 pub const DRILL_GUARD_SECONDS: usize = 10;
-/// The fewest sends in [`DRILL_GUARD_SECONDS`] that allow such a decision.
+/// The minimum number of sends within [`DRILL_GUARD_SECONDS`] that a drill needs to decide whether it is
+/// affecting real customers.
 pub const DRILL_GUARD_LEAST: f64 = 50.0;
-/// Milliseconds that a worker has to finish its pending writes before its shard is handed over.
+/// Milliseconds that a worker is given to finish its pending writes before its shard is handed over.
 pub const HAND_OVER: u64 = 1_000;
 /// Milliseconds that a node without shards waits for each step of leaving the cluster.
 pub const FAREWELL: u64 = 2_000;
@@ -365,7 +371,7 @@ pub const CHRONICLE_WAIT: u64 = 10_000;
 pub const OPERATE_WITHIN: u64 = 15_000;
 /// How often `cluster drain` checks whether the node still has shards.
 pub const DRAIN_GLANCE: std::time::Duration = std::time::Duration::from_millis(250);
-/// Messages from an owner that may be queued on a stream for the peer link.
+/// How many of an owner's messages may be queued on one stream while they wait to be sent over the peer link.
 pub const LANE_DOWNS: usize = 64;
 /// Milliseconds between polls of the queue figures from a matchmaker on another node.
 pub const BOARD_EVERY: u64 = 500;
@@ -388,33 +394,35 @@ pub const RECORDS_LOOKED: usize = 5_000;
 pub const STOP_MAX: u64 = 60_000;
 /// Milliseconds before an overdue timer is retried.
 pub const OVERDUE_AGAIN: u64 = 10;
-/// Wake-ups read at once.
+/// The number of wake-ups that are read from the store at once.
 pub const WAKEUPS_PAGE: usize = 64;
 // Session.
 
-/// Bytes of a message's text, of a note, of a custom notice's name and data together, and of a typing preview.
+/// Maximum bytes of a message's text, a note or a typing preview. The limit also applies to a custom notice's
+/// name and data together.
 pub const TEXT_BYTES: usize = 32 * 1024;
 /// Milliseconds after which a typing indicator expires.
 pub const TYPING_LASTS: u64 = 10_000;
 /// Milliseconds for which a polling customer counts as connected after a poll. Background tabs poll every 30
 /// seconds.
 pub const BETWEEN_POLLS: u64 = 30_000;
-/// Characters of a nickname.
+/// Maximum characters of a nickname.
 pub const NICK_CHARS: usize = 128;
-/// Bytes of all userdata keys and values together.
+/// Maximum bytes of all userdata keys and values together.
 pub const DATA_BYTES: usize = 64 * 1024;
-/// Userdata keys.
+/// Maximum number of userdata keys.
 pub const DATA_KEYS: usize = 100;
-/// Bytes of one userdata or contact key.
+/// Maximum bytes of one userdata or contact key.
 pub const DATA_KEY_BYTES: usize = 128;
-/// Contact attributes.
+/// Maximum number of contact attributes.
 pub const CONTACT_KEYS: usize = 32;
-/// Bytes of all contact keys and values together.
+/// Maximum bytes of all contact keys and values together.
 pub const CONTACT_BYTES: usize = 8 * 1024;
-/// Parties that may be in a session at once. The limit rejects joins, but never the flow or an accepting
-/// agent.
+/// Parties that may be in a session at once. Further joins are rejected, but the flow and an agent who
+/// accepts an offer may always join.
 pub const PARTIES: usize = 32;
-/// Former parties that a session keeps for their read access. It also limits the agents in a record's head.
+/// The number of former parties that a session remembers so that they keep their read access. It also limits
+/// the number of agents in a record's head.
 pub const PAST_PARTIES: usize = 64;
 /// Ended reservations that a session keeps, so that a delayed duplicate is rejected instead of offered again.
 pub const ENDED_RESERVATIONS: usize = 16;
@@ -425,11 +433,12 @@ pub const AVOIDED_AGENTS: usize = 4;
 pub const PARTY_EVENTS_PER_SECOND: u32 = 20;
 /// The default burst of events of one customer or staff member in a session.
 pub const PARTY_EVENTS_BURST: u32 = 60;
-/// Bytes of a pushed URL.
+/// Maximum bytes of a pushed URL.
 pub const URL_BYTES: usize = 2 * 1024;
-/// Characters of a name: a file's, a custom notice's, a media type, a disposition, a reason.
+/// Maximum characters of a file name, a custom notice's name, a media type, a disposition or a reason.
 pub const NAME_CHARS: usize = 255;
-/// Milliseconds after `post_max` that a stopping session waits for the responses of agents' journals.
+/// Milliseconds that a stopping session keeps waiting for responses from agents' journals after the timer
+/// `post_max` has expired.
 pub const STOP_GRACE: u64 = 60_000;
 /// Maximum events of one decision. More would mean that the state machine is looping.
 pub const DECISION_EVENTS: usize = 256;
@@ -450,12 +459,13 @@ const _: () =
 pub const IDLE_LOOK_MS: u64 = 250;
 /// Milliseconds without a response from the store after which a node asks its peers whether they reach it.
 pub const STORE_SILENT: u64 = 400;
-/// Timeout of the store request with which a peer answers that question, in milliseconds.
+/// Timeout in milliseconds of the request that a peer sends to the store when it is asked whether it reaches
+/// the store.
 pub const STORE_ASKED: u64 = 300;
 /// Milliseconds that a node keeps waiting for the store after a peer has reported reaching it.
 pub const STORE_TURN: u64 = 200;
-/// Milliseconds that a node has to reconnect once the store recovers from a cluster-wide outage. It exceeds
-/// the maximum reconnect backoff.
+/// Milliseconds that a node is given to reconnect once the store recovers from a cluster-wide outage. It
+/// exceeds the maximum reconnect backoff.
 pub const STORE_RETURNS: u64 = 3_000;
 /// Initial and maximum backoff in milliseconds while startup waits for the store.
 pub const START_AGAIN_MS: (u64, u64) = (250, 5_000);

@@ -4,7 +4,7 @@ use super::{QUIET_AFTER, QUIET_LONGEST};
 
 /// Bytes that a load client buffers before it passes them to the thread that writes the history.
 pub const HISTORY_ACTOR_BUFFER_BYTES: usize = 16 * 1024;
-/// Buffers that may be queued for that thread. Beyond that, the clients wait.
+/// Buffers that may be queued for the thread that writes the history. Beyond that, the clients wait.
 pub const HISTORY_BUFFERS_IN_FLIGHT: usize = 1_024;
 /// Maximum bytes of a line in a history or corpus. A 32 KiB text fits even if every character is escaped.
 pub const HISTORY_LINE_BYTES_MAX: u64 = 1024 * 1024;
@@ -24,7 +24,7 @@ pub const LOAD_RECONNECT_WAIT: std::time::Duration = std::time::Duration::from_m
 pub const LOAD_RECONNECT_WAIT_MAX: std::time::Duration = std::time::Duration::from_millis(500);
 /// The idle time after which a load client delays its reconnect, so that active conversations resume first.
 pub const LOAD_QUIET: std::time::Duration = std::time::Duration::from_millis(QUIET_AFTER);
-/// The longest such delay.
+/// The longest time for which an idle load client delays its reconnect.
 pub const LOAD_LEISURE: std::time::Duration = std::time::Duration::from_millis(QUIET_LONGEST);
 /// How often a load client polls for conditions that no frame announces.
 pub const LOAD_GLANCE: std::time::Duration = std::time::Duration::from_millis(50);
@@ -34,14 +34,14 @@ pub const LOAD_SILENCE: std::time::Duration = std::time::Duration::from_secs(5);
 pub const LOAD_CREATE_WAIT: std::time::Duration = std::time::Duration::from_secs(3);
 /// The timeout for the end of a conversation, and for reading back its transcript.
 pub const LOAD_END_WAIT: std::time::Duration = std::time::Duration::from_secs(30);
-/// Incoming frames that wait for a customer without a WebSocket.
+/// Incoming frames that may be queued for a load customer that has no WebSocket.
 pub const LOAD_INBOX_FRAMES: usize = 256;
 /// In a load run, an agent sends a staff-only message in every Nth conversation.
 pub const LOAD_ASIDE_EVERY: usize = 3;
 /// How often a load run polls the nodes for shard ownership.
 pub const LOAD_OWNERS_EVERY: std::time::Duration = std::time::Duration::from_millis(500);
-/// The most lines, and the most attempts, with which a check shrinks a history to a minimal example of a
-/// finding.
+/// The maximum number of lines and the maximum number of attempts when a check shrinks a history to a minimal
+/// example of a finding.
 pub const CHECK_SHRINK: (usize, usize) = (20_000, 5_000);
 /// Transcripts that are read back concurrently.
 pub const LOAD_READ_BACK_AT_ONCE: usize = 16;

@@ -58,7 +58,7 @@ fn folded(c: char) -> Option<char> {
     }
 }
 
-/// A normalized text, with the offsets of the original.
+/// A normalized text, with a mapping back to offsets in the original text.
 #[derive(Debug)]
 pub(super) struct Folded<'a> {
     pub(super) text: Cow<'a, str>,
@@ -83,7 +83,7 @@ impl<'a> Folded<'a> {
         Self { text: Cow::Owned(text), places }
     }
 
-    /// Where a non-empty part of `text` is in the original.
+    /// Maps a non-empty byte range of `text` to the corresponding range of the original.
     pub(super) fn original(&self, part: &Range<usize>) -> Range<usize> {
         if self.places.is_empty() {
             return part.clone();

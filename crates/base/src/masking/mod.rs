@@ -1,6 +1,6 @@
 //! Masks what a contact center must not store: card numbers, IBANs, national IDs, email addresses, phone
-//! numbers and matches of custom patterns. Pure and linear in the text. What no rule matches stays byte for
-//! byte.
+//! numbers and matches of custom patterns. Masking has no side effects, and takes time linear in the length
+//! of the text. Text that no rule matches is preserved byte for byte.
 //!
 //! | module | purpose |
 //! |---|---|
@@ -34,7 +34,7 @@ pub use json::is_json;
 use numbers::Scan;
 pub use patterns::{BadPattern, Pattern};
 
-/// Replaces each masked character.
+/// The character that replaces each masked character.
 const HIDDEN: char = '*';
 /// Trailing digits of a card that stay readable.
 const CARD_VISIBLE_DIGITS: usize = 4;
@@ -74,7 +74,7 @@ pub struct Masks {
 pub struct Masked<'a> {
     /// The text with every match masked.
     pub text: Cow<'a, str>,
-    /// The index of the rule behind each match, in the order of the text.
+    /// For each match, in text order, the index of the rule that matched.
     pub hits: Vec<usize>,
     /// The text that staff in the conversation may briefly see, if it reveals more than `text`.
     pub live: Option<String>,
@@ -108,11 +108,11 @@ impl Keys {
 /// How a match is masked.
 #[derive(Clone, Debug)]
 enum Cover {
-    /// Stars replace its letters and digits, except for the last `visible_digits` digits.
+    /// Stars replace the match's letters and digits, except for the last `visible_digits` digits.
     Stars { visible_digits: usize },
     /// This text replaces the whole match.
     Word(String),
-    /// It stays unchanged, even if other rules match too.
+    /// The match is an exception that stays unchanged, even if other rules match too.
     Keep,
 }
 
@@ -124,7 +124,8 @@ struct Hit {
     rule: usize,
 }
 
-/// The characters that a text with percent encoding or backslash escapes stands for, each with its bytes.
+/// Decodes percent encoding and backslash escapes. Yields each decoded character with its byte range in
+/// `text`.
 #[doc(hidden)]
 pub fn decoded_characters(text: &str) -> impl Iterator<Item = (Range<usize>, char)> {
     Reading::Decoded.characters(text)
@@ -174,7 +175,7 @@ impl Masks {
         self.rules.is_empty()
     }
 
-    /// Whether both have the same rules, and therefore mask any text identically.
+    /// Whether `self` and `other` have the same rules, and therefore mask any text identically.
     #[doc(hidden)]
     pub fn is_same(&self, other: &Self) -> bool {
         let is_same = |(a, b): (&Named, &Named)| match (&a.rule, &b.rule) {
@@ -235,7 +236,7 @@ impl Masks {
         Cow::Owned(shown.chars().map(|c| if fold::digit(c).is_some() { HIDDEN } else { c }).collect())
     }
 
-    /// Where the rules match a text that is not JSON, in order.
+    /// The byte ranges that the rules match, in order. The text is not parsed as JSON.
     #[must_use]
     pub fn matches(&self, text: &str) -> Vec<Range<usize>> {
         self.merged_hits(text, "").into_iter().map(|hit| hit.place).collect()

@@ -23,7 +23,7 @@ pub(super) enum Gap {
     Separator,
     /// A separator that includes a line break.
     Line,
-    /// Punctuation that usually separates list items, such as a comma. Only cards may contain it.
+    /// Punctuation that usually separates list items, such as a comma. Only card numbers may contain it.
     Mark,
     /// Anything else, or the start of the text.
     Text,
@@ -38,9 +38,9 @@ pub(super) enum Made {
     OfBoth,
 }
 
-/// Most bytes between two groups of one number, whitespace included.
+/// The maximum number of bytes between two groups of one number, whitespace included.
 const GAP_BYTES: usize = 12;
-/// Most punctuation characters between two groups: `1111---1111`.
+/// The maximum number of punctuation characters between two groups, as in `1111---1111`.
 const GAP_PUNCTUATION: usize = 3;
 
 /// All pieces of a folded text.
@@ -123,7 +123,7 @@ impl<'a> Scan<'a> {
         self.pieces.get(at).map_or("", |piece| &self.text[from..piece.place.start])
     }
 
-    /// The place of the pieces `first..=last`.
+    /// The byte range that the pieces `first..=last` cover.
     pub(super) fn place(&self, first: usize, last: usize) -> Range<usize> {
         self.pieces[first].place.start..self.pieces[last].place.end
     }
@@ -142,9 +142,9 @@ pub(super) fn has_form(pieces: &[Piece], form: &[usize]) -> bool {
     pieces.iter().map(|piece| piece.place.len()).eq(form.iter().copied())
 }
 
-/// The ranges of all numbers that have one of these lengths and pass `is_valid`. It receives the digits and
-/// uppercased letters of adjacent pieces, and those pieces. Of several numbers with the same start, the
-/// longest wins.
+/// Finds the byte ranges of all numbers whose length is in `lengths` and that pass `is_valid`. `is_valid`
+/// receives a candidate's digits and uppercased letters, and the pieces that the candidate consists of. If
+/// several numbers start at the same piece, the longest wins.
 pub(super) fn find(
     text: &str,
     pieces: &[Piece],

@@ -29,19 +29,19 @@ pub struct At<'a> {
 pub struct Facts {
     /// Whether the chat is open.
     pub online: bool,
-    /// Whether a customer is in it.
+    /// Whether a customer is in the chat.
     pub customer: bool,
-    /// Whether it is in a queue, with or without an open offer.
+    /// Whether the conversation is in a queue, with or without an open offer.
     pub queued: bool,
     /// Whether an offer to an agent is open.
     pub offered: bool,
     /// Whether the flow has sent a message since the service closed.
     pub told: bool,
-    /// Whether it was queued before, in which case a full queue does not reject it.
+    /// Whether the conversation was queued before, in which case a full queue does not reject it.
     pub resumed: bool,
     /// Whether an agent whom the customer can see is in the chat.
     pub served: bool,
-    /// Whether it is assigned to an agent.
+    /// Whether the conversation is assigned to an agent.
     pub assigned: bool,
     /// Whether the agents' journals have confirmed all pending commands.
     pub settled: bool,
@@ -55,7 +55,7 @@ pub struct Facts {
 #[derive(Clone, Copy, Debug)]
 pub struct World<'a> {
     pub service: &'a Service,
-    /// Its queue.
+    /// The queue that the conversation waits in or is about to enter.
     pub queue: &'a Queue,
     /// Whether the service is within its opening hours.
     pub open: bool,
@@ -65,7 +65,7 @@ pub struct World<'a> {
     pub waiting: u32,
     /// Whether the queue was removed from the configuration without a replacement.
     pub gone: bool,
-    /// The service takes a message when nobody can reply soon.
+    /// Whether the service lets the customer leave a message when nobody can reply soon.
     pub takes_messages: bool,
 }
 
@@ -83,7 +83,7 @@ pub enum Command<'a> {
     /// Wait for an agent.
     Queue {
         queue: &'a str,
-        /// Higher is served first.
+        /// Conversations with a higher priority are served first.
         priority: i32,
     },
     /// End the chat.
@@ -121,13 +121,13 @@ pub fn is_queue(step: &str) -> bool {
     built_in::kind(step) == Some(Kind::Queue)
 }
 
-/// Whether this step of the built-in flow follows the chat.
+/// Whether this step of the built-in flow runs after the chat has ended.
 #[must_use]
 pub fn is_after_chat(step: &str) -> bool {
     matches!(built_in::kind(step), Some(Kind::PostProcess | Kind::Stop))
 }
 
-/// What happens outside opening hours to a customer who is queued, or was before.
+/// The command, if any, that applies outside opening hours to a customer who is queued or was queued earlier.
 #[must_use]
 pub fn at_closing(facts: Facts, world: &World<'_>) -> Option<Command<'static>> {
     if world.open || facts.deferred {

@@ -34,16 +34,17 @@ pub struct AgentDraft {
 pub enum AgentReceipt {
     /// The input took effect, now or earlier.
     Done,
-    /// To the matchmaker: the reservation is held.
+    /// Tells the matchmaker that the reservation is held.
     Reserved,
-    /// To the session that sent the command.
+    /// The response for the session that sent the command.
     Answer(FromAgent),
 }
 
 pub(super) type Decided = Result<(Vec<AgentEventKind>, AgentReceipt), AgentRefusal>;
 
 impl AgentDay {
-    /// The first event of a day, with what the previous day still held.
+    /// The first event of a day. It carries over the reservations and external work that the previous day
+    /// still held.
     #[must_use]
     pub fn open_event(&self, CarriedOver { held, work }: CarriedOver) -> AgentEventKind {
         AgentEventKind::Opened { agent: self.all.agent.clone(), held, work }
@@ -75,9 +76,9 @@ impl AgentDay {
 
     /// Decides the events for `input` at `now`, or at the time of the last event if that is later.
     ///
-    /// A day that has not been opened has no reservations, and only responds to sessions' commands. The
-    /// caller must therefore open it first if the previous day held any. A day that has ended accepts only
-    /// `Clock`.
+    /// A day that has not been opened has no reservations, and only responds to sessions' commands. If the
+    /// previous day still held reservations, the caller must therefore open the new day first. A day that has
+    /// ended accepts only `Clock`.
     ///
     /// # Errors
     /// The input is rejected, and causes no events.
@@ -239,7 +240,7 @@ impl AgentDay {
         }
     }
 
-    /// An alert stores nothing. The worker passes it to the agent's connections.
+    /// Handles an alert, which causes no event. The worker passes the alert to the agent's connections.
     fn alert(&self, alert: Alert) -> AgentReceipt {
         if self.all.devices.is_empty() {
             return AgentReceipt::Answer(FromAgent::Absent {
@@ -250,8 +251,8 @@ impl AgentDay {
         AgentReceipt::Done
     }
 
-    /// Handles a session's reply. See the upper half of the table in [`crate::agent`]. `Noted` frees nothing,
-    /// because a session that gives up a reservation also sends a release.
+    /// Handles a session's reply. See the upper half of the table in [`crate::agent`]. The reply `Noted`
+    /// frees no capacity, because a session that gives up a reservation also sends a release.
     fn on_session_reply(&self, id: ReservationId, answer: ReservationReply) -> Vec<AgentEventKind> {
         let Some(known) = self.all.held.get(&id) else { return Vec::new() };
         match (answer, known.held.stage) {

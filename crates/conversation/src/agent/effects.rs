@@ -1,5 +1,6 @@
 //! The effects that an agent's day needs, and its next wake-up. Effects are derived from the state: the
-//! worker compares them with what it has done, and resends those without a response.
+//! worker compares them with the effects that it has already performed, and repeats any effect that got no
+//! response.
 
 use holdfast_base::limits;
 use holdfast_base::types::routing::Availability;
@@ -10,7 +11,7 @@ use super::event::Stage;
 use super::presence::DevicePresence;
 use crate::session::input::FromAgent;
 
-/// An effect that may be performed once the event behind it is published.
+/// An effect that may be performed once the event that caused it is published.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PendingAgentEffect {
     /// The event that must be published first.
@@ -21,8 +22,8 @@ pub struct PendingAgentEffect {
 /// What an agent's day needs the worker to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentEffect {
-    /// Tell the matchmaker that the agent is signed in. `free` is 0 while the agent is not ready: they get no
-    /// proposals, but their queues count as staffed.
+    /// Tell the matchmaker that the agent is signed in. `free` is 0 while the agent is not ready. Such an
+    /// agent gets no proposals, but their queues still count as staffed.
     Announce(Availability),
     /// Tell the matchmaker that the agent is signed out.
     Gone,
@@ -37,8 +38,8 @@ pub enum AgentEffect {
 }
 
 impl AgentDay {
-    /// All pending effects at `now`: the messages to sessions, and then one `Announce` or `Gone`. A day that
-    /// has ended needs `SealDay`, preceded by `Gone` if no device is signed in.
+    /// All pending effects at `now`: the messages to sessions, and then one `Announce` or `Gone`. For a day
+    /// that has ended, the result is `SealDay` instead, preceded by `Gone` if no device is signed in.
     #[must_use]
     pub fn effects(&self, now: Time) -> Vec<PendingAgentEffect> {
         if self.seq() == Seq(0) {
@@ -135,8 +136,8 @@ impl AgentDay {
         })
     }
 
-    /// The next time at which `Clock` or `effects` gives a new result. A time in the past means that `Clock`
-    /// is due.
+    /// The next time at which the input `Clock` would cause an event or the result of `effects` would change.
+    /// A time in the past means that `Clock` is due now.
     #[must_use]
     pub fn next_wake(&self, presence: &DevicePresence, now: Time) -> Option<Time> {
         if !self.is_open() {

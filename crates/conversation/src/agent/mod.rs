@@ -1,5 +1,6 @@
-//! The state machine of an agent's working day: sign-ins, states and capacity reservations, in a separate
-//! journal (promise P9). It is deterministic: it uses no I/O, clock, randomness or unordered maps.
+//! The state machine of an agent's working day: sign-ins, states and capacity reservations. Each agent has
+//! their own journal, separate from those of sessions (promise P9). The state machine is deterministic: it
+//! uses no I/O, clock, randomness or unordered maps.
 //!
 //! [`AgentDay`] is the state. [`AgentDay::decide`] turns an input into events, [`AgentDay::apply`] applies
 //! them, and [`AgentDay::effects`] lists the messages to send. [`DevicePresence`] is kept only in memory.
@@ -20,13 +21,14 @@
 //! | release | held in any stage, or denied | `Released{Session}` | `Done` |
 //! | release | released or unknown | none: it is already free | `Done` |
 //!
-//! A command to engage a released reservation is either outdated, or the session received a duplicate of the
-//! reservation and offered it again. `GaveUp` is correct in both cases. A session that does not hold the
-//! reservation ignores it, and one that does requeues its customer at the original position.
+//! A command to engage a released reservation has two possible causes: the command is outdated, or the
+//! session received a duplicate of the reservation and offered it again. `GaveUp` is the correct response in
+//! both cases. A session that does not hold the reservation ignores `GaveUp`. A session that does hold it
+//! requeues its customer at the original position.
 //!
-//! The agent's journal does not notify the session of a reservation for a pull, because the node that handles
-//! the pull includes the reservation in its act to the session. If that act never arrives, the check after
-//! the deadline frees the capacity.
+//! When an agent pulls a conversation, the agent's journal does not notify the session of the reservation.
+//! Instead, the node that handles the pull includes the reservation in its act to the session. If that act
+//! never arrives, the check after the deadline frees the capacity.
 
 mod day;
 mod decide;

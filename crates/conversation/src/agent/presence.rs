@@ -8,11 +8,11 @@ use holdfast_base::types::Time;
 
 use super::day::AgentDay;
 
-/// The presence of an agent's devices. After a takeover, each gets the full grace period again.
+/// The presence of an agent's devices. After a takeover, each device gets the full grace period again.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DevicePresence {
     devices: BTreeMap<String, Seen>,
-    /// The time of creation, which counts as the last activity of any device that is not listed.
+    /// When this value was created. It counts as the last activity of any device that is not in `devices`.
     opened: Time,
 }
 
@@ -49,8 +49,8 @@ impl DevicePresence {
 
     fn at(&mut self, device: &str, now: Time) -> &mut Seen {
         if !self.devices.contains_key(device) && self.devices.len() >= limits::AGENT_SEEN_MAX {
-            // Limits the entries of devices that never signed in. Dropping the oldest is safe, because a
-            // takeover drops them all.
+            // Bound the number of entries for devices that never signed in. Dropping the oldest entry is
+            // safe, because a takeover drops all entries anyway.
             self.forget_oldest();
         }
         let seen = self.devices.entry(device.to_owned()).or_default();

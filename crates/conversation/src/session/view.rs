@@ -26,12 +26,14 @@ pub struct Reader {
     parties: Vec<PartyId>,
     level: Level,
     until: Option<Seq>,
-    /// The retractions whose messages are hidden from a customer.
+    /// The retracted messages that are hidden from this reader. Empty unless the reader has the customer's
+    /// view.
     withheld: Vec<Retraction>,
 }
 
 impl Reader {
-    /// The reader of an event webhook, which sees what an API key sees, or what all customers see.
+    /// The reader of an event webhook. With `for_staff`, it sees what an API key sees. Otherwise it sees the
+    /// events that are visible to all customers.
     #[must_use]
     pub const fn of_webhook(for_staff: bool) -> Self {
         let level = if for_staff { Level::Staff } else { Level::Customer };
@@ -134,7 +136,7 @@ impl Reader {
 
 impl Session {
     /// Builds the reader for a caller. `supervisor` is whether the caller has that role. The API layer has
-    /// already checked units.
+    /// already checked that the caller may access the session's unit.
     ///
     /// # Errors
     /// The caller is an unknown party, or an agent who has no connection with the conversation.
@@ -199,7 +201,8 @@ impl Session {
 
     fn staff_reader(&self, agent: &AgentId, supervisor: bool) -> Result<(Vec<PartyId>, Level), Refusal> {
         let mut stays = self.stays_of(agent);
-        // Having joined as a supervisor grants nothing once the role is gone.
+        // An agent who has lost the supervisor role gets no access from having joined as a supervisor
+        // earlier.
         stays.retain(|(_, role)| supervisor || *role != Role::Supervisor);
         let line = &self.line;
         let concerned = !stays.is_empty()

@@ -1,5 +1,6 @@
-//! Reduces HTML and the source of a site generator to plain Markdown. Comments and program code are removed,
-//! and layout leaves its text. Anything else that encloses text may hide it, and is an error.
+//! Converts HTML and the source files of static site generators to plain Markdown. Comments and program code
+//! are removed. Layout markup is removed too, but the text inside it is kept. Any other markup that encloses
+//! text is an error, because the site might hide that text from its readers.
 
 mod elements;
 mod inline;
@@ -15,28 +16,31 @@ use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
 use crate::Concern;
 
-/// How often a text may be searched for closing delimiters, which keeps the time linear.
+/// The searches for closing delimiters may scan at most this many times the length of the text. The limit
+/// keeps the running time linear.
 const SEARCHES_MAX: usize = 32;
 
-/// What is known about a text. The more, the more counts as markup: `{name}` is an expression only in MDX.
+/// The kind of source text. Each variant treats more syntax as markup than the one before it. For example,
+/// `{name}` is an expression only in MDX.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Dialect {
-    /// A field or a typed text.
+    /// The value of a field, or text that a user typed.
     Text,
     /// A Markdown file.
     Markdown,
-    /// It has some generator's markup.
+    /// A file that contains the markup of a site generator.
     Site,
     Mdx,
 }
 
-/// A text without markup.
+/// A text whose markup has been removed.
 #[derive(Default)]
 pub(crate) struct Plain {
     pub text: String,
-    /// The first markup.
+    /// The first piece of markup that was removed or replaced, if any.
     pub removed: Option<String>,
-    /// The first variable or inclusion, for which the site would show something.
+    /// The first variable or include directive that was removed. The site would show content in its place,
+    /// and that content is missing from `text`.
     pub lost: Option<String>,
 }
 
@@ -44,28 +48,31 @@ enum Action {
     Keep,
     Remove,
     Replace(String),
-    /// See [`Plain::lost`].
+    /// Remove the token, and record it in [`Plain::lost`].
     Lose,
     Reject,
 }
 
-/// The length of what was recognized, and what becomes of it.
+/// The length of a recognized token in bytes, and what to do with the token.
 type Token = Option<(usize, Action)>;
 
 struct Scanner<'a> {
     source: &'a str,
     dialect: Dialect,
-    /// The names in end tags, in lower case, which tell `<Tab>` the component from `<Tab>` the key.
+    /// The lowercase names of all end tags in the source. They distinguish a `<Tab>` component, which has an
+    /// end tag, from `<Tab>` as the name of a keyboard key.
     closed: BTreeSet<String>,
-    /// HTML blocks whose end tag has yet to come. Within them, indentation does not mean code.
+    /// The number of HTML blocks that are still open. Within such a block, indentation does not mark code.
     open_blocks: usize,
     indented_code: Vec<Range<usize>>,
     searched: Cell<usize>,
-    /// The indentation of a component's content, which would make it code. The next line sets it.
+    /// The indentation to strip from a component's content, which Markdown would otherwise treat as code. If
+    /// it is `None`, the next non-blank line sets it.
     margin: Option<usize>,
-    /// The length of the rest at the end of a fence whose content is not code.
+    /// Set while the scanner is inside a fenced block whose content is not code. The value is the number of
+    /// source bytes that remain after the block.
     fence_end: Option<usize>,
-    /// Within Liquid's `raw`.
+    /// Whether the scanner is inside a Liquid `raw` block.
     is_raw: bool,
     /// The target of the open `<a>`.
     link: Option<String>,
@@ -132,7 +139,7 @@ impl Scanner<'_> {
         Ok(plain)
     }
 
-    /// Returns what follows the token.
+    /// Applies the action to the token at the start of `rest`, and returns the text after the token.
     fn apply<'r>(
         &self,
         rest: &'r str,
@@ -165,19 +172,21 @@ impl Scanner<'_> {
         self.dialect = self.dialect.max(dialect);
     }
 
-    /// Counts a search of `text` that ended at `found`.
+    /// Adds the bytes that a search of `text` scanned to `searched`, and returns the search's result `found`.
     fn count(&self, text: &str, found: Option<usize>) -> Option<usize> {
         self.searched.set(self.searched.get() + found.unwrap_or(text.len()));
         found
     }
 
-    /// The length from `open`, with which the text must start, through the next `close`.
+    /// The length of the span from `open` up to and including the next `close`. `None` if `text` does not
+    /// start with `open` or contains no `close` after it.
     fn span(&self, text: &str, open: &str, close: &str) -> Option<usize> {
         let inner = text.strip_prefix(open)?;
         self.count(text, inner.find(close).map(|at| open.len() + at + close.len()))
     }
 
-    /// The length of program code through the first `end` outside brackets, strings and comments.
+    /// The length of the program code up to and including the first `end` that is outside brackets, strings
+    /// and comments.
     fn code_length(&self, code: &str, end: &str) -> Option<usize> {
         let mut depth = 0_usize;
         let mut close = None::<&[u8]>;

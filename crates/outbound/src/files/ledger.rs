@@ -108,7 +108,7 @@ impl Ledger {
             .await
     }
 
-    /// The entries of the day that contains `at`, up to that time.
+    /// The entries that are on the same day as `at` and no later than `at`.
     pub(super) async fn due(&self, why: Why, at: Time) -> Result<Vec<Noted>, FilesError> {
         let mut from = Bytes::new();
         let mut all = Vec::new();
@@ -139,7 +139,7 @@ impl Noted {
     }
 }
 
-/// The row that marks a file as hidden. Each has its own partition.
+/// The row that marks a file as hidden. Each such row has its own partition.
 fn hidden_place(FileCopy { session, key }: FileCopy) -> (Bytes, Bytes) {
     (index_partition("files:hidden", &format!("{session}/{key:032x}")), Bytes::from_static(&[0]))
 }

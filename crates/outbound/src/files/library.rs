@@ -48,8 +48,9 @@ impl fmt::Display for LibraryId {
 }
 
 impl Files {
-    /// Stores a library file. Writing it again is harmless, and checking first would need another S3
-    /// permission. It is not entered in the ledger, so no sweep deletes it.
+    /// Stores a library file. The file is written even if it already exists, because that is harmless and an
+    /// existence check would need another S3 permission. The file is not entered in the ledger, so no sweep
+    /// deletes it.
     ///
     /// # Errors
     /// The file store rejects the write.

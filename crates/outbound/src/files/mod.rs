@@ -1,6 +1,6 @@
-//! Storage for uploaded files: a directory, a bucket or the conversation store. Each copy has a random key.
-//! The content never passes through a session's owner, which stores only the event that refers to the copy.
-//! Callers check access.
+//! Storage for uploaded files: a directory, a bucket or the conversation store. A stored file is called a
+//! *copy*, and each copy has a random key. The content never passes through a session's owner, which stores
+//! only the event that refers to the copy. Callers check access.
 //!
 //! | Module | Purpose |
 //! |---|---|
@@ -45,7 +45,7 @@ use ledger::Ledger;
 use scanner::Scanner;
 use slots::Slots;
 
-/// Milliseconds after which the deletion of a held copy is tried again.
+/// Milliseconds after which the deletion of a copy under a legal hold is tried again.
 const HELD_RETRY_AFTER: u64 = 86_400_000;
 
 /// One copy of a file.
@@ -132,11 +132,11 @@ impl Files {
         self.reader(copy, from..to)
     }
 
-    /// Overwrites the private links in a part of a file. It runs on another thread, so that it delays no
-    /// chat.
+    /// Overwrites the customer's private links, such as resume links, in a part of a file. The work runs on
+    /// another thread, so that it does not delay chats.
     ///
     /// # Errors
-    /// That thread has failed.
+    /// The thread that does the work has failed.
     pub async fn without_links(&self, mut content: Vec<u8>) -> Result<Vec<u8>, FilesError> {
         let (done, result) = oneshot::channel();
         self.runtime.beside(Box::new(move || {
@@ -233,7 +233,8 @@ impl Upload {
         let _ = self.files.ledger.settle(&self.noted, keep).await;
     }
 
-    /// Keeps an imported copy until it expires. One that has expired already is retired.
+    /// Keeps an imported copy until it expires. A copy that has already expired is passed to
+    /// [`Files::retire`].
     pub async fn keep_until(self, expires: Option<Time>) -> Result<(), FilesError> {
         if expires.is_some_and(|expires| expires <= self.noted.at) {
             return self.files.retire(&self.noted, self.noted.at).await;

@@ -17,7 +17,8 @@ use super::{FileCopy, FilesError};
 
 /// The format version, which is the first byte of every part.
 const VERSION: u8 = 1;
-/// The part number of a small end marker. Frequent existence checks read it instead of a whole part.
+/// The part number of a small end marker. Existence checks are frequent, so they read this marker instead of
+/// a whole part.
 const END: u32 = u32::MAX;
 
 /// The file backend that uses the conversation store.

@@ -55,7 +55,7 @@ impl Sweeper {
         }
     }
 
-    /// Processes all entries that are due. One that fails is retried in the next sweep.
+    /// Processes all entries that are due. An entry that fails is retried in the next sweep.
     ///
     /// # Errors
     /// The ledger cannot be read.
@@ -134,7 +134,7 @@ impl Sweeper {
         Ok(center.services.get(&head.service).and_then(|service| service.files.as_ref()?.keep))
     }
 
-    /// Records the file's deletion in its conversation, if that still accepts events.
+    /// Records the file's deletion in its conversation, if the conversation still accepts events.
     async fn record_deletion(&self, copy: FileCopy, file: Seq) -> Result<(), RequestError> {
         let id = MessageId(format!("gone-{:032x}", copy.key));
         let ask = ActRequest { by: Actor::System, id, after: Some(file), act: Act::RemoveFile { file } };

@@ -52,14 +52,14 @@ pub enum Groups {
     Absent,
     /// Entra ID omitted the groups, because the user has too many.
     Overage,
-    /// They are not in the ID token, and the UserInfo request failed.
+    /// The groups are not in the ID token, and the UserInfo request failed.
     Unavailable,
 }
 
 /// Why an ID token is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidToken {
-    /// It names an unknown key.
+    /// The token names an unknown signing key.
     #[error("The ID token is signed with a key that the identity provider does not publish.")]
     Key,
     /// The signature or the format is wrong.
@@ -128,7 +128,8 @@ impl Claims {
         self.get(name).and_then(Value::as_str).filter(|text| !text.trim().is_empty())
     }
 
-    /// Whether UserInfo should be asked for a claim that the sign-in needs.
+    /// Whether the ID token lacks a claim that the sign-in needs. If so, the caller should query the UserInfo
+    /// endpoint.
     #[must_use]
     pub fn is_incomplete(&self, way: &SignIn) -> bool {
         let needs_proof = way.name == "email" && way.email_verified == EmailVerified::Required;
@@ -137,7 +138,8 @@ impl Claims {
             || (needs_proof && self.is_email_verified().is_none())
     }
 
-    /// Adds the missing claims from a UserInfo response; `false` if that describes another user.
+    /// Adds the missing claims from a UserInfo response. Returns `false` if the response describes another
+    /// user.
     pub fn complete(&mut self, mut info: BTreeMap<String, Value>) -> bool {
         if self.text("sub").is_none() || info.get("sub") != self.rest.get("sub") {
             return false;
@@ -163,7 +165,7 @@ impl Claims {
         })
     }
 
-    /// The user that the claims describe, or why they cannot sign in.
+    /// Returns the user that the claims describe, or a message that explains why the user cannot sign in.
     pub fn identity(&self, way: &SignIn) -> Result<Identity, String> {
         let claim = &way.name;
         let name = self.text(claim).ok_or_else(|| {

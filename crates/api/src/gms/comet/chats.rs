@@ -77,7 +77,8 @@ async fn in_chat(shared: &Arc<ApiState>, line: &Line, chat: Chat, operation: &st
     let from = form.position().and_then(|position| u64::try_from(position).ok());
     if operation == "requestNotifications" {
         if form.data().next().is_some() {
-            // Clients repeat or update their userdata here, and expect no response to that.
+            // Clients resend or update their userdata with this operation, and expect no response to the
+            // update.
             let _ = operations::perform(shared, &chat, Operation::UpdateData, &form, &key).await;
         }
         return follow(shared, line, chat, from.unwrap_or(1), true);
@@ -181,7 +182,7 @@ async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from:
         let read = if let Some(page) = rest.take() {
             Ok(page)
         } else {
-            // A long transcript is read only as fast as the client takes it.
+            // A long transcript is read only as fast as the client consumes it.
             line.client.caught_up().await;
             chat.page(shared, position::seen(from)).await
         };
@@ -218,7 +219,7 @@ async fn push_events(shared: &Arc<ApiState>, line: &Line, chat: &Chat, mut from:
     }
 }
 
-/// The state of a subscription that has caught up.
+/// The state of a subscription that has sent all stored events and now forwards live ones.
 struct Subscription {
     cast: Cast,
     from: u64,

@@ -19,15 +19,16 @@ use crate::http::unread::{Account, Charge};
 
 /// How long a client may have no open poll or socket before it expires, in nanoseconds.
 const EXPIRY_NANOS: u64 = 15_000_000_000;
-/// The most messages queued for one client. Beyond that, its session ends.
+/// The maximum number of messages queued for one client. Beyond that, the client's Bayeux session ends.
 const MAX_QUEUED: usize = 512;
-/// Bytes that may wait for one client; beyond that its session ends, and it resumes with a new one.
+/// The maximum number of bytes queued for one client. Beyond that, the client's Bayeux session ends, and the
+/// client resumes in a new session.
 const CLIENT_BYTES: usize = 8 << 20;
-/// Bytes waiting for one client above which no further page of a transcript is read.
+/// While more than this many bytes are queued for a client, no further page of a transcript is read for it.
 const BACKLOG_BYTES: usize = 16 * 1024;
-/// The most clients on one node.
+/// The maximum number of clients on one node.
 const MAX_CLIENTS: usize = 100_000;
-/// The most conversations of one client.
+/// The maximum number of conversations that one client may subscribe to.
 const MAX_CHATS: usize = 16;
 /// The prefix that distinguishes our client ids from those of an upstream server.
 const ID_PREFIX: &str = "hf";
@@ -133,7 +134,7 @@ impl Clients {
 /// One client's Bayeux session.
 #[derive(Debug)]
 pub struct Client {
-    /// Unguessable, because it authenticates the client.
+    /// The client id. It must be unguessable, because it authenticates the client.
     pub id: String,
     waiting: Mutex<Waiting>,
     /// Changes whenever a waiting poll should wake up.
@@ -151,9 +152,9 @@ struct Waiting {
     batch: u64,
     /// Whether the client uses the acknowledgement extension.
     acknowledges: bool,
-    /// Whether it has ever sent a long poll.
+    /// Whether the client has ever sent a long poll.
     has_waited: bool,
-    /// When its last poll or socket closed.
+    /// When the client's last poll or socket closed.
     seen: u64,
     /// The number of open polls and sockets.
     open: u32,
@@ -185,7 +186,7 @@ impl Client {
     /// that the client never sees a gap.
     pub fn say(&self, mut message: String) {
         message.shrink_to_fit();
-        // Charged before the lock is taken, because this may evict the client itself.
+        // Charge the account before taking the lock, because the charge may evict this very client.
         let message = Held { _share: self.account.charge(message.len()), text: message };
         let mut waiting = self.waiting.lock();
         let is_open = !waiting.has_ended && waiting.messages.len() < MAX_QUEUED;
@@ -256,8 +257,8 @@ impl Client {
         self.touch();
     }
 
-    /// Returns the queued messages and their batch number. For a client that acknowledges, they stay queued
-    /// until it does.
+    /// Returns the queued messages and their batch number. If the client uses acknowledgements, the messages
+    /// stay queued until it acknowledges the batch.
     pub fn take(&self) -> (Vec<String>, u64) {
         let mut waiting = self.waiting.lock();
         waiting.batch += 1;
@@ -341,7 +342,7 @@ impl Client {
     }
 
     /// Subscribes the client to a conversation, replacing any earlier subscription to it. `None` if the
-    /// client has too many or its session has ended.
+    /// client has too many subscriptions or its session has ended.
     pub fn begin_chat(&self, session: SessionId) -> Option<CancellationToken> {
         let mut waiting = self.waiting.lock();
         if waiting.has_ended || (waiting.chats.len() >= MAX_CHATS && !waiting.chats.contains_key(&session)) {

@@ -1,5 +1,5 @@
-//! The subset of Bayeux 1.0 that GMS clients use: computes the reply to each message. The transport holds
-//! polls open.
+//! Implements the subset of Bayeux 1.0 that GMS clients use. This module computes the reply to each message,
+//! and the transport is responsible for holding polls open.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -19,7 +19,7 @@ use crate::http::buffer;
 
 /// The most messages in one request.
 const MAX_MESSAGES: usize = 64;
-/// Clients look for exactly this text.
+/// The error for an unknown client id. Clients look for exactly this text.
 const UNKNOWN: &str = "402::Unknown client";
 /// How long a client waits after a rejected handshake, in milliseconds.
 const HANDSHAKE_RETRY_MS: u64 = 1_000;
@@ -78,7 +78,7 @@ fn advice() -> Value {
     json!({"reconnect": "retry", "interval": 0, "timeout": POLL_SECONDS * 1_000})
 }
 
-/// Reserves the memory that parsing this text takes.
+/// Reserves the memory that is needed to parse `text`.
 pub fn reserve(text: &[u8]) -> Result<SemaphorePermit<'static>, Problem> {
     buffer::reserve(json::check_size("body", text)?)
 }

@@ -14,7 +14,7 @@ use super::clients::prefix_of;
 use super::protocol::{self, Caller, Messages};
 use crate::ApiState;
 
-/// The timeout of a relayed request: longer than a poll, and shorter than the clients' own timeout.
+/// The timeout of a relayed request. It is longer than a poll, and shorter than the clients' own timeout.
 const TIMEOUT: Duration = Duration::from_secs(POLL_SECONDS + 5);
 
 /// Sends CometD requests to other nodes.
@@ -29,7 +29,7 @@ pub trait Relay: Send + Sync + 'static {
     fn ask(&self, node: &str, request: Bytes) -> Wait<Option<Bytes>>;
 }
 
-/// Messages for the node that holds their sender's session.
+/// Messages that must be relayed to the node that holds the sender's Bayeux session.
 pub(super) struct Request {
     node: String,
     body: Bytes,

@@ -1,6 +1,6 @@
-//! CometD over a WebSocket, with arrays of messages in both directions. Messages are pushed immediately, or
-//! with the reply to a poll if the client acknowledges batches. Conversations outlive the socket, so that the
-//! client can reconnect.
+//! CometD over a WebSocket, with arrays of messages in both directions. If the client acknowledges batches,
+//! messages are sent with the reply to a poll. Otherwise they are pushed immediately. Conversations outlive
+//! the socket, so that the client can reconnect.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -82,7 +82,7 @@ fn list(messages: &[String]) -> Message {
     Message::text(format!("[{}]", messages.join(",")))
 }
 
-/// Adds the messages in frames of limited size.
+/// Packs the messages into frames of limited size, and appends those to `frames`.
 fn push_lists(mut messages: &[String], frames: &mut Vec<Message>) {
     while !messages.is_empty() {
         let mut bytes = 0;

@@ -409,7 +409,7 @@ impl<'a> Play<'a> {
         self.seen.extend(line.map(|line| (at, line)));
     }
 
-    /// The lines for tags, deadlines, consults and parking.
+    /// The output line for an event about tags, deadlines, consults or parking; `None` for any other event.
     fn describe(&self, what: &EventKind) -> Option<String> {
         Some(match what {
             EventKind::TagsChanged(change) => {
@@ -439,7 +439,7 @@ impl<'a> Play<'a> {
         here.map_or(self.session.phase() != Phase::Online, |(here, _)| person(here.role))
     }
 
-    /// Moves the output since the previous line into `lines`.
+    /// Moves the output that was produced since the previous line into `lines`.
     fn show(&mut self, lines: &mut Vec<Line>, number: usize) {
         let seen = std::mem::take(&mut self.seen).into_iter();
         lines.extend(seen.map(|(at, what)| Line { number, at: Some(at), what: Written::Seen(what) }));

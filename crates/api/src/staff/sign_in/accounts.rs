@@ -13,7 +13,8 @@ use crate::policy::Roster;
 const LISTED_GROUPS: usize = 10;
 const GROUP_CHARS: usize = 80;
 
-/// The account of a user whom the provider `name` has authenticated; binds it at the first sign-in.
+/// Returns the account of a user whom the identity provider `name` has authenticated. On the first sign-in,
+/// binds the account to that user.
 pub async fn resolve(
     roster: &Roster,
     name: &str,

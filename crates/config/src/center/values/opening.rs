@@ -1,13 +1,14 @@
-//! Opening hours: `mon-fri 09:00-17:30`, and other common spellings. A time that could be in the morning or
-//! in the afternoon is rejected.
+//! Parses opening hours such as `mon-fri 09:00-17:30`, in this and other common spellings. A time is rejected
+//! if it could mean either the morning or the afternoon.
 
-/// Monday is day 1.
+/// The names of the days. Day numbers start at 1 for Monday.
 const DAYS: [&str; 7] = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
 
-/// Minutes of a day.
+/// The number of minutes in a day.
 const DAY: u16 = 1_440;
 
-/// The same times on consecutive days. A range that ends before it starts ends on the next day.
+/// Opening times that apply to one or more consecutive days. If the end time is before the start time, the
+/// range ends on the next day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Range {
     days: (u8, u8),
@@ -64,9 +65,9 @@ fn clock(minute: u16) -> String {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Time {
     minute: u16,
-    /// It has `am` or `pm`.
+    /// Whether the time was written with `am` or `pm`.
     has_am_pm: bool,
-    /// The hour has two digits, which suggests the 24-hour clock.
+    /// Whether the hour has two digits, which suggests the 24-hour clock.
     has_two_digits: bool,
 }
 
@@ -149,7 +150,8 @@ fn word(word: &str) -> Result<Option<Token>, String> {
     day.map(|day| Some(Token::Day(day))).ok_or_else(|| format!("`{word}` is neither a day nor a time"))
 }
 
-/// A time at the beginning of the text, and what follows it: `8`, `08:00`, `8.30`, `0830`, `9am`, `23:59:59`.
+/// Parses a time at the start of `text`, and returns it with the remaining text. Accepted forms include `8`,
+/// `08:00`, `8.30`, `0830`, `9am` and `23:59:59`.
 fn time(text: &str) -> Result<(Time, &str), String> {
     let digits = |text: &str| text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (mut hour, mut rest) = text.split_at(digits(text));

@@ -84,7 +84,7 @@ pub(super) trait Side {
     fn is_strict(&self) -> bool;
 }
 
-/// A minimal session, which can forget as much as the protocol allows.
+/// A minimal implementation of the session's side. It can be set to forget as much as the protocol allows.
 #[derive(Default)]
 struct Stub {
     uses: BTreeMap<u128, Use>,
@@ -239,7 +239,7 @@ impl<S: Side> World<S> {
         world.sessions.iter_mut().for_each(|session| session.finish(true, now));
         world.heal();
         world.agrees();
-        assert!(world.play.day.held().is_empty(), "capacity did not return");
+        assert!(world.play.day.held().is_empty(), "capacity was not released");
     }
 
     fn session(&mut self, index: u8) -> &mut S {

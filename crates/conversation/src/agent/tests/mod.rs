@@ -29,7 +29,7 @@ struct Play {
 }
 
 impl Play {
-    /// A day just opened at second 0 of the test.
+    /// Creates a day that was opened at second 0 of the test.
     fn opened() -> Self {
         let day = AgentDay::new(AgentId("ann".into()), 1);
         let mut play = Self {
@@ -46,7 +46,8 @@ impl Play {
         play
     }
 
-    /// Signed in on the desk with this capacity for queue `q`, and ready.
+    /// Creates a day in which the agent is ready, and is signed in on the device `desk` with this capacity
+    /// for queue `q`.
     fn ready(capacity: u32) -> Self {
         let mut play = Self::opened();
         play.sign_in("desk", capacity);
@@ -107,7 +108,7 @@ impl Play {
         self.ask(AgentAct::SignOut { device: device.into() })
     }
 
-    /// A proposal for a session, with an offer of 30 s.
+    /// Proposes a reservation for a session, with an offer timeout of 30 seconds.
     fn reserve(&mut self, reservation: u128, session: u8) -> String {
         self.propose(reservation, session, Terms::default())
     }

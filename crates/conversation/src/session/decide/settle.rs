@@ -1,6 +1,6 @@
 //! Extends a decision with its consequences: applies the invariants and the flow's commands until nothing
-//! changes. The rules depend only on the state, not on the last event, so they also complete what a torn
-//! write or a takeover left half done.
+//! changes. The rules depend only on the state, not on the last event, so they also finish a decision that
+//! was only partly stored because of a torn write or a takeover.
 
 use std::collections::BTreeMap;
 
@@ -75,7 +75,7 @@ impl Session {
             .or_else(|| self.email_move(rules).map(Next::Email))
     }
 
-    /// The rules of an open chat.
+    /// The next change that an open chat requires, if any.
     fn keep_alive<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         let forced = match self.after_leave {
             AfterLeave::Keep => false,
@@ -88,7 +88,8 @@ impl Session {
         if self.empty() {
             return Some(Next::Close(CloseWhy::Empty));
         }
-        // The customer must not be stranded.
+        // If the assigned agent is no longer in the chat, end the assignment, so that the customer is not
+        // stranded.
         let is_lost = |work: &&Work| self.has_customer() && self.party_of(&work.agent).is_none();
         let lost = self.line.work.as_ref().filter(is_lost);
         lost.map(|work| Next::Lose(work.clone())).or_else(|| self.requeue_for_configuration(rules))
@@ -125,7 +126,7 @@ impl Session {
         (is_watched != self.data.contains_key(MONITORED)).then_some(Next::Watched(is_watched))
     }
 
-    /// The rules of a closed chat.
+    /// The next change that a closed chat requires, if any.
     fn wind_up<'a>(&self, rules: &DecisionContext<'_>) -> Option<Next<'a>> {
         if self.line.offer.is_some() && !self.follows_up(rules) {
             return Some(Next::Withdraw);
@@ -142,7 +143,7 @@ impl Session {
         self.present.iter().find(leaves).map(|here| Next::Leave(here.party.id))
     }
 
-    /// Whether its current queue or its service's queue still exists.
+    /// Whether the session's current queue or its service's queue still exists.
     pub(super) fn has_queue(&self, rules: &DecisionContext<'_>) -> bool {
         let place = self.line.place.as_ref().map(|place| &place.queue);
         place.into_iter().chain([&rules.service.queue]).any(|queue| rules.center.queues.contains_key(queue))
@@ -173,8 +174,8 @@ impl Session {
     }
 
     /// The state of the service and of the queue that the conversation is heading for. With a custom flow,
-    /// the service always counts as open, unless `with_flow` is enabled and the flow does not check the
-    /// opening hours itself.
+    /// the opening hours apply only if `with_flow` is enabled and the flow does not check them itself.
+    /// Otherwise the service always counts as open.
     pub(super) fn world<'a>(&self, rules: &DecisionContext<'a>) -> flow::World<'a> {
         let features = rules.features();
         let ignores_hours = |position: custom_flow::FlowPosition<'_>| {
@@ -320,7 +321,8 @@ impl DecisionBuilder<'_> {
         self.wait_in(queue, priority);
     }
 
-    /// Enters this queue. The start of the wait is kept, even from another queue.
+    /// Enters this queue. The customer keeps the time at which their wait started, even if they waited in
+    /// another queue.
     pub(super) fn wait_in(&mut self, queue: String, priority: i32) {
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
         let prefer = self.state.return_preference().or_else(|| self.state.returning_preference(self.rules));

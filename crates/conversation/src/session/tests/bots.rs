@@ -120,7 +120,7 @@ fn a_failing_bot_hands_over_and_its_messages_are_kept() {
     play.script("0:05 customer says one\n0:14 clock");
     assert_eq!(play.session.queue(), None);
     play.script("0:15 clock");
-    assert_eq!(play.session.queue(), Some("support"), "after `answer_within`");
+    assert_eq!(play.session.queue(), Some("support"), "queued once `answer_within` has passed");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Tests that sensitive values reach no event or typing preview, through any act.
+//! Tests that no act can put an unmasked sensitive value in an event or a typing preview.
 
 use std::collections::BTreeMap;
 

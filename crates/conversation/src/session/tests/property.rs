@@ -1,4 +1,5 @@
-//! Property tests of a session, with random scripts, takeovers, and journals that are torn at any event.
+//! Property tests of a session, with random scripts, takeovers, and torn journals (journals that are cut off
+//! at an arbitrary event).
 
 use holdfast_base::types::{Audience, PartyId, Role, Seq};
 use holdfast_config::center::Timers;
@@ -137,7 +138,7 @@ fn check_invariants(play: &Play) {
         assert!(serves || session.queue().is_some(), "the customer is stranded\n{}", play.transcript());
     }
     if online {
-        assert!(session.offered().is_none() || session.queue().is_some(), "an offer without a wait");
+        assert!(session.offered().is_none() || session.queue().is_some(), "offered but not queued");
     } else {
         assert!(
             session.offered().is_none() && session.queue().is_none() && session.parties().next().is_none()
@@ -208,7 +209,8 @@ proptest! {
         prop_assert!(matches!(other.session.phase(), Phase::Stopped | Phase::Unborn), "{}", other.transcript());
     }
 
-    /// The state at any event, followed by the remaining events, equals the state from the whole journal.
+    /// Replaying part of the journal and then applying the remaining events gives the same state as replaying
+    /// the whole journal.
     #[test]
     fn a_replay_can_resume_at_any_event(script in script(), at in any::<prop::sample::Index>()) {
         let play = run_script(&script, Timers::default());

@@ -91,7 +91,8 @@ fn a_direct_message_is_seen_only_by_its_sender_and_recipient() {
     sees(&play, "sam", "0:10 sam joined 3 Supervisor SAM\n 0:13 1 : three [only 3]");
 }
 
-/// A late joiner sees the earlier events of their level, but no direct messages to others.
+/// A party that joins late sees the earlier events that its access level allows, but no direct messages to
+/// others.
 #[test]
 fn a_late_joiner_reads_from_the_start() {
     let mut play = Play::at(Start::Served);

@@ -37,8 +37,8 @@ pub(super) enum Move {
     FollowUp,
     /// An agent has joined, so remove the bot.
     Relieve,
-    /// An agent takes over from this step, because the flow's messages do not reach the customer or go
-    /// unanswered.
+    /// An agent takes over from this step, because the flow's messages either fail to reach the customer or
+    /// get no answer.
     HandOver(usize),
     /// End the step with this result.
     Done(&'static str),
@@ -49,7 +49,7 @@ pub(super) enum Move {
 pub(super) struct FlowPosition<'a> {
     pub(super) name: &'a str,
     pub(super) flow: &'a Flow,
-    /// The step; `None` before the first.
+    /// The index of the current step; `None` before the first step.
     pub(super) place: Option<usize>,
 }
 
@@ -81,7 +81,7 @@ impl Session {
     ) -> Option<Move> {
         let FlowPosition { flow, place, .. } = position;
         let Some(place) = place else {
-            // An agent has written first.
+            // An agent took part in the chat before the flow started.
             if self.phase == Phase::Online && self.served_but(None) {
                 return flow.rest(0).map(Move::Rest);
             }
@@ -165,7 +165,7 @@ impl Session {
         self.phase == Phase::Offline && self.surveyed() == Some(party) && asks()
     }
 
-    /// The step's deadline, and its result at that time.
+    /// The current step's deadline, and the result with which the step ends when the deadline passes.
     pub(crate) fn step_deadline(&self, rules: &DecisionContext<'_>) -> Option<(Time, &'static str)> {
         let step = self.custom_step(rules)?;
         let since = self.flow.as_ref()?.own.as_ref()?.since;
@@ -278,8 +278,8 @@ impl<'a> DecisionBuilder<'a> {
         self.enter_from(position, next);
     }
 
-    /// Sends the service's greeting before the first step. Skips it if that step is a queue and the service
-    /// is closed, because the customer is about to be told so.
+    /// Sends the service's greeting before the first step. The greeting is skipped if the first step is a
+    /// queue and the service is closed, because the customer is about to get the closed notice.
     fn greet(&mut self, FlowPosition { name, flow, .. }: FlowPosition<'_>) {
         let queues_at_once = flow.steps.first().is_some_and(|step| matches!(step.verb, StepAction::Queue(_)));
         let is_closed = queues_at_once && !self.state.world(self.rules).open;

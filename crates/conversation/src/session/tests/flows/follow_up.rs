@@ -39,7 +39,7 @@ fn follow_up_work_survives_a_weekend_and_a_takeover_unseen_by_the_customer() {
     let seen = play.view("customer");
     play.script("60:00:00 clock");
     play.take_over();
-    assert_eq!(sought(&play), Some(("billing".into(), 4)), "behind customers who wait there");
+    assert_eq!(sought(&play), Some(("billing".into(), 4)), "ranks below the waiting customers");
     play.script(
         "60:00:01 adam reserved billing\n60:00:02 adam accepts\n60:00:02 journals answer\n60:09:00 clock",
     );

@@ -263,7 +263,7 @@ impl Play {
         let _ = writeln!(self.output, "{} {line}", stamp(self.now));
     }
 
-    /// A party that joins stays connected until the script disconnects it.
+    /// Marks a party that joins as connected. It stays connected until the script disconnects it.
     fn notice(&mut self, event: &Event) {
         if let EventKind::Joined(party) = &event.what {
             self.presence.connected(party.id, self.now);
@@ -360,7 +360,7 @@ impl Play {
         self.ask(by, Act::Join { role, nick, agent, audience, holder: None });
     }
 
-    /// The verbs that are not requests: connection changes, and messages from agents' journals.
+    /// Performs the verbs that are not requests: connection changes, and messages from agents' journals.
     fn world(&mut self, who: &str, verb: &str, first: &str) {
         let agent = AgentId(who.into());
         let reservation = ReservationId(self.reservations);
@@ -385,7 +385,7 @@ impl Play {
             "signs" => self.input(&Input::Agent(FromAgent::Left { reservation, agent })),
             "holds" => self.input(&Input::Agent(FromAgent::Holds { reservation, agent })),
             "answer" => self.answer(),
-            other => panic!("the script says {other}"),
+            other => panic!("unknown verb in the script: {other}"),
         }
     }
 
