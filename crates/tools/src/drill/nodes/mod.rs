@@ -151,8 +151,8 @@ impl Nodes {
     /// The URLs of the public and the staff listeners, in node order.
     ///
     /// # Errors
-    /// They use TLS, which the canaries do not support.
-    pub fn doors(&self) -> Result<(Vec<String>, Vec<String>)> {
+    /// The listeners use TLS, which the canaries do not support.
+    pub fn urls(&self) -> Result<(Vec<String>, Vec<String>)> {
         ensure!(
             self.scheme == "http",
             "the canaries do not support TLS: pass plain HTTP addresses with --url and --staff-url"

@@ -47,7 +47,7 @@ impl Subject {
             urls: origins(urls),
             staff_urls: origins(staff_urls),
             bypasses_load_balancer: args.urls.is_empty()
-                || nodes.doors().is_ok_and(|(own, _)| origins(urls).iter().all(|url| own.contains(url))),
+                || nodes.urls().is_ok_and(|(own, _)| origins(urls).iter().all(|url| own.contains(url))),
         })
     }
 
