@@ -57,8 +57,9 @@ const output = {
 } as const;
 
 /**
- * Code that several pages use. Every staff page loads `shared`; only pages that show a conversation load `talk`.
- * A group also takes what its modules import, unless an earlier group has it.
+ * The chunks for code that several pages use. Every staff page loads `shared`, but only pages that show a
+ * conversation load `talk`. A group also includes the imports of its modules, unless an earlier group already
+ * contains them.
  */
 const codeSplitting = {
   groups: [
@@ -69,7 +70,8 @@ const codeSplitting = {
     },
     { name: "talk", test: /src\/(conversation|staff)\//, minShareCount: 2 },
     { name: "board", test: /src\/watch\/(board|i18n)/, minShareCount: 2 },
-    // Otherwise each module that a deferred component also imports would become a file of its own.
+    // Without these groups, each module that a lazily loaded component also imports would become a separate
+    // file.
     ...Object.entries({
       channels: /src\/channels\//,
       labels: /src\/contacts\/(labels|i18n)/,
@@ -107,7 +109,7 @@ const loader: ViteUserConfig = {
     ...build,
     outDir: "dist/public",
     emptyOutDir: false,
-    // As a library, so that Vite does not add its preload helper to the dynamic import.
+    // Build the loader as a library, so that Vite does not add its preload helper to the dynamic import.
     lib: { entry: { chat: file("src/loader/main.ts") }, name: "Holdfast", formats: ["iife"] },
     rolldownOptions: {
       output: { ...output, format: "iife", entryFileNames: "[name].js" },

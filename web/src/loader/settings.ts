@@ -1,6 +1,6 @@
 /**
- * The widget's settings: attributes of the script tag, or query parameters of its URL, for tag managers that
- * drop attributes.
+ * The widget's settings, which are read from the attributes of the script tag. They can also be given as
+ * query parameters of the script's URL, because some tag managers drop attributes.
  */
 
 export interface Settings {
@@ -17,7 +17,10 @@ export interface Settings {
   side: string;
 }
 
-/** The server replaces this expression with the stored style of each service, by the hash of its name. */
+/**
+ * The stored button style of each service, keyed by the hash of the service's name. The server replaces this
+ * expression with the data when it serves the script.
+ */
 const STYLES = (window as { holdfastButtonStyles?: Record<number, [accent: string, side: string]> }).holdfastButtonStyles;
 
 const fnv1a = (name: string): number =>
@@ -41,7 +44,8 @@ export function read(script: HTMLScriptElement): Settings {
 }
 
 /**
- * This script's element. `currentScript` is not set in a module, and has no `src` in a tag manager's copy.
+ * Finds this script's element. `currentScript` alone is not enough: it is null in a module, and it has no
+ * `src` when a tag manager has copied the script.
  */
 export function ownScript(): HTMLScriptElement | null {
   const own = document.currentScript as HTMLScriptElement | null;

@@ -15,7 +15,7 @@ import "./frame.css";
 
 export type StaffPage = "inbox" | "contacts" | "watch" | "reports" | "responses" | "admin";
 
-/** The inbox and the contacts are views of the desk, so offers keep arriving there. */
+/** Whether the page is a view of the desk. Offers keep arriving while the agent is in either view. */
 const isOnDesk = (page: StaffPage): boolean => page === "inbox" || page === "contacts";
 
 export const servesCustomers = () => isSupervisor.value || !!me.value?.roles?.includes("agent");
@@ -33,7 +33,7 @@ const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; 
 /** The URL of a staff page, including any path prefix of a proxy. */
 export const pageAddress = (page: string): string => (import.meta.env.DEV ? `/${page}` : new URL(page || ".", base).href);
 
-/** A view of the inbox, with its filters and open conversation. */
+/** The URL of an inbox view. `query` holds its filters and the open conversation. */
 export const inboxAddress = (query: Record<string, string>): string => `${pageAddress("")}?${new URLSearchParams(query)}`;
 
 const DESK = "holdfast-desk";
@@ -43,20 +43,21 @@ function isBesideDesk(): boolean {
   try {
     return window.opener?.name === DESK;
   } catch {
-    // A page of another site opened this one.
+    // Reading the name throws if a page of another site opened this tab.
     return false;
   }
 }
 
 /**
- * The attributes of a link between pages. A desk that is serving customers keeps its tab, so its links open a
- * second one, whose links lead back without a reload (the "#").
+ * Returns the attributes of a link between staff pages. A desk that is serving customers must stay open, so
+ * its links open a second tab. Links in the second tab lead back to the desk's tab. They change only the
+ * URL's fragment, so the desk does not reload.
  */
 export function way(from: StaffPage, to: StaffPage, isServing = true) {
   if (!isOnDesk(to)) return { href: pageAddress(to), target: isOnDesk(from) && isServing ? BESIDE : undefined };
   if (isOnDesk(from)) return { href: `#${to}`, target: undefined };
   const onClick = ({ currentTarget }: { currentTarget: HTMLAnchorElement }) => {
-    // Any other query would reload that tab.
+    // Copy the query of the desk's tab, because a different query would reload the desk.
     if (isBesideDesk()) currentTarget.search = window.opener.location.search;
   };
   return { href: `${pageAddress("")}#${to}`, target: isServing || isBesideDesk() ? DESK : undefined, onClick };
@@ -65,11 +66,11 @@ export function way(from: StaffPage, to: StaffPage, isServing = true) {
 interface FrameProps {
   page: StaffPage;
   socket: StaffSocket;
-  /** The start of the status bar, such as the agent's load and the queues. */
+  /** The content at the start of the status bar, such as the agent's load and the queues. */
   status?: ComponentChildren;
   /** Opens the list of shortcuts, if the page has one. */
   onKeys?: () => void;
-  /** Whether leaving this page would miss offers or messages. */
+  /** Whether the agent would miss offers or messages by leaving this page. */
   isServing?: boolean;
   class?: string;
   /** The page's `main` element. */
@@ -108,7 +109,7 @@ export function Frame({ page, socket, status, onKeys, isServing = false, class: 
   );
 }
 
-/** "Current as of 15:21:09": the time of the last frame from the server. */
+/** Shows when the last frame arrived from the server, for example "Current as of 15:21:09". */
 export function AsOf({ state }: { state?: ConnectionState }) {
   const time = clockTime(asOf.value);
   return (

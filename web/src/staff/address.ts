@@ -14,8 +14,8 @@ export const asked = signal<Asked>(read());
 addEventListener("popstate", () => (asked.value = read()));
 
 /**
- * Changes some parameters; an empty value removes one. With `step`, it adds a history entry, so that Back
- * undoes it.
+ * Changes the given query parameters. An empty value removes its parameter. With `step`, the change gets its
+ * own history entry, so that the Back button undoes it.
  */
 export function ask(changes: Asked, { step = false } = {}): void {
   const next = Object.entries({ ...asked.peek(), ...changes }).filter(([, value]) => value !== "");
@@ -26,7 +26,10 @@ export function ask(changes: Asked, { step = false } = {}): void {
   asked.value = Object.fromEntries(next);
 }
 
-/** The attributes of a link that changes the address without a reload, and can also open in a new tab. */
+/**
+ * Returns the attributes of a link that changes the query without a reload. The user can also open the link
+ * in a new tab.
+ */
 export function linkTo(changes: Asked, follow = () => ask(changes, { step: true })) {
   const parts = Object.entries({ ...asked.value, ...changes }).filter(([, value]) => value !== "");
   const onClick = (click: MouseEvent) => {

@@ -1,6 +1,6 @@
 /**
- * The queues, colleagues and dispositions that pickers offer. A server of an earlier release lists none, and
- * users then type the names.
+ * The queues, colleagues and dispositions that the user can pick from. A server of an earlier release does
+ * not list them, so the user has to type their names.
  */
 
 import { batch, computed, signal } from "@preact/signals";
@@ -10,24 +10,30 @@ import { tStaff } from "../i18n/staff.ts";
 import { Problem, wait } from "../transport/index.ts";
 import { callStaff, me } from "./me.ts";
 
-/** The colleagues that one request returns. */
+/** The number of colleagues that one request returns. */
 const PAGE = 100;
-/** The accounts whose names fit into one URL. */
+/** The number of account names that fit into one URL. */
 const LOOKUP_BATCH = 50;
-/** For more unknown accounts than this, the whole list is cheaper. */
+/** If more accounts than this are unknown, fetching the whole list is cheaper than looking them up. */
 const LOOKUPS_MAX = 1000;
 const TIMEOUT_MS = 5000;
 const ALL_VALID_MS = 30_000;
 
-/** Null until loaded, and on a server of an earlier release. */
+/** The loaded choices. Null until they have loaded, or if the server is of an earlier release. */
 export const choices = signal<Choices | null>(null);
-/** Whether the colleagues exceed one page. `choices` then has only those that were searched or looked up. */
+/**
+ * Whether there are more colleagues than fit on one page. If so, `choices` holds only the first page and the
+ * colleagues who were found by a search or a lookup.
+ */
 export const isLarge = signal(false);
-/** In a large center: by queue, the colleagues who can take an offer. */
+/** For each queue, the number of colleagues who can take an offer. Only set in a large contact center. */
 export const availableIn = signal<Record<string, number> | undefined>(undefined);
 
 const byAccount = computed(() => new Map(choices.value?.agents.map((one) => [one.agent, one])));
-/** The accounts that were looked up, even if they do not exist, and those that are next. */
+/**
+ * `requested` holds every account whose lookup was requested, even if the account does not exist. `next`
+ * holds the accounts for the next request.
+ */
 const lookups = { requested: new Set<string>(), next: [] as string[] };
 let all: { at: number; loaded: Promise<Choices | null> } | undefined;
 
@@ -43,13 +49,15 @@ async function readAll(): Promise<ColleaguePage> {
   return { agents: (await all.loaded)?.agents ?? [], cursor: null };
 }
 
-/** A node of the previous release has no search, and lists everyone instead. */
+/**
+ * Searches for colleagues. A node of the previous release cannot search, so its full list is used instead.
+ */
 const readColleagues = (query: ColleagueQuery): Promise<ColleaguePage> =>
   callStaff("GET /v1/colleagues", { query: { limit: PAGE, ...query }, timeoutMs: TIMEOUT_MS }).catch((problem) =>
     problem instanceof Problem && problem.status === 404 ? readAll() : Promise.reject(problem),
   );
 
-/** Adds or updates colleagues. `first` are moved to the front. */
+/** Adds or updates colleagues in `choices`. The colleagues in `first` move to the front of the list. */
 function addColleagues(found: AgentChoice[], first: AgentChoice[] = []): void {
   const known = choices.peek();
   if (!known) return;
@@ -57,7 +65,9 @@ function addColleagues(found: AgentChoice[], first: AgentChoice[] = []): void {
   choices.value = { ...known, agents: [...agents.values()] };
 }
 
-/** Adds the best matches to `choices`. Returns whether there are more. */
+/**
+ * Searches for colleagues, and adds the best matches to `choices`. Returns whether there are more matches.
+ */
 export async function searchColleagues(query: ColleagueQuery): Promise<boolean> {
   const { agents, cursor, available } = await readColleagues(query);
   addColleagues(agents, agents);
@@ -76,12 +86,15 @@ async function lookUp(): Promise<void> {
   } catch {
     await wait(TIMEOUT_MS);
     for (const agent of wanted) lookups.requested.delete(agent);
-    // Names that are still shown are rendered, and so requested, again.
+    // Updating `choices` renders the page again, which retries the lookup of each name that is still shown.
     addColleagues(found);
   }
 }
 
-/** An unknown account is looked up, and whatever shows it is rendered again. */
+/**
+ * Returns a colleague's details. For an unknown account, it returns undefined and starts a lookup. Components
+ * that show the account render again when the result arrives.
+ */
 export function colleague(agent: string): AgentChoice | undefined {
   const known = byAccount.value.get(agent);
   if (!known && agent && isLarge.value && !lookups.requested.has(agent)) {
@@ -91,7 +104,7 @@ export function colleague(agent: string): AgentChoice | undefined {
   return known;
 }
 
-/** Reloads them. Returns whether this server has them at all. */
+/** Reloads `choices`. Returns whether the server provides them at all. */
 export async function learnChoices(): Promise<boolean> {
   try {
     const known = choices.peek();
@@ -99,7 +112,8 @@ export async function learnChoices(): Promise<boolean> {
     const next = await callStaff("GET /v1/choices", { query });
     if (!next) return true;
     const { agents, cursor } = next.revision ? await readColleagues({}) : { ...next, cursor: null };
-    // A concurrent call has loaded this revision, and searches may have added to it.
+    // A concurrent call has already loaded this revision. Keep its result, because searches may have added
+    // colleagues to it.
     if (next.revision && next.revision === choices.peek()?.revision) return true;
     all = undefined;
     lookups.requested.clear();
@@ -130,13 +144,15 @@ export const serviceOf = (service: string): ServiceChoice | undefined =>
 
 // A node of the previous release omits the fields that the functions below read.
 
-/** Whether the server stores level 3, which contacts, consults, pulls and tags need. */
+/** Whether the server uses storage level 3 or higher. Contacts, consults, pulls and tags require it. */
 export const hasLevel3 = (): boolean => choices.value?.contacts === true;
 
 /** Whether the server can redact more than messages and notes. */
 export const canRedactFields = (): boolean => choices.value?.redact_fields === true;
 
-/** Whether the server has undo, merges, late notes and reopening without a message. */
+/**
+ * Whether the server supports undo, merges, notes on closed conversations, and reopening without a message.
+ */
 export const hasCorrections = (): boolean => choices.value?.corrections === true;
 
 export const channelOf = (channel: string): ChannelChoice | undefined =>
@@ -157,17 +173,17 @@ export const stepTitle = (step: string, service: string): string =>
 
 export const tagTitle = (tag: string): string => displayTitle(tag, choices.value?.tags?.find((one) => one.tag === tag)?.title);
 
-/** The tags that can be set in a unit, or in any of the user's units. */
+/** The tags that can be set in `unit`. Without a unit, returns the tags of all the user's units. */
 export const availableTags = (unit?: string): string[] =>
   (choices.value?.tags ?? []).filter(({ units }) => !unit || units.includes(unit)).map(({ tag }) => tag);
 
-/** "Contracts 4, French 2" */
+/** Formats skills with their levels, such as "Contracts 4, French 2". */
 export const skillLevels = (levels: Record<string, number> = {}): string =>
   Object.entries(levels)
     .map(([skill, level]) => `${displayTitle(skill)} ${level}`)
     .join(", ");
 
-/** The workbins that the user may open, on pages that have loaded them. */
+/** The workbins that the user may open. Empty on pages that do not load them. */
 export const workbins = signal<readonly WorkbinSummary[]>([]);
 
 export function workbinTitle(workbin: string): string {
@@ -176,7 +192,10 @@ export function workbinTitle(workbin: string): string {
   return agent === me.value?.agent ? tStaff("workbin.own") : tStaff("workbin.personal", { name: agentName(agent) });
 }
 
-/** Whether some conversations of a service can be parked: all asynchronous ones, and left messages. */
+/**
+ * Whether a service has conversations that can be parked. Asynchronous conversations can be parked, and so
+ * can messages that customers leave.
+ */
 export const mayPark = (service: ServiceChoice): boolean => service.async || service.leave_message;
 
 /** Whether any of the user's services uses the team inbox. */

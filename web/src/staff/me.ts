@@ -1,4 +1,4 @@
-/** Who is signed in. */
+/** The signed-in staff user, and the functions that sign in and out. */
 
 import { computed, signal } from "@preact/signals";
 import type { Call, ErrorCode, SignedIn } from "../api/index.ts";
@@ -18,14 +18,17 @@ import {
 
 export { browserStore, type Me, staffStore } from "./storage.ts";
 
-/** A tab that follows a link or is in the middle of a sign-in must finish that, even if another user is signed in. */
+/**
+ * Whether this tab is in the middle of a sign-in, for example after an account link or a redirect from an
+ * identity provider. The tab must finish that sign-in even if another user is already signed in.
+ */
 const isSigningIn = () => signInStep.peek() !== null || isReturning();
 
 /** Null if nobody is signed in. */
 export const me = signal<Me | null>(isSigningIn() ? null : storedSignIn());
 /**
- * Also true while the roles are unknown, as after a sign-in on a page of an earlier release. The server
- * checks them anyway.
+ * Whether the user is a supervisor. Also true while the roles are unknown, for example after a sign-in on a
+ * page of an earlier release. This is safe because the server checks the roles itself.
  */
 export const isSupervisor = computed(() => me.value?.roles?.includes("supervisor") ?? me.value !== null);
 export const isAdmin = computed(() => me.value?.roles?.includes("admin") ?? false);
@@ -45,7 +48,7 @@ export function device(): string {
   return name;
 }
 
-/** Signs in, or moves to the step that the server asks for. */
+/** Signs in. If the server requires a second factor or a new password, moves to that step instead. */
 export async function signIn(agent: string, password: string, code?: string): Promise<void> {
   const body = { agent, password, device: device() };
   try {
@@ -71,10 +74,13 @@ export function cancelSignIn(): void {
   followOtherTabs();
 }
 
-/** A new password or second factor ends the old token, and may close the socket before the new one arrives. */
+/**
+ * Counts token replacements, and holds the one in progress. Changing the password or the second factor
+ * revokes the old token, so the server may close the socket before the new token arrives.
+ */
 export const tokenChanges = { done: 0, pending: null as Promise<unknown> | null };
 
-/** Awaits a request that ends the token and returns the next one. */
+/** Awaits a request that revokes the current token, and stores the new token from its response. */
 export async function replaceToken(response: Promise<SignedIn>): Promise<void> {
   const change = response.then((signedIn) => {
     tokenChanges.done += 1;
@@ -94,7 +100,7 @@ function followOtherTabs(): void {
 
 onOtherTab(sharedStore, "me", followOtherTabs);
 
-/** Stores a sign-in for the next page. */
+/** Stores a sign-in in the browser, so that the next page can use it. */
 export function persist({ token, agent, nick, roles, expires_at }: Me): Me {
   const kept = JSON.parse(JSON.stringify({ token, agent, nick, roles, expires_at })) as Me;
   storeSignIn(kept, me.peek()?.agent !== agent);
@@ -108,7 +114,7 @@ export function remember(next: Me): void {
   me.value = kept;
 }
 
-/** Ends a sign-in whose token is no longer valid. Conversations and drafts stay for the next one. */
+/** Ends a sign-in whose token is no longer valid. Conversations and drafts are kept for the next sign-in. */
 export function signedOut(why?: ErrorCode): void {
   const who = me.peek();
   if (who) forgetToken(who.token);
@@ -116,13 +122,13 @@ export function signedOut(why?: ErrorCode): void {
   me.value = null;
 }
 
-/** The value of `signedOutBy` when the token may still be valid. */
+/** The value of `signedOutBy` when the server did not confirm a sign-out, so the token may still be valid. */
 export const SIGN_OUT_UNCONFIRMED = "sign_out_unconfirmed";
 const SIGN_OUT_ATTEMPTS = 6;
 
 const signOuts = new SignOuts("staff", (agent) => {
   const prefixes = [`desk.${agent}.session.`, `admin.${agent}.`, `articles.${agent}.`, `responses.${agent}.`];
-  // These keys name no user, and another one may be signed in to this tab.
+  // These keys do not include a user name, so keep them if a different user is now signed in to this tab.
   if ((me.peek()?.agent ?? agent) === agent) prefixes.push("watch.session.", "unanswered.");
   const tab = new Store("sessionStorage", "holdfast.");
   for (const prefix of prefixes) {
@@ -131,7 +137,7 @@ const signOuts = new SignOuts("staff", (agent) => {
   }
 });
 
-/** Also deletes the user's drafts and unsent messages in every tab. */
+/** Signs out, and deletes the user's drafts and unsent messages in every tab. */
 export async function signOut(): Promise<void> {
   const { value } = me;
   const store = signInStore();
@@ -141,7 +147,7 @@ export async function signOut(): Promise<void> {
   if (!value) return;
   sharedStore.clear(`${value.agent}.session.`);
   signOuts.announce(value.agent);
-  // A retry after the next sign-in would revoke that one too.
+  // Stop retrying once the user has signed in again, because a retry would revoke the new sign-in too.
   for (let attempt = 0; attempt < SIGN_OUT_ATTEMPTS && !me.peek(); attempt += 1) {
     try {
       await callStaff("POST /v1/sign-out", { token: value.token, body: {} });

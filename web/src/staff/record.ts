@@ -8,13 +8,16 @@ import { StaffConversationModel } from "../conversation/staffModel.ts";
 import { Store } from "../transport/index.ts";
 import { callStaff, me } from "./me.ts";
 
-/** Reads all its events. `through` names a conversation that grants access to it. */
+/**
+ * Fetches all events of a record. `through` is the id of another conversation that gives the user access to
+ * this record.
+ */
 export async function readEvents(session: string, through = ""): Promise<Event[]> {
   const options = { path: { session }, query: { through }, timeoutMs: 60_000 };
   return (await callStaff("GET /v1/records/{session}/transcript", options)).events;
 }
 
-/** A model without a connection. */
+/** Creates a conversation model that has no connection to the server. */
 export const recordModel = (session: string, more: Pick<ModelOptions, "onEvent" | "through">): StaffConversationModel =>
   new StaffConversationModel({
     session,

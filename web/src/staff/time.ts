@@ -7,18 +7,18 @@ import { signal } from "@preact/signals";
 import { tStaff } from "../i18n/staff.ts";
 import { clock } from "../transport/index.ts";
 
-/** Milliseconds of silence after which the page counts as stale. */
+/** The page counts as stale when the server has sent nothing for this many milliseconds. */
 const CURRENT = 5000;
 
-/** In milliseconds. It advances every second while the page is current. */
+/** The server's time in milliseconds. It advances every second unless the page is stale. */
 export const now = signal(clock.now());
 export const isCurrent = signal(true);
 /** The time of the last frame, by the server's clock. */
 export const asOf = signal(clock.now());
 
 /**
- * Runs the clock. `lastReceivedAt` returns the local time of the last frame. Returns the function that stops
- * it.
+ * Starts the clock, and returns a function that stops it. `lastReceivedAt` must return the local time at
+ * which the last frame arrived.
  */
 export function keepTime(lastReceivedAt: () => number): () => void {
   const began = Date.now();
@@ -43,13 +43,13 @@ const WAIT_UNITS = [
   ["minutes", 60],
 ] as const;
 
-/** "45 s", "12 min", "2 h" or "3 d". A wait always has a unit, so that it does not look like a time of day. */
+/** Formats a wait as "45 s", "12 min", "2 h" or "3 d". The unit keeps it from looking like a time of day. */
 export function waitTime(seconds: number): string {
   const [unit, size] = WAIT_UNITS.find(([, size]) => seconds >= size) ?? (["seconds", 1] as const);
   return tStaff(`wait.${unit}`, { count: Math.max(0, Math.floor(seconds / size)) });
 }
 
-/** A measured time, rounded to two units: "45 s", "6 min 12 s" or "25 h 4 min". */
+/** Formats a duration with at most two units: "45 s", "6 min 12 s" or "25 h 4 min". */
 export function duration(seconds: number): string {
   const isLong = Math.round(seconds) >= 3600;
   const [large, small] = isLong ? (["hours", "minutes"] as const) : (["minutes", "seconds"] as const);

@@ -1,6 +1,6 @@
 /**
- * The target for a customer's wait. The supervisor's choice is stored in the browser, and `limit` in the URL
- * overrides it.
+ * The longest time that a customer should have to wait. The supervisor's choice is stored in the browser. The
+ * `limit` parameter of the URL overrides that choice.
  */
 
 import { computed, signal } from "@preact/signals";
@@ -13,7 +13,7 @@ export const LIMITS = [30, 60, 120, 300, 600, 1800];
 const store = new Store("localStorage", "holdfast.watch.");
 const chosen = signal(store.get<number>("limit") ?? 120);
 
-/** Seconds. */
+/** The active limit, in seconds. */
 export const limit = computed(() => {
   const said = Number(asked.value["limit"]);
   return said > 0 ? said : chosen.value;
@@ -26,13 +26,19 @@ export function setLimit(seconds: number): void {
 
 export type Heat = "" | "warm" | "hot";
 
-/** The urgency of a wait: amber from two thirds of the limit, and red from the limit. Pure. */
+/**
+ * The urgency of a wait. It is `warm` (amber) once it reaches two thirds of the limit, and `hot` (red) once
+ * it reaches the limit. Pure.
+ */
 export function heat(seconds: number, most: number): Heat {
   if (seconds >= most) return "hot";
   return seconds >= (most * 2) / 3 ? "warm" : "";
 }
 
-/** The length, progress and urgency of a wait that began at `since`. */
+/**
+ * Describes a wait that began at `since`: its length, the fraction of the limit that it has used, and its
+ * urgency.
+ */
 export function waitOf(since: string | null | undefined): { seconds: number; part: number; heat: Heat } {
   if (!since) return { seconds: 0, part: 0, heat: "" };
   const seconds = Math.max(0, Math.floor((now.value - Date.parse(since)) / 1000));

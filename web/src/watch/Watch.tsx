@@ -70,7 +70,7 @@ function Page({ who }: { who: Me }) {
   );
 }
 
-/** The board. It is narrower beside monitored conversations. */
+/** Renders the board. The board is narrower while monitored conversations are shown beside it. */
 export function Whole({ supervisor, board, backlog }: { supervisor: SupervisorState; board: Board; backlog: Backlog | null }) {
   const trend = supervisor.trends.trend.value;
   const seen = inUnit(board, asked.value["unit"] ?? "");
@@ -148,7 +148,10 @@ function wall(): string {
   return `${pageAddress("watch/wall")}?${new URLSearchParams({ ...(unit ? { unit } : {}), limit: String(limit.value) })}`;
 }
 
-/** The result of the supervisor's last action. A success disappears by itself, and an error stays. */
+/**
+ * Shows the result of the supervisor's last action. A success message disappears by itself, but an error
+ * stays until it is dismissed.
+ */
 function News({ supervisor }: { supervisor: SupervisorState }) {
   const news = supervisor.feedback.value;
   const since = useSignal(0);

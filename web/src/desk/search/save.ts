@@ -1,4 +1,4 @@
-/** Downloads: all pages of a search as one file, and single transcripts. */
+/** Downloads all results of a search as one file, or the transcript of a single conversation. */
 
 import { signal } from "@preact/signals";
 import type { RecordHead } from "../../api/index.ts";
@@ -8,13 +8,16 @@ import { base, Problem, wait } from "../../transport/index.ts";
 import { query } from "./search.ts";
 
 const PAGE = 500;
-/** The maximum rows of a file, which is about what a spreadsheet can open. */
+/** The maximum number of rows in a file. A spreadsheet cannot open many more. */
 const MOST = 1_000_000;
 
-/** The rows that the running download has read; null if none is running. */
+/** The number of rows that the running download has read; null if no download is running. */
 export const saving = signal<{ rows: number } | null>(null);
 
-/** Retries a failed request, which is safe because it only reads. */
+/**
+ * Sends a GET request and retries it after a temporary failure. Retrying is safe because the request only
+ * reads.
+ */
 async function get(path: string): Promise<Response> {
   for (let attempt = 1; ; attempt += 1) {
     const headers = { Authorization: `Bearer ${me.peek()?.token ?? ""}` };
@@ -28,7 +31,10 @@ async function get(path: string): Promise<Response> {
   }
 }
 
-/** Nodes of 0.2.0 reject `bom`, and one may respond during a rolling upgrade. */
+/**
+ * Requests a CSV page with a byte order mark. If the server rejects `bom`, repeats the request without it,
+ * because a node of release 0.2.0 may respond during a rolling upgrade.
+ */
 const getWithBom = (path: string): Promise<Response> =>
   get(`${path}&bom=true`).catch((problem) =>
     problem instanceof Problem && !problem.retryable ? get(path) : Promise.reject(problem),
@@ -46,7 +52,10 @@ export const withoutHead = (table: string): string => table.slice(table.indexOf(
 
 const rowsOf = (table: string): number => table.split("\n").length - 1;
 
-/** Downloads all matches as one file. Clearing `saving` cancels it, and it then returns false. */
+/**
+ * Downloads all matches as one file. Setting `saving` to null cancels the download, and the function then
+ * returns false.
+ */
 export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<boolean> {
   const own = { rows: 0 };
   saving.value = own;

@@ -21,10 +21,10 @@ export const WEB = "web";
 
 export const viewOf = ({ metric, tab }: Asked): View => (metric ? "figure" : tab === "items" ? "items" : "conversations");
 
-/** The zone of the report whose figure is listed; empty in other views. */
+/** The report's time zone, if the page lists the conversations behind a report's figure; otherwise empty. */
 export const reportZone = (asked: Asked): string => (viewOf(asked) === "figure" && asked["zone"]) || "";
 
-/** Several tags are separated by commas. */
+/** The distinct tags in the `tag` filter, which is a comma-separated list. */
 export const tagsOf = ({ tag = "" }: Asked): string[] => [...new Set(tag.split(","))].filter(Boolean);
 
 /** The active filters of the view, with one entry for each tag. */
@@ -33,7 +33,7 @@ export function filterValues(asked: Asked): [Filter, string][] {
   return FILTERS[viewOf(asked)].flatMap((filter) => values(filter).map((value): [Filter, string] => [filter, value]));
 }
 
-/** The change of the address that removes one filter. */
+/** Returns the change to the URL's query that removes one filter, or one tag from the `tag` filter. */
 export function without(asked: Asked, filter: Filter, value: string): Asked {
   const remaining = filter === "tag" ? tagsOf(asked).filter((tag) => tag !== value) : [];
   return { [filter]: remaining.join(",") };
@@ -60,7 +60,10 @@ export function dayOf(at: Date): string {
   return `${String(at.getFullYear()).padStart(4, "0")}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
 }
 
-/** "2026-12-24T00:00:00+01:00". The offset makes a shared link find the same results in another time zone. */
+/**
+ * Formats a time with its UTC offset, such as "2026-12-24T00:00:00+01:00". The offset makes a shared link
+ * find the same results in another time zone.
+ */
 function moment(at: Date): string {
   const two = (part: number) => String(Math.floor(part)).padStart(2, "0");
   const offset = -at.getTimezoneOffset();
@@ -68,7 +71,10 @@ function moment(at: Date): string {
   return `${dayOf(at)}T${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}${zone}`;
 }
 
-/** The URL's value for a chosen day. `to` is the following midnight, so that the last day is included. */
+/**
+ * Converts a chosen day to its value in the URL. For `to`, the value is the following midnight, so that the
+ * range includes the last day.
+ */
 export function fromDay(filter: "from" | "to", day: string): string {
   const at = midnight(day, filter === "to" ? 1 : 0);
   return at ? moment(at) : "";
@@ -83,8 +89,9 @@ export function toDay(filter: "from" | "to", said: string): string {
 }
 
 /**
- * The contact attribute that a search text refers to: `order=48213` names it, a text with @ is an email
- * address, digits are a phone number, and anything else is a name.
+ * Returns the contact attribute and the value that a search text refers to. A text such as `order=48213`
+ * names the attribute itself. Otherwise, a text with @ is an email address, digits are a phone number, and
+ * anything else is a name.
  */
 export function contactOf(text: string): [key: string, value: string] {
   const said = text.trim();
@@ -95,7 +102,8 @@ export function contactOf(text: string): [key: string, value: string] {
 }
 
 /**
- * The query of the view's route. Days are in the user's time zone, except in a report, which names its own.
+ * Builds the query string of the API request for the current view. Days are interpreted in the user's time
+ * zone, except for a report's figure, where the `zone` filter sets the time zone.
  */
 export function query(asked: Asked): URLSearchParams {
   const out = new URLSearchParams();

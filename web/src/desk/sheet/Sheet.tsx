@@ -40,7 +40,9 @@ interface SheetProps {
   onPerson: () => void;
 }
 
-/** Labels of rejected writes that have no text. */
+/**
+ * The label of each operation that has no message text. It is shown when the server rejects the operation.
+ */
 const WRITES: Record<string, Parameters<typeof tDesk>[0]> = {
   transfer: "transfer.go",
   conclude: "finish.go",
@@ -136,14 +138,20 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
   );
 }
 
-/** An email has other keys and further recipients, so its composer waits for the channel. */
+/**
+ * Renders the composer. If the conversation may be an email, it first waits for the channel to load, because
+ * the email composer has different key bindings and additional recipients.
+ */
 function WriteWhenReady({ desk, one, channel }: { desk: Desk; one: Conversation; channel: SessionChannel | null | undefined }) {
   const mayBeEmail = (channelOf(one.facts.value.channel)?.kind ?? "email") === "email";
   if (channel === undefined && mayBeEmail) return <p class="done">{tInbox("loading")}</p>;
   return <Write desk={desk} one={one} name={one.name} channel={channel ?? null} />;
 }
 
-/** The timeline follows its end, which would show only the signature of a long email. */
+/**
+ * Scrolls to the start of the customer's latest message if that message is long. The timeline normally stays
+ * scrolled to the bottom, where only the signature of a long email would be visible.
+ */
 function useQuestionInView(one: Conversation): void {
   const { last, customer, inbox, channel } = one.facts.value;
   const seq = (inbox || channel) && last?.by === customer ? last.seq : 0;
@@ -153,7 +161,8 @@ function useQuestionInView(one: Conversation): void {
       const roll = message?.closest(".roll");
       if (!message || !roll || one.pinned.peek() || message.clientHeight < roll.clientHeight / 2) return;
       if (message.getBoundingClientRect().top >= roll.getBoundingClientRect().top) return;
-      // The browser reports scrolling a frame later. Until then, any render would return the timeline to its end.
+      // The browser fires its own scroll event a frame later, and a render before then would scroll the
+      // timeline back to the bottom. Firing the event here prevents that.
       roll.dispatchEvent(new Event("scroll"));
       message.scrollIntoView();
       roll.dispatchEvent(new Event("scroll"));
@@ -165,7 +174,7 @@ function useQuestionInView(one: Conversation): void {
 function ConversationTags({ desk, one }: { desk: Desk; one: Conversation }) {
   const { tags, unit, phase, isClosed, completing } = one.facts.value;
   const canEdit = phase === "open" || phase === "wrap-up" || !!completing;
-  // The socket does not change an archived conversation.
+  // An archived conversation cannot be changed through the socket, so this uses the HTTP API.
   const amend = (change: { add?: string[]; remove?: string[] }) =>
     retryStaff("POST /v1/sessions/{session}/tags", { path: { session: one.session }, body: { id: uid(), ...change } })
       .then(() => one.readLateEvents())
@@ -182,7 +191,7 @@ function ConversationTags({ desk, one }: { desk: Desk; one: Conversation }) {
   );
 }
 
-/** Statuses with which the same message would be rejected again. */
+/** HTTP statuses of permanent errors: resending the message would fail again. */
 const FOR_GOOD = [410, 413, 422];
 
 /** Offers to resend a rejected message, or to withdraw one that has not been sent yet. */

@@ -26,7 +26,7 @@ import { Visits } from "./visits.ts";
 
 /** The number of completed conversations that stay in the list. */
 const FINISHED = 10;
-/** Milliseconds after connecting in which the history arrives. Its messages play no sound. */
+/** How long old events keep arriving after a connect, in milliseconds. Old messages play no sound. */
 const SETTLE = 3000;
 
 export class Desk {
@@ -39,9 +39,9 @@ export class Desk {
   /** The requested availability, until the server confirms it. */
   readonly wanted = signal<"ready" | "not_ready" | null>(null);
   readonly board = signal<Board | null>(null);
-  /** An error that has no other place on the page. */
+  /** The text of an error that no specific part of the page displays. */
   readonly trouble = signal("");
-  /** The completed conversations that this tab lists. */
+  /** This tab's storage, which holds the ids of the completed conversations in its list. */
   private readonly tab: Store;
   readonly chosen = computed((): string | null => this.only ?? asked.value["open"]?.toLowerCase() ?? null);
   readonly current = computed(() =>
@@ -55,15 +55,15 @@ export class Desk {
   readonly lists = new Lists(this);
   readonly bulk = new Bulk();
   readonly visits = new Visits(this);
-  /** The recipient in the "New message" dialog, while that is open. */
+  /** The recipient in the "New message" dialog; null while the dialog is closed. */
   readonly newMessage = signal<Recipient | null>(null);
-  /** Conversations whose pull is under way. */
+  /** The conversations for which a `pull` request is in flight. */
   readonly pulling = signal<ReadonlySet<string>>(new Set());
   private since = Date.now();
   readonly rechecks = new Rechecks(this);
   private readonly ends: (() => void)[] = [];
 
-  /** The only conversation that can be chosen, on an embedded desk. */
+  /** On an embedded desk, the only conversation that can be chosen; otherwise null. */
   readonly only: string | null;
 
   constructor(me: Me, only: string | null = null) {
@@ -94,7 +94,7 @@ export class Desk {
     this.ends.push(this.visits.start(), this.rechecks.start(), followShownParts(this.socket));
     this.socket.start();
     if (!this.only) this.ends.push(this.lists.start());
-    // The configuration may have changed since the connection opened, so each conversation reloads it.
+    // The configuration can change at any time, so reload it whenever a conversation is chosen.
     this.ends.push(this.chosen.subscribe((session) => void (session && learnChoices())));
     sweep(this.store, () => this.conversations.value.keys());
   }
@@ -104,26 +104,26 @@ export class Desk {
     this.socket.stop();
   }
 
-  /** Milliseconds by the server's clock. */
+  /** The current time on the server's clock, in milliseconds. */
   time(): number {
     return clock.now();
   }
 
-  /** Whether arriving events are new, rather than the history that follows a connection. */
+  /** Whether arriving events are new, rather than old ones that the server replays after a connect. */
   get isSettled(): boolean {
     return Date.now() - this.since > SETTLE;
   }
 
-  /** Whether leaving the page would miss offers or messages. */
+  /** Whether the agent would miss offers or messages by leaving the page. */
   get isServing(): boolean {
     const { value: own } = this.own;
     return own?.state !== "not_ready" || own.busy > 0 || this.wanted.value === "ready";
   }
 
-  /** Where the focus was when the user chose the conversation; false if the composer must not take it. */
+  /** What had the focus when the user chose the conversation; false if the composer must not get focus. */
   private chosenFrom: EventTarget | null | false = false;
 
-  /** The composer can appear late, and must not take the focus from a control that the user has moved to. */
+  /** Whether the composer should take the focus. It must not if the user has since moved the focus. */
   get wantsToWrite(): boolean {
     return this.chosenFrom !== false && (this.chosenFrom === focusedElement || document.activeElement === document.body);
   }
@@ -151,7 +151,7 @@ export class Desk {
     return !!one?.isHeld && isActive(one.facts.value);
   }
 
-  /** Takes a conversation from a queue, a workbin or the colleague `from`. */
+  /** Assigns a conversation to the agent, taking it from a queue, a workbin or the colleague `from`. */
   async pull(session: string, from?: string | null): Promise<void> {
     if (this.pulling.value.has(session)) return;
     this.pulling.value = new Set(this.pulling.value).add(session);
@@ -167,14 +167,14 @@ export class Desk {
     }
   }
 
-  /** Shows a conversation that the server has just assigned to the agent, unless they have moved on from `shown`. */
+  /** Shows a newly assigned conversation, unless the agent has switched from `shown` to another one. */
   showAssigned(session: string, shown = this.chosen.peek()): void {
     this.open(session, "own");
     if (shown === this.chosen.peek()) this.choose(session);
     this.lists.refresh();
   }
 
-  /** Fills an empty pane with a live chat. Other work opens only on request, because that marks it as read. */
+  /** Shows a live chat if nothing is shown. Other work never opens by itself, as that marks it read. */
   private chooseLiveChat(session = PARTS.flatMap((part) => this.order.value[part])[0]): void {
     if (session && !this.chosen.value && view.value === "mine" && !isNarrow()) this.choose(session, false);
   }
@@ -217,21 +217,21 @@ export class Desk {
     this.socket.close(session);
   }
 
-  /** If it is being shown, the pane says that it was erased. */
+  /** Closes an erased conversation. If it is being shown, the pane then says that it was erased. */
   private closeErased(session: string): void {
     if (!this.conversations.peek().has(session)) return;
     this.close(session, true);
     if (this.chosen.peek() === session) this.visits.load();
   }
 
-  /** Its workbin lists a parked conversation. Closing it would discard unsent text. */
+  /** Closes a parked conversation, which stays listed in its workbin, unless it has unsent text. */
   private closeIfParked({ session, facts, unsent, model }: Conversation): void {
     const { phase, parked } = facts.peek();
     const isIdle = !unsent && model.thread.outbox.length === 0 && !this.pulling.peek().has(session);
     if (phase === "done" && (parked || this.lists.entryOf(session)?.status === "parked") && isIdle) this.close(session);
   }
 
-  /** Opens a conversation unless it is open, without showing it. */
+  /** Adds a conversation to the desk if it is not there yet, and returns it. Does not show it. */
   open(session: string, source: Source): Conversation {
     const known = this.conversations.value.get(session);
     const isOwn = source === "assigned" || source === "own";
@@ -244,7 +244,7 @@ export class Desk {
     return one;
   }
 
-  /** If accepting an offer is rejected, shows the error and removes the empty conversation. */
+  /** If the server rejects the `accept` request, shows the error and removes the empty conversation. */
   private watchRefusal({ session, model }: Conversation): void {
     const end = effect(() => {
       const refused = model.outbox.value.find(({ frame, state }) => frame.op === "accept" && state === "refused");
@@ -267,7 +267,7 @@ export class Desk {
     setTimeout(() => this.settle(before), SETTLE);
   }
 
-  /** Closes what was open before the connection and got no event since: it is no longer the agent's. */
+  /** Closes the conversations in `before` that have received no events: the agent no longer has them. */
   private settle(before: ReadonlySet<string>): void {
     if (this.socket.state.value !== "connected") return;
     for (const { session, model } of this.held.value) {
@@ -277,7 +277,7 @@ export class Desk {
   }
 
   private receive(frame: Frame): void {
-    // Parking, resuming and the offer of a woken conversation all change the agent's load.
+    // The agent's load changes when a conversation is parked, resumed, or offered after waking up.
     if (frame.alert || (frame.agent && frame.agent.busy !== this.own.value?.busy)) this.lists.refresh();
     if (frame.offer) this.offered.add(frame.offer);
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);

@@ -1,4 +1,7 @@
-/** What the desk has to know of a conversation, gathered event by event: who it is, who waits for whom, what is left to do. Pure. */
+/**
+ * Derives the desk's view of a conversation from its events: who takes part, who is waiting for a reply, and
+ * what the agent still has to do. All functions are pure.
+ */
 
 import type { CenterEvent, Event, EventOf, IgnoredEvent, MessagingEvent, Party, TextRange } from "../../api/index.ts";
 import { resetsIdle } from "../../conversation/events.ts";
@@ -6,8 +9,9 @@ import { redactText } from "../../transport/index.ts";
 import { type CenterFacts, centerChanges, NO_CENTER_FACTS } from "./center.ts";
 
 /**
- * `taking`: an accepted offer awaits the server's confirmation. `wrap-up`: closed, but not yet concluded.
- * `reading`: it was opened from a list, and the agent cannot write in it.
+ * The agent's stage in a conversation. In `taking`, the agent has accepted an offer and the server has not
+ * confirmed it yet. In `wrap-up`, the conversation is closed but the agent has not concluded it. In
+ * `reading`, the agent opened the conversation from a list and cannot write in it.
  */
 export type Phase = "taking" | "open" | "wrap-up" | "done" | "reading";
 
@@ -17,7 +21,7 @@ export interface Here extends Party {
 
 export interface Facts extends CenterFacts {
   phase: Phase;
-  /** Whether the chat is over: what is taken then is only wrapped up. */
+  /** Whether the chat has ended. An agent who is assigned after the end only does the wrap-up. */
   isClosed: boolean;
   service: string;
   /** The messaging channel; empty for a web chat. */
@@ -28,30 +32,36 @@ export interface Facts extends CenterFacts {
   thread: string;
   /** The agent who is assigned. */
   assigned: string;
-  /** The customer's party and name; the name stays when they have left. */
+  /** The customer's party number. It and `nick` keep their values after the customer has left. */
   customer: number;
   nick: string;
   contact: Record<string, string>;
   data: Record<string, string>;
   /** Where unread replies are emailed while the customer is away. */
   email: { target: number; address: string } | null;
-  /** Who the customer has proved to be. */
+  /** The customer's verified identity; empty for an anonymous customer. */
   identity: string;
-  /** Our own party, and for whom it speaks: `staff` coaches, `supervisors` only listens. */
+  /**
+   * The agent's party number. The agent's `audience` is `staff` when they coach, and `supervisors` when they
+   * only listen.
+   */
   me: number;
   audience: Party["audience"];
   here: ReadonlyMap<number, Here>;
-  /** Since when a consultant owes colleagues a reply. For everyone else, `withWait` sets the customer's wait. */
+  /**
+   * When the wait for the agent's reply began. For a consultant, the waiting party is a colleague. For any
+   * other agent it is the customer, and `withWait` sets this field.
+   */
   since: string | null;
-  /** The text is empty for an unsent message or a file without a name. */
+  /** The latest message. Its text is empty if the message was deleted or is a file without a name. */
   last: { seq: number; text: string; at: string; by: number; edit?: number; new_text?: TextRange } | null;
-  /** How far we have read, on whatever page. */
+  /** The `seq` up to which the agent has read, in this tab or any other. */
   read: number;
 
   disposition: string;
-  /** The chat closes then, if nobody writes. */
+  /** The time at which the chat closes if nobody writes. */
   closesAt: string | null;
-  /** When we were done with it. */
+  /** The time at which the agent's work on the conversation ended. */
   doneAt: string;
 }
 
@@ -83,31 +93,39 @@ export const NOTHING: Facts = {
   doneAt: "",
 };
 
-/** Whether the agent answers the customer as their own, rather than as a coach or an invited colleague. */
+/**
+ * Whether the agent is responsible for the customer, rather than coaching or helping as an invited colleague.
+ */
 export const isServing = ({ phase, audience, invitedAs }: Facts): boolean => phase === "open" && audience === "all" && !invitedAs;
 
-/** Whether its flow or a bot still has it, although the team can act on it. */
+/** Whether a flow or a bot is still handling this inbox conversation. The team can take it over. */
 export const isWithBot = ({ inbox, isClosed }: Facts): boolean => inbox?.why === "with_bot" && !isClosed;
 
 export const isOverdue = (facts: Facts): boolean => facts.overdue !== null && isServing(facts);
 
 export const isActive = ({ phase }: Facts): boolean => phase !== "done" && phase !== "reading";
 
-/** Everyone in the team can work on an inbox conversation without joining it. */
+/**
+ * Adjusts the phase to the agent's access. Any team member can work on an inbox conversation without joining
+ * it. Any other conversation is read-only if the agent only opened it from a list (`isVisit`).
+ */
 export function withAccess(facts: Facts, isVisit: boolean): Facts {
   if (facts.inbox)
     return { ...facts, phase: facts.isClosed || facts.completing ? "done" : "open", audience: "all", invitedAs: null };
   return isVisit && (facts.phase === "taking" || facts.phase === "done") ? { ...facts, phase: "reading" } : facts;
 }
 
-/** Adds the customer's wait. `ofLiveChat` is what the server reports for a conversation outside the inbox. */
+/**
+ * Sets `since` to the start of the customer's wait. `ofLiveChat` is the start time that the server reports
+ * for a conversation outside the inbox.
+ */
 export function withWait(facts: Facts, ofLiveChat: string | null): Facts {
   if (facts.invitedAs === "consult") return facts;
   const since = facts.inbox ? (facts.inbox.waiting_since ?? null) : ofLiveChat;
   return { ...facts, since: facts.isClosed || facts.parked || !isActive(facts) ? null : since };
 }
 
-/** The facts after one more event; `agent` is the reader. */
+/** Returns the facts after one more event. `agent` is the agent who uses this desk. */
 export function follow(facts: Facts, event: Event, agent: string): Facts {
   switch (event.type) {
     case "created": {
@@ -223,7 +241,7 @@ function left(facts: Facts, { party, reason, at }: EventOf<"left">, agent: strin
   const here = new Map(facts.here);
   here.delete(party);
   const next = { ...facts, here };
-  // A consultant who becomes visible leaves, and joins again with the next event.
+  // To become visible to the customer, a consultant leaves and then joins again with the next event.
   if (facts.audience !== "all" && (facts.invitedAs === "conference" || facts.assigned === agent)) return next;
   return party === facts.me && reason !== "closed" && facts.phase === "open" ? done(next, at) : next;
 }
@@ -242,14 +260,15 @@ function saidToCustomer(facts: Facts, { seq, by = 0, text, at, audience, externa
   const who = facts.here.get(by);
   const next = { ...facts, closesAt: null, last: { seq, text, at, by, ...(new_text && { new_text }) } };
   if (by === facts.customer && by) return next;
-  // What a flow or a bot says meets no deadline.
+  // A message from a flow or a bot does not count as a reply, so it does not clear `overdue`.
   return external || who?.role === "agent" || who?.role === "supervisor" ? { ...next, overdue: null } : facts;
 }
 
 function noticed(facts: Facts, event: EventOf<"notice">): Facts {
   const { by = 0 } = event;
   if (event.kind === "read") return by === facts.me && by ? { ...facts, read: Math.max(facts.read, event.read) } : facts;
-  // The file has been shown since it was pending.
+  // The `attachment_pending` event has already counted this file as a message, so only a missing name is
+  // added.
   if (event.kind === "file" && event.attachment)
     return facts.last?.text ? facts : withLastText(facts, event.attachment, event.name);
   if (event.kind === "file") return said(facts, { ...event, type: "message", text: event.name });

@@ -1,16 +1,17 @@
-/** The agent's current offers. One is removed when the server ends it, or shortly after its deadline. */
+/** The agent's current offers. An offer is removed when the server ends it, or shortly after its deadline. */
 
 import { signal } from "@preact/signals";
 import type { OfferDetails } from "../../api/index.ts";
 import { clock } from "../../transport/index.ts";
 
 /**
- * Milliseconds to wait for the server to end an expired offer, or to repeat an open one after a reconnect.
+ * How long the page waits for the server to end an expired offer, or to resend an open offer after a
+ * reconnect. In milliseconds.
  */
 const LATE = 2000;
 
 export interface Offered extends OfferDetails {
-  /** When this page received it, by the server's clock. */
+  /** The time at which this page received the offer, on the server's clock. */
   heard: number;
 }
 
@@ -32,7 +33,8 @@ export class Offers {
   }
 
   /**
-   * After a reconnect, the server repeats the open offers. This removes the others, which ended meanwhile.
+   * Removes the offers that ended while the page was disconnected. After a reconnect, the server resends
+   * every open offer, so any offer that it does not resend has ended.
    */
   proveAgain(): void {
     this.told = new Set();

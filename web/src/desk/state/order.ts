@@ -3,7 +3,10 @@
 import { computed, type ReadonlySignal } from "@preact/signals";
 import type { Facts } from "./facts.ts";
 
-/** From top to bottom. `filing` is wrap-up: the chat has ended, but the agent has not completed it. */
+/**
+ * The sections of the list, from top to bottom. `filing` holds the chats in wrap-up, which have ended but
+ * which the agent has not completed.
+ */
 export const PARTS = ["waiting", "answered", "filing", "finished"] as const;
 export type Part = (typeof PARTS)[number];
 export type Order = Record<Part, readonly string[]>;
@@ -19,7 +22,10 @@ export function partOf({ phase, since }: Facts): Part {
   return since || phase === "taking" ? "waiting" : "answered";
 }
 
-/** Waiting chats have the longest wait first; answered and completed ones have the most recent first. */
+/**
+ * The sort order of each section. The longest wait comes first among waiting chats, and the most recent chat
+ * comes first among answered and completed chats.
+ */
 const BY: Record<Part, (a: Facts, b: Facts) => number> = {
   waiting: (a, b) => compare(a.since ?? "~", b.since ?? "~"),
   answered: (a, b) => compare(b.last?.at ?? "", a.last?.at ?? ""),
@@ -39,7 +45,8 @@ export function arrange(all: readonly Placed[]): Order {
 }
 
 /**
- * Returns the same object until the order changes, so that the list does not render again for every event.
+ * Returns a signal that keeps the same object until the order changes, so that the list does not render again
+ * for every event.
  */
 export function steady(next: () => Order): ReadonlySignal<Order> {
   let last: Order | undefined;
@@ -52,8 +59,8 @@ export function steady(next: () => Order): ReadonlySignal<Order> {
 }
 
 /**
- * Keeps the order that is shown while the user is about to click. Removed rows are dropped, and new ones are
- * appended.
+ * Keeps the rows in their `shown` order, so that they do not move while the user is about to click. Rows that
+ * are missing from `next` are dropped, and new rows are appended.
  */
 export function hold(shown: Order, next: Order): Order {
   const there = new Set(PARTS.flatMap((part) => next[part]));

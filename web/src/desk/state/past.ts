@@ -4,7 +4,7 @@ import type { RecordHead } from "../../api/index.ts";
 import { callStaff } from "../../staff/index.ts";
 import type { Facts } from "./facts.ts";
 
-/** Whether a record belongs to the customer of these facts. Pure. */
+/** Whether an earlier record has the same identity as the customer, or shares a contact attribute. Pure. */
 export const isSame = (
   { contact, identity }: Pick<Facts, "contact" | "identity">,
   past: Pick<RecordHead, "contact" | "identity">,
@@ -13,8 +13,8 @@ export const isSame = (
   Object.entries(contact).some(([key, value]) => value !== "" && past.contact[key] === value);
 
 /**
- * Newest first. A server of an earlier release ignores `through` and returns all records, so they are
- * filtered here too.
+ * Fetches the customer's earlier conversations, newest first. A server of an earlier release ignores
+ * `through` and returns all records, so this function filters them too.
  */
 export async function findPast(session: string, facts: Pick<Facts, "contact" | "identity">): Promise<RecordHead[]> {
   const { records } = await callStaff("GET /v1/records", { query: { through: session, limit: 50 } });

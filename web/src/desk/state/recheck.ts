@@ -1,4 +1,7 @@
-/** A stopped conversation gets no more events, so the desk reads it again to learn of a redaction or an erasure. */
+/**
+ * Rereads completed conversations to find out whether they were redacted or erased. The server sends no more
+ * events for a conversation that has stopped.
+ */
 
 import type { ConversationModel } from "../../conversation/index.ts";
 import { StaffConversationModel } from "../../conversation/staffModel.ts";
@@ -12,10 +15,13 @@ const PAGE_EVENTS = 500;
 const PAGES_MAX = 20;
 /** The minimum time between two reads of all completed conversations, in milliseconds. */
 const ALL_EVERY = 60_000;
-/** The interval of those reads while the agent works without leaving this window. */
+/** How often all completed conversations are reread while the agent stays in this window, in milliseconds. */
 const POLL_EVERY = 600_000;
 
-/** Shows the stored events. Returns whether the conversation was erased; after any other error, nothing changes. */
+/**
+ * Fetches the stored events and updates the model with them. Returns true if the conversation was erased. Any
+ * other error is ignored.
+ */
 async function recheck(model: ConversationModel): Promise<boolean> {
   const path = { session: model.session };
   try {
@@ -40,7 +46,7 @@ export class Rechecks {
     this.desk = desk;
   }
 
-  /** Returns the function that ends the polling. */
+  /** Starts polling, and returns a function that stops it. */
   start(): () => void {
     return pollWhileActive(() => {
       this.allFinished();

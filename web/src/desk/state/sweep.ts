@@ -6,7 +6,10 @@ import type { Store } from "../../transport/index.ts";
 
 /** One week, in milliseconds. */
 const KEPT = 7 * 86_400_000;
-/** The delay in milliseconds, in which the server streams the conversations that the agent still has. */
+/**
+ * The delay before the cleanup, in milliseconds. It gives the server time to send the conversations that the
+ * agent still has.
+ */
 const LATER = 30_000;
 
 export function sweep(store: Store, open: () => Iterable<string>): void {

@@ -22,12 +22,12 @@ export interface Choice {
   status?: string;
 }
 
-/** Rows that are shown at once; typing finds the others. */
+/** The maximum number of rows in the list. The user finds other rows by typing. */
 const SHOWN = 50;
 
 /**
- * The choices that contain every word. Exact matches come first, then within a group those that start with
- * the first word. Pure.
+ * Returns the choices that contain every word of `text`. Exact matches come first. Within a group, labels
+ * that start with the first word come before the others. Pure.
  */
 export function find<Row extends Choice>(choices: readonly Row[], text: string): Row[] {
   const words = fold(text).split(/\s+/);
@@ -57,7 +57,7 @@ interface ChooseProps {
   hint?: string;
   trouble?: string;
   onChoose?: (choice: Choice) => void;
-  /** Replaces "No matches". */
+  /** The text to show instead of "No matches". */
   empty?: string;
 }
 
@@ -65,12 +65,16 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
   const id = useId();
   const isOpen = useSignal(false);
   const { anchor: field, box } = usePopover<HTMLInputElement, HTMLDivElement>({ isOpen: isOpen.value, hasAnchorWidth: true });
-  // Reopening a field with a choice lists all rows. Typed text filters them, even if it is a whole name.
+  // Reopening a field that already holds a choice lists all rows. Text that the user types always filters the
+  // rows, even if it is a complete name.
   const isTyped = useSignal(false);
   const isChosen = !isTyped.value && meant(choices, text) !== undefined;
   const matches = find(choices, isChosen ? "" : text);
   const found = matches.slice(0, SHOWN);
-  /** Enter can arrive before the list is rendered for the latest text. It then takes that text's first match. */
+  /**
+   * Returns the choice that Enter selects. If the list has not been rendered for the latest text yet, this is
+   * the first match for that text.
+   */
   const pointed = (row: number) => {
     const typed = field.current?.value ?? text;
     return typed === text ? found[row] : find(choices, typed)[0];

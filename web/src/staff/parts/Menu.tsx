@@ -13,12 +13,12 @@ interface MenuProps {
   icon: Icon;
   /** Shows the label beside the icon. */
   worded?: boolean;
-  /** The content is a form, so a click inside does not close it. */
+  /** Whether the content is a form. A click inside a form does not close the popover. */
   form?: boolean;
   /** The popover's id, for `toggleMenu`. */
   id?: string;
   class?: string;
-  /** Renders the content only while it is open. */
+  /** Renders the content only while the popover is open. */
   lazy?: boolean;
   /** The button's text, if it differs from the label. */
   text?: string;
@@ -78,7 +78,7 @@ function enter(box: HTMLElement): void {
 /** Opens or closes the `Menu` with this id. */
 export const toggleMenu = (id: string): void => {
   const box = document.getElementById(id);
-  // Moves the focus at once. A fast typist's next keys arrive before the `toggle` event, and would go into
-  // the reply.
+  // Move the focus immediately. A fast typist's next keystrokes arrive before the `toggle` event, and would
+  // otherwise go into the reply composer.
   if (box?.togglePopover()) enter(box);
 };

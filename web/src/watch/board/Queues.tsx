@@ -1,4 +1,4 @@
-/** The queues, the most urgent first. A queue's name links to its conversations. */
+/** The table of queues, with the most urgent queue first. A queue's name links to its conversations. */
 
 import type { QueueRow } from "../../api/index.ts";
 import { queueTitle } from "../../staff/choices.ts";

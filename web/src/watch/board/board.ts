@@ -3,7 +3,8 @@
 import type { AgentRow, OpenRow, QueueRow } from "../../api/index.ts";
 
 /**
- * Sorts by the longest wait, then puts queues without a ready agent first, then sorts by the number waiting.
+ * Sorts queues by their longest wait. Among queues with equal waits, those without a ready agent come first,
+ * and then those with the most waiting customers.
  */
 export function worstFirst(queues: readonly QueueRow[]): QueueRow[] {
   const since = ({ longest_since: at }: QueueRow) => (at ? Date.parse(at) : Number.POSITIVE_INFINITY);
@@ -14,14 +15,17 @@ export function worstFirst(queues: readonly QueueRow[]): QueueRow[] {
   );
 }
 
-/** A closed conversation without an agent only waits for its survey, which is no work for the team. */
+/**
+ * Whether a conversation is still work for the team. A closed conversation without an agent is not, because
+ * it only waits for the customer to answer a survey.
+ */
 export const isActive = ({ state, agent }: OpenRow): boolean => state === "online" || !!agent;
 
 export type Group = "look" | "room" | "full" | "away";
 
 /**
- * Groups agents by availability. `look` has those who are signed out but still have conversations, which
- * nobody is answering. Other signed-out agents are omitted.
+ * Groups agents by availability. The `look` group holds agents who are signed out but still have
+ * conversations, so nobody is answering their customers. Other signed-out agents are omitted.
  */
 export function groups(agents: readonly AgentRow[]): Map<Group, AgentRow[]> {
   const out = new Map<Group, AgentRow[]>([
@@ -38,7 +42,10 @@ export function groups(agents: readonly AgentRow[]): Map<Group, AgentRow[]> {
   return out;
 }
 
-/** The capacity in use. A node of the previous release reports only the number of conversations. */
+/**
+ * How much of the agent's capacity is in use. A node of the previous release does not report `load`, so the
+ * number of conversations is used instead.
+ */
 export const loadOf = ({ load, busy }: AgentRow): number => load ?? busy;
 
 function groupOf(row: AgentRow): Group | null {

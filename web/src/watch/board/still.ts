@@ -1,6 +1,6 @@
 /**
- * Freezes a list's order while it has the pointer or the keyboard focus, so that the user does not click the
- * wrong row.
+ * Freezes a list's order while the pointer is over the list or the keyboard focus is in it, so that the user
+ * does not click the wrong row.
  */
 
 import { useSignal } from "@preact/signals";
@@ -12,7 +12,7 @@ export interface Still<Row> {
   gone: boolean;
 }
 
-/** The rows in their previous order, followed by new ones. Pure. */
+/** Returns the rows in their previous order, followed by the new rows. Pure. */
 export function hold<Row>(before: readonly Row[], rows: readonly Row[], keyOf: (row: Row) => string): Still<Row>[] {
   const fresh = new Map(rows.map((row) => [keyOf(row), row]));
   const stood = before.map((row) => {
@@ -23,7 +23,10 @@ export function hold<Row>(before: readonly Row[], rows: readonly Row[], keyOf: (
   return [...stood, ...[...fresh.values()].map((row) => ({ row, gone: false }))];
 }
 
-/** `question` identifies the list's filter. When it changes, the order is not kept. */
+/**
+ * Returns the rows to render, and the event handlers that freeze their order. `question` identifies the
+ * list's filter. When the filter changes, the frozen order is discarded.
+ */
 export function useStill<Row>(rows: readonly Row[], keyOf: (row: Row) => string, question = "") {
   const isTouched = useSignal(false);
   const before = useRef<readonly Row[]>(rows);
@@ -36,8 +39,8 @@ export function useStill<Row>(rows: readonly Row[], keyOf: (row: Row) => string,
   return {
     list,
     /**
-     * The handlers for the rows' container. The focus that a mouse click leaves behind does not freeze the
-     * list.
+     * The event handlers for the rows' container. Only keyboard focus freezes the list; focus from a mouse
+     * click does not.
      */
     hands: {
       onPointerEnter: touch(true),

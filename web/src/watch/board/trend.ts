@@ -7,14 +7,14 @@ import { signal } from "@preact/signals";
 import type { QueueRow } from "../../api/index.ts";
 import type { Store } from "../../transport/index.ts";
 
-/** Minutes that are kept. */
+/** The number of minutes that the trend covers. */
 export const SPAN = 60;
 const MINUTE = 60_000;
 
-/** By queue and by minute since 1970: the highest number of waiting customers. */
+/** The highest number of waiting customers, keyed by queue and then by the minute since the Unix epoch. */
 export type Trend = Record<string, Record<number, number>>;
 
-/** Adds the board's current numbers, and drops those older than an hour. Pure. */
+/** Adds the board's current numbers to the trend, and drops samples that are older than an hour. Pure. */
 export function grow(trend: Trend, queues: readonly QueueRow[], at: number): Trend {
   const minute = Math.floor(at / MINUTE);
   const next: Trend = {};
@@ -25,7 +25,10 @@ export function grow(trend: Trend, queues: readonly QueueRow[], at: number): Tre
   return next;
 }
 
-/** One number for each minute of the last hour, the newest last; undefined where there is no sample. Pure. */
+/**
+ * Returns a queue's sample for each minute of the last hour, oldest first. A minute without a sample is
+ * undefined. Pure.
+ */
 export function minutes(trend: Trend, queue: string, at: number): (number | undefined)[] {
   const first = Math.floor(at / MINUTE) - SPAN + 1;
   return Array.from({ length: SPAN }, (_, minute) => trend[queue]?.[first + minute]);

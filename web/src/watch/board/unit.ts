@@ -3,7 +3,7 @@
 import type { Board } from "../../api/index.ts";
 import { choices, colleague } from "../../staff/choices.ts";
 
-/** The whole board if `unit` is empty. */
+/** Returns the part of the board that belongs to `unit`, or the whole board if `unit` is empty. */
 export function inUnit(board: Board, unit: string): Board {
   const known = choices.value;
   if (!unit || !known) return board;

@@ -23,7 +23,10 @@ import { ServiceLevel, Today } from "./Today.tsx";
 
 import "./wall.css";
 
-/** The number of queues that stay readable from a distance. The most urgent ones are shown. */
+/**
+ * The maximum number of queues that are shown, so that they stay readable from a distance. The most urgent
+ * queues are chosen.
+ */
 const ROWS = 8;
 
 export function Wall() {
@@ -71,7 +74,7 @@ function Screen({ who }: { who: Me }) {
 }
 
 function Figures({ board }: { board: Board }) {
-  // Absent below storage level 3, and on a node of an earlier release.
+  // `today` is absent below storage level 3, and when the node runs an earlier release.
   const today = board.today?.queues;
   const backlog = useBacklog(board);
   return (
@@ -140,7 +143,10 @@ function Queue({ row: { queue, waiting, longest_since: since, ready }, today }: 
   );
 }
 
-/** Keeps the screen on. Browsers release the wake lock when the page is hidden, so it is requested again. */
+/**
+ * Keeps the screen on. Browsers release the wake lock when the page is hidden, so the page requests the lock
+ * again whenever it becomes visible.
+ */
 function stayAwake(): () => void {
   const keep = () => {
     if (document.visibilityState === "visible") void navigator.wakeLock?.request("screen").catch(() => null);

@@ -1,4 +1,6 @@
-/** Reloads a page that stays open for weeks every night, if a server responds. */
+/**
+ * Reloads the page every night, provided that a server responds. This is for pages that stay open for weeks.
+ */
 
 import { callStaff } from "../../staff/index.ts";
 
