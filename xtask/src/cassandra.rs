@@ -131,7 +131,7 @@ fn up(layout: ClusterLayout, settings: &Settings, fresh: bool) -> anyhow::Result
     );
     let cluster = Cluster::up(layout, settings.clone(), fresh)?;
     eprintln!("    ready after {:.1} s: all nodes reach each other", began.elapsed().as_secs_f64());
-    // The contact points are the last line, for scripts.
+    // Print the contact points on the last line, where scripts can find them.
     for (name, value) in cluster.variables()? {
         println!("{name}={value}");
     }

@@ -100,7 +100,7 @@ impl Program {
     /// The debug build, which tests use.
     pub const DEBUG: Self = Self { binary: None, debug: true };
 
-    /// The binary from `--binary`, or else a new build.
+    /// Returns the binary that `--binary` names, or builds one.
     pub fn get(&self) -> anyhow::Result<PathBuf> {
         if let Some(binary) = &self.binary {
             ensure!(binary.is_file(), "{} is not an executable", binary.display());
@@ -109,7 +109,8 @@ impl Program {
         binaries::build("holdfast", self.profile(), &[])
     }
 
-    /// The provider simulator: the one beside `--binary`, or else a new build.
+    /// Returns the provider simulator in the directory of `--binary`. Without that option, builds the
+    /// simulator.
     pub fn simulator(&self) -> anyhow::Result<PathBuf> {
         match &self.binary {
             Some(binary) => Ok(std::path::absolute(binary)?.with_file_name(providers::BINARY)),

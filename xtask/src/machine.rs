@@ -56,7 +56,8 @@ pub fn cpu(pid: u32) -> anyhow::Result<f64> {
     Ok(ticks as f64 / TICKS)
 }
 
-/// CPU seconds of a process's running threads whose name, which Linux cuts to 15 bytes, contains this text.
+/// The CPU seconds used by those running threads of a process whose name contains `name`. Linux truncates
+/// thread names to 15 bytes.
 pub fn thread_cpu(pid: u32, name: &str) -> anyhow::Result<f64> {
     let ticks = |thread: std::fs::DirEntry| {
         let text = std::fs::read_to_string(thread.path().join("stat")).ok()?;
@@ -125,8 +126,8 @@ fn status_bytes(pid: u32, field: &str) -> anyhow::Result<f64> {
     Ok(kilobytes * 1024.0)
 }
 
-/// The resident memory once it is stable, or after four seconds. The store and the allocator release memory
-/// with a delay.
+/// Waits until the resident memory of a process is stable, for at most four seconds, and returns it. The wait
+/// is needed because the store and the allocator release memory with a delay.
 pub fn settled_memory(pid: u32) -> anyhow::Result<f64> {
     let mut last = memory(pid)?;
     for _ in 0..8 {

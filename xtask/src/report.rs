@@ -24,7 +24,7 @@ struct Line {
     value: f64,
     unit: &'static str,
     bound: Bound,
-    /// Whether the summary shows it even when it meets its bound.
+    /// Whether the summary shows this value even when it meets its bound.
     is_headline: bool,
 }
 
@@ -82,7 +82,8 @@ impl Report {
         Ok(())
     }
 
-    /// The notes, the headline figures and every missed bound (all figures if `verbose`), then the result.
+    /// Formats the summary: the notes, the headline figures, every figure that missed its bound, and the
+    /// overall result. If `verbose` is set, all figures are included.
     fn text(&self, verbose: bool) -> String {
         let mut text = format!("\n{} summary\n", self.name);
         // Writing to a String does not fail.
@@ -134,7 +135,7 @@ impl fmt::Display for Line {
     }
 }
 
-/// Rounds a bound to two decimals, because many are computed.
+/// Rounds a bound to two decimals for display, because many bounds are computed and have long fractions.
 fn short(bound: f64) -> f64 {
     (bound * 100.0).round() / 100.0
 }

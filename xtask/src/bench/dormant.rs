@@ -13,8 +13,8 @@ use super::{fill, folder, ids, machine};
 use crate::machine::{anonymous_memory, settled_memory};
 use crate::report::{Bound, Report};
 
-/// Long enough for the indexer and the statistics to reread the newest conversations, which they do two
-/// minutes after they start.
+/// The indexer and the statistics reread the newest conversations two minutes after they start. This wait is
+/// long enough to include that work.
 const RECHECKS_AFTER: Duration = Duration::from_secs(130);
 
 /// Measure restart time and memory with many dormant sessions.

@@ -1,6 +1,6 @@
 //! `bench floor`: the cost of the journal. It compares a node on Cassandra with a baseline server (the
-//! "floor") that has the same HTTP stack, client and driver, but only runs one prepared insert. Their rounds
-//! alternate, so that both see the same machine load.
+//! "floor") that has the same HTTP stack, client and driver, but only runs one prepared insert. The two
+//! servers are measured in alternating rounds, so that both see the same machine load.
 
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
@@ -22,8 +22,9 @@ const START_TIMEOUT: Duration = Duration::from_secs(30);
 /// The fraction of the baseline's rate that the node must reach, and the minimum session count at which this
 /// limit applies.
 const SHARE: (f64, u64) = (1.0, 100);
-/// Each round leaves its sessions open. With the default timers, the node would mark them as absent and close
-/// them later, and those writes would slow Cassandra down during the baseline's rounds.
+/// Configuration that effectively disables the session timers. Each round leaves its sessions open. With the
+/// default timers, the node would later mark them as absent and close them, and those writes would slow
+/// Cassandra down during the baseline's rounds.
 const NO_TIMERS: &str = "\n[service.default.timers]\nabsent_after = \"2000h\"\nleave_after = \"3000h\"\n\
                          longest_wait = \"4000h\"\nidle_alert_after = \"4000h\"\n";
 
@@ -58,7 +59,8 @@ struct Round {
     p99: f64,
     /// Microseconds of server CPU per send.
     micros: f64,
-    /// Microseconds of CPU per send in the Cassandra servers. `whole` is the same for the whole machine.
+    /// Microseconds of CPU per send in the Cassandra servers. `whole` is the corresponding figure for the
+    /// whole machine.
     stores: f64,
     whole: f64,
     fence_checks: f64,
@@ -224,8 +226,9 @@ impl Setup {
         Ok(Round { idle_node: (cpu(self.node.pid())? - before) * 100.0 / round.fence_checks, ..round })
     }
 
-    /// Runs one round. On return, `fence_checks` holds its duration in seconds and `bytes` its number of
-    /// sends, both including the warm-up. The caller uses them to turn its own counters into rates.
+    /// Runs one round. Two fields of the result hold temporary values: `fence_checks` is the round's duration
+    /// in seconds, and `bytes` is its number of sends. Both include the warm-up. The caller uses them to turn
+    /// its own counters into rates.
     fn round(&self, url: &str, pid: u32, what: (u64, u64, u64)) -> anyhow::Result<Round> {
         let before = self.used(pid)?;
         let began = now();

@@ -8,7 +8,7 @@ use std::process::Command;
 use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::http;
 
-/// A masked pong without content, with the mask 0.
+/// A masked pong frame with an empty payload. Its masking key is 0.
 const PONG: [u8; 6] = [0x8a, 0x80, 0, 0, 0, 0];
 
 pub struct Idle {

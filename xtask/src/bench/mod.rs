@@ -1,6 +1,6 @@
 //! `cargo xtask bench`: measures the real binary's throughput, latency and resource usage. The node and the
 //! client are separate processes, and the node's memory and CPU time are read from the kernel. A figure from
-//! `holdfast load` counts only if its verdict is ok.
+//! `holdfast load` is used only if that run's verdict is ok, which means that it found no violation.
 
 mod beside;
 mod calls;
@@ -177,7 +177,7 @@ fn fill(what: &[&str], data: &std::path::Path, center: &std::path::Path) -> anyh
     Ok(ids(&text))
 }
 
-/// Builds a helper program in `benches`, and returns its path, which Cargo chooses.
+/// Builds a helper program from `benches`, and returns the path at which Cargo put it.
 fn built(name: &str) -> anyhow::Result<PathBuf> {
     eprintln!("--- build the program `{name}`");
     let mut build =

@@ -25,7 +25,7 @@ const BACKFILLS: Wait = Wait::within(Duration::from_secs(1_800));
 /// The open file limit, which is enough for 20,000 connections.
 const FILES: u32 = 65_536;
 
-/// A running node; killed when it is dropped.
+/// A running node, which is killed on drop.
 pub struct Server {
     node: Node,
     pid: u32,
@@ -83,7 +83,7 @@ impl Center {
 }
 
 impl Server {
-    /// Starts a node on a store; `fresh` empties it first.
+    /// Starts a node on the store in `data`. If `fresh` is set, the store is emptied first.
     pub fn start(data: &Path, center: &Center, fresh: bool) -> anyhow::Result<Self> {
         Self::start_with(data, center, (fresh, &[]))
     }
@@ -134,7 +134,7 @@ impl Server {
         // Raising the limit without unsafe code requires a shell.
         command.args(["-c", &format!("ulimit -n {FILES} 2>/dev/null; exec \"$0\" \"$@\"")]).arg(binary);
         command.args(["serve", "--log-level", "warn", "--data"]).arg(data).args(arguments);
-        // If the open file limit is too low, the listeners share it in this proportion.
+        // If the open file limit is too low for both connection limits, the node reduces them proportionally.
         command.env("HOLDFAST_LISTEN__STAFF__CONNECTIONS", "500");
         command.env("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "40000").envs(settings.iter().copied());
         let began = now();
@@ -200,7 +200,7 @@ impl Server {
         Ok(())
     }
 
-    /// A counter or gauge without labels.
+    /// Reads the value of a counter or gauge that has no labels.
     pub fn metric(&self, name: &str) -> anyhow::Result<f64> {
         let page = http::get(self.ops, "/metrics", None)?;
         let line = page.body.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));

@@ -76,7 +76,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     Ok(report)
 }
 
-/// A new session and its token.
+/// Creates a session, and returns its id and token.
 fn create(public: &Client) -> anyhow::Result<(String, String)> {
     let created = call(public, "/v1/sessions", None, Some(json!({"service": "default", "nick": "Idle"})))?;
     Ok((text(&created["session"])?, text(&created["token"])?))

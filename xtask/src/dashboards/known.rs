@@ -1,4 +1,4 @@
-//! Checks that rules and dashboards use only metrics that exist. The list comes from
+//! Checks that rules and dashboards use only metrics that exist. The list of existing metrics comes from
 //! `docs/reference/metrics.md`, which another test compares with the code.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -9,13 +9,13 @@ use holdfast_testkit::step;
 use super::boards;
 use super::query::{Selector, selectors};
 
-/// Labels that the scrape adds.
+/// The labels that Prometheus adds when it scrapes a target.
 const SCRAPED: [&str; 3] = ["namespace", "job", "instance"];
-/// The metrics of the process collector that we use.
+/// The standard process metrics that our rules and dashboards use.
 const PROCESS: [&str; 4] =
     ["process_cpu_seconds_total", "process_resident_memory_bytes", "process_open_fds", "process_max_fds"];
 
-/// Names of series with their labels.
+/// The label names of each known series, keyed by the name of the series.
 pub struct Known(BTreeMap<String, BTreeSet<String>>);
 
 impl Known {
@@ -35,7 +35,7 @@ impl Known {
         Ok(Self(known))
     }
 
-    /// An error message if the selector uses an unknown metric or label.
+    /// Returns an error message if the selector uses an unknown metric or label.
     pub fn misses(&self, selector: Selector<'_>) -> Option<String> {
         let Some(labels) = self.0.get(selector.name) else {
             return Some(format!("there is no {}", selector.name));
@@ -74,7 +74,7 @@ pub fn yaml() -> anyhow::Result<Vec<(String, String)>> {
     files.into_iter().map(|file| Ok((file.display().to_string(), std::fs::read_to_string(&file)?))).collect()
 }
 
-/// One message for each unknown metric or label in the rules and dashboards.
+/// Returns one message for each unknown metric or label in the rules and dashboards.
 pub fn wrong() -> anyhow::Result<Vec<String>> {
     let known = Known::read()?;
     let misses = |place: &str, text: &str| -> Vec<String> {

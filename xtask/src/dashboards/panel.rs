@@ -15,14 +15,14 @@ const ANY_NODE: &str = "(holdfast_ready unless max_over_time(holdfast_edge_nodes
 
 #[derive(Debug, Clone, Copy)]
 pub struct Board {
-    /// Used in the file name and the UID.
+    /// The short name that is used in the file name and the UID.
     pub name: &'static str,
     pub title: &'static str,
     /// The description.
     pub about: &'static str,
     /// Whether the dashboard has a node selector.
     pub by_node: bool,
-    /// Ordered from symptoms to causes.
+    /// The rows, ordered from symptoms to causes.
     pub rows: &'static [Row],
 }
 
@@ -30,7 +30,7 @@ pub struct Board {
 #[derive(Debug, Clone, Copy)]
 pub struct Row {
     pub title: &'static str,
-    /// All have the same width.
+    /// The row's panels, which all have the same width.
     pub panels: &'static [Panel],
 }
 
@@ -57,9 +57,9 @@ pub struct Panel {
     pub shape: Shape,
     /// Pairs of query and legend. The labels that select a cluster are added later.
     pub queries: &'static [(&'static str, &'static str)],
-    /// The threshold from which a value is shown in red.
+    /// Values at or above this threshold are shown in red.
     pub red: Option<f64>,
-    /// The threshold from which a value is green. Below it, 0 is red and other values are orange.
+    /// Values at or above this threshold are shown in green. Lower values are orange, except that 0 is red.
     pub green: Option<f64>,
     /// Whether a `Number` panel keeps showing its value while no node is scraped.
     pub is_shown_in_outage: bool,
@@ -129,9 +129,9 @@ impl Panel {
         Self { quiet: Some(why), ..self }
     }
 
-    /// Restricts `query` to the cluster that `labels` select. Unless `is_shown_in_outage` is set, a `Number`
-    /// panel's query is also made to return no data during an outage. Otherwise, rates, recording rules and
-    /// defaults would still give it a value.
+    /// Restricts `query` to the cluster that `labels` select. For a `Number` panel, it also makes the query
+    /// return no data during an outage, unless `is_shown_in_outage` is set. Without this, rates, recording
+    /// rules and default values would keep the panel showing a number.
     pub fn expression(&self, query: &str, labels: &str) -> String {
         if self.shape == Shape::Number && !self.is_shown_in_outage {
             return query::within(&format!("({query}) and on () {ANY_NODE}"), labels);
@@ -151,7 +151,7 @@ impl Panel {
         letters.zip(self.queries).map(target).collect()
     }
 
-    /// Grafana shows "No data" in the color of the first step.
+    /// The panel's color steps. Grafana shows "No data" in the color of the first step.
     fn thresholds(&self) -> Vec<Value> {
         let step = |color: &str, value: Option<f64>| json!({"color": color, "value": value});
         let mut steps = match (self.shape, self.green) {

@@ -8,7 +8,7 @@ pub struct Selector<'a> {
     pub name: &'a str,
     /// The text between the braces.
     pub matchers: &'a str,
-    /// The offset just after the name, where the braces start if there are any.
+    /// The offset in the query just after the name. If the selector has braces, they start here.
     at: usize,
 }
 

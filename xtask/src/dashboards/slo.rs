@@ -16,13 +16,14 @@ struct Slo {
     all: &'static str,
     /// The counter of good events.
     good: &'static str,
-    /// Up to this many bad events do not raise an alert, whatever their share.
+    /// No alert fires for this many bad events or fewer, however high the error ratio is.
     tolerated_errors: u32,
     /// Whether a very fast burn pages the on-call engineer.
     pages: bool,
 }
 
-/// Bucket bounds match both `1` and `1.0`, because Prometheus releases format them differently.
+/// All objectives. A whole-number bucket bound is matched as both `1` and `1.0`, because Prometheus releases
+/// format it differently.
 const ALL: [Slo; 4] = [
     Slo {
         name: "sends",
@@ -68,9 +69,9 @@ const ALL: [Slo; 4] = [
     },
 ];
 
-/// Burn-rate alerts: the short window, the long window, the burn rate, and whether it is urgent. At a rate of
-/// 1, the budget lasts 30 days. 14.4 uses 2% of it in an hour, 6 uses 5% in six hours, 3 uses 10% in a day,
-/// and 1 uses 10% in three days.
+/// The burn-rate alerts. Each has a short window, a long window, a burn rate, and a flag for whether it is
+/// urgent. At a rate of 1, the error budget lasts 30 days. A rate of 14.4 uses 2% of the budget in an hour, a
+/// rate of 6 uses 5% in six hours, a rate of 3 uses 10% in a day, and a rate of 1 uses 10% in three days.
 const BURNS: [(&str, &str, f64, bool); 4] =
     [("5m", "1h", 14.4, true), ("30m", "6h", 6.0, true), ("2h", "1d", 3.0, false), ("6h", "3d", 1.0, false)];
 
@@ -78,12 +79,11 @@ const BURNS: [(&str, &str, f64, bool); 4] =
 const QUICK: [&str; 5] = ["5m", "30m", "1h", "2h", "6h"];
 const SLOW: [&str; 3] = ["1d", "3d", "30d"];
 
-/// The number of samples per window that are used to measure which share of the window has data. Paging
-/// alerts scale the error ratio by that share, so that one bad minute in a new cluster does not count as a
-/// bad hour.
+/// How many times a window is sampled to measure what share of it has data. Alerts that page multiply the
+/// error ratio by that share, so that one bad minute in a new cluster does not count as a bad hour.
 const COVERAGE_SAMPLES: u32 = 60;
 
-/// A namespace and a job identify a cluster.
+/// Aggregates by cluster. A cluster is identified by its namespace and job.
 const BY: &str = "sum by (namespace, job)";
 
 /// The content of the rule file.
@@ -202,7 +202,7 @@ impl Slo {
     }
 }
 
-/// The length of a window such as `6h` or `3d`.
+/// The length in seconds of a window such as `6h` or `3d`.
 fn seconds(window: &str) -> u32 {
     let (count, unit) = window.split_at(window.len() - 1);
     let unit = if unit == "d" { 86_400 } else { 3_600 };

@@ -80,7 +80,7 @@ fn every_panel_has_a_description_and_a_unique_title() {
     }
 }
 
-/// The color in which Grafana shows a value, or `None` for no data.
+/// The color in which Grafana shows `value`. A `value` of `None` stands for "No data".
 fn color(panel: &Value, value: Option<f64>) -> &str {
     let steps = panel["fieldConfig"]["defaults"]["thresholds"]["steps"].as_array().unwrap();
     steps.iter().rfind(|step| step["value"].as_f64() <= value).unwrap()["color"].as_str().unwrap()

@@ -25,10 +25,10 @@ const FLOWS: &str = "
 Emails and CRM requests are printed here.
 ";
 
-/// The files in `config` that `--channels` concatenates with the simulator's TOML tables to form the
-/// configuration.
+/// The files in `config` from which `--channels` builds its configuration. The simulator's TOML tables are
+/// appended to them.
 const CHANNELS_CENTER: [&str; 4] = ["demo.toml", "demo-flow.toml", "demo-routing.toml", "demo-channels.toml"];
-/// The template that the simulated WhatsApp account has approved.
+/// A message template that is approved for the simulated WhatsApp account.
 const TEMPLATE: &str = r#"
 [channel.whatsapp.template.follow-up]
 name = "follow_up"

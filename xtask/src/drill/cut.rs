@@ -1,7 +1,7 @@
 //! Partitions nodes with nftables. All nodes share one IP address, so the rules identify a node's incoming
-//! connections by port, and its outgoing ones by a connection mark derived from its group id. Packets are
-//! dropped on input. A separate cleanup process removes the rules when this process exits, even if it is
-//! killed.
+//! connections by port. They identify its outgoing connections by a connection mark that is derived from the
+//! node's Unix group id. Packets are dropped on input. A separate cleanup process removes the rules when this
+//! process exits, even if this process is killed.
 
 use std::fmt::Write as _;
 use std::process::{Child, Command, Stdio};
@@ -24,7 +24,7 @@ pub enum From {
     PeersWord,
     /// Cassandra.
     Store,
-    /// The clients of its public, staff and ops listeners.
+    /// The clients of the node's public, staff and ops listeners.
     Clients,
 }
 
@@ -110,13 +110,14 @@ fn client_ports(cut: NodeSlot) -> String {
     [cut.public(), cut.staff(), cut.ops()].map(|address| address.port().to_string()).join(", ")
 }
 
-/// An nftables script that replaces a table, whether or not it exists.
+/// Returns an nftables script that replaces a table, or creates it if it does not exist.
 fn replace_table(table: &str, chain: &str) -> String {
     format!("table inet {table}\ndelete table inet {table}\ntable inet {table} {{\n{chain}}}\n")
 }
 
-/// Starts the process that removes both tables when its standard input closes, which happens at the latest
-/// when this process exits. It runs in a new session, so that Ctrl-C does not reach it.
+/// Starts the cleanup process, which removes both tables when its standard input closes. The input closes at
+/// the latest when this process exits. The cleanup process runs in a new session, so that Ctrl-C does not
+/// reach it.
 fn cleanup(table: &str) -> anyhow::Result<Child> {
     let one = replace_table(table, "");
     let two = replace_table(&format!("{table}_cut"), "");

@@ -138,7 +138,7 @@ fn folder() -> PathBuf {
     step::target().join("drill")
 }
 
-/// Exits with 1 if a limit was missed.
+/// Runs the selected drill, and exits with status 1 if a limit was missed.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let report = match &args.what {
         What::Takeover(args) => takeover(args)?,
@@ -157,7 +157,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 }
 
 fn takeover(args: &Takeover) -> anyhow::Result<Report> {
-    // Build the later release first, because both builds have the same path.
+    // Build the later release first, because Cargo writes both builds to the same path.
     let upgrades = args.scenarios().contains(&Scenario::Upgrade);
     let next = match &args.later {
         Some(later) => {

@@ -1,5 +1,5 @@
-//! The load of a drill: one `holdfast load` process, which runs through all faults and then gives its
-//! verdict.
+//! The load of a drill. One `holdfast load` process runs during all faults, and then reports its verdict on
+//! whether the messages were delivered correctly.
 
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -15,10 +15,11 @@ use crate::load::center;
 
 /// The `--duration` of the load run in seconds. It is longer than any drill, because a signal ends the run.
 const DURATION: &str = "86400";
-/// How long to wait for the first acknowledgements, and for progress with the transcripts at the end.
+/// The timeout for the first acknowledgements. It also limits how long the run may go without progress while
+/// it reads the transcripts at the end.
 const TIMEOUT: Duration = Duration::from_secs(300);
 
-/// The file with the progress lines, beside the history.
+/// The name of the file for progress lines, which is in the same directory as the history file.
 const PROGRESS: &str = "load.log";
 
 /// The number of output lines that are printed for a failed run.
@@ -54,8 +55,8 @@ pub struct People {
     pub transport: String,
 }
 
-/// A `holdfast load` command that runs until it is signalled, against all nodes or the load balancer `one`.
-/// The caller adds the options that select the conversations.
+/// Returns a `holdfast load` command that runs until it is signalled. It targets the load balancer `one` if
+/// that is given, and all nodes otherwise. The caller adds the options that select the conversations.
 pub fn load(cluster: &Cluster, one: Option<&Address>) -> Command {
     let mut load = Command::new("setpriv");
     // Kill the load run when this process exits, for example after Ctrl-C.
@@ -68,7 +69,7 @@ pub fn load(cluster: &Cluster, one: Option<&Address>) -> Command {
     load.args(["--duration", DURATION, "--agents-prefix", center::PREFIX]);
     load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
     if let Some(key) = &cluster.plan.key {
-        // Lets the run poll shard ownership, and fail if a shard has two owners.
+        // These options let the run poll shard ownership, so that it fails if a shard has two owners.
         let nodes = cluster.plan.nodes.iter();
         load.args(nodes.flat_map(|slot| ["--ops-url".to_owned(), format!("http://{}", slot.ops())]));
         load.env("HOLDFAST_ADMIN_KEY", key);
@@ -82,12 +83,13 @@ pub struct Play {
     output_file: PathBuf,
     history: PathBuf,
     ended: bool,
-    /// The nodes to which clients first connect, in rotation.
+    /// The nodes to which clients first connect. Clients are assigned to them round-robin.
     pub homes: Vec<u8>,
 }
 
 impl Play {
-    /// Starts a synthetic load on all nodes, or through the load balancer `one`, and records it in `history`.
+    /// Starts a synthetic load, and records it in `history`. The clients connect through the load balancer
+    /// `one` if that is given, and directly to all nodes otherwise.
     pub fn start(
         cluster: &Cluster,
         (people, one): (&People, Option<&Address>),
@@ -153,9 +155,9 @@ impl Play {
         Ok(())
     }
 
-    /// Waits for the next progress line, and returns how many second connections the clients have opened so
-    /// far. A client opens a second connection when its node seems to hang. Returns `None` if this release
-    /// does not report the count.
+    /// Waits for the next progress line, and returns how many "second connections" the clients have opened so
+    /// far. A client opens such an additional connection when its node seems to hang. Returns `None` if this
+    /// release does not report the count.
     pub fn second_connections(&mut self) -> anyhow::Result<Option<usize>> {
         let began = now();
         let path = self.history.with_file_name(PROGRESS);
@@ -189,8 +191,8 @@ impl Play {
         Ok(())
     }
 
-    /// Makes the clients reconnect to their original nodes. After a fault, all clients are connected to the
-    /// surviving nodes.
+    /// Makes the clients reconnect to their original nodes. This is needed because a fault moves all clients
+    /// to the surviving nodes.
     pub fn call_home(&mut self) -> anyhow::Result<()> {
         self.alive()?;
         let asked = Command::new("kill").args(["-USR1", &self.process.id().to_string()]).status()?;

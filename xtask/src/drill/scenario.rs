@@ -79,7 +79,7 @@ pub enum Setup {
 }
 
 impl Setup {
-    /// The name of its directory.
+    /// The name of the setup's output directory.
     pub fn name(self) -> &'static str {
         match self {
             Self::People => "people",
@@ -96,7 +96,7 @@ impl Setup {
 }
 
 impl Scenario {
-    /// Its name, as on the command line.
+    /// The scenario's name on the command line.
     pub fn name(self) -> String {
         self.to_possible_value().map_or_else(String::new, |value| value.get_name().to_owned())
     }
@@ -122,7 +122,7 @@ impl Scenario {
         matches!(self, Self::AddressEdge | Self::AddressEdgeStop | Self::AddressEdgeCut)
     }
 
-    /// Whether it only slows the cluster down, so that clients should keep their connections.
+    /// Whether the scenario only slows the cluster down, in which case clients should keep their connections.
     pub fn is_slowdown(self) -> bool {
         matches!(self, Self::Busy | Self::StoreHangs)
     }

@@ -110,7 +110,7 @@ pub fn is_running() -> bool {
     !Node::all().is_empty()
 }
 
-/// What this host lacks to start a cluster without a long build, if anything.
+/// Returns a prerequisite that this host lacks for starting a cluster without a long build, if there is one.
 pub fn missing() -> Option<&'static str> {
     let near = || {
         (!tools::are_available("kubernetes")).then_some("micromamba, or what `cargo xtask k8s build` makes,")

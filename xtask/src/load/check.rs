@@ -20,7 +20,8 @@ pub struct Args {
     program: Program,
 }
 
-/// Builds `holdfast`, and replaces this process with `holdfast check`, so that its exit code is returned.
+/// Builds `holdfast`, and replaces this process with `holdfast check`, so that the caller gets the check's
+/// exit code.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     use std::os::unix::process::CommandExt as _;
     let history = args.history.clone().unwrap_or_else(super::history);

@@ -1,5 +1,5 @@
-//! Injects faults into the Cassandra servers of a load run, and repairs each before the next. `holdfast load`
-//! checks their effect on the clients.
+//! Injects faults into the Cassandra servers of a load run, and repairs each fault before it injects the
+//! next. `holdfast load` checks how the faults affect the clients.
 
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
@@ -88,7 +88,7 @@ impl Disturb {
         }
     }
 
-    /// Injects all faults while the load process `play` runs. Fails if it exits early.
+    /// Injects all faults while the load process `play` runs. Fails if that process exits early.
     pub fn run(&self, cluster: &Cluster, play: &mut Child) -> anyhow::Result<()> {
         let injector = Injector { began: now(), cluster, hold: Duration::from_secs(self.hold) };
         injector.wait(WARM_UP, play)?;

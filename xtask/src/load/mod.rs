@@ -80,7 +80,7 @@ pub fn history() -> PathBuf {
     folder().join("history.jsonl")
 }
 
-/// Exits with the exit code of `holdfast load`.
+/// Runs the load test, and exits with the exit code of `holdfast load`.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let holdfast = args.program.get()?;
     std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
@@ -100,7 +100,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let code = run_load(args, &holdfast, &mut load)?;
     match code {
         Some(0) => Ok(()),
-        // The node and the store have already been stopped.
+        // Exiting skips destructors, but the node and the store have already been stopped.
         Some(code) => std::process::exit(code),
         None => bail!("holdfast load was ended by a signal"),
     }

@@ -16,7 +16,7 @@ pub struct Background {
 }
 
 impl Background {
-    /// Starts the program of a command with its arguments, at the lowest priority.
+    /// Starts `command` at the lowest priority. Only its program and arguments are used.
     pub fn start(name: &'static str, command: &Command) -> anyhow::Result<Self> {
         let mut nice = Command::new("nice");
         nice.args(["-n", "19"]).arg(command.get_program()).args(command.get_args()).current_dir(step::root());
@@ -26,7 +26,7 @@ impl Background {
         Ok(Self { name, child, log })
     }
 
-    /// Waits for the command, prints its output, and fails if it did.
+    /// Waits for the command and prints its output. Returns an error if the command failed.
     pub fn wait(mut self) -> anyhow::Result<()> {
         eprintln!("--- {}: waiting for it to finish; output is in {}", self.name, self.log.display());
         let status = self.child.wait()?;
@@ -38,7 +38,7 @@ impl Background {
 
 impl Drop for Background {
     fn drop(&mut self) {
-        // It may have exited already.
+        // The process may already have exited.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }

@@ -1,4 +1,4 @@
-//! Runs the tests on real Cassandra. It starts one cluster after another, each with a time limit so that a
+//! Runs the tests on real Cassandra. The clusters start one after another. Each has a time limit, so that a
 //! hung server cannot hang the run. An external cluster is used only if `HOLDFAST_CASSANDRA` names it.
 
 use std::path::PathBuf;
@@ -15,7 +15,7 @@ use super::summary::Summary;
 /// The time limit of the long-running tests.
 const LONG: Duration = Duration::from_secs(3600);
 
-/// CI sets this, so that a machine that cannot start servers fails instead of skipping the tests.
+/// CI sets this variable, so that a machine that cannot start servers fails instead of skipping the tests.
 const REQUIRED: &str = "HOLDFAST_REQUIRE_CASSANDRA";
 
 /// The last octet of the first server's address. Manually started clusters use other addresses.
@@ -41,7 +41,7 @@ enum Needs {
 }
 
 impl Needs {
-    /// The option, if it is needed and was not given.
+    /// Returns the name of the required option if it was not given.
     fn missing(self, extras: Extras) -> Option<&'static str> {
         match self {
             Self::Nothing => None,
@@ -51,7 +51,7 @@ impl Needs {
     }
 }
 
-/// Tests on one server that need `--cluster`, because each runs several nodes for about a minute.
+/// Single-server tests that run only with `--cluster`, because each runs several nodes for about a minute.
 const SLOW: [&str; 3] =
     ["suites::backup::a_backup_under_traffic_", "suites::compose::the_nodes_", "suites::documents::"];
 
@@ -114,9 +114,10 @@ fn clusters(long: bool) -> [On; 4] {
 /// Which tests run in addition to those of CI.
 #[derive(Clone, Copy)]
 pub struct Extras {
-    /// The long tests, Cassandra 4.1 and TLS.
+    /// Whether to run the long tests, and the tests on Cassandra 4.1 and with TLS.
     pub long: bool,
-    /// Three servers, the tests in `SLOW`, and other vendors' clients and bots on a cluster whose nodes are killed.
+    /// Whether to run the tests on three servers and the tests in `SLOW`. This also runs third-party clients
+    /// and bots against a cluster whose nodes are killed.
     pub cluster: bool,
 }
 
@@ -126,7 +127,7 @@ pub fn missing_if_optional() -> Option<&'static str> {
     missing(Version::V5_0).filter(|_| named().is_none() && !is_required())
 }
 
-/// Runs the tests on each cluster, even after those on another have failed.
+/// Runs the tests on each cluster. A failure on one cluster does not stop the tests on the next.
 pub fn run(filter: &[&str], extras: Extras, summary: &mut Summary) -> anyhow::Result<()> {
     let long = extras.long;
     if let Some(points) = named() {
@@ -228,12 +229,12 @@ impl On {
     }
 }
 
-/// The basic operator drill. `cargo xtask prove --short` runs all of them.
+/// The basic operator drill. `cargo xtask prove --short` runs all operator drills.
 const DRILLED: [&str; 4] = ["drill", "shipped", "--scenario=kill", "--window=3"];
 
 impl On {
-    /// Runs `holdfast drill` on debug builds. It must finish and lose no message; its pauses are not
-    /// meaningful.
+    /// Runs `holdfast drill` on debug builds. The drill must finish without losing a message. The pauses that
+    /// it measures are not meaningful for such builds.
     fn drills(&self, cluster: &Cluster) -> anyhow::Result<()> {
         let mut drills = Command::new(std::env::current_exe()?);
         drills.args(DRILLED).args(["--most=60000", "--binary"]).arg(step::target().join("debug/holdfast"));
@@ -297,7 +298,7 @@ impl Binary {
         Ok(command)
     }
 
-    /// How many tests match.
+    /// Returns the number of tests that match the filter.
     fn list(&self, filter: &[&str]) -> anyhow::Result<usize> {
         let listed = self.command(filter)?.arg("--list").stdin(Stdio::null()).output()?;
         if !listed.status.success() {

@@ -18,7 +18,7 @@ use crate::cluster::Program;
 use crate::drill::testbed;
 use crate::load::center::PASSWORD;
 
-/// The default scenarios: all that a cluster of three nodes can survive.
+/// The default scenarios, which are all those that a cluster of three nodes can survive.
 const ALL: &str =
     "noop,kill,kill-leader,freeze,cut-peers,cut-store,slow-store,full-store,clock,drain,rolling,flood,custom";
 /// The interval at which dead nodes are restarted.
@@ -46,7 +46,7 @@ pub struct Args {
     program: Program,
 }
 
-/// Runs the drill, and fails if it does.
+/// Runs the drill, and returns an error if the drill fails.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let binary = args.program.get()?;
     let home = step::target().join("drill/shipped");
@@ -146,7 +146,8 @@ impl Drop for Supervisor {
     fn drop(&mut self) {
         self.should_stop.store(true, Ordering::Relaxed);
         if let Some(handle) = self.handle.take() {
-            // A panic in the thread would only have ended the restarts.
+            // A panic in the thread can be ignored, because its only effect is that dead nodes are not
+            // restarted.
             let _ = handle.join();
         }
     }

@@ -1,13 +1,13 @@
-//! Runs a short test of the chart on a real Kubernetes cluster; `cargo xtask k8s test` is the full one. It is
-//! skipped with a notice on a machine that cannot start a cluster.
+//! Runs a short test of the chart on a real Kubernetes cluster. The test is skipped with a notice on a
+//! machine that cannot start a cluster. `cargo xtask k8s test` runs the full test.
 
 use holdfast_testkit::step;
 
 use super::summary::Summary;
 use crate::k8s;
 
-/// The test's command. It uses a debug build, so pauses are not checked and the message rate is halved: the
-/// full rate would saturate two cores, and starting any process would then make requests time out.
+/// The test's command. It uses a debug build, so pauses are not checked. The message rate is halved because
+/// the full rate would saturate two cores, and requests would then time out whenever a process starts.
 const TEST: &str = "xtask k8s test --debug --rate 25 --step upgrade,rollback,scale-up,scale-down,delete-pod,kill-leader,kill-edge,freeze,cut,\
                     power-off,drain,lose-first";
 
@@ -19,7 +19,7 @@ pub fn test(summary: &mut Summary) -> anyhow::Result<()> {
     let started = run("start Kubernetes", "xtask k8s up");
     let tested = started.is_ok().then(|| run("on Kubernetes", TEST));
     if !was_running {
-        // Stop it even after a failed start, whose leftovers would block the next start.
+        // Stop the cluster even after a failed start, because its leftovers would block the next start.
         run("stop Kubernetes", "xtask k8s down")?;
     }
     if let Err(error) = &started {

@@ -57,7 +57,7 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
     ]
 }
 
-/// Runs all steps, and fails if any did.
+/// Runs all steps, and returns an error if any step failed.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let mut results = Vec::new();
     for (name, arguments) in parts(args) {

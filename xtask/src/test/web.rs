@@ -52,7 +52,7 @@ fn npm(arguments: &[&str]) -> Command {
     command
 }
 
-/// Why this machine cannot build the pages, if it cannot.
+/// Returns the reason why this machine cannot build the pages, or `None` if it can.
 pub(super) fn missing() -> Option<String> {
     if !step::installed("node") || !step::installed("npm") {
         return Some("node or npm is missing".to_owned());

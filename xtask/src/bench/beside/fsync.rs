@@ -1,4 +1,5 @@
-//! The disk's own rate of group commits: 100 appends of 300 bytes, then one sync for all of them.
+//! Measures the disk's raw rate of group commits. Each commit is 100 appends of 300 bytes, followed by one
+//! sync.
 
 use std::io::{Seek as _, SeekFrom, Write as _};
 use std::path::Path;
@@ -6,14 +7,14 @@ use std::time::Duration;
 
 use holdfast_testkit::wait::now;
 
-/// Bytes of a row.
+/// The size of a row in bytes.
 const ROW: usize = 300;
-/// Writers that wait for each sync.
+/// The number of simulated writers that share each sync.
 const WRITERS: usize = 100;
 /// The size of the file. It is written once in advance, so that a sync does not allocate blocks.
 const FILE: u64 = 16 << 20;
 
-/// Grouped appends per second.
+/// Appends to a file in `folder` for the given time, and returns the appends per second.
 pub fn rate(folder: &Path, time: Duration) -> anyhow::Result<f64> {
     let path = folder.join("fsync");
     let mut file = std::fs::File::create(&path)?;

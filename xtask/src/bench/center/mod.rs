@@ -23,7 +23,7 @@ use super::{existing_file, folder, holdfast};
 use crate::machine;
 use crate::report::{Bound, Report};
 
-/// Every nth agent has an open chat and a parked conversation.
+/// One in this many agents starts with an open chat and a parked conversation.
 const FILLED_EVERY: usize = 5;
 /// Each round starts one chat per this many agents. For 10,000 agents, that is 864,000 chats a day.
 const AGENTS_PER_CHAT: usize = 200;
@@ -100,7 +100,7 @@ fn p99(mut values: Vec<f64>) -> f64 {
     values.get(values.len() * 99 / 100).copied().unwrap_or(f64::NAN)
 }
 
-/// The cores that the node uses during this time.
+/// Waits for `time`, and returns the average number of CPU cores that the node used meanwhile.
 fn cores(server: &Server, time: Duration) -> anyhow::Result<f64> {
     let began = now();
     let before = machine::cpu(server.pid())?;
@@ -222,7 +222,7 @@ impl Run<'_> {
         Ok(used)
     }
 
-    /// Each second, one agent starts or ends a break.
+    /// Runs the quiet phase, in which one agent starts or ends a break each second.
     fn quiet(&mut self, (server, key): (&Server, &str), desks: &Desks) -> anyhow::Result<f64> {
         let pace = (now(), Duration::from_secs(1), now() + ROUND + self.phase);
         std::thread::scope(|scope| {

@@ -19,7 +19,7 @@ const REPLY: &str =
 /// The maximum number of long polls while waiting for one offer.
 const OFFER_POLLS: usize = 20;
 
-/// A configuration with a queue, a service and an agent for each client.
+/// Returns a configuration with a queue, a service and an agent for each client.
 pub fn center(clients: usize, password_hash: &str, key_hash: &str) -> anyhow::Result<String> {
     let mut text = format!(
         "[unit.main]\ntitle = 'Main'\n[key.bench]\nroles = ['supervisor']\nunits = ['main']\nkey_sha256 = '{key_hash}'\n"
@@ -39,7 +39,7 @@ fn text<'a>(value: &'a Value, field: &str) -> anyhow::Result<&'a str> {
     value[field].as_str().with_context(|| format!("the response has no `{field}`"))
 }
 
-/// One agent and one customer at a time.
+/// A client that acts as one agent and as that agent's current customer.
 pub struct Client {
     number: usize,
     public: http::Client,
@@ -90,7 +90,7 @@ impl Client {
         Ok(())
     }
 
-    /// The reservation under which the conversation is offered.
+    /// Waits until the conversation is offered to the agent, and returns the offer's reservation id.
     fn offer(&self, session: &str) -> anyhow::Result<String> {
         let mut seq = 0;
         for _ in 0..OFFER_POLLS {

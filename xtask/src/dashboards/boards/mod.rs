@@ -1,6 +1,6 @@
-//! The dashboards, one per file, in display order: rows from top to bottom, panels from left to right. A
-//! panel has a title with a unit, a description, and queries with their legends. The labels that select a
-//! cluster are added when the JSON is generated.
+//! The dashboards, one per file. Each file lists its rows from top to bottom, and each row's panels from left
+//! to right. A panel has a title with a unit, a description, and queries with their legends. The labels that
+//! select a cluster are added when the JSON is generated.
 
 mod cassandra;
 mod messaging;
@@ -13,7 +13,7 @@ mod sends;
 
 use super::panel::Board;
 
-/// In the order of the documentation.
+/// All dashboards, in the order in which the documentation lists them.
 pub const ALL: [Board; 8] = [
     overview::BOARD,
     sends::BOARD,

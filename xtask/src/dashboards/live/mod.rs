@@ -1,5 +1,5 @@
 //! Runs each panel's queries on a real Prometheus, which scrapes a real cluster under load while a node is
-//! killed. It checks only that the queries return data; other tests check the values.
+//! killed. This module checks only that the queries return data; other tests check the values.
 
 pub mod graph;
 mod messaging;
@@ -127,7 +127,8 @@ fn start(folder: &Path, people: &People, mut plan: Plan, tables: &str) -> anyhow
     Ok(guard)
 }
 
-/// Runs the load through a provider outage and the kill and restart of a node, and checks its verdict.
+/// Runs the load while a messaging provider has an outage and while a node is killed and restarted. Then
+/// checks the load's verdict.
 fn converse(
     args: &Args,
     cluster: &Cluster,

@@ -17,7 +17,7 @@ const POINTS: f64 = 100.0;
 pub struct Line {
     /// The legend, with label values substituted as in Grafana.
     pub name: String,
-    /// In time order.
+    /// The samples, in time order.
     pub points: Vec<Point>,
 }
 
@@ -28,7 +28,8 @@ pub struct Seen {
     pub panels: Vec<Vec<Line>>,
 }
 
-/// Runs every panel's queries. Fails if one returns no data, unless its panel is marked as quiet.
+/// Runs every panel's queries. Fails if one returns no data, unless its panel is marked as `quiet`, which
+/// means that it has no data in a healthy cluster.
 pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<Seen>> {
     let mut wrong = Vec::new();
     let mut all = Vec::new();
@@ -60,7 +61,7 @@ pub fn evaluate(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec
     Ok(all)
 }
 
-/// A panel's series, and an error message for each query that returned none.
+/// Returns a panel's series, and an error message for each query that returned no series.
 fn query_panel(
     prometheus: &Prometheus,
     board: &Board,

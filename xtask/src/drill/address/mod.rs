@@ -39,7 +39,7 @@ impl Address {
             .with_context(|| format!("cannot write {}", file.display()))?;
         let log = std::fs::File::create(folder.join("haproxy.log"))?;
         let mut haproxy = Command::new("setpriv");
-        // `-db` keeps it in the foreground, so that the parent-death signal reaches it.
+        // `-db` keeps HAProxy in the foreground, so that it receives the signal when this process dies.
         haproxy.args(["--pdeathsig", "KILL", PROGRAM, "-db", "-f"]).arg(&file);
         haproxy.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
         let process = haproxy.spawn().context("cannot run setpriv (package util-linux)")?;

@@ -1,5 +1,5 @@
-//! The faults that the nemesis injects. Each is undone, and every node is running again, before the next
-//! begins.
+//! The faults that the nemesis (the random fault injector) causes. Before the next fault begins, the previous
+//! one is undone and every node is running again.
 
 use std::fmt;
 use std::time::Duration;
@@ -21,7 +21,8 @@ use crate::drill::scene::clock::unix;
 const DURATION_MS: (u64, u64) = (300, 7_000);
 /// The largest clock jump in either direction, in milliseconds.
 const MAX_JUMP_MS: u64 = 20_000;
-/// Attempts to let the cluster settle. A node may correctly exit after a fault, and is then restarted.
+/// How many times to wait for the cluster to settle. A node may legitimately exit after a fault, so each
+/// attempt first restarts the nodes that have exited.
 const SETTLE_ATTEMPTS: u32 = 5;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,7 +39,7 @@ pub enum Fault {
     CutStore,
     /// SIGKILL of a Cassandra server.
     StoreNode,
-    /// A node's clock jumps, and later returns.
+    /// A node's clock jumps, and is later set back to the correct time.
     ClockJump,
 }
 
@@ -58,7 +59,7 @@ impl Fault {
         all.into_iter().filter(|fault| servers || *fault != Self::StoreNode).collect()
     }
 
-    /// Its name in the ledger and the table.
+    /// The fault's name in the ledger and in the coverage table.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Kill => "kill",
@@ -185,7 +186,7 @@ impl Scene<'_> {
         self.servers.as_ref().context("no Cassandra server can be killed")
     }
 
-    /// Sets the node's clock offset, which also expires by itself.
+    /// Sets the node's clock offset. The offset expires by itself if it is not reset.
     fn set_clock(&self, victim: u8, ahead_ms: i64) -> anyhow::Result<()> {
         let clock =
             json!({ "drill": "nemesis", "harm": { "clock": { "ahead_ms": ahead_ms } }, "for_ms": DURATION_MS.1 })

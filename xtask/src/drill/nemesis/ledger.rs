@@ -14,7 +14,7 @@ use super::phases::Phase;
 pub struct Ledger(PathBuf);
 
 impl Ledger {
-    /// The file is created on the first write.
+    /// A ledger at `path`. The file is created on the first write.
     pub fn at(path: PathBuf) -> Self {
         Self(path)
     }
@@ -37,7 +37,7 @@ impl Ledger {
         Ok(writeln!(file, "{line}")?)
     }
 
-    /// Sums the hits of all runs that passed.
+    /// Sums, over all runs that passed, how many conversations each fault hit in each phase.
     pub fn sum(&self) -> anyhow::Result<Matrix> {
         let mut matrix = Matrix::default();
         for line in std::fs::read_to_string(&self.0)?.lines() {

@@ -7,15 +7,16 @@ use super::fault::{Fault, Injection};
 use super::phases::{Phase, Talk};
 use crate::drill::scene::clock::micros;
 
-/// How long after its start a fault counts as hitting conversations. By then, the cluster has detected the
-/// fault and the shards have new owners.
+/// A fault counts as hitting conversations only for this long after it starts. After this time, the cluster
+/// has detected the fault and the shards have new owners.
 const FRESH: std::time::Duration = std::time::Duration::from_secs(1);
 
 /// The number of conversations that were hit in each phase.
 pub type Coverage = BTreeMap<Phase, u64>;
 
-/// Counts the conversations that a fault hit, by their phases during [`FRESH`]. A node fault hits the
-/// conversations that the node owns; a store fault hits all of them.
+/// Counts the conversations that a fault hit, grouped by the phases that they were in during the fault's
+/// first second ([`FRESH`]). A node fault hits the conversations that the node owns; a store fault hits all
+/// of them.
 pub fn coverage(injected: &Injection, talks: &[Talk]) -> Coverage {
     let to = injected.to.min(injected.from + micros(FRESH));
     let is_hit = |talk: &&Talk| {

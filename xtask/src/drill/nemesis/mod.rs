@@ -1,6 +1,6 @@
 //! `cargo xtask nemesis`: injects random faults into a cluster while conversations are in every phase, and
-//! counts which fault hit which phase. `holdfast load` checks the messages of its conversations; `sleepers`
-//! and `visitors` check their own.
+//! counts which fault hit which phase. `holdfast load` checks the messages of the conversations that it runs.
+//! The modules `sleepers` and `visitors` run and check additional conversations.
 //!
 //! | Module | Purpose |
 //! |---|---|
@@ -80,7 +80,7 @@ fn folder() -> PathBuf {
     step::target().join("nemesis")
 }
 
-/// Fails if the verdict is not ok, or the run was aborted.
+/// Runs the nemesis. Fails if the verdict is not ok or the run was aborted.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let binary = args.program.get()?;
     std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
@@ -114,8 +114,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     broken.map_or(Ok(()), |error| Err(error.context("the run was aborted")))
 }
 
-/// Injects faults in shuffled rounds, so that each kind is equally frequent. Returns them, and the error that
-/// aborted the run, if any.
+/// Injects faults in shuffled rounds, so that each kind is equally frequent. Returns the injected faults, and
+/// the error that aborted the run, if any.
 fn inject_faults(scene: &mut Scene<'_>, args: &Args) -> (Vec<Injection>, Option<anyhow::Error>) {
     let mut injected = Vec::new();
     let mut all = || -> anyhow::Result<()> {

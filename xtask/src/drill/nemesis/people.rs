@@ -15,7 +15,7 @@ use crate::load::center;
 const AGENTS: u32 = 20;
 /// The number of distinct scripts, which are replayed repeatedly.
 const SCRIPTS: u64 = 60;
-/// More conversations than any run can finish.
+/// The value of `--conversations`, which is more than any run can finish.
 const CONVERSATIONS: &str = "60000";
 /// Timers that are long enough for dormant customers never to be marked absent or removed.
 const LONG_TIMERS: &str =
@@ -37,7 +37,7 @@ pub fn center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<()> {
     Ok(std::fs::write(file, text)?)
 }
 
-/// A conversation of 4 to 9 turns, which are 0.7 to 1.6 seconds apart.
+/// Returns the script of a conversation with 4 to 9 turns, which are 0.7 to 1.6 seconds apart.
 fn script(number: u64) -> serde_json::Value {
     let turn = |at: u64| {
         let side = if at.is_multiple_of(2) { "customer" } else { "agent" };

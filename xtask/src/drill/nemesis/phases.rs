@@ -18,7 +18,7 @@ pub enum Phase {
     Queued,
     /// Offered to an agent.
     Offered,
-    /// An agent has accepted it.
+    /// Accepted by an agent.
     Accepted,
     /// Transferred, and not yet accepted again.
     Transferred,
@@ -28,7 +28,7 @@ pub enum Phase {
     WrapUp,
     /// Unloaded from memory.
     Dormant,
-    /// A message is loading it into memory again.
+    /// Being loaded into memory again, because a message has arrived.
     Waking,
 }
 
@@ -45,7 +45,7 @@ impl Phase {
         Self::Waking,
     ];
 
-    /// Its name in the ledger and the table.
+    /// The phase's name in the ledger and in the coverage table.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Created => "created",
@@ -68,12 +68,12 @@ pub struct Talk {
     pub phases: Vec<(Phase, Span)>,
 }
 
-/// The phase that an event starts. `None` if the current phase continues, and `Some(None)` if the
-/// conversation is over.
+/// Returns the phase that an event of this kind starts, given the current phase `after`. Returns `None` if
+/// the current phase continues, and `Some(None)` if the conversation is over.
 fn begins(kind: &str, after: Option<Phase>) -> Option<Option<Phase>> {
     Some(Some(match kind {
         "created" => Phase::Created,
-        // A transferred conversation is queued and offered again, but stays in its phase.
+        // A transferred conversation is queued and offered again, but stays in the `Transferred` phase.
         "queued" | "offered" | "offer_ended" if after == Some(Phase::Transferred) => return None,
         "concluded" if after == Some(Phase::WrapUp) => return Some(None),
         "queued" | "offer_ended" => Phase::Queued,
@@ -86,7 +86,8 @@ fn begins(kind: &str, after: Option<Phase>) -> Option<Option<Phase>> {
     }))
 }
 
-/// The phases of a conversation, from the time and type of each event, in order.
+/// Derives the phases of a conversation from its events. `events` holds the time and type of each event, in
+/// order.
 fn phases(events: &[(UnixMicros, String)]) -> Vec<(Phase, Span)> {
     let mut found: Vec<(Phase, Span)> = Vec::new();
     let mut open: Option<(Phase, UnixMicros)> = None;

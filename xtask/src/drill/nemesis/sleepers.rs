@@ -21,7 +21,8 @@ use crate::drill::silent::people::{Desk, Guest};
 /// during a takeover.
 const SLEEPERS: usize = 120;
 const THREADS: usize = 8;
-/// A session is unloaded after 30 idle seconds. The extra two seconds allow for its write to the store.
+/// A session is unloaded after 30 idle seconds. The extra two seconds allow for writing the session to the
+/// store.
 const DORMANT_AFTER: Duration = Duration::from_millis(32_000);
 /// The range of the pause between two messages, in milliseconds.
 const PAUSE_MS: (u64, u64) = (34_000, 48_000);
@@ -33,7 +34,7 @@ struct Sleeper {
     finding: Option<String>,
 }
 
-/// Has an agent accept all the conversations, and starts the client threads.
+/// Creates the conversations, makes an agent accept them, and starts the client threads.
 pub fn begin(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow::Result<ClientThreads> {
     let desk = Desk::talker(*nodes.first().context("a cluster has a node")?)?;
     let guests = desk.guests(SLEEPERS as u32)?;

@@ -41,7 +41,7 @@ pub fn begin(endpoints: &PublicEndpoints, seed: u64) -> ClientThreads {
 
 /// A finished visit.
 struct Visit {
-    /// The idempotency key of the creation, which is also the text of the first message.
+    /// The idempotency key with which the session was created. It is also the text of the first message.
     key: String,
     session: String,
     token: String,
@@ -113,8 +113,8 @@ fn create(key: &str, endpoints: &PublicEndpoints) -> Option<(String, String)> {
 }
 
 impl Visit {
-    /// Checks that the key still returns the same session, whose first message and close are each stored
-    /// once.
+    /// Checks that the idempotency key still returns the same session, and that the session's first message
+    /// and its `closed` event are each stored once.
     fn compare(&self, endpoints: &PublicEndpoints, outcome: &mut ClientResults) {
         let Self { key, session, token, .. } = self;
         let again = create(key, endpoints).map(|(again, _)| again);
@@ -132,7 +132,8 @@ impl Visit {
     }
 }
 
-/// An error message unless the transcript has the first message and the close exactly once.
+/// Returns an error message unless the transcript has the first message and the `closed` event exactly once
+/// each.
 fn check_transcript(transcript: &Value, key: &str) -> Option<String> {
     let count = |field: &str, value: &str| {
         let events = transcript["events"].as_array().into_iter().flatten();

@@ -13,7 +13,7 @@ pub fn unix() -> UnixMicros {
     SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, micros)
 }
 
-/// A duration in microseconds, saturating.
+/// Converts a duration to microseconds, saturating at `u64::MAX`.
 pub fn micros(time: Duration) -> u64 {
     u64::try_from(time.as_micros()).unwrap_or(u64::MAX)
 }

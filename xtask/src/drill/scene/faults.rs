@@ -76,8 +76,8 @@ impl Scene {
         Ok(())
     }
 
-    /// How many sends a resumed node acknowledged before it learned of its eviction. This may include one
-    /// that was in flight when the node was stopped.
+    /// How many sends a resumed node acknowledged before it learned of its eviction. The count may include a
+    /// send that was in flight when the node was stopped.
     fn acks_after_resume(&mut self, victim: u8, before: &Snapshot) -> anyhow::Result<Option<f64>> {
         let began = now();
         let mut acknowledged = None;
@@ -86,7 +86,8 @@ impl Scene {
             let Ok(snapshot) = self.cluster().node(victim)?.snapshot() else { continue };
             let grown = |name: &str| snapshot.sum(name, "") - before.sum(name, "");
             if grown("holdfast_lives_ended_total") > 0.0 {
-                // The incarnation may have ended before the first scrape.
+                // The node may have learned of its eviction before the first scrape, so there may be no count
+                // yet.
                 return Ok(acknowledged.or(Some(0.0)));
             }
             acknowledged = Some(grown("holdfast_sends_acknowledged_total"));
@@ -137,7 +138,7 @@ impl Scene {
 
     fn busy(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        // A scrape resets the gauge of the longest gap.
+        // Scrape once to reset the gauge of the longest heartbeat gap.
         let _ = self.snapshots();
         let hogs: Vec<Hog> = (0..cores).map(|_| Hog::start()).collect::<Result<_, _>>()?;
         self.let_pass(round)?;

@@ -18,7 +18,8 @@ use crate::report::Bound;
 
 /// The time for conversations to start and find their agents. That work is not part of the cost of messages.
 const SETTLING: Duration = Duration::from_secs(20);
-/// The permitted Raft entries per second. Periodic checks of the leader and the voters may cause a few.
+/// The maximum number of Raft entries per second. Periodic checks of the leader and the voters may cause a
+/// few entries.
 const MAX_RAFT_RATE: f64 = 0.2;
 
 /// A snapshot of the nodes' metrics and resource usage.
@@ -31,9 +32,9 @@ struct Snapshot {
     messages: f64,
     /// Requests to Cassandra, of every kind.
     requests: f64,
-    /// Memory of all nodes, MiB.
+    /// The memory of all nodes, in MiB.
     memory: f64,
-    /// Files of the Raft logs, KiB.
+    /// The size of the Raft log files, in KiB.
     disk: f64,
 }
 
@@ -81,7 +82,7 @@ pub fn round(
     let mut play = Play::start(cluster, (people, None), history)?;
     play.acknowledges(cluster, f64::from(people.sessions))?;
     play.wait(SETTLING)?;
-    // Measure two intervals, because real growth shows in both.
+    // Measure two intervals, because real growth shows in both, whereas a one-time cost shows in only one.
     for half in ["full load", "full load, second interval"] {
         let began = now();
         let before = Snapshot::of(cluster);

@@ -17,7 +17,7 @@ impl Hog {
 
 impl Drop for Hog {
     fn drop(&mut self) {
-        // The loop never ends by itself.
+        // The shell loop never ends by itself, so kill it.
         let _ = self.0.kill();
         let _ = self.0.wait();
     }

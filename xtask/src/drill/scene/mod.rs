@@ -53,9 +53,10 @@ pub struct Scene {
     pub servers: Option<Servers>,
     /// The binary of a later release, for the upgrade scenario.
     pub next: Option<PathBuf>,
-    /// Whether that binary only simulates a later release, by writing events that no release knows.
+    /// Whether the binary in `next` only simulates a later release, by writing events that no real release
+    /// knows.
     pub next_pretends: bool,
-    /// Signed-in desks in the `crowd` scenario.
+    /// The number of signed-in agent desks in the `crowd` scenario.
     pub desks: usize,
     /// An admin's API key.
     pub key: String,
@@ -72,8 +73,8 @@ impl Scene {
         &self.guard.0
     }
 
-    /// Runs one round while the side traffic runs. For a slowdown scenario, also counts the second
-    /// connections that clients open during the round.
+    /// Runs one round while `side` keeps its additional conversations open. For a slowdown scenario, also
+    /// counts the second connections that clients open during the round because their node seems to hang.
     pub fn round(&mut self, scenario: Scenario, number: u32, side: &Side) -> anyhow::Result<Round> {
         ready::wait(self.cluster())?;
         let before = if scenario.is_slowdown() { self.play.second_connections()? } else { None };
@@ -144,8 +145,8 @@ impl Scene {
         snapshots(self.cluster())
     }
 
-    /// Polls the surviving nodes until their ownership map has changed and they serve all shards, or the
-    /// window ends.
+    /// Polls the surviving nodes until their ownership map has changed and they serve all shards. Stops
+    /// polling when the fault's window ends.
     fn watch(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let survivors = self.cluster().numbers();
         let survivors: Vec<u8> =

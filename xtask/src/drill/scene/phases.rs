@@ -2,8 +2,8 @@
 
 use holdfast_testkit::cluster::snapshot::Snapshot;
 
-/// The increase of each sum and count of `holdfast_takeover_seconds`, over all nodes. A lower value means
-/// that the node restarted and counted from zero.
+/// Returns how much each sum and count of `holdfast_takeover_seconds` has increased, added up over all nodes.
+/// If a value has decreased, the node has restarted and counted from zero.
 pub fn phases(before: &[(u8, Snapshot)], after: &[(u8, Snapshot)]) -> Vec<(String, f64)> {
     let mut grown = std::collections::BTreeMap::<String, f64>::new();
     for (number, snapshot) in after {

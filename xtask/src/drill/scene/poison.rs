@@ -113,8 +113,8 @@ impl Canary {
         let (epoch, seq) = last.split_at_checked(16).context("a position is 16 bytes")?;
         let seq = u64::from_str_radix(seq, 16)?;
         let event = b"no event of any release";
-        // Row version 1, then a CBOR map: key 0 is the last seq that the writer knew to be final, and key 1
-        // the event.
+        // The row starts with its version, 1, followed by a CBOR map. Key 0 holds the last seq that the
+        // writer knew to be final, and key 1 holds the event.
         let mut body = vec![0x01, 0xa2, 0x00, 0x1b];
         body.extend(seq.to_be_bytes());
         body.extend([0x01, 0x40 | u8::try_from(event.len())?]);

@@ -25,13 +25,15 @@ pub struct Round {
     pub victims: Vec<u8>,
     /// The shard owners before the fault.
     pub owners: Owners,
-    /// The nodes to which clients first connect, in rotation. Empty if the clients' nodes are unknown.
+    /// The nodes to which clients first connect, assigned round-robin. Empty if the clients' nodes are
+    /// unknown.
     pub homes: Vec<u8>,
-    /// The latest baseline window without a fault, before this round or an earlier one.
+    /// The latest baseline window, in which there was no fault. It may have been measured before an earlier
+    /// round.
     pub quiet: Span,
     /// The window that starts with the fault.
     pub fault: Span,
-    /// When a survivor's ownership map was first seen to have changed.
+    /// When the drill first saw a changed ownership map on a surviving node.
     pub map_changed: Option<UnixMicros>,
     /// When all shards had workers again.
     pub served: Option<UnixMicros>,
@@ -39,9 +41,11 @@ pub struct Round {
     pub settled: UnixMicros,
     /// How long a node may be silent before it is suspected, in milliseconds.
     pub suspect_after: f64,
-    /// The second connections that clients opened during the round, if they were counted.
+    /// How many second connections clients opened during the round because their node seemed to hang. `None`
+    /// if they were not counted.
     pub second_connections: Option<usize>,
-    /// The increase of each takeover phase's total seconds and count during the round, by series.
+    /// How much the total seconds and the count of each takeover phase increased during the round, keyed by
+    /// metric series.
     pub phases: Vec<(String, f64)>,
     /// The number of Raft terms that began during the round.
     pub new_terms: usize,

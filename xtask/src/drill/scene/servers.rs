@@ -1,5 +1,5 @@
-//! The scenarios in which Cassandra fails: one server together with a node of its zone, or all servers
-//! briefly.
+//! The scenarios in which Cassandra fails. Either one server fails together with a node in the same zone, or
+//! all servers hang briefly.
 
 use std::time::Duration;
 
@@ -44,8 +44,8 @@ impl Scene {
         self.caught_up()
     }
 
-    /// Freezes all Cassandra servers for a while. A takeover would not help, so no node may end its
-    /// incarnation.
+    /// Freezes all Cassandra servers for a while. A takeover would not help, so every node must stay in the
+    /// cluster without ending its incarnation.
     pub(super) fn hang_store(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let servers = self.servers()?.clone();
         let each = |act: fn(&Servers, u8) -> anyhow::Result<()>| {
@@ -67,8 +67,8 @@ impl Scene {
         self.snapshots().iter().map(|(_, snapshot)| snapshot.sum("holdfast_lives_ended_total", "")).sum()
     }
 
-    /// Waits until the server has the writes that it missed, so that the next round starts with equal
-    /// replicas.
+    /// Waits until the failed Cassandra server has received the writes that it missed, so that the next round
+    /// starts with identical replicas.
     fn caught_up(&self) -> anyhow::Result<()> {
         let took = self.servers()?.caught_up()?;
         eprintln!("    the server caught up on missed writes after {:.1} s", took.as_secs_f64());
@@ -79,7 +79,7 @@ impl Scene {
         self.play.wait(STOPPED.saturating_sub(elapsed))
     }
 
-    /// The node and the Cassandra server that fail together. The server rotates with the round.
+    /// The node and the Cassandra server that fail together. Each round uses the next server.
     fn zone(&self, round: &Round) -> anyhow::Result<(u8, u8)> {
         let victim = *round.victims.first().context("a node of the zone")?;
         let nodes = u32::from(self.servers()?.settings.nodes);

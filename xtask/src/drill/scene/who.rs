@@ -4,7 +4,7 @@ use holdfast_testkit::cluster::snapshot::Snapshot;
 
 use crate::drill::scenario::Scenario;
 
-/// The nodes that the fault hits. Where several qualify, the choice rotates with the round's number.
+/// Returns the nodes that the fault hits. If several nodes qualify, successive rounds choose them in turn.
 pub fn victims(scenario: Scenario, number: u32, snapshots: &[(u8, Snapshot)]) -> Vec<u8> {
     let nodes_by_role = |leads: bool| {
         let found =

@@ -1,5 +1,5 @@
-//! Wipes all Raft disks while the nodes run. One node then bootstraps a new cluster on the existing
-//! conversations, and the old processes must detect this and exit by themselves.
+//! Wipes all Raft disks while the nodes run. One node then bootstraps a new cluster on the same store, which
+//! still holds the conversations. The old processes must detect this and exit by themselves.
 
 use std::time::Duration;
 

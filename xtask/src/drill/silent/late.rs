@@ -9,7 +9,7 @@ use super::people::{ALERT_MS, OFFER_MS, WORD};
 use crate::drill::observe::logs::parse_timestamp;
 use crate::drill::observe::window::{Span, UnixMicros};
 
-/// A timer that is due this close to the end of the window may fire after it. In microseconds.
+/// If a timer is due within this many microseconds of the window's end, it may fire after the window.
 const MARGIN: UnixMicros = 2_000_000;
 
 /// The permitted delay of a timer, in milliseconds.
@@ -19,7 +19,8 @@ pub const LATE: f64 = 1_000.0;
 #[derive(Debug)]
 pub struct Late {
     window: Span,
-    /// For each kind of timer: whether the victim owned the session, and the delay in milliseconds.
+    /// The measurements for each kind of timer. Each records whether the killed node owned the session, and
+    /// the delay in milliseconds.
     pub found: BTreeMap<&'static str, Vec<(bool, f64)>>,
     /// The number of timers that were due well within the window, but never fired.
     pub missing: usize,
@@ -33,7 +34,7 @@ impl Late {
         Self { window, found: BTreeMap::new(), missing: 0, overdue: Vec::new() }
     }
 
-    /// Reads the events of one session. `own` is whether the victim owned it.
+    /// Measures the timers in one session's events. `own` is true if the killed node owned the session.
     pub fn read(&mut self, session: &str, events: &[Value], own: bool) -> anyhow::Result<()> {
         // The deadline of each pending timer.
         let mut due: BTreeMap<&'static str, UnixMicros> = BTreeMap::new();

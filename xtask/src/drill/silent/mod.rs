@@ -1,6 +1,6 @@
-//! The `silent` scenario: an owner is killed while no client sends anything. Offers must still expire, idle
-//! timers fire, and waiting customers be offered. The drill makes no request meanwhile, because one could
-//! load a session and so hide a lost timer.
+//! The `silent` scenario: a shard owner is killed while no client sends anything. Offers must still expire,
+//! idle timers must still fire, and waiting customers must still be offered to agents. The drill makes no
+//! request during this time, because a request could load a session and thereby hide a lost timer.
 
 mod late;
 pub mod people;
@@ -24,11 +24,11 @@ use people::{ALERT_MS, Desk};
 
 pub use people::center;
 
-/// Conversations with an agent that then go idle.
+/// The number of conversations that an agent accepts and that then go idle.
 const IDLE: u32 = 60;
-/// Waiting customers whose offers no agent accepts.
+/// The number of waiting customers whose offers no agent accepts.
 const WAITING: u32 = 120;
-/// The time after the kill within which all observed timers are due.
+/// How long the drill observes after the kill. All measured timers are due within this time.
 const WINDOW: Duration = Duration::from_secs(18);
 /// The time from the first idle alert to the kill. It is chosen so that timers are due before, during and
 /// after the failover.

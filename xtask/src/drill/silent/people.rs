@@ -23,8 +23,8 @@ pub const OFFER_MS: u64 = 3_000;
 pub const ALERT_MS: u64 = 7_000;
 /// The time from the alert to the close, in milliseconds.
 const CLOSE_MS: u64 = 4_000;
-/// The number of agents who ignore their offers. There must be enough that no customer is offered to all of
-/// them within a round, because the matchmaker would then pause for two seconds.
+/// The number of agents who ignore their offers. The matchmaker pauses for two seconds once it has offered a
+/// customer to every agent, so there must be too many agents for that to happen within a round.
 const IGNORING_AGENTS: u32 = 12;
 /// The delay between successive final messages, and between the arrivals of waiting customers. It staggers
 /// their timers.
@@ -38,7 +38,7 @@ pub fn center(binary: &Path, file: &Path) -> anyhow::Result<()> {
     std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
 }
 
-/// The configuration's tables, except for the unit.
+/// Returns the TOML tables of the configuration, except for the table that defines the unit.
 pub fn tables(binary: &Path, close_ms: u64) -> anyhow::Result<String> {
     let hash = hash(binary)?;
     let mut text = format!(
@@ -138,7 +138,8 @@ impl Desk {
         Ok(self.guests(count)?.into_iter().map(|guest| guest.session).collect())
     }
 
-    /// Customers whom an agent has accepted. Only a few wait at a time, so that no offer expires.
+    /// Creates `count` conversations, makes the agent accept them, and returns their customers. Only a few
+    /// customers wait at a time, so that no offer expires.
     pub fn guests(&self, count: u32) -> anyhow::Result<Vec<Guest>> {
         const WAITING: u32 = 8;
         let mut guests = Vec::new();

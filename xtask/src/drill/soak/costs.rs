@@ -1,4 +1,5 @@
-//! Measures the operations of `docs/runbook/store-costs.md` on the aged store.
+//! Measures the operations that `docs/runbook/store-costs.md` lists, on a store that the soak test has filled
+//! with history.
 
 use std::time::Duration;
 
@@ -14,12 +15,13 @@ use super::trends::Measure;
 use super::{Soak, checks, lock};
 use crate::report::{Bound, Report};
 
-/// The number of requests per measurement, two on each node. The lowest result is recorded.
+/// The minimum number of requests per measurement, which is two for each node. The lowest result is recorded.
 const PROBES: usize = 6;
-/// The maximum number of requests per measurement. A busy machine inflates the count, so the measurement
-/// continues while the result exceeds the limit or an earlier day's result.
+/// The maximum number of requests per measurement. A busy machine inflates the number of round trips, so the
+/// measurement continues while the result exceeds the limit or an earlier day's result.
 const PROBES_MAX: usize = 30;
-/// After a sign-out, nodes read the configuration through Paxos for ten seconds.
+/// The wait before the idle minute. It is needed because nodes read the configuration through Paxos for ten
+/// seconds after a sign-out.
 const SETTLE: Duration = Duration::from_secs(12);
 const MINUTE: Duration = Duration::from_secs(60);
 const CONVERSATIONS: u32 = 50;
@@ -57,7 +59,8 @@ pub fn round_trips(soak: &Soak) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Counts the statements of an idle minute, and those that a ten-message conversation adds.
+/// Counts the Cassandra statements that run in an idle minute, and the statements that a ten-message
+/// conversation adds.
 pub fn statements(soak: &Soak, report: &mut Report) -> anyhow::Result<()> {
     eprintln!("--- count the statements of an idle minute and of {CONVERSATIONS} conversations");
     pause(SETTLE);

@@ -28,7 +28,7 @@ impl Machine {
         Process::kept(&self.file())
     }
 
-    /// Whether it is running.
+    /// Whether the machine is running.
     pub fn runs(&self) -> bool {
         self.process().is_some_and(|process| process.state() != State::Gone)
     }
@@ -52,7 +52,7 @@ impl Machine {
         command
     }
 
-    /// The machine's init process, with its pid on the host. `None` unless it is running.
+    /// The machine's init process, with its pid on the host. `None` if the machine is not running.
     pub fn first(&self) -> Option<Process> {
         let pid = self.process().filter(|process| process.state() != State::Gone)?.pid;
         let children = std::fs::read_to_string(format!("/proc/{pid}/task/{pid}/children")).ok()?;

@@ -47,7 +47,7 @@ const SETTINGS: [(&str, &str); 4] = [
 /// The manifests for DNS and volumes.
 const BASICS: &str = include_str!("../machine/basics.yaml");
 
-/// The `resolv.conf` with which programs outside the cluster resolve names as pods do.
+/// The `resolv.conf` that lets programs outside the cluster resolve names as pods do.
 const RESOLV_CONF: &str = "nameserver 10.96.0.10\nsearch svc.cluster.local cluster.local\noptions ndots:5\n";
 
 /// Directories that are hard-coded in a node's programs. Each node mounts private directories over them.
@@ -61,7 +61,7 @@ const MOUNT_POINTS: [&str; 7] = [
     "/opt/cni/bin",
 ];
 
-/// A requirement that this host does not meet, if any.
+/// Returns a requirement that this host does not meet, if there is one.
 pub fn missing() -> Option<&'static str> {
     let cgroups = Path::new("/sys/fs/cgroup/memory").is_dir();
     let lacks = [(!holdfast_testkit::cassandra::is_root(), "root"), (!cgroups, "cgroups v1")];
@@ -211,7 +211,7 @@ pub fn status() -> anyhow::Result<()> {
     step::run("what Kubernetes says", &mut ready::kubectl(&["get", "nodes", "-o", "wide"])).map(|_| ())
 }
 
-/// Imports an image into every running node. Nodes that are powered off import it when they start.
+/// Imports an image into every running node. Nodes that are powered off import the image when they start.
 pub fn load(archive: &Path) -> anyhow::Result<()> {
     let nodes = Node::all();
     ensure!(!nodes.is_empty(), "there is no cluster: `cargo xtask k8s up`");

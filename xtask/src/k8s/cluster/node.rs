@@ -37,7 +37,7 @@ impl Node {
         folder().join("nodes").join(name(self.0))
     }
 
-    /// Writes the configuration files of its programs.
+    /// Writes the configuration files of the node's programs.
     pub fn prepare(self) -> anyhow::Result<()> {
         let settings = self.disk().join("settings");
         std::fs::create_dir_all(&settings)?;
@@ -48,7 +48,7 @@ impl Node {
         Ok(())
     }
 
-    /// Power on.
+    /// Powers the node on.
     pub fn start(self) -> anyhow::Result<()> {
         let machine = self.machine();
         let enter = folder().join(SCRIPTS).join("enter.sh");
@@ -56,23 +56,24 @@ impl Node {
         machine.start(command.arg(folder()).arg(folder().join("bin")).arg(&machine.0))
     }
 
-    /// Power off.
+    /// Powers the node off.
     pub fn kill(self) -> anyhow::Result<()> {
         // A frozen process does not exit until it is thawed.
         self.machine().kill(|| self.thaw())?;
-        // Remove the node's cgroups, as a reboot would. The kubelet spends three seconds on each stale one.
+        // Remove the node's cgroups, as a reboot would. The kubelet spends three seconds on each stale
+        // cgroup.
         let end = format!("/holdfast-{}", self.machine().0);
         let groups = groups();
         groups.lines().filter(|group| group.ends_with(&end)).try_for_each(|group| remove(Path::new(group)))
     }
 
-    /// Freezes all its processes.
+    /// Freezes all of the node's processes.
     pub fn freeze(self) -> anyhow::Result<()> {
         ensure!(self.machine().runs(), "node {} is not running", self.0);
         self.set("FROZEN")
     }
 
-    /// Resumes its processes.
+    /// Resumes the node's processes.
     pub fn thaw(self) -> anyhow::Result<()> {
         self.set("THAWED")
     }
@@ -83,22 +84,22 @@ impl Node {
             .with_context(|| format!("{} cannot be set", group.display()))
     }
 
-    /// Its freezer cgroup.
+    /// The path of the node's freezer cgroup, if it exists.
     fn freezer(self) -> Option<PathBuf> {
         freezer(&groups(), &self.machine().0).map(PathBuf::from).filter(|group| group.is_dir())
     }
 
-    /// Disconnects it from the network.
+    /// Disconnects the node from the network.
     pub fn cut(self) -> anyhow::Result<()> {
         network::cable(self.0, false)
     }
 
-    /// Reconnects it.
+    /// Reconnects the node to the network.
     pub fn heal(self) -> anyhow::Result<()> {
         network::cable(self.0, true)
     }
 
-    /// Whether it is running and not frozen.
+    /// Whether the node is running and not frozen.
     pub fn is_awake(self) -> bool {
         self.machine().first().is_some_and(|first| first.state() != State::Gone) && !self.is_frozen()
     }
@@ -109,7 +110,7 @@ impl Node {
         state.is_some_and(|state| state.trim() != "THAWED")
     }
 
-    /// A line that describes its state.
+    /// Describes the node's state in one line.
     pub fn about(self) -> String {
         let state = match (self.machine().runs(), self.is_frozen()) {
             (false, _) => "is powered off",

@@ -1,5 +1,5 @@
-//! Writes a Docker image archive with one layer, without Docker. It has no timestamps, so the same files
-//! always give the same bytes.
+//! Writes a Docker image archive with one layer, without Docker. The archive has no timestamps, so the same
+//! files always give the same bytes.
 
 use std::path::{Path, PathBuf};
 
@@ -10,7 +10,7 @@ use tar::{Builder, EntryType, Header};
 
 use super::elf::Architecture;
 
-/// The unprivileged user id that runs in the images.
+/// The id of the unprivileged user that programs in the images run as.
 pub const USER: u64 = 65532;
 
 /// One entry of the layer.
@@ -79,9 +79,9 @@ pub fn base_entries() -> Vec<Entry> {
 
 #[derive(Debug)]
 pub struct Archive {
-    /// Its name and tag.
+    /// The image's name and tag.
     pub name: String,
-    /// The entries of its single layer. Parent directories are added automatically.
+    /// The entries of the image's single layer. Parent directories are added automatically.
     pub entries: Vec<Entry>,
     /// The container configuration: `Entrypoint`, `Cmd`, `Env` and so on.
     pub config: Value,
@@ -125,7 +125,8 @@ impl Archive {
     }
 }
 
-/// Writes the files into a directory for a `Dockerfile`, which sets their owners itself.
+/// Writes the entries into a directory that a `Dockerfile` copies from. The `Dockerfile` sets the files'
+/// owners itself.
 pub fn unpack(entries: &[Entry], folder: &Path) -> anyhow::Result<()> {
     let mut archive = tar::Archive::new(std::io::Cursor::new(layer(entries)?));
     archive.set_preserve_permissions(true);

@@ -1,5 +1,5 @@
-//! An Apache Cassandra image for tests: the jars from Maven, a minimal Java runtime, and its shared
-//! libraries. It has no authentication, so it must not be used in production.
+//! An Apache Cassandra image for tests. It contains the jars from Maven, a minimal Java runtime, and the
+//! runtime's shared libraries. It has no authentication, so it must not be used in production.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -12,7 +12,7 @@ use serde_json::json;
 use super::archive::{self, Archive, Entry};
 use super::{linked, place};
 
-/// Must match the image name in the manifest.
+/// The image's name, which must match the name in Cassandra's Kubernetes manifest.
 const NAME: &str = "localhost/cassandra:5.0";
 /// Cassandra's directory in the image.
 const HOME: &str = "/cassandra";
@@ -81,7 +81,7 @@ fn copy(from: &Path, to: &str) -> anyhow::Result<Vec<Entry>> {
         let inside = format!("{to}/{}", path.file_name().unwrap_or_default().to_string_lossy());
         match path.is_dir() {
             true => entries.extend(copy(&path, &inside)?),
-            // Every file is made executable, so programs need not be told apart from libraries.
+            // Make every file executable, which avoids having to distinguish programs from libraries.
             false => entries.push(Entry::program(&inside, &path)),
         }
     }

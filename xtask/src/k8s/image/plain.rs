@@ -1,5 +1,5 @@
-//! A dynamically linked binary with the host's libraries, for test images that are quick to build. Releases
-//! do not use it.
+//! Packages a dynamically linked binary with the host's libraries, which makes test images quick to build.
+//! Release images are not built this way.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -17,7 +17,7 @@ pub fn binary(next: bool) -> anyhow::Result<PathBuf> {
     strip(&built, next)
 }
 
-/// A copy of `built` without symbols.
+/// Writes a copy of `built` without symbols, and returns its path.
 pub fn strip(built: &Path, next: bool) -> anyhow::Result<PathBuf> {
     let name = if next { "images/holdfast-next" } else { "images/holdfast" };
     let small = std::path::absolute(step::target().join(name))?;

@@ -40,7 +40,7 @@ impl Args {
         [false, true].map(|next| Self { debug, next, ..Self::default() })
     }
 
-    /// An image of an existing binary, with this name, written to `out`.
+    /// The options for an image of an existing binary. The image is called `name` and is written to `out`.
     pub fn of_binary(binary: &Path, name: String, out: &Path) -> Self {
         Self { binary: Some(binary.into()), name: Some(name), out: Some(out.into()), ..Self::default() }
     }
@@ -58,11 +58,12 @@ pub const PROGRAM: &str = "usr/bin/holdfast";
 
 /// Where the image has its root certificates, which every outbound TLS connection needs.
 const AUTHORITIES: &str = "/etc/ssl/certs/ca-certificates.crt";
-/// Where Debian, Red Hat, SUSE and Alpine keep that bundle.
+/// The paths of the root certificate bundle on Debian, Red Hat, SUSE and Alpine.
 const BUNDLES: [&str; 4] =
     [AUTHORITIES, "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"];
 
-/// Builds or selects the binary, which also runs on the host.
+/// Returns the binary for the image, and builds it unless `--binary` names one. Tests also run this binary on
+/// the host.
 pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
     if let Some(given) = &args.binary {
         let elf = Elf::read(given)?;
@@ -162,7 +163,8 @@ fn target() -> anyhow::Result<String> {
     Ok(host.context("rustc did not print its host target")?.to_owned())
 }
 
-/// Builds the binary. With an explicit target, the flags do not apply to build scripts and procedural macros.
+/// Builds the binary. The target is passed explicitly, so that Cargo does not apply the compiler flags to
+/// build scripts and procedural macros.
 pub fn build(profile: &str, features: &[&str], extra_flags: &[String]) -> anyhow::Result<PathBuf> {
     let target = target()?;
     let mut cargo = step::cargo(&["build", "--locked", "--bin", "holdfast", "--target", &target]);

@@ -1,5 +1,5 @@
-//! Runs a real Prometheus with the runbook's pod discovery and all our rules, and checks which alerts each
-//! step fires. It only reads from the cluster, and listens on loopback.
+//! Runs a real Prometheus with the runbook's pod discovery and all our rules, and checks which alerts fire
+//! during each test step. Prometheus only reads from the cluster, and listens only on loopback.
 
 use std::collections::BTreeSet;
 use std::fs::File;
@@ -24,18 +24,18 @@ const ADDRESS: &str = "127.0.0.1:9090";
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(90);
 /// The rule evaluation interval. Prometheus could miss a test step that is shorter than this.
 pub const EVALUATION_INTERVAL: Duration = Duration::from_secs(5);
-/// Always fires, which proves that alerts work.
+/// An alert that always fires, which proves that alerting works.
 const WATCHDOG: &str = "HoldfastWatchdog";
-/// The alert on repeated elections, and its threshold. It counts the elections of all steps in the last 15
-/// minutes.
+/// The alert for repeated Raft elections, and its threshold. The alert counts all elections in the last 15
+/// minutes, including those of earlier steps.
 const ELECTIONS: (&str, f64) = ("HoldfastElectionsRepeat", 4.0);
-/// Any earlier step may cause this alert, because with so few failovers a single slow one exceeds the error
-/// budget.
+/// The alert for slow failovers, which any earlier step may have caused. The test has so few failovers that a
+/// single slow one exceeds the error budget.
 const SLOW_FAILOVERS: &str = "HoldfastTakeoversSlow";
 /// A hung store triggers this alert only if there were few earlier sends, for example when that step runs
 /// alone. Otherwise, the failed sends stay within the error budget.
 const FAILED_SENDS: &str = "HoldfastSendsNotAcknowledged";
-/// The test cluster is never backed up.
+/// The alert for a missing backup. It is always allowed, because the test cluster is never backed up.
 const NO_BACKUP: &str = "HoldfastBackupMissing";
 
 /// A running Prometheus, which is killed on drop.
@@ -46,15 +46,15 @@ pub struct Watch(Child);
 pub struct Watched {
     /// The number of Raft elections, including unsuccessful ones.
     pub elections: f64,
-    /// Failovers so far that took more than a second to read all journals.
+    /// The number of failovers so far in which reading all journals took more than a second.
     pub slow_failovers: f64,
     /// Alerts that fired unexpectedly, and expected ones that did not fire.
     pub wrong_alerts: Vec<String>,
 }
 
 impl Watch {
-    /// Starts Prometheus and waits until it has scraped `pods` pods. `None` if it is neither built nor
-    /// downloadable.
+    /// Starts Prometheus and waits until it has scraped `pods` pods. Returns `None` if Prometheus has not
+    /// been built and cannot be downloaded.
     pub fn start(folder: &Path, pods: usize) -> anyhow::Result<Option<Self>> {
         if !tools::are_available("prometheus") {
             eprintln!("\n!!! SKIPPED: alerts: run `cargo xtask k8s build prometheus` first\n");
@@ -108,8 +108,8 @@ impl Watch {
     /// Queries the elections, failovers and alerts of a step.
     pub fn observe(&self, step: Step, span: Span) -> anyhow::Result<Watched> {
         let term = self.term(span.to)?;
-        // Term 1 is the initial election, which does not count.
         let slow_failovers = self.slow_failovers(span.to)?;
+        // Term 1 is the initial election, which does not count.
         let wrong_alerts = wrong(&self.fired(span)?, step, term - 1.0, slow_failovers);
         Ok(Watched { elections: term - self.term(span.from)?, slow_failovers, wrong_alerts })
     }
@@ -145,8 +145,8 @@ impl Watch {
     }
 }
 
-/// Lists the expected alerts that did not fire, and the alerts that fired although neither the step nor
-/// earlier elections and failovers explain them.
+/// Lists the expected alerts that did not fire, and the alerts that fired without a known cause. The known
+/// causes are the step itself, earlier elections and earlier failovers.
 fn wrong(fired: &BTreeSet<String>, step: Step, elections: f64, slow_failovers: f64) -> Vec<String> {
     let due: BTreeSet<_> = step.alerts().iter().map(|name| (*name).to_owned()).collect();
     let missing = due.difference(fired).map(|name| format!("no {name}"));

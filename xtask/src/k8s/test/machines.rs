@@ -12,7 +12,7 @@ use crate::drill::play::Play;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
 
-/// How long a machine stays unavailable, which is longer than Kubernetes needs to notice.
+/// How long a machine stays unavailable. This is long enough for Kubernetes to notice the outage.
 const OUTAGE: Duration = Duration::from_secs(20);
 /// The minimum number of customers who must lose their connection.
 const CUSTOMERS: usize = 10;
@@ -40,9 +40,9 @@ impl Victim {
         each.max_by_key(rank).context("no machine has a node and no Cassandra")
     }
 
-    /// If the victim's edge has too few customers, moves more to it by gracefully deleting the other edges.
-    /// Clients stay with an edge once they have reconnected to it, so earlier steps may have left this edge
-    /// without customers.
+    /// If the victim's edge has too few customers, moves more customers to it by gracefully deleting the
+    /// other edges. Earlier steps may have left this edge without customers, because clients that have
+    /// reconnected to another edge stay there.
     fn attract_customers(&self, play: &mut Play) -> anyhow::Result<()> {
         let Some(edge) = self.edge.as_ref().filter(|edge| edge.customers() < CUSTOMERS) else {
             return Ok(());

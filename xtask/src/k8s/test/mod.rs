@@ -33,7 +33,7 @@ use step::Step;
 
 /// The number of Kubernetes nodes.
 const MACHINES: u8 = 3;
-/// The limit, in seconds, from `helm install` to the first conversation through the Service.
+/// The maximum time from `helm install` to the first conversation through the Service, in seconds.
 const FIRST_CHAT: f64 = 120.0;
 /// How long clients are observed after a step.
 const AFTER: Duration = Duration::from_secs(3);
@@ -109,7 +109,7 @@ impl Args {
     }
 }
 
-/// Exits with 1 if a limit was missed.
+/// Runs the test, and exits with status 1 if a limit was missed.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let was_running = super::is_running();
     let result = test(args);
@@ -130,8 +130,8 @@ fn folder() -> anyhow::Result<PathBuf> {
 
 fn test(args: &Args) -> anyhow::Result<Report> {
     let (this, next) = args.images()?;
-    // Build the later release first: both builds have the same path, and the tests need this release's
-    // binary.
+    // Build the later release first. Cargo writes both builds to the same path, and the tests need this
+    // release's binary there.
     let images = next.into_iter().chain([this.clone()]).map(|release| Image::Holdfast(release).make());
     let images = images.collect::<anyhow::Result<Vec<_>>>()?;
     let binary = program::binary(&this)?;
@@ -178,8 +178,8 @@ fn record(report: &mut Report, what: &str, result: anyhow::Result<()>) {
     }
 }
 
-/// The command for a load run through the Services of one or more releases. Each Service is named by one of
-/// `prefixes`, followed by the listener.
+/// Returns the command for a load run through the Services of one or more releases. The name of each Service
+/// ends with one of `prefixes` and then the listener's name.
 fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
     let mut load = cluster::beside(binary)?;
     load.arg("load");
@@ -212,7 +212,7 @@ fn run_steps(
 ) -> anyhow::Result<Vec<Done>> {
     let mut load = load_command(binary, &[String::new()])?;
     args.add_load(&mut load, agents);
-    // A debug build is slow enough to fire alerts by itself.
+    // Alerts are not checked with a debug build, which is slow enough to fire them without any fault.
     let pods = pods::nodes()?.len() + pods::edges()?.len();
     let watch = (!args.debug).then(|| Watch::start(folder, pods)).transpose()?.flatten();
     let mut play = Play::of(load, Vec::new(), &folder.join("history.jsonl"))?;

@@ -16,8 +16,8 @@ use crate::k8s::cluster::ready::read;
 const EDGES: usize = 2;
 /// The timeout for a full recovery. A restarted node needs about 30 seconds.
 pub const PATIENCE: Duration = Duration::from_secs(180);
-/// The limit for removing a lost machine's pods from all Services. Kubernetes alone would need more than its
-/// node timeout, which is 16 seconds here.
+/// The maximum time until a lost machine's pods are removed from all Services. Kubernetes alone would take
+/// longer than its node timeout, which is 16 seconds in this cluster.
 const REMOVAL_LIMIT: Duration = Duration::from_secs(10);
 /// Timeouts for a request to the API server, and for a scrape through its proxy.
 const API_TIMEOUT: Duration = Duration::from_secs(10);
@@ -27,9 +27,9 @@ const POLL_INTERVAL: Duration = Duration::from_millis(250);
 #[derive(Debug, Clone)]
 pub struct Pod {
     pub name: String,
-    /// The machine that it is scheduled on, if any.
+    /// The machine that the pod is scheduled on, if any.
     pub node: Option<Node>,
-    /// The containerd id of its container.
+    /// The containerd id of the pod's container.
     pub container: String,
     is_ready: bool,
 }
@@ -70,13 +70,13 @@ impl Pod {
         }
     }
 
-    /// The number of connections to its public listener.
+    /// The number of connections to the pod's public listener.
     pub fn customers(&self) -> usize {
         self.snapshot()
             .map_or(0, |snapshot| snapshot.sum("holdfast_connections", "\"public\"").max(0.0) as usize)
     }
 
-    /// Scrapes its metrics through the API server's proxy.
+    /// Scrapes the pod's metrics through the API server's proxy.
     pub fn snapshot(&self) -> anyhow::Result<Snapshot> {
         let path = format!("/api/v1/namespaces/{NAMESPACE}/pods/{}:7082/proxy/metrics", self.name);
         let page =

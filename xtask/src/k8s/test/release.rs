@@ -23,18 +23,20 @@ pub const NAMESPACE: &str = "chat";
 pub const NAME: &str = "holdfast";
 /// Helm's `--timeout`.
 const HELM_TIMEOUT: &str = "5m";
-/// Nodes and edges reject a secret of fewer than 32 characters.
+/// The secret with which edges authenticate to nodes. Both reject a secret of fewer than 32 characters.
 const EDGE_SECRET: &str = "a-public-secret-for-the-edges-of-the-test";
 const _: () = assert!(EDGE_SECRET.len() >= 32);
 /// The port of the simulated provider, on the machine outside the nodes.
 const PROVIDER_PORT: u16 = 7090;
-/// The key of a taint on every machine. DNS and Cassandra tolerate it too.
+/// The key of a taint that the test puts on every machine. The release, DNS and Cassandra tolerate this
+/// taint.
 const TAINT: &str = "dedicated";
-/// A user id such as OpenShift assigns, which the image does not know.
+/// A user id like those that OpenShift assigns. The image has no such user.
 const USER: u32 = 1_000_680_000;
-/// The claim for the drill's reports.
+/// The name of the PersistentVolumeClaim for the drill's reports.
 pub const REPORTS: &str = "drill-reports";
-/// The drill's objective in milliseconds. All machines of the test share a few cores.
+/// The longest pause that the drill accepts, in milliseconds. It is generous because all machines of the test
+/// share a few cores.
 const DRILL_OBJECTIVE: u32 = 5_000;
 
 pub struct Release {
@@ -136,8 +138,8 @@ impl Release {
         Ok(())
     }
 
-    /// Runs the checks of [`product`] in the cluster's network. `conversations` is the size of the earlier
-    /// load runs.
+    /// Runs the checks of [`product`] in the cluster's network. `conversations` is the number of
+    /// conversations in which the earlier load runs sent messages.
     pub fn check_product(&self, conversations: u32) -> anyhow::Result<Duration> {
         // `/proc/PID/exe` refers to the running xtask binary even after a rebuild has replaced the file.
         let mut check = cluster::beside(Path::new(&format!("/proc/{}/exe", std::process::id())))?;
@@ -217,7 +219,8 @@ fn secret(name: &str, entries: &[(&str, &Path)]) -> anyhow::Result<()> {
     step::run(&format!("the Secret {name}"), silent(&mut create)).map(drop)
 }
 
-/// The URL of a Service, by IP address, because a lost node may take half of the DNS servers with it.
+/// Returns the URL of a Service. The URL contains an IP address, because losing a node may take down half of
+/// the DNS servers.
 pub fn address(listener: &str) -> anyhow::Result<String> {
     Ok(format!("http://{}", service(listener)?))
 }
@@ -236,7 +239,7 @@ fn provider() -> anyhow::Result<SocketAddr> {
     Ok(SocketAddr::new(OUTSIDE.parse()?, PROVIDER_PORT))
 }
 
-/// The values of a typical installation with an existing Cassandra.
+/// The Helm values of a typical installation with an existing Cassandra.
 fn values() -> serde_json::Value {
     json!({
         "image": {"repository": "localhost/holdfast", "tag": "dev", "pullPolicy": "Never"},
@@ -268,7 +271,7 @@ fn values() -> serde_json::Value {
             "enabled": true, "secretName": "holdfast-drill", "scenarios": ["kill", "freeze", "cut-peers"],
             "most": DRILL_OBJECTIVE, "reports": {"existingClaim": REPORTS},
         },
-        // It is started manually, and its container stands in for Medusa.
+        // The test starts the backup manually. Its container stands in for Medusa, the Cassandra backup tool.
         "backup": {
             "enabled": true, "secretName": "holdfast-drill", "schedule": "0 0 29 2 *",
             "container": {"image": "localhost/holdfast:dev", "args": ["--version"]},

@@ -1,5 +1,5 @@
-//! The steps that run while clients chat. Each ends with full recovery. Their limits are in
-//! `holdfast_pauses::limits`.
+//! The test steps that run while clients chat. Each step ends when the release has fully recovered. The
+//! steps' limits are in `holdfast_pauses::limits`.
 
 use std::process::Stdio;
 use std::time::Duration;
@@ -121,7 +121,8 @@ impl Step {
     }
 }
 
-/// Checks that this release has read events of the later one. Otherwise the rollback tested nothing.
+/// Checks that this release has read events that the later release wrote. Otherwise the rollback tested
+/// nothing.
 fn check_later_events() -> anyhow::Result<()> {
     let pods = pods::nodes()?;
     let snapshots = pods.iter().map(Pod::snapshot).collect::<anyhow::Result<Vec<_>>>()?;
@@ -131,7 +132,8 @@ fn check_later_events() -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Starts the chart's drill and backup manually. Both Jobs must succeed, and the report must outlast its pod.
+/// Starts the chart's drill and backup manually. Both Jobs must succeed, and the drill's report must still
+/// exist after its pod has exited.
 fn drills(play: &mut Play) -> anyhow::Result<()> {
     let in_namespace = |arguments: &[&str]| kubectl(&[&["--namespace", NAMESPACE], arguments].concat());
     let from = format!("--from=cronjob/{NAME}-drill");

@@ -1,5 +1,5 @@
 //! Downloads prebuilt programs from conda-forge if micromamba is installed, which takes seconds instead of
-//! ten minutes. etcd and CoreDNS are always built, because conda-forge has only very old versions.
+//! ten minutes. etcd and CoreDNS are always built, because conda-forge has only very old versions of them.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -46,8 +46,8 @@ pub(super) fn has(tool: &Tool) -> bool {
     module(tool).is_some() && is_installed()
 }
 
-/// Downloads all programs of a module into a temporary directory and renames it, so that a partial download
-/// never looks complete.
+/// Downloads all programs of a module into a temporary directory, and then renames the directory, so that a
+/// partial download never looks complete.
 pub(super) fn fetch(tool: &Tool) -> anyhow::Result<()> {
     let module = module(tool).with_context(|| format!("{} has to be built", tool.name))?;
     let folder = folder(module)?;

@@ -20,7 +20,7 @@ const PROGRAMS: [(&str, &str); 9] = [
     ("nsenter", "util-linux"),
 ];
 
-/// One of the CNI plugins, which shows whether they are installed.
+/// The path of one CNI plugin. If it exists, the plugins are installed.
 const PLUGIN: &str = "/usr/lib/cni/bridge";
 
 fn missing(installed: impl Fn(&str) -> bool, has_plugins: bool) -> Vec<&'static str> {

@@ -14,7 +14,7 @@ use anyhow::{Context as _, ensure};
 struct Tool {
     /// The binary's file name.
     name: &'static str,
-    /// The folder of the module that pins it.
+    /// The folder of the Go module that pins the program's version.
     module: &'static str,
     /// The package that is built.
     package: &'static str,
@@ -24,7 +24,7 @@ const fn tool(name: &'static str, module: &'static str, package: &'static str) -
     Tool { name, module, package }
 }
 
-/// In build order. Later programs reuse the packages that earlier ones have compiled.
+/// All programs, in build order. Later programs reuse the packages that were compiled for earlier ones.
 const TOOLS: [Tool; 11] = [
     tool("kube-apiserver", "kubernetes", "k8s.io/kubernetes/cmd/kube-apiserver"),
     tool("kubelet", "kubernetes", "k8s.io/kubernetes/cmd/kubelet"),
@@ -91,8 +91,8 @@ fn fetched(tool: &Tool) -> anyhow::Result<bool> {
     Ok(file.is_file())
 }
 
-/// Fills one directory, for `PATH`, with a link to each available program. Local builds are preferred,
-/// because they are newer.
+/// Creates a directory for `PATH` with a link to each available program, and returns it. Local builds are
+/// preferred to downloads, because they are newer.
 fn link() -> anyhow::Result<PathBuf> {
     let folder = pins::cache()?.join("bin").join(pins::all()?);
     std::fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
@@ -105,7 +105,7 @@ fn link() -> anyhow::Result<PathBuf> {
         }
     }
     if missing.is_empty() {
-        // The build caches are ten times the size of the programs.
+        // Delete the build caches, which are ten times the size of the programs.
         go::clean()?;
     }
     Ok(folder)

@@ -48,7 +48,7 @@ fn pinned(name: &str) -> anyhow::Result<Vec<String>> {
     Ok(texts)
 }
 
-/// Twelve hex digits are enough to distinguish a few versions.
+/// Hashes the texts to twelve hex digits, which is enough to distinguish a few versions.
 fn hash(texts: &[String]) -> String {
     let mut context = Context::new(&SHA256);
     for text in texts {

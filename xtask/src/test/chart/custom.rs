@@ -36,7 +36,7 @@ pub fn schemas(into: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A module's folder in Go's cache. Downloads it if necessary.
+/// Returns a module's folder in Go's cache, and downloads the module first if necessary.
 fn module_folder(module: &str) -> anyhow::Result<PathBuf> {
     eprintln!("--- fetch {module}");
     // Run outside any Go module, so that no `go.mod` is changed.
@@ -63,7 +63,8 @@ fn write(definition: &Value, into: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Forbids unknown fields wherever a schema lists its properties. The API server would drop them silently.
+/// Forbids unknown fields wherever a schema lists its properties. The API server would drop such fields
+/// silently.
 fn forbid_unknown_fields(schema: &mut Value) {
     let Some(object) = schema.as_object_mut() else {
         schema.as_array_mut().into_iter().flatten().for_each(forbid_unknown_fields);

@@ -41,7 +41,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     test(&filter).map(drop)
 }
 
-/// The folder with both Helm versions. Downloads them if necessary.
+/// Returns the folder with both Helm versions, and downloads them first if necessary.
 pub fn tools() -> anyhow::Result<std::path::PathBuf> {
     tools::ensure()
 }

@@ -33,7 +33,8 @@ fn read(file: &Path) -> anyhow::Result<Value> {
     serde_json::from_slice(&text).with_context(|| format!("{} is not a schema", file.display()))
 }
 
-/// The definitions that a schema refers to, directly or indirectly. It also makes all those references local.
+/// Returns the definitions that a schema refers to, directly or indirectly. Also rewrites all those
+/// references to point to `#/definitions`.
 fn referenced_definitions(schema: &mut Value, all: &Value) -> anyhow::Result<Map<String, Value>> {
     let mut found = Map::new();
     let mut next: VecDeque<String> = localize_references(schema).into();

@@ -1,5 +1,5 @@
-//! The inputs of the fuzz targets. Committed ones are lines of hexadecimal digits in `tests/fuzz`, and the
-//! fuzzer's working copies are files in the target folder.
+//! The inputs of the fuzz targets. Committed inputs are stored as lines of hexadecimal digits in
+//! `tests/fuzz`. The fuzzer's working copies are files in the target folder.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -17,8 +17,8 @@ fn committed_path(folder: &str, name: &str) -> PathBuf {
     step::root().join("tests/fuzz").join(folder).join(format!("{name}.hex"))
 }
 
-/// Writes each golden row as a seed file, plus one seed with all rows of each golden file. Returns their
-/// folder.
+/// Writes each row of the golden files as a seed file. For each golden file, also writes one seed that
+/// contains all its rows. Returns the folder of the seeds.
 pub fn seeds() -> anyhow::Result<PathBuf> {
     let seeds = folder().join("seeds");
     std::fs::create_dir_all(&seeds)?;
@@ -58,8 +58,8 @@ pub fn begin(name: &str) -> anyhow::Result<PathBuf> {
     Ok(corpus)
 }
 
-/// Minimizes a target's corpus without losing coverage, and writes as much of it as fits to
-/// `tests/fuzz/corpus`.
+/// Minimizes a target's corpus without losing coverage, and writes the result to `tests/fuzz/corpus`. The
+/// longest inputs are dropped if the total exceeds `COMMITTED_BYTES`.
 pub fn distil(engine: &Path, name: &str) -> anyhow::Result<()> {
     let distilled = folder().join("distilled").join(name);
     if distilled.exists() {

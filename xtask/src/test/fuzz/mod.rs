@@ -15,7 +15,7 @@ const BOUNDS: [&str; 2] = ["-rss_limit_mb=2048", "-timeout=5"];
 /// The maximum input length, which is enough to trigger typical parsing bugs.
 const INPUT: &str = "-max_len=16384";
 /// The compiler flags for branch coverage and comparison tracing. No sanitizer is enabled, because safe Rust
-/// has none of the memory errors that they detect.
+/// has none of the memory errors that sanitizers detect.
 const COVERAGE_FLAGS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=4 \
                        -Cllvm-args=-sanitizer-coverage-inline-8bit-counters -Cllvm-args=-sanitizer-coverage-pc-table \
                        -Cllvm-args=-sanitizer-coverage-trace-compares -Ccodegen-units=1 --cfg fuzzing";
@@ -93,7 +93,8 @@ fn add(broken: &Mutex<Vec<String>>, what: String) {
 
 fn build() -> anyhow::Result<PathBuf> {
     let engine = step::root().join("tests/fuzz/engine");
-    // Use the workspace's dependency versions. Cargo adds those of the fuzzer.
+    // Use the workspace's dependency versions. Cargo adds the fuzzer's own dependencies to the copied lock
+    // file.
     std::fs::copy(step::root().join("Cargo.lock"), engine.join("Cargo.lock"))?;
     let version = Command::new("rustc").arg("-vV").output().context("cannot run rustc")?;
     let version = String::from_utf8_lossy(&version.stdout).into_owned();
@@ -111,7 +112,8 @@ fn build() -> anyhow::Result<PathBuf> {
 
 /// The names of the fuzz targets. The engine prints them when no target is selected.
 fn readers(engine: &Path) -> anyhow::Result<Vec<String>> {
-    // The engine panics with the list, and libFuzzer then writes a crash file into the working directory.
+    // The engine prints the list in a panic message, and libFuzzer then writes a crash file into the working
+    // directory.
     let mut engine = Command::new(std::path::absolute(engine)?);
     let printed = engine.arg("-runs=1").env("HOLDFAST_FUZZ", "").current_dir(folder()).output()?;
     let printed = String::from_utf8_lossy(&printed.stderr).into_owned();
@@ -167,8 +169,8 @@ fn statistics(printed: &str) -> String {
 mod tests {
     use super::*;
 
-    /// CI compiles the fuzz targets only as a workspace test, where every crate is available, so it would not
-    /// notice a dependency that the engine's manifest lacks.
+    /// CI compiles the fuzz targets only as a workspace test, where every crate is available. Without this
+    /// test, CI would not notice a dependency that is missing from the engine's manifest.
     #[test]
     fn the_engine_depends_on_every_crate_that_the_readers_use() {
         let folder = step::root().join("tests/fuzz");
