@@ -8,7 +8,7 @@ use std::process::ExitCode;
 use clap::Parser as _;
 use holdfast::node::cli::{self, Cli};
 
-/// It needs less memory per idle connection than the system allocator.
+/// mimalloc needs less memory per idle connection than the system allocator.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 

@@ -26,7 +26,7 @@ pub struct Addresses {
     pub pid: u32,
 }
 
-/// Writes the file atomically, so that a reader never sees a part of it.
+/// Writes the file atomically, so that a reader never sees a partially written file.
 pub fn write(directory: &Path, addresses: &Addresses) -> io::Result<()> {
     let text = serde_json::to_vec_pretty(addresses)?;
     let temporary = directory.join(format!("{FILE}.new"));

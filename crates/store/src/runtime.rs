@@ -24,7 +24,8 @@ pub trait Runtime: Send + Sync + 'static {
     /// so use [`Steady`] for timeouts and durations.
     fn now(&self) -> Time;
 
-    /// The wall-clock time without its recent forward steps, so that a step does not expire valid tokens.
+    /// The wall-clock time without its recent forward steps. Token expiry is checked against this time, so
+    /// that a clock step does not expire valid tokens.
     fn patient(&self) -> Time {
         self.now()
     }
@@ -41,8 +42,9 @@ pub trait Runtime: Send + Sync + 'static {
     /// Runs blocking work on a separate thread.
     fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>);
 
-    /// Terminates this node because it has lost state that it needs to continue safely (protocol trace F7).
-    /// After a restart, the node starts a new generation and depends on nothing that was in memory.
+    /// Terminates this node because it has lost state that it needs to continue safely (see F7 in
+    /// `docs/protocol.md`). After a restart, the node starts a new generation and depends on nothing that was
+    /// in memory.
     fn give_up(&self, why: &str);
 
     /// The number of CPUs that the process may use; 2 in a simulation.
@@ -54,8 +56,9 @@ pub trait Runtime: Send + Sync + 'static {
     fn random(&self) -> u128;
 }
 
-/// A wall clock that advances with the monotonic clock, and adopts a step of the system clock only after it
-/// has persisted for a while. A brief glitch is therefore ignored, and a lasting correction is followed.
+/// A wall clock that advances with the monotonic clock. When the system clock steps, this clock adopts the
+/// step only after the step has persisted for a while. A brief glitch is therefore ignored, and a lasting
+/// correction is followed.
 #[derive(Debug)]
 pub struct TimeOfDay {
     /// Milliseconds by which the wall clock is ahead of the monotonic clock.
@@ -63,7 +66,7 @@ pub struct TimeOfDay {
     /// A step of the system clock that is not adopted yet: the new offset, and the monotonic time in
     /// milliseconds at which it was first seen.
     pending_step: Option<(i64, u64)>,
-    /// The sum of the recent forward steps, and the monotonic millisecond of the last step.
+    /// The sum of the recent forward steps, and the monotonic time of the last step, both in milliseconds.
     forward: (i64, u64),
 }
 
@@ -147,7 +150,7 @@ pub struct Real {
 }
 
 impl Real {
-    /// The runtime of this process; call from within tokio.
+    /// Creates the runtime of this process. Call it from within Tokio.
     #[must_use]
     pub fn start() -> Arc<dyn Runtime> {
         Self::with_clock(system_clock)
@@ -211,8 +214,8 @@ mod tests {
     const START: u64 = 1_770_000_000_000;
     const HOUR: i64 = 3_600_000;
 
-    /// Reads the clock at each of these seconds, with the system clock `ahead` milliseconds ahead. Returns
-    /// the last results of `read` and `patient`.
+    /// Reads the clock at each of these seconds, while the system clock is off by `ahead` milliseconds.
+    /// Returns the last results of `read` and `patient`.
     fn advance(day: &mut TimeOfDay, seconds: std::ops::Range<u64>, ahead: i64) -> (Time, Time) {
         let mut last = (Time(0), Time(0));
         for second in seconds {
@@ -231,8 +234,8 @@ mod tests {
             assert_eq!(advance(&mut day, 10..14, by).0, Time(START + 13_000));
             assert_eq!(advance(&mut day, 14..20, 0).0, Time(START + 19_000));
             let (now, patient) = advance(&mut day, 20..40, by);
-            assert_eq!(now, Time(START + 39_000).moved(by), "it has stayed so");
-            assert_eq!(patient, Time(START + 39_000).moved(by.min(0)), "tokens are good as long as before");
+            assert_eq!(now, Time(START + 39_000).moved(by), "a lasting step is adopted");
+            assert_eq!(patient, Time(START + 39_000).moved(by.min(0)), "a forward step expires no token");
         }
     }
 

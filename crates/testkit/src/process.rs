@@ -1,5 +1,5 @@
-//! A handle to a process that may outlive the command that started it. It is identified by its id and its
-//! start time, so that another process that reuses the id is never signaled.
+//! A handle to a process that may outlive the command that started it. The handle identifies the process by
+//! its id and its start time, so that another process that reuses the id is never signaled.
 
 use std::path::Path;
 use std::process::{Command, Stdio};
@@ -26,7 +26,7 @@ pub enum State {
 }
 
 impl Process {
-    /// The running process with this id, which the caller must have started.
+    /// Creates a handle to the running process with this id. The caller must have started that process.
     pub fn of(pid: u32) -> anyhow::Result<Self> {
         let (_, start_time) = stat(pid).with_context(|| format!("process {pid} is gone"))?;
         Ok(Self { pid, start_time })
@@ -50,8 +50,8 @@ impl Process {
         match stat(self.pid) {
             Some((state, start_time)) if start_time == self.start_time => match state {
                 'T' | 't' => State::Paused,
-                // A zombie that its parent has not reaped. Its sockets are closed once its last thread has
-                // exited.
+                // The process is a zombie that its parent has not reaped. Its sockets are closed only once
+                // its last thread has exited.
                 'Z' | 'X' if threads(self.pid) <= 1 => State::Gone,
                 _ => State::Running,
             },
@@ -59,7 +59,7 @@ impl Process {
         }
     }
 
-    /// Sends a signal, unless it is gone.
+    /// Sends a signal, unless the process has exited.
     pub fn signal(self, name: &str) -> anyhow::Result<()> {
         if self.state() == State::Gone {
             return Ok(());

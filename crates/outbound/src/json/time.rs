@@ -46,9 +46,9 @@ impl Serialize for Moment {
     }
 }
 
-/// Parses RFC 3339 leniently: a space may replace the `T`, and seconds and the offset are optional. The
-/// default offset is UTC, and a date alone means the start of that day. `None` for invalid input and for
-/// times before 1970.
+/// Parses RFC 3339 leniently: a space may replace the `T`, and the seconds and the offset are optional. The
+/// default offset is UTC, and a date alone means the start of that day. Returns `None` for invalid input and
+/// for times before 1970.
 #[must_use]
 pub fn parse(text: &str) -> Option<Time> {
     parse_in(text, &TimeZone::UTC, false)
@@ -60,7 +60,8 @@ pub fn parse_end(text: &str) -> Option<Time> {
     parse_in(text, &TimeZone::UTC, true)
 }
 
-/// Like [`parse`], but a time without an offset is in `zone`. With `is_end`, a date means the end of that day.
+/// Like [`parse`], but interprets a time without an offset in `zone`. If `is_end` is true, a date alone means
+/// the end of that day.
 #[must_use]
 pub fn parse_in(text: &str, zone: &TimeZone, is_end: bool) -> Option<Time> {
     let text = text.trim().to_ascii_uppercase().replace(" UTC", "Z").replace(" GMT", "Z");

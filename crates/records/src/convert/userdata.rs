@@ -1,4 +1,4 @@
-//! Contact attributes and userdata, within the limits of a conversation.
+//! Converts imported contact attributes and userdata, and keeps them within a conversation's size limits.
 
 use std::collections::BTreeMap;
 
@@ -8,13 +8,14 @@ use holdfast_conversation::contact::{IdentifierKind, InvalidIdentifier, Reading}
 
 use super::{Dropped, Summary};
 
-/// Values by their keys, which are joined by dots where the source nests them.
+/// A flat map of keys to values. Keys that are nested in the source are joined with dots.
 pub(crate) type Items = BTreeMap<String, String>;
 
-/// Bytes of one contact attribute, so that all of them fit.
+/// The maximum size of one contact attribute in bytes, chosen so that all attributes of a contact fit.
 const ATTRIBUTE_BYTES: usize = limits::CONTACT_BYTES / 8;
 
-/// Removes the items that may be credentials, and those that the operator named.
+/// Removes the items that may be credentials: those whose key contains `token` or one of the operator's
+/// `drop_data` strings.
 pub(crate) fn drop_secrets(items: &mut Items, drop_data: &[String], summary: &mut Summary) {
     items.retain(|key, _| {
         let key = key.to_lowercase();
@@ -27,7 +28,8 @@ pub(crate) fn drop_secrets(items: &mut Items, drop_data: &[String], summary: &mu
     });
 }
 
-/// A contact attribute, unless it is too long, or an identifier that identifies nobody.
+/// Returns the cleaned value of a contact attribute. Returns `None` if the value is too long, or if it is an
+/// identifier that cannot identify anybody, such as a placeholder.
 pub(crate) fn attribute(kind: Option<IdentifierKind>, value: &str, summary: &mut Summary) -> Option<String> {
     let value = line(value).into_owned();
     if value.len() > ATTRIBUTE_BYTES {
@@ -40,7 +42,8 @@ pub(crate) fn attribute(kind: Option<IdentifierKind>, value: &str, summary: &mut
     }
 }
 
-/// A value stays as it is written unless it needs repair: the node reads it again, and knows the phone region.
+/// Checks an identifier, and returns it unchanged unless it needs repair. The converter does not normalize
+/// it, because the importing node parses it again and, unlike the converter, knows the default phone region.
 fn identifier(kind: IdentifierKind, value: String, summary: &mut Summary) -> Option<String> {
     let dropped = match Reading::of(kind, &value, None) {
         Ok(Reading { identifier, doubt: Some(doubt) }) => {
@@ -55,7 +58,7 @@ fn identifier(kind: IdentifierKind, value: String, summary: &mut Summary) -> Opt
     None
 }
 
-/// The userdata of a conversation so far.
+/// The userdata that a conversation has accumulated up to the current event.
 #[derive(Default)]
 pub(crate) struct Userdata {
     values: Items,
@@ -63,13 +66,13 @@ pub(crate) struct Userdata {
 }
 
 impl Userdata {
-    /// Adds the items that fit, and returns those that changed something.
+    /// Adds the items that fit within the limits, and returns the ones that are new or have a new value.
     pub(crate) fn set(&mut self, items: Items, summary: &mut Summary) -> Items {
         let mut changed = Items::new();
         for (key, value) in items {
             let key = line(&key);
             let value = lines(&value).into_owned();
-            // Customers would see keys in this namespace.
+            // Customers can read keys that start with `customer.`, so imported keys get another prefix.
             let key = if key.starts_with("customer.") { format!("ucs.{key}") } else { key.into_owned() };
             let old = self.values.get(&key);
             let bytes = self.bytes + key.len() + value.len() - old.map_or(0, |old| key.len() + old.len());

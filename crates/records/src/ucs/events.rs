@@ -17,18 +17,19 @@ use crate::Conversation;
 use crate::convert::journal::{Journal, split_text};
 use crate::convert::userdata::{Items, drop_secrets};
 
-/// The userdata key that holds the id in Genesys.
+/// The userdata key that holds the conversation's original Genesys session id.
 const SESSION_KEY: &str = "ucs.session_id";
 
 struct Builder<'a> {
     settings: &'a Settings,
     journal: Journal<'a>,
-    /// The latest party of each `userId`.
+    /// The most recently joined party for each Genesys `userId`.
     users: BTreeMap<String, Party>,
     close: CloseWhy,
 }
 
-/// `columns` take the place of the customer's userdata with the same keys.
+/// Converts one transcript. `columns` are the contact columns of a CSV row. They override the customer's
+/// userdata items that have the same keys.
 pub(super) fn conversation(
     transcript: Transcript,
     columns: Items,
@@ -42,7 +43,7 @@ pub(super) fn conversation(
     let customer = entries.iter_mut().find(|entry| is_customer(entry));
     let mut items = customer.map(|entry| std::mem::take(&mut entry.data)).unwrap_or_default();
     for (key, value) in columns {
-        // A placeholder does not replace what the transcript knows.
+        // A placeholder in an identifier column does not override a value from the transcript.
         if !(items.contains_key(&key) && identifier_kind(&key).is_some() && is_placeholder(&value)) {
             items.insert(key, value);
         }
@@ -58,7 +59,8 @@ pub(super) fn conversation(
     builder.journal.finish(builder.close)
 }
 
-/// An unknown type is the system, so that it never counts as a person.
+/// Maps a Genesys user type to a role. An unknown type maps to the system role, so that it is never counted
+/// as a person.
 fn role(user_type: &str, is_bot: bool) -> Role {
     match user_type.to_ascii_uppercase().as_str() {
         "CLIENT" => Role::Customer,
@@ -70,7 +72,7 @@ fn role(user_type: &str, is_bot: bool) -> Role {
     }
 }
 
-/// An unknown visibility is the narrowest one.
+/// Maps a Genesys visibility to an audience. An unknown visibility maps to the narrowest audience.
 fn visibility(name: &str) -> Audience {
     match name.to_ascii_uppercase().as_str() {
         "ALL" => Audience::All,
@@ -105,7 +107,7 @@ impl Builder<'_> {
             }
             Body::Left { code, asker } => self.leave(sender.as_ref(), code, asker.as_deref()),
         }
-        // All staff can read userdata.
+        // All staff can read userdata, so drop the data of an entry that only some staff may see.
         if !matches!(audience, Audience::All | Audience::Staff) {
             return data.keys().for_each(|_| self.journal.summary.count(Dropped::HiddenData));
         }
@@ -151,7 +153,8 @@ impl Builder<'_> {
         if text.trim().is_empty() {
             return self.journal.summary.count(Dropped::EmptyMessage);
         }
-        // An agent who stays after the assigned one has left takes over by writing.
+        // If the assigned agent has left, the next remaining agent who writes to the customer becomes the
+        // assigned agent.
         if let Some(party) =
             sender.filter(|party| audience == Audience::All && self.journal.is_present(party))
         {
@@ -164,7 +167,8 @@ impl Builder<'_> {
         }
     }
 
-    /// Takes the items that the notice uses out of `data`.
+    /// Converts a Genesys notice, and removes the items that belong to the notice from `data`. Returns `None`
+    /// for a typing notice, which is dropped.
     fn notice(&mut self, notice_type: &str, text: &str, data: &mut Items) -> Option<Notice> {
         let kind = notice_type.to_ascii_uppercase();
         let word = text.trim();

@@ -31,11 +31,11 @@ use crate::{Conversation, Invalid};
 pub struct Settings {
     /// The service that the conversations belong to.
     pub service: String,
-    /// Sign-in names by `personId`.
+    /// Maps each Genesys `personId` to an agent's sign-in name.
     pub agents: BTreeMap<String, AgentId>,
-    /// Userdata is dropped if its key contains `token` or one of these, in any case.
+    /// A userdata item is dropped if its key contains `token` or one of these strings, ignoring case.
     pub drop_data: Vec<String>,
-    /// The encoding of a CSV file, and of XML files that declare none.
+    /// The encoding of a CSV file, and of XML files that do not declare an encoding.
     pub encoding: Option<Encoding>,
     /// Adds a readable copy of the events to the archive.
     pub render: Option<Render>,
@@ -76,8 +76,8 @@ pub enum TranscriptError {
     Invalid(#[from] Invalid),
 }
 
-/// The id of the conversation with this Genesys `sessionId`. It never changes, so that a rerun adds only new
-/// chats and respects erasures.
+/// Returns the id of the conversation with this Genesys `sessionId`. The mapping never changes, so a repeated
+/// import adds only new chats and does not restore erased ones.
 #[must_use]
 pub fn session_id(genesys: &str) -> SessionId {
     SessionId(hashed_id(&[b"ucs", genesys.as_bytes()]))
@@ -99,8 +99,9 @@ fn convert_found(found: Found, settings: &Settings) -> Result<(Conversation, Sum
     Ok((conversation, summary))
 }
 
-/// Converts a folder of XML files, one such file or a CSV export into an archive in `out`. `report` gets each
-/// transcript's place in the source, and its error if it is skipped.
+/// Converts `source` into an archive in `out`. The source is a folder of XML files, a single XML file, or a
+/// CSV export. `report` is called for each transcript with its location in the source, and with the error if
+/// the transcript is skipped.
 pub fn convert(
     source: &Path,
     out: &Path,

@@ -24,7 +24,7 @@ pub enum Reply {
     Once(oneshot::Sender<Result<Receipt, RequestError>>),
     /// To a connection's mailbox, with the request's tag.
     Mail(Mailbox, u64),
-    /// To a [`ReplySink`], which is also notified if the worker ends without a result.
+    /// To a [`ReplySink`]. The sink is also notified if the worker ends without producing a result.
     Sink(PendingReply),
     /// Nowhere, because the worker made the request itself.
     Nobody,
@@ -48,8 +48,8 @@ impl Reply {
 pub trait ReplySink: Send + Sync + 'static {
     fn answered(&self, tag: u64, result: Result<Receipt, RequestError>);
 
-    /// The worker ended without a result. The act may still be stored, so the caller must retry it at the
-    /// next owner with the same id.
+    /// Called if the worker ended without producing a result. The act may still have been stored, so the
+    /// caller must retry it with the same id at the shard's next owner.
     fn lost(&self, tag: u64);
 }
 
@@ -135,7 +135,7 @@ impl Query {
     }
 }
 
-/// See [`super::request::Request::Published`].
+/// Asks a worker which rows of a journal are published. See [`super::request::Request::Published`].
 #[derive(Debug)]
 pub struct PublishedQuery {
     pub journal: JournalId,
@@ -143,7 +143,7 @@ pub struct PublishedQuery {
     pub reply: oneshot::Sender<Result<Chain, RequestError>>,
 }
 
-/// See [`super::request::Request::Erase`].
+/// Asks a worker to erase a journal. See [`super::request::Request::Erase`].
 #[derive(Debug)]
 pub struct ErasureOrder {
     pub request: ErasureRequest,
@@ -159,7 +159,7 @@ pub enum Msg {
     Estimates(Vec<(SessionId, Estimate)>),
     /// Shards have changed owners, so pending messages to other journals may be lost and must be sent again.
     OwnersChanged,
-    /// Requests a reply once the journals of the active list have been read.
+    /// Requests a reply once the worker has read all journals on the shard's active list.
     Recovered(oneshot::Sender<()>),
     Published(PublishedQuery),
     Import(Box<super::background::import::ToImporter>),
@@ -175,7 +175,7 @@ pub enum Msg {
 pub enum ToSession {
     Act(Principal, ActRequest, Reply),
     Query(Principal, Query),
-    /// A message from an agent's journal, which receives the reply.
+    /// A message from an agent's journal. The session sends its reply to that journal.
     Agent(AgentId, FromAgent),
     /// The connection has closed.
     Detach(Mailbox),
@@ -185,15 +185,15 @@ pub enum ToSession {
 #[derive(Debug)]
 pub enum ToAgent {
     Act(MessageId, AgentAct, Reply),
-    /// A command from a session, which receives the reply.
+    /// A command from a session. The agent's journal sends its reply to that session.
     Errand(SessionId, AgentInput),
-    /// A proposal from the matchmaker, which receives the reply.
+    /// A proposal from the matchmaker. The agent's journal sends its reply to the matchmaker.
     Reserve(ReservationId, AgentInput),
     /// A session's reply about a reservation.
     Told(ReservationId, ReservationReply),
     /// Reads the agent's state.
     Summary(oneshot::Sender<Result<AgentSummary, RequestError>>),
-    /// Subscribes a device to new events. It counts as connected while it is attached.
+    /// Subscribes a device to new events. The device counts as connected while it is attached.
     Attach(String, Mailbox, oneshot::Sender<Result<(), RequestError>>),
     /// The connection has closed.
     Detach(Mailbox),
@@ -214,8 +214,8 @@ pub enum ToMatchmaker {
     Answered(ReservationId, Result<(), AgentRefusal>),
     /// Shards have changed owners, so unanswered proposals may be lost.
     OwnersChanged,
-    /// A session's queue position and estimated wait.
+    /// Asks for a session's queue position and estimated wait.
     Position(SessionId, oneshot::Sender<Option<Estimate>>),
-    /// Why a session is waiting.
+    /// Asks why a session is still waiting.
     Report(SessionId, oneshot::Sender<Option<WaitReport>>),
 }

@@ -1,6 +1,7 @@
-//! Requests to the owner of a journal and their results, with their field numbers between nodes (see
-//! [`holdfast_base::codec`]), and the traits for owners, other nodes and shard ownership. The router in the crate
-//! `holdfast-shard` finds the owner.
+//! The requests that can be sent to the owner of a journal, and their results. The `#[peer(..)]` attributes
+//! give the field numbers that are used between nodes (see [`holdfast_base::codec`]). This module also has
+//! the traits for reaching owners and other nodes, and for shard ownership. The router in the crate
+//! `holdfast-shard` finds the owner for each request.
 
 pub mod access;
 pub mod background;
@@ -51,23 +52,24 @@ pub use holdfast_conversation::session::idempotency::Receipt;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error, Row)]
 #[peer(tag = 1)]
 pub enum RequestError {
-    /// The session rejected it; nothing was stored.
+    /// The session rejected the request, and nothing was stored.
     #[error(transparent)]
     #[peer(1)]
     Refused(#[peer(2)] #[from] Refusal),
-    /// The agent's journal rejected it; nothing was stored.
+    /// The agent's journal rejected the request, and nothing was stored.
     #[error(transparent)]
     #[peer(2)]
     AgentRefused(#[peer(2)] #[from] holdfast_conversation::agent::AgentRefusal),
-    /// No response within the deadline: it may be stored now, later or never.
+    /// No response arrived within the deadline. The change may already be stored, may be stored later, or may
+    /// never be stored.
     #[error("outcome unknown; retry with the same id")]
     #[peer(3)]
     Unknown,
-    /// Not accepted, because a limit is reached.
+    /// The request was not accepted, because a limit has been reached.
     #[error("overloaded; retry in {retry_ms} ms")]
     #[peer(4)]
     Busy { #[peer(3)] retry_ms: u64 },
-    /// Not accepted, because the store is below its reserve of free space.
+    /// The request was not accepted, because the store's free space is below its reserve.
     #[error("the store is full")]
     #[peer(5)]
     Full,
@@ -83,7 +85,7 @@ pub enum RequestError {
     Closing,
 }
 
-/// The caller, as authenticated by the edge.
+/// The caller of a request, as authenticated by the API layer.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 #[peer(reserved(7))]
 pub struct Principal {
@@ -92,7 +94,8 @@ pub struct Principal {
     /// Empty for customers.
     #[peer(5)]
     pub roles: Vec<StaffRole>,
-    /// The units that staff or an integration may see. For a customer, see [`Self::in_background`].
+    /// The units that a staff member or an integration may see. For a customer, this field only holds the
+    /// marker that [`Self::in_background`] sets.
     #[peer(6, put = principal::put_units, get = principal::get_units)]
     pub units: Vec<String>,
 }
@@ -118,12 +121,13 @@ pub enum Delivery {
     },
     /// The unmasked text of a message, for staff in the conversation.
     Original { session: SessionId, original: Original },
-    /// The session's stream ended. If `resume` is set the client should resume; otherwise the session is
-    /// over.
+    /// The session's stream ended. If `resume` is true, the client should attach again. Otherwise the session
+    /// is over.
     Ended { session: SessionId, resume: bool },
     /// A published event of the agent's own journal.
     Agent(#[show] Arc<AgentEvent>),
-    /// A conversation woke in the agent's workbin. It is repeated for as long as the alert lasts.
+    /// A parked conversation in the agent's workbin has woken. This delivery is repeated for as long as the
+    /// alert lasts.
     Alert(Box<WorkbinAlert>),
     /// The stream of the agent's journal ended because its owner stopped. The caller must attach again.
     AgentEnded,
@@ -133,12 +137,12 @@ pub enum Delivery {
 #[derive(Clone, Redacted, PartialEq, Eq)]
 pub struct Original {
     pub seq: Seq,
-    /// When the client must discard it.
+    /// When the client must discard the text.
     pub until: Time,
     pub text: Arc<str>,
 }
 
-/// A party that is present or wrote one of a page's events.
+/// A party that is present in the session, or that wrote one of the events on a page.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct PartyInfo {
     #[peer(1)]
@@ -150,7 +154,7 @@ pub struct PartyInfo {
     pub nick: String,
     #[peer(4)]
     pub is_here: bool,
-    /// Whether it is typing.
+    /// Whether the party is typing.
     #[peer(5)]
     pub types: bool,
 }
@@ -159,13 +163,15 @@ pub struct PartyInfo {
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventPage {
     pub events: Vec<Arc<Event>>,
-    /// Where the next page starts: every event up to this one was considered.
+    /// The seq after which the next page starts. This page covers every event up to and including this seq,
+    /// but omits the events that the reader may not see.
     pub next: Seq,
     /// Whether events after `next` are published.
     pub more: bool,
     pub phase: holdfast_conversation::session::Phase,
-    /// The parties that the reader may know of; the first release sends none. Staff get the names of parties
-    /// that left only if the page or the latest events contain them.
+    /// The parties that the reader may know about. Nodes of the first release send an empty list. Staff get
+    /// the name of a party that has left only if the name appears in this page or in the session's latest
+    /// events.
     pub voices: Vec<PartyInfo>,
 }
 
@@ -177,38 +183,44 @@ pub struct Summary {
     pub parties: Vec<holdfast_conversation::session::event::Party>,
     /// The last published event.
     pub seq: Seq,
-    /// For staff. Earlier releases send none.
+    /// The session's staffing, which only staff receive. Nodes of earlier releases do not send it.
     #[show]
     pub staffing: staffing::Staffing,
-    /// The queue position, counted from 1, while it is waiting.
+    /// The session's queue position, counted from 1. `None` unless the session is waiting.
     pub position: Option<u32>,
-    /// The estimated wait in seconds. Only [`SessionRouter::summary`] fills it in; it is not sent with the rest.
+    /// The estimated wait in seconds. The owner does not send this field; [`SessionRouter::summary`] fills it
+    /// in from a separate request.
     pub wait_s: Option<u32>,
-    /// Userdata, for staff. The first release sends none.
+    /// The userdata, which only staff receive. Nodes of the first release do not send it.
     pub data: BTreeMap<String, String>,
-    /// The totals of the customers' files.
+    /// The totals of the files that customers have sent.
     #[show]
     pub files: FilesSent,
     /// Whether the flow is waiting for the customer's answer. Earlier releases never set it.
     pub asks: bool,
-    /// How the customer gets a reply, while the chat is open. Earlier releases send none.
+    /// How the customer will get a reply. It is set only while the chat is open. Nodes of earlier releases do
+    /// not send it.
     #[show]
     pub reply: Option<holdfast_conversation::session::ReplyOutlook>,
-    /// For staff, once the chat has closed. Earlier releases send none.
+    /// What the next conversation of the thread needs to know about the customer. Only staff receive it, and
+    /// only once the chat has closed. Nodes of earlier releases do not send it.
     #[show]
     pub recipient: Option<holdfast_conversation::session::Recipient>,
-    /// The [`holdfast_conversation::session::address_hash`] of the customer's email address. Earlier releases send none.
+    /// The [`holdfast_conversation::session::address_hash`] of the customer's email address. Nodes of earlier
+    /// releases do not send it.
     pub address_hash: Option<u64>,
-    /// The [`Self::identity_hash`] for an edge, which does not get the identity. Earlier releases send none.
+    /// The precomputed [`Self::identity_hash`]. It is sent to an edge, because an edge does not receive the
+    /// identity itself. Nodes of earlier releases do not send it.
     pub subject_hash: Option<String>,
 }
 
 impl Summary {
-    /// The 64-bit FNV-1a hash of the signed identity's subject, or an empty string without an identity. The
-    /// widget computes it too, also on plain HTTP, where browsers offer no SHA-256.
+    /// Returns the 64-bit FNV-1a hash of the signed identity's subject, or an empty string if the session has
+    /// no identity. FNV-1a is used because the widget must compute the same hash, and browsers offer no
+    /// SHA-256 on plain HTTP.
     #[must_use]
     pub fn identity_hash(&self) -> Option<String> {
-        // Only an edge's summary has no unit.
+        // The unit is empty only in a summary that was sent to an edge.
         if self.head.unit.is_empty() {
             return self.subject_hash.clone();
         }
@@ -221,28 +233,28 @@ impl Summary {
 /// The filters and paging of a record list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordQuery {
-    /// Started at or after.
+    /// Matches conversations that started at or after this time.
     pub from: Option<Time>,
-    /// Started before.
+    /// Matches conversations that started before this time.
     pub to: Option<Time>,
     /// An agent who took part.
     pub agent: Option<AgentId>,
     pub service: Option<String>,
-    /// The last queue.
+    /// The last queue that the conversation was in.
     pub queue: Option<String>,
     pub disposition: Option<String>,
-    /// Empty matches any state.
+    /// The states to match. An empty list matches any state.
     pub states: Vec<RecordState>,
     /// Contact attributes and their values.
     pub contact: Vec<(String, String)>,
-    /// For each entry of `contact`, additional conversations that match through their linked contact even
-    /// though they lack the attribute, with their start times.
+    /// Additional matches for each entry of `contact`, as pairs of start time and session id. These
+    /// conversations do not have the attribute themselves, but their linked contact does.
     pub linked: BTreeMap<(String, String), BTreeSet<(Time, SessionId)>>,
     /// A channel or webhook to which a delivery has failed.
     pub undelivered: Option<String>,
     /// The page size, 1 to 500.
     pub limit: usize,
-    /// The end of the previous page.
+    /// The cursor that was returned with the previous page.
     pub cursor: Option<String>,
 }
 
@@ -250,17 +262,18 @@ pub struct RecordQuery {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RecordPage {
     pub heads: Vec<(SessionId, holdfast_conversation::session::Head)>,
-    /// The start of the next page.
+    /// The cursor with which to request the next page.
     pub cursor: Option<String>,
 }
 
-/// The router's operations for all callers, including customers. A trait object, so that it can be local,
-/// remote or simulated.
+/// The router's operations for all callers, including customers. Callers use it as a trait object, so that
+/// the implementation can be local, remote or simulated.
 pub trait SessionRouter: Send + Sync + 'static {
     /// The active configuration.
     fn center(&self) -> Arc<Center>;
 
-    /// Completes when a version other than this one is active. By default it never completes.
+    /// Completes when the active configuration version differs from `_known`. The default implementation
+    /// never completes.
     fn renewed(&self, _known: u64) -> Wait<()> {
         Box::pin(std::future::pending())
     }
@@ -270,7 +283,8 @@ pub trait SessionRouter: Send + Sync + 'static {
         None
     }
 
-    /// Sends a request to the owner, and retries at the next owner until there is a response or the deadline.
+    /// Sends a request to the shard's owner. If the owner changes, retries at the new owner until a response
+    /// arrives or the deadline passes.
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>>;
 
     /// Performs an act and waits until it is published.
@@ -284,8 +298,8 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
-    /// Reserves an agent's capacity for a pull. Returns the reservation and its deadline by the wall clock,
-    /// which are the same in every retry.
+    /// Reserves an agent's capacity so that the agent can pull a conversation. Returns the reservation and
+    /// its wall-clock deadline. A retry returns the same two values.
     fn reserve_pull(&self, agent: AgentId, pull: Pull) -> Wait<Result<(ReservationId, Time), RequestError>> {
         let reservation = pull.reservation(&agent);
         let id = MessageId(reservation.to_string());
@@ -294,14 +308,16 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move { Ok((reservation, sent.await?.into_receipt()?.at)) })
     }
 
-    /// Performs an act. The result arrives in the mailbox under the tag, in request order per session.
+    /// Performs an act without waiting. The result is delivered to the mailbox in `reply`, with the tag in
+    /// `reply`. The results for one session arrive in the order of the requests.
     fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, reply: (Mailbox, u64));
 
     /// Streams the published events after `from` to the mailbox until the connection closes. While attached,
     /// the reader's party counts as connected.
     ///
-    /// Returns the last published event, or [`RequestError::Behind`] if the owner no longer has all of them
-    /// in memory. The reader then catches up with [`SessionRouter::page`] and attaches again.
+    /// Returns the seq of the last published event. Fails with [`RequestError::Behind`] if the owner no
+    /// longer has all the requested events in memory. The reader must then catch up with
+    /// [`SessionRouter::page`] and attach again.
     fn attach(
         &self,
         who: Principal,
@@ -316,7 +332,7 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// Frees the resources of a stream that ended without a detach.
     fn stream_ended(&self, _session: SessionId, _to: &Mailbox) {}
 
-    /// Up to `limit` events after `from`, of an open or archived session.
+    /// Reads up to `limit` events after `from`. The session may be open or archived.
     fn page(
         &self,
         who: Principal,
@@ -357,7 +373,8 @@ pub trait StaffRouter:
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
-    /// The stored events that changed an agent's availability, on the days that overlap a period.
+    /// Reads the stored events that changed an agent's availability, from all of the agent's days that
+    /// overlap `period`.
     fn agent_availability(
         &self,
         agent: AgentId,
@@ -389,7 +406,7 @@ pub trait StaffRouter:
         Box::pin(async move { contacts::written(sent.await?.into_contact()?) })
     }
 
-    /// Checks and stores a new version of the configuration; `base` is the version it was made from.
+    /// Validates and stores a new version of the configuration. `base` is the version that the caller edited.
     fn apply_center_as(&self, base: u64, text: String, by: Provenance) -> Wait<Result<u64, ApplyError>>;
 
     /// Like [`Self::apply_center_as`], without an author.
@@ -397,7 +414,8 @@ pub trait StaffRouter:
         self.apply_center_as(base, text, Provenance::default())
     }
 
-    /// The errors that this node would report when applying an otherwise valid configuration.
+    /// Returns the node-specific errors that this node would report if `center` were applied. `center` must
+    /// already have passed the general validation.
     fn check_center(&self, center: Center) -> Wait<Vec<String>>;
 
     /// Up to `limit` configuration versions below `below`, newest first.
@@ -406,10 +424,11 @@ pub trait StaffRouter:
     /// The text of a configuration version; `None` selects the active one.
     fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>>;
 
-    /// The active standard responses, as text. The caller parses them, and validates what it applies.
+    /// The active standard responses, as text. The caller is responsible for parsing the text, and for
+    /// validating a new version before applying it.
     fn responses(&self) -> Arc<Document>;
 
-    /// Stores a new version of the standard responses; `base` is the version it was made from.
+    /// Stores a new version of the standard responses. `base` is the version that the caller edited.
     fn apply_responses(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>>;
 
     /// The text of one version of the standard responses.
@@ -435,7 +454,7 @@ pub trait StaffRouter:
         true
     }
 
-    /// The cluster's secret, from which tokens are signed; the same on every node.
+    /// The cluster's secret, from which the keys that sign tokens are derived. It is the same on every node.
     fn secret(&self) -> [u8; 32];
 }
 
@@ -445,7 +464,7 @@ pub type Wait<T> = holdfast_store::store::rows::Pending<T>;
 /// Why a configuration was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ApplyError {
-    /// It is invalid; one line per problem.
+    /// The configuration is invalid. Holds one line per problem.
     #[error("{}", .0.join("\n"))]
     Invalid(Vec<String>),
     /// Another version was applied in the meantime.

@@ -33,7 +33,8 @@ pub trait Owners: Send + Sync + 'static {
     fn others(&self) -> Vec<Arc<str>>;
 }
 
-/// Implements [`Owners`] for `Arc<Self>`, which another crate cannot do directly.
+/// A helper trait: if `T` implements it, `Arc<T>` implements [`Owners`]. The orphan rule keeps other crates
+/// from implementing [`Owners`] for an `Arc` directly.
 #[doc(hidden)]
 pub trait SharedOwners: Send + Sync + 'static {
     fn owner(&self, shard: u16) -> Owner;
@@ -62,7 +63,8 @@ pub enum Method {
     Call,
     /// A [`crate::wire::PeerNote`]. The response is empty.
     Note,
-    /// A `StreamFrame` from the router to a stream's owner. The empty response confirms that it is queued.
+    /// A `StreamFrame` from the router to the owner of the stream's journal. The empty response confirms that
+    /// the frame is queued.
     Up,
 }
 
@@ -76,7 +78,7 @@ pub trait Peers: Send + Sync + 'static {
     /// Calls a node, with the timeout `within`.
     fn call(&self, node: &str, method: Method, body: Bytes, within: Duration) -> Wait<Result<Bytes, Lost>>;
 
-    /// Opens a stream of messages from a node. It ends when the node closes it or the link is lost.
+    /// Opens a stream of messages from a node. The stream ends when the node closes it or the link is lost.
     ///
     /// # Errors
     /// The node is currently unreachable.
@@ -98,7 +100,7 @@ pub enum Timeout {
     StoreAsked,
     /// See [`limits::STORE_TURN`].
     StoreTurn,
-    /// The wait until the owner confirms a new stream.
+    /// How long a router waits for the owner to confirm a new stream.
     StreamOpen,
 }
 

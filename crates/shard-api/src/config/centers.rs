@@ -25,11 +25,12 @@ pub struct Centers {
     known: ArcSwap<Known>,
     /// Serializes changes of `known`.
     writing: Mutex<()>,
-    /// Held while an earlier version is read, so that each is parsed once.
+    /// Held while an earlier version is read, so that each version is parsed only once.
     pub(super) reading_former: futures_util::lock::Mutex<()>,
     /// Held while a newer version is parsed and activated.
     pub(super) activating: futures_util::lock::Mutex<()>,
-    /// Versions that background consumers asked for, the latest first; `None` if unreadable.
+    /// A cache of the versions that background consumers asked for, latest first. A version that cannot be
+    /// read is cached as `None`.
     pub(super) cached_versions: futures_util::lock::Mutex<VecDeque<(u64, Option<Arc<Center>>)>>,
     secret_directory: SecretDirectory,
     /// The active standard responses.
@@ -47,9 +48,10 @@ struct Known {
     /// The active configuration with its secrets resolved, and with the single sign-on users.
     current: Arc<Center>,
     secret_files: Arc<SecretFiles>,
-    /// The messaging settings from the process settings, used if the configuration has no `[messaging]`.
+    /// The messaging defaults from the process settings. They apply if the configuration has no `[messaging]`
+    /// table.
     default_messaging: Option<Messaging>,
-    /// Why a secret is unavailable, by key.
+    /// For each unavailable secret, its configuration key and the reason.
     secret_errors: Arc<BTreeMap<String, String>>,
     /// The masks of each service of the active version.
     masks: Arc<BTreeMap<String, Arc<ServiceMasks>>>,
@@ -63,7 +65,8 @@ struct Known {
     passwords_seen: u64,
 }
 
-/// A service's masks for storage, and its additional masks for bots.
+/// A service's masking rules: `all` applies before text is stored, and `bots` applies in addition to text
+/// that is sent to bots.
 #[derive(Debug, Default)]
 pub(super) struct ServiceMasks {
     all: Masks,
@@ -72,7 +75,7 @@ pub(super) struct ServiceMasks {
 
 impl ServiceMasks {
     pub(super) fn of(center: &Center, service: &Service) -> Self {
-        // Below level 2, an event cannot record that its text was masked.
+        // Below storage level 2, an event cannot record that its text was masked, so nothing is masked.
         if center.level < 2 {
             return Self::default();
         }
@@ -81,7 +84,7 @@ impl ServiceMasks {
 }
 
 impl Known {
-    /// Derives `current`.
+    /// Recomputes `current` from the declared version, the users, the passwords and the secret files.
     fn derive_current(&mut self) {
         let mut current = self.declared.with_people(&self.people);
         passwords::apply(&mut current, &self.passwords);
@@ -90,7 +93,8 @@ impl Known {
         self.current = Arc::new(current);
     }
 
-    /// Logs each secret that has become unavailable, and when all are available again.
+    /// Logs an error for each secret that has become unavailable, and a notice once all secrets are available
+    /// again.
     fn log_secrets(&self, before: &Self) {
         let errors = &self.secret_errors;
         let before = &before.secret_errors;
@@ -113,17 +117,19 @@ impl Known {
     }
 }
 
-/// Whether a service is open, cached for one minute and configuration version.
+/// Whether a service is open. The result is cached until the minute or the configuration version changes.
 #[derive(Clone, Copy, Debug)]
 struct HoursCheck {
     version: u64,
     minute: u64,
     open: bool,
-    /// When this node saw it close; 0 if it is open, or was already closed at the first check.
+    /// When this node saw the service close. It is 0 if the service is open, or was already closed at the
+    /// first check.
     closed_at: Time,
 }
 
-/// A service as a session sees it.
+/// The configuration that applies to a session: its service, with that service's queue, masks and opening
+/// state.
 #[derive(Debug)]
 pub struct Place {
     of: Arc<Center>,
@@ -186,8 +192,8 @@ impl Centers {
         self.responses.rcu(|known| if known.version < new.version { new.clone() } else { known.clone() });
     }
 
-    /// Activates a version with the files that it references. Returns false if it is not newer than the
-    /// active one.
+    /// Activates a configuration version, together with the secret files that it references. Returns false if
+    /// the version is not newer than the active one.
     pub fn add(&self, center: Center, secret_files: SecretFiles) -> bool {
         declare_metrics(&center);
         let masks = center.services.iter();
@@ -213,13 +219,15 @@ impl Centers {
         })
     }
 
-    /// The masks that a service has had in the versions that were read. See [`Self::unread_for`].
+    /// The masks that a service has had in the configuration versions that this node has read so far. See
+    /// [`Self::unread_for`].
     #[must_use]
     pub fn known_masks(&self, service: &str) -> Vec<Masks> {
         self.known.load().mask_history.of(service)
     }
 
-    /// The version below which to continue reading, if an unread earlier version may contain `wanted`.
+    /// Earlier configuration versions are read on demand, newest first. If a version that is still unread may
+    /// contain `wanted`, returns the number below which the caller should continue reading.
     #[must_use]
     pub fn unread_for(&self, wanted: &Wanted) -> Option<u64> {
         let known = self.known.load();
@@ -259,13 +267,14 @@ impl Centers {
         &self.secret_directory
     }
 
-    /// The active version and the files that it references.
+    /// The number of the active version, and the secret files that it references.
     pub(super) fn secret_files(&self) -> (u64, Arc<SecretFiles>) {
         let known = self.known.load();
         (known.declared.version, known.secret_files.clone())
     }
 
-    /// Replaces the files, unless another version has become active since they were read.
+    /// Replaces the secret files, unless a version other than `version` has become active since they were
+    /// read.
     pub(super) fn set_secret_files(&self, version: u64, files: SecretFiles) {
         self.change(|known| {
             if known.declared.version == version {
@@ -276,7 +285,8 @@ impl Centers {
         });
     }
 
-    /// Adds the changes of single sign-on users up to row `seen`.
+    /// Applies changes to the single sign-on users. `seen` is the number of the last row that `changed`
+    /// includes.
     pub fn add_people(&self, seen: u64, changed: Vec<(AgentId, Person)>) {
         self.change(|known| {
             Arc::make_mut(&mut known.people).extend(changed);
@@ -291,7 +301,7 @@ impl Centers {
         self.known.load().people_seen
     }
 
-    /// Adds the password changes up to row `seen`, unless a concurrent read has delivered later ones.
+    /// Applies the password changes up to row `seen`, unless a concurrent read has already applied that row.
     pub(super) fn add_passwords(&self, seen: u64, changed: Overrides) {
         self.change(|known| {
             if seen > known.passwords_seen {
@@ -306,7 +316,8 @@ impl Centers {
         self.known.load().passwords_seen
     }
 
-    /// Grows when users' groups or passwords change, which happens without a new version.
+    /// A counter that increases when a user's groups or password change. Such changes do not create a new
+    /// configuration version.
     #[must_use]
     pub fn accounts_revision(&self) -> u64 {
         let known = self.known.load();
@@ -336,13 +347,14 @@ impl Centers {
         }
     }
 
-    /// Whether any version that was read had this agent. See [`Self::unread_for`].
+    /// Whether this agent exists in any configuration version that this node has read, or is a single sign-on
+    /// user. See [`Self::unread_for`].
     #[must_use]
     pub fn knew(&self, agent: &AgentId) -> bool {
         self.known.load().knew(agent)
     }
 
-    /// The agents of all versions that were read, and of single sign-on.
+    /// All agents in the configuration versions that this node has read, and all single sign-on users.
     #[must_use]
     pub fn known_agents(&self) -> BTreeSet<AgentId> {
         let known = self.known.load();
@@ -359,9 +371,10 @@ impl Centers {
         people.chain(known.former.workbins.iter().cloned()).collect()
     }
 
-    /// A service as the active version defines it. If the service was removed, an open session still needs
-    /// rules in order to end, so it gets the service's last definition. Returns `None` if no version that was
-    /// read had the service, or if the service was removed and the session `begins` now.
+    /// Returns a service as the active version defines it. If the service was removed, its open sessions
+    /// still need rules in order to end, so they get the service's last definition. `begins` is true for a
+    /// session that is being created, which cannot use a removed service. Returns `None` in that case, or if
+    /// none of the versions read so far has the service.
     #[must_use]
     pub fn place(&self, service: &str, begins: bool, now: Time) -> Option<Place> {
         let known = self.known.load();
@@ -384,7 +397,7 @@ impl Centers {
         })
     }
 
-    /// Whether the service is open. It is computed at most once a minute.
+    /// Checks whether the service is open. The opening hours are evaluated at most once a minute.
     fn check_hours(&self, center: &Center, service: &str, now: Time) -> HoursCheck {
         let always = HoursCheck { version: 0, minute: 0, open: true, closed_at: Time(0) };
         let name = center.services.get(service).and_then(|service| service.hours.as_ref());
@@ -448,15 +461,15 @@ impl Place {
         if at > Time(0) { at.moved(ahead) } else { at }
     }
 
-    /// The active version, even if it no longer has the service.
+    /// The active configuration, even if the service has been removed from it.
     #[must_use]
     pub fn center(&self) -> &Center {
         &self.current
     }
 }
 
-/// Exports the counters that alerts use before anything is counted. Prometheus sees no increase in the first
-/// sample of a series, so an alert would miss the first burst of failures.
+/// Exports the counters that alerts use at zero, before anything is counted. Prometheus does not treat the
+/// first sample of a series as an increase, so an alert would otherwise miss the first burst of failures.
 fn declare_metrics(center: &Center) {
     center.queues.keys().for_each(|queue| holdfast_store::metrics::shard().knows(queue));
     let messaging = holdfast_store::metrics::messaging();

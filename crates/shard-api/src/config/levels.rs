@@ -1,6 +1,6 @@
-//! Raises the cluster's storage level. Data of a new level is written only when no node of an older release
-//! is left, and from then on none can join. The level is therefore raised only when a configuration needs it,
-//! so that an upgrade can be rolled back until then.
+//! Raises the cluster's storage level, which determines the data formats that nodes may write. The level can
+//! be raised only when all nodes support it, and afterward no node of an older release can join. It is
+//! therefore raised only when a configuration needs it, so that an upgrade can be rolled back until then.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -29,13 +29,13 @@ pub enum TooEarly {
 }
 
 impl Levels {
-    /// For a single node.
+    /// Creates the `Levels` of a single node.
     #[must_use]
     pub const fn single(runtime: Arc<dyn Runtime>) -> Self {
         Self { runtime, map: None }
     }
 
-    /// For a member of a cluster.
+    /// Creates the `Levels` of a cluster member.
     #[must_use]
     pub const fn of(runtime: Arc<dyn Runtime>, map: Arc<dyn OwnershipLog>) -> Self {
         Self { runtime, map: Some(map) }
@@ -48,7 +48,7 @@ impl Levels {
         u32::try_from(up).unwrap_or(u32::MAX).max(1)
     }
 
-    /// Whether every node supports a level, whether or not it has been raised.
+    /// Whether every node supports `level`, regardless of whether the cluster has been raised to it.
     #[must_use]
     pub fn is_supported(&self, level: u32) -> bool {
         self.map.as_ref().is_none_or(|map| older(&map.view().map, level).is_empty())
@@ -70,7 +70,8 @@ impl Levels {
     }
 }
 
-/// Proposes the level until the map has it, or has a node that does not support it.
+/// Proposes `level` until the ownership map has reached it. Fails if the map has a node that does not support
+/// the level.
 async fn raise(map: &dyn OwnershipLog, level: u32) -> Result<(), TooEarly> {
     let mut changed = map.changed();
     loop {
@@ -82,7 +83,8 @@ async fn raise(map: &dyn OwnershipLog, level: u32) -> Result<(), TooEarly> {
         if !older.is_empty() {
             return Err(TooEarly::Older(older));
         }
-        // Wait for the first node to join, because only then is it known which level is supported.
+        // Propose only after the first node has joined. Until then, it is unknown which level the nodes
+        // support.
         if !seen.map.nodes().is_empty() {
             map.propose(Command::SetLevel { level }).await.map_err(|_| TooEarly::Unknown)?;
             if map.view().map.level() >= level {

@@ -15,7 +15,7 @@ use crate::config::centers::Centers;
 
 /// The partition of these rows in the table `config`.
 pub const KIND: &[u8] = b"people";
-/// The maximum number of attempts at a compare-and-set that conflicts with other nodes.
+/// The maximum number of compare-and-set attempts when other nodes are writing at the same time.
 const TRIES: usize = 20;
 
 /// Reads the changes that this node does not know yet.
@@ -33,7 +33,7 @@ pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
     Ok(())
 }
 
-/// Stores a user, unless the stored data is the same.
+/// Stores a user, unless identical data is already stored for that user.
 ///
 /// # Errors
 /// The outcome is unknown or the write was rejected; a retry is safe.

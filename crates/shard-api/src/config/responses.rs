@@ -1,7 +1,8 @@
 //! Stores and loads the standard responses: one text, versioned separately from the configuration, with one
 //! row per version. The caller validates the text.
 //!
-//! From level 3 on, the text has a partition of its own, and the version's row holds that partition's key.
+//! From storage level 3 on, each text is stored in a separate partition, and the version's row holds that
+//! partition's key.
 
 use holdfast_store::store::rows::{ReadError, Rows};
 
@@ -9,7 +10,7 @@ use crate::api::{ApplyError, RequestError};
 use crate::config::centers::Centers;
 use crate::config::documents::Documents;
 
-/// The partition of the versions.
+/// The key of the partition that has the version rows.
 pub const KIND: &[u8] = RESPONSES.0.as_bytes();
 const RESPONSES: Documents = Documents("responses");
 /// The first level at which a version's text is stored apart from its row.
@@ -27,7 +28,7 @@ pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
     Ok(())
 }
 
-/// Stores a new version that is based on `base`, unless another one was stored first.
+/// Stores `text` as the version after `base`, unless another version was stored after `base` first.
 ///
 /// # Errors
 /// Another version is active, or the outcome is unknown.

@@ -1,5 +1,6 @@
-//! Reads journals and records as decoded events: to open a journal, to return a page, or to find a message
-//! id. It returns only events on the owner's chain. The caller decides what may be disclosed.
+//! Reads journals and records as decoded events, in order to open a journal, return a page, or find a message
+//! id. It returns only events on the owner's chain, which is the part of a journal's stored rows that the
+//! owner has adopted as valid. The caller decides which events may be disclosed.
 
 use std::sync::Arc;
 
@@ -18,7 +19,7 @@ use holdfast_store::store::journal::{Unreadable, keys};
 use holdfast_store::store::reading::{self, Proof};
 use holdfast_store::store::rows::{ReadError, Rows, Slice, Table};
 
-/// A request whose earlier attempt is searched for.
+/// Describes a request that may be a retry, so that the event of its earlier attempt can be found.
 pub struct Wanted<'a> {
     pub ask: &'a ActRequest,
     /// The actors under which the request's sender may have written an event.
@@ -38,20 +39,22 @@ impl Wanted<'_> {
     }
 }
 
-/// The reservations and external work that an agent's previous day still had.
+/// The reservations and external work that were still open when an agent's previous day ended.
 pub type HeldBefore = holdfast_conversation::agent::CarriedOver;
 
 /// The result of reading a journal.
 pub enum Opened {
-    /// Its events and epoch starts, which may be empty, and what an agent's previous day carried over.
+    /// The journal is not archived. Holds its events and epoch starts, which may be empty. For an agent's
+    /// journal, it also holds what was carried over from the previous day.
     Journal(JournalId, Read, HeldBefore),
-    /// It is archived. The flag is true if the journal's rows are not deleted yet.
+    /// The journal is archived. The flag is true if the journal's rows have not been deleted yet.
     Record(JournalId, RecordHead, bool),
-    /// The erasure marker.
+    /// The journal was erased. Holds the erasure marker.
     Erased(JournalId, Marker),
 }
 
-/// Finds an agent's current day: the first one without a record, starting at the last stored day number.
+/// Opens an agent's current day. An agent has one numbered journal per day. The search starts at the last
+/// stored day number, and stops at the first day that is not archived.
 ///
 /// # Errors
 /// The store does not respond.
@@ -69,10 +72,11 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
                 held = day.carried_over();
                 run += 1;
             }
-            // The newest archived day is never erased, so the next one has a record or a marker too.
+            // The newest archived day is never erased, so the day after an erased one also has a record or an
+            // erasure marker.
             Opened::Erased(..) => run += 1,
-            // The day's number was stored, but its first event was lost in a failover. Its initial state must
-            // come from the previous day's record.
+            // The day's number was stored, but its first event was lost in a failover. Step back one day,
+            // because the initial state must come from the previous day's record.
             Opened::Journal(_, read, _) if is_ahead && never_began(&read) => run -= 1,
             found @ Opened::Journal(..) => return Ok(found),
         }
@@ -85,7 +89,7 @@ pub fn never_began(read: &Read) -> bool {
     read.cuts.is_empty() && read.damage.is_none()
 }
 
-/// Reads a journal and its record in the order of protocol rule 5.
+/// Reads a journal first and its record last, as rule 5 of `docs/protocol.md` requires.
 ///
 /// # Errors
 /// The store does not respond.
@@ -110,7 +114,7 @@ fn opened(id: JournalId, (read, proof): (Read, Option<Proof>), held: HeldBefore)
     }
 }
 
-/// Events of a published part of a session's journal, with its redactions applied.
+/// Reads events from a published range of a session's journal, and applies the session's redactions.
 ///
 /// # Errors
 /// The store does not respond, or lacks a published row.
@@ -128,7 +132,7 @@ pub async fn events(
     Ok(events)
 }
 
-/// Searches the chain for the request's event, above `after` and up to `last`.
+/// Searches the journal for the event that the request produced, among the seqs in `after + 1..=last`.
 ///
 /// # Errors
 /// The store does not respond, or lacks a published row.
@@ -153,7 +157,8 @@ pub async fn find_id(
     Ok(None)
 }
 
-/// Up to `limit` events of a record after `from`. The page also ends at [`limits::PAGE_BYTES`].
+/// Reads up to `limit` events after `from` from an archived record. The page also ends once it reaches
+/// [`limits::PAGE_BYTES`].
 ///
 /// # Errors
 /// The store does not respond, or lacks a part.
@@ -183,8 +188,9 @@ pub async fn recorded(
     }
 }
 
-/// The number and events of the part that holds `wanted`. Interpolation usually finds it in one or two reads;
-/// bisection takes over when events differ much in size.
+/// Finds the part of a record that holds the event `wanted`, and returns the part's number and events.
+/// Interpolation usually finds the part in one or two reads. If it does not, because the events vary widely
+/// in size, the search continues by bisection.
 async fn find_part(
     store: &dyn Rows,
     id: &JournalId,

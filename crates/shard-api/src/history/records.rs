@@ -1,5 +1,6 @@
-//! The index rows of record lists, which are kept by month and point to the records' heads. They are derived
-//! data and may lag briefly, so they are never used to authorize a read of a transcript.
+//! The index rows from which lists of records are built. The rows are partitioned by month, and each points
+//! to a record's head. They are derived data and may lag briefly, so they are never used to authorize a read
+//! of a transcript.
 
 use futures_util::future::try_join_all;
 use holdfast_base::text::normalize::fold;
@@ -16,11 +17,12 @@ use jiff::civil::Date;
 
 use crate::api::{Principal, RecordQuery};
 
-/// The start of the first month of every list. Imported records that are older are listed in that month, under
-/// their true time.
+/// The start of the earliest month in every list (January 2020). Older imported records are listed in that
+/// month's partition, but keep their real start time.
 pub const FIRST_RECORD: Time = Time(1_577_836_800_000);
 
-/// The indexes under which a record is found. From level 3 on, attributes are hashed.
+/// The names of the indexes that list a record. From storage level 3 on, contact attributes are hashed in
+/// these names.
 #[must_use]
 pub fn index_names(head: &Head, hasher: Option<&Hasher>) -> Vec<String> {
     let mut names = vec!["all".to_owned(), format!("service:{}", head.service)];
@@ -32,7 +34,8 @@ pub fn index_names(head: &Head, hasher: Option<&Hasher>) -> Vec<String> {
     names
 }
 
-/// The deletes with which an erasure removes a record from its attribute lists, both hashed and clear-text.
+/// Builds the deletes that remove an erased record from the indexes of its contact attributes. They cover
+/// both the hashed and the clear-text indexes.
 pub async fn erase_attribute_rows(
     rows: &dyn Rows,
     head: &Head,
@@ -49,18 +52,19 @@ pub async fn erase_attribute_rows(
     Ok(try_join_all(reads).await?.concat())
 }
 
-/// The index of the records with a failed delivery to a channel or webhook.
+/// The name of the index that lists the records with a failed delivery to this channel or webhook.
 pub(super) fn undelivered_list(name: &str) -> String {
     format!("undelivered:{name}")
 }
 
-/// The write timestamp of a failure's list row. The failure's seq is doubled, so that the delete after a
-/// replay can use the next number and still be lower than any later failure.
+/// The write timestamp of the index row for a failed delivery. It is twice the failure's seq. When the
+/// delivery is replayed, the row is deleted with the next odd number, which is still lower than the timestamp
+/// of any later failure.
 fn failure_timestamp(failure: &Undelivered) -> i64 {
     i64::try_from(failure.recorded.0.saturating_mul(2)).unwrap_or(i64::MAX - 1)
 }
 
-/// The rows that list a record under the destinations to which a delivery has failed.
+/// Builds one index row for each destination to which a delivery of this record has failed.
 pub fn undelivered_rows(head: &Head) -> impl Iterator<Item = Mutation> {
     head.undelivered.iter().map(move |failure| {
         let list = undelivered_list(&failure.name);
@@ -69,8 +73,8 @@ pub fn undelivered_rows(head: &Head) -> impl Iterator<Item = Mutation> {
     })
 }
 
-/// The deletes that remove a record from the undelivered list of `name`; none if no delivery to that
-/// destination has failed.
+/// Builds the deletes that remove a record from the undelivered list of the destination `name`. The result is
+/// empty if no delivery to that destination has failed.
 pub async fn clear_undelivered(rows: &dyn Rows, head: &Head, name: &str) -> Result<Vec<Mutation>, ReadError> {
     let Some(failure) = head.undelivered.iter().find(|failure| failure.name == name) else {
         return Ok(Vec::new());
@@ -81,18 +85,18 @@ pub async fn clear_undelivered(rows: &dyn Rows, head: &Head, name: &str) -> Resu
     if head.state == RecordState::Closed {
         return monthly::deletes(rows, (list, None), entry, timestamp).await;
     }
-    // The conversation is not closed, so every later write of its head also writes the failure's list row
-    // again.
+    // The conversation is not closed, so every later write of its head writes the failure's index row again.
+    // The deletes must also cover those future writes.
     Ok(monthly::lasting_deletes(list, &entry, timestamp))
 }
 
-/// The index of an attribute value below level 3.
+/// The name of the clear-text index for a contact attribute, which is used below storage level 3.
 #[must_use]
 pub fn clear_list(key: &str, value: &str) -> String {
     format!("contact:{key}={value}")
 }
 
-/// The start of the month after that of `at`, in UTC.
+/// The start of the month that follows the month of `at`, in UTC.
 #[must_use]
 pub fn next_month(at: Time) -> Time {
     const DAY: u64 = 86_400_000;
@@ -101,13 +105,13 @@ pub fn next_month(at: Time) -> Time {
     Time(at.0 - at.0 % DAY).plus(DAY * u64::from(days_left))
 }
 
-/// The month in which a record of this time is listed, `YYYY-MM`, UTC.
+/// The month in which a record that started at `at` is listed, as `YYYY-MM` in UTC.
 #[must_use]
 pub fn month(at: Time) -> String {
     date(at.max(FIRST_RECORD)).strftime("%Y-%m").to_string()
 }
 
-/// Whether the caller may list the record and it passes the filters.
+/// Whether the caller may list the record, and the record passes the query's filters.
 #[must_use]
 pub fn matches(query: &RecordQuery, who: &Principal, head: &Head) -> bool {
     let in_unit = matches!(who.by, Actor::System) || who.units.contains(&head.unit);

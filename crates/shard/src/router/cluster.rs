@@ -17,7 +17,8 @@ use super::stream::Target;
 use super::streams::Streams;
 use crate::services::NodeServices;
 
-/// Provides a router with the configuration: a node's [`NodeServices`], or an edge's view of the cluster.
+/// The source from which a router gets the configuration: a node's [`NodeServices`], or an edge's view of the
+/// cluster.
 pub trait CenterSource: Send + Sync + 'static {
     /// The active configuration, as far as this process may see it.
     fn center(&self) -> Arc<Center>;
@@ -27,12 +28,12 @@ pub trait CenterSource: Send + Sync + 'static {
         None
     }
 
-    /// [`SessionRouter::access`].
+    /// Implements [`SessionRouter::access`].
     fn access(&self) -> Option<&Access> {
         None
     }
 
-    /// [`SessionRouter::renewed`].
+    /// Implements [`SessionRouter::renewed`].
     fn renewed(&self, _known: u64) -> Wait<()> {
         Box::pin(std::future::pending())
     }

@@ -13,12 +13,13 @@ pub struct StreamOpen {
     pub open: Bytes,
 }
 
-/// A message from the caller to the owner. Calls can overtake each other, so each has a sequence number.
+/// A message from the caller to the owner. Each frame is sent as a separate call, and calls can overtake each
+/// other, so each frame has a sequence number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StreamFrame {
     /// The stream's token.
     pub token: u128,
-    /// Consecutive, starting at 0.
+    /// The frame's sequence number. Numbers are consecutive and start at 0.
     pub number: u64,
     /// A [`holdfast_shard_api::wire::Up`].
     pub up: Bytes,

@@ -1,6 +1,6 @@
-//! Calls to this node's workers. A call returns the worker's response, or reports that the shard has no
-//! worker here, in which case the request may still have been processed. The caller handles retries and other
-//! nodes.
+//! Makes calls to this node's workers. A call returns the worker's response, or reports that the shard has no
+//! worker on this node. In the second case, a worker may still have processed the request before it ended.
+//! The caller is responsible for retries and for contacting other nodes.
 
 use std::sync::Arc;
 
@@ -24,7 +24,8 @@ use crate::services::local::{LocalShards, Unsent};
 pub enum Missed {
     /// The owner rejected the request.
     Refused(RequestError),
-    /// The shard has no worker here, or it ended before responding. Retry at the next owner with the same id.
+    /// The shard has no worker on this node, or the worker ended before responding. The caller should retry
+    /// with the same id at the next owner.
     NotOwner,
 }
 
@@ -95,7 +96,7 @@ impl LocalCalls {
                 )
             }
             Request::Recovered { shard, .. } => self.recovered(shard),
-            // The node handles these in `server`, without a worker.
+            // These requests involve no worker. The `server` module handles them.
             Request::QueueStats
             | Request::StoreAnswers
             | Request::Overview
@@ -105,7 +106,8 @@ impl LocalCalls {
         }
     }
 
-    /// Submits a change. Its result, or the report that it was lost, is delivered to `to` with `tag`.
+    /// Submits a change. `to` later receives either the result or a report that the request was lost, in both
+    /// cases with `tag`.
     ///
     /// # Errors
     /// The request was not enqueued. Nothing is then delivered to `to`.
@@ -168,7 +170,7 @@ impl LocalCalls {
         })
     }
 
-    /// Completes when the shard's worker has read the journals of its active list.
+    /// Completes when the shard's worker has read all journals on the shard's active list.
     fn recovered(&self, shard: u16) -> Called<Response> {
         let asked = self.local_shards.recovered(shard).map_err(|unsent| match unsent {
             Unsent::Full(()) => Missed::Refused(busy()),

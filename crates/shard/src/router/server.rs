@@ -1,5 +1,7 @@
-//! The receiving side of the router: passes calls, notes and streams from other nodes and edges to local
-//! workers. If a shard has no worker here, it waits briefly and then reports that. Only the caller retries.
+//! The receiving side of the router. It passes calls, notes (one-way messages) and streams from other nodes
+//! and edges to this node's workers. If a shard has no worker here, the server waits briefly for one, and
+//! then tells the caller that this node is not the owner. The server never retries a request; the caller
+//! does.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -98,9 +100,9 @@ impl PeerServer {
         })
     }
 
-    /// Counts a denied request from an edge. Two denials can be caused by a customer: a forbidden act, and a
-    /// request for a service that was just removed. Any other denial suggests a compromised edge, and is
-    /// logged at a limited rate.
+    /// Counts a denied request from an edge, and returns the rejection. A customer can cause two kinds of
+    /// denial: a forbidden act, and a request for a service that was just removed. Any other denial suggests
+    /// a compromised edge, and is logged at a limited rate.
     fn log_denied(&self, from: &str, Denied(what): Denied) -> Answer {
         holdfast_store::metrics::cluster().edge_denied.with_label_values(&[what]).inc();
         let now = self.search.runtime.monotonic();
@@ -150,7 +152,8 @@ impl PeerServer {
         })
     }
 
-    /// Checks whether the store responds. Only the response matters, so it reads a fence that cannot exist.
+    /// Checks whether the store responds. The content of the response does not matter, so this reads a fence
+    /// that cannot exist.
     async fn store(&self) -> Answer {
         let services = &self.services;
         let late = services.runtime.sleep(Timeout::StoreAsked.on(&*self.search.peers));
@@ -244,7 +247,7 @@ impl PeerServer {
         Ok(Bytes::new())
     }
 
-    /// Serves one stream until either side ends it. The caller then looks up the owner and reconnects.
+    /// Serves one stream until either side ends it. The calling node then looks up the owner and reconnects.
     pub async fn stream(&self, from: &str, opening: Bytes, down: mpsc::Sender<Bytes>) {
         let Some(opening) = StreamOpen::decode(opening) else { return };
         let Ok(open) = Open::decode(&opening.open) else { return };
@@ -309,10 +312,10 @@ struct StreamServer<'a> {
     down: mpsc::Sender<Bytes>,
 }
 
-/// The stream ends.
+/// Signals that the stream must end.
 struct Over;
 
-/// What woke the owner's end of a stream.
+/// The event that woke the task that serves a stream on the owner.
 enum Turn {
     Up((u64, Bytes)),
     /// The result of the pending attach.
@@ -326,14 +329,16 @@ enum Turn {
 /// The pending attach, if any.
 type Attaching = Option<Called<Seq>>;
 
-/// Reorders a stream's frames: those that arrived early, by number, and the next number to process.
+/// The state for reordering a stream's frames. `early` holds the frames that arrived out of order, by number,
+/// and `next` is the number of the next frame to process.
 #[derive(Default)]
 struct FrameOrder {
     early: BTreeMap<u64, Bytes>,
     next: u64,
 }
 
-/// The worker's next message. The result of an attach precedes the deliveries to that subscriber.
+/// Waits for the worker's next message. A pending attach is awaited first, so that the subscriber gets the
+/// result of the attach before any delivery.
 async fn next_from_worker(attaching: &mut Attaching, inbox: &mut mpsc::Receiver<Delivery>) -> Turn {
     match attaching {
         Some(asked) => Turn::Attached(asked.await),
@@ -341,7 +346,7 @@ async fn next_from_worker(attaching: &mut Attaching, inbox: &mut mpsc::Receiver<
     }
 }
 
-/// Detaches from the worker, also if the connection is lost.
+/// Detaches from the worker however the stream ends, including when the connection is lost.
 impl Drop for StreamServer<'_> {
     fn drop(&mut self) {
         match &self.open {
@@ -424,8 +429,8 @@ impl StreamServer<'_> {
         if order.early.len() > limits::STREAM_FRAMES { Err(Over) } else { Ok(()) }
     }
 
-    /// Starts an attach without waiting for it. It can be slow when many clients subscribe, and must not
-    /// delay later requests.
+    /// Starts an attach without waiting for it. An attach can be slow when many clients subscribe, and it
+    /// must not delay later requests.
     fn attach(&self, from: Seq) -> Called<Seq> {
         let local = &self.serve.search.local;
         let mailbox = self.mailbox.clone();

@@ -26,14 +26,14 @@ pub struct SingleNodeRouter {
 }
 
 impl SingleNodeRouter {
-    /// A router to running workers.
+    /// Creates a router for a node whose workers are already running.
     #[must_use]
     pub fn new(services: NodeServices) -> Self {
         let local = LocalCalls::new(services.local_shards.clone());
         Self { services, local }
     }
 
-    /// Waits for a response. After the deadline, the outcome is unknown.
+    /// Waits for a response. Fails with an unknown outcome if the deadline passes first.
     fn answer<T: Send + 'static>(&self, called: Called<T>) -> Wait<Result<T, RequestError>> {
         answer(&self.services.runtime, called)
     }

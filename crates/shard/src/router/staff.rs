@@ -42,16 +42,17 @@ pub trait NodeRouter: SessionRouter {
     /// The node's services.
     fn services(&self) -> &NodeServices;
 
-    /// [`SessionRouter::send`], for a future that outlives the borrow of the router.
+    /// Returns a closure that acts like [`SessionRouter::send`], for use in a future that outlives the borrow
+    /// of the router.
     fn sender(&self) -> Sender;
 
-    /// [`StaffRouter::attach_agent`].
+    /// Implements [`StaffRouter::attach_agent`].
     fn attach_device(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>>;
 
-    /// [`StaffRouter::detach_agent`].
+    /// Implements [`StaffRouter::detach_agent`].
     fn detach_device(&self, agent: &AgentId, to: &Mailbox);
 
-    /// Reaches the other nodes; `None` on a single node.
+    /// The handle for reaching the other nodes; `None` on a single node.
     fn cluster(&self) -> Option<OwnerSearch> {
         None
     }
@@ -249,7 +250,7 @@ for_node_routers!(impl ParkingLists for Router {
 
     fn latest_unit_counts(&self, list: UnitList, unit: &str) -> Option<Arc<ListCounts>> {
         let counts = self.unit_counts(list, unit.to_owned());
-        // After a failure, the next caller tries again.
+        // Refresh the counts in the background. A failure is ignored, because the next call tries again.
         self.services().runtime.spawn(Box::pin(async move { drop(counts.await) }));
         self.services().shared_lists.latest_unit_counts(list, unit)
     }
@@ -302,7 +303,7 @@ for_node_routers!(impl ParkingLists for Router {
 
     fn latest_follow_up_count(&self, units: &[String]) -> Option<u32> {
         let count = self.follow_up_count(units.to_vec());
-        // After a failure, the next caller tries again.
+        // Refresh the count in the background. A failure is ignored, because the next call tries again.
         self.services().runtime.spawn(Box::pin(async move { drop(count.await) }));
         self.services().shared_lists.latest_count(units)
     }

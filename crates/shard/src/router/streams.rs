@@ -22,7 +22,7 @@ impl Streams {
         Arc::new(Self { search, streams: Mutex::default() })
     }
 
-    /// The stream of a connection; a new one if it has none.
+    /// Returns the stream from a connection to a target, and creates it if necessary.
     pub(super) fn get(self: &Arc<Self>, who: &Principal, of: Target, to: &Mailbox) -> Arc<SessionStream> {
         let mut streams = self.streams.lock();
         let stream = streams.entry((to.number(), of.clone())).or_insert_with(|| {
@@ -31,7 +31,7 @@ impl Streams {
         Arc::clone(stream)
     }
 
-    /// The stream of a connection, if it has one.
+    /// Returns the stream from a connection to a target, if it exists.
     pub(super) fn find(&self, of: &Target, to: &Mailbox) -> Option<Arc<SessionStream>> {
         self.streams.lock().get(&(to.number(), of.clone())).cloned()
     }

@@ -42,7 +42,7 @@ pub trait RemoteShards: Send + Sync + 'static {
     /// Sends to the owner of an agent's journal.
     fn agent(&self, id: &AgentId, what: ToAgent);
 
-    /// Asks the owner of the request's shard once, with a deadline.
+    /// Sends a request to the owner of its shard, in a single attempt with a deadline.
     fn call(&self, request: Request) -> Wait<Result<Response, RequestError>>;
 
     /// Sends to the matchmaker, and returns whether the message was sent.
@@ -72,7 +72,7 @@ impl RemoteShards for NoRemoteShards {
     fn estimates(&self, _: u16, _: Vec<(SessionId, Estimate)>) {}
 }
 
-/// Why a message was not sent. It holds the message.
+/// Why a message was not sent. Each variant returns the message to the sender.
 #[derive(Debug)]
 pub enum Unsent<T> {
     /// The worker's queue is full.
@@ -82,7 +82,7 @@ pub enum Unsent<T> {
 }
 
 impl LocalShards {
-    /// The senders of a node that has no workers yet.
+    /// Creates an empty set of senders, for a node that has no workers yet.
     #[must_use]
     pub fn open(shards: u16, remote: Arc<dyn RemoteShards>) -> Self {
         let shards = (0..shards).map(|_| RwLock::new(None)).collect();
@@ -124,10 +124,10 @@ impl LocalShards {
         self.shards[usize::from(shard)].write().take()
     }
 
-    /// Asks a local worker to report when it has read the journals of its active list.
+    /// Asks a local worker to report when it has read all journals on the shard's active list.
     ///
     /// # Errors
-    /// The worker's queue is full, or it is not on this node.
+    /// The worker's queue is full, or the worker is not on this node.
     pub fn recovered(&self, shard: u16) -> Result<oneshot::Receiver<()>, Unsent<()>> {
         let (reply, recovered) = oneshot::channel();
         self.send(shard, Msg::Recovered(reply)).map_err(|unsent| unsent.map(drop))?;
@@ -152,7 +152,7 @@ impl LocalShards {
         self.send(shard, Msg::Erase(Box::new(order))).map_err(|unsent| unsent.map(drop))
     }
 
-    /// Asks a worker of this node to end its epoch, and waits for room in its queue.
+    /// Asks a worker of this node to end its epoch. If the worker's queue is full, waits until it has room.
     pub fn renew_epoch(&self, shard: u16) -> Wait<()> {
         let worker = self.shards[usize::from(shard)].read().clone();
         Box::pin(async move {
@@ -172,8 +172,8 @@ impl LocalShards {
         from
     }
 
-    /// Sends to this node's contact directory. Returns the request if the directory's queue is full, or the
-    /// directory is not on this node.
+    /// Sends a request to this node's contact directory. The error contains the request if the directory's
+    /// queue is full or the directory is not on this node.
     pub fn directory(&self, request: ToDirectory) -> Result<(), Unsent<Box<ContactRequest>>> {
         let sent = match &*self.directory.read() {
             Some(directory) => directory.try_send(request).map_err(unsent),
@@ -214,10 +214,10 @@ impl LocalShards {
         *self.matchmaker.write() = None;
     }
 
-    /// Sends to a worker of this node.
+    /// Sends a message to a session whose worker is on this node.
     ///
     /// # Errors
-    /// Gives the message back when the worker's queue is full, or it is not here.
+    /// The worker's queue is full, or the worker is not on this node. The error contains the message.
     #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
     pub fn session(&self, id: SessionId, what: ToSession) -> Result<(), Unsent<ToSession>> {
         let shard = place::shard_of_session(id, self.count());
@@ -229,10 +229,10 @@ impl LocalShards {
         })
     }
 
-    /// Sends to a worker of this node.
+    /// Sends a message to an agent's journal whose worker is on this node.
     ///
     /// # Errors
-    /// Gives the message back when the worker's queue is full, or it is not here.
+    /// The worker's queue is full, or the worker is not on this node. The error contains the message.
     #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
     pub fn agent(&self, id: &AgentId, what: ToAgent) -> Result<(), Unsent<ToAgent>> {
         let shard = place::shard_of_agent(id, self.count());
@@ -265,7 +265,7 @@ impl LocalShards {
         }
     }
 
-    /// Sends estimates to the owner of a shard, on any node. They are dropped if its queue is full.
+    /// Sends estimates to the owner of a shard, on any node. They are dropped if the owner's queue is full.
     pub fn tell_estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
         if self.is_here(shard) {
             self.estimates(shard, estimates);
@@ -274,7 +274,8 @@ impl LocalShards {
         }
     }
 
-    /// Sends estimates to a worker of this node, if it can take them.
+    /// Sends estimates to a worker of this node. They are dropped if the worker is absent or its queue is
+    /// full.
     pub fn estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
         let _ = self.send(shard, Msg::Estimates(estimates));
     }
@@ -304,7 +305,7 @@ impl LocalShards {
     /// Sends to the matchmaker of this node.
     ///
     /// # Errors
-    /// Gives the message back when its queue is full, or it is not here.
+    /// The matchmaker's queue is full, or the matchmaker is not on this node. The error contains the message.
     pub fn matchmaker(&self, what: ToMatchmaker) -> Result<(), Unsent<ToMatchmaker>> {
         match &*self.matchmaker.read() {
             Some(matchmaker) => matchmaker.try_send(what).map_err(unsent),
@@ -318,7 +319,7 @@ impl LocalShards {
         self.shards_moved(true);
     }
 
-    /// How often the workers were notified that the matchmaker may have moved.
+    /// How many times the workers have been notified that the matchmaker may have moved.
     pub(crate) fn matchmaker_moves(&self) -> u64 {
         self.matchmaker_moves.load(Relaxed)
     }
@@ -358,7 +359,7 @@ impl<T> Unsent<T> {
     }
 }
 
-/// A worker that has ended counts as absent, even if it is still registered.
+/// Converts a send error. A worker that has ended counts as absent, even if it is still registered.
 fn unsent<T>(error: mpsc::error::TrySendError<T>) -> Unsent<T> {
     match error {
         mpsc::error::TrySendError::Full(what) => Unsent::Full(what),

@@ -1,6 +1,6 @@
-//! The services of a node that do not depend on which shards it owns, such as the runtime, store and
-//! configuration. They outlive incarnations. Fence checks belong to one incarnation, so workers get those
-//! separately.
+//! The services of a node that do not depend on which shards it owns, such as the runtime, the store and the
+//! configuration. These services outlive the node's incarnations (its periods of cluster membership). Fence
+//! checks belong to a single incarnation, so they are passed to the workers separately.
 
 pub mod local;
 pub mod page_reads;
@@ -48,7 +48,7 @@ pub struct NodeServices {
     pub rows: Arc<dyn Rows>,
     /// Senders to the workers and the matchmaker.
     pub local_shards: LocalShards,
-    /// The configuration, all versions in use.
+    /// The active configuration, and the earlier versions that are still in use.
     pub centers: Arc<Centers>,
     /// Revoked staff tokens.
     pub access: Arc<Access>,
@@ -81,9 +81,9 @@ pub struct NodeServices {
     pub page_reads: Arc<page_reads::PageReads>,
     /// Recent reads of workbins and follow-up lists.
     pub shared_lists: Arc<SharedLists>,
-    /// The jobs that run beside the contact directory.
+    /// The maintenance jobs, which run on the node that has the contact directory.
     pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
-    /// The node's files and search index; set soon after it starts.
+    /// Gives erasure access to the node's files and search index. It is set soon after the node starts.
     pub erasure_ports: Arc<OnceLock<ErasurePorts>>,
 }
 
@@ -94,7 +94,7 @@ impl NodeServices {
         Box::pin(async move { lists?.page(&who, &query).await.map_err(|_| RequestError::Unknown) })
     }
 
-    /// The sources for a query, if its cursor is valid.
+    /// Returns the reader of record lists for a query. Fails if the query's cursor is invalid.
     pub(crate) fn record_lists(&self, query: &RecordQuery) -> Result<RecordLists, RequestError> {
         if query.cursor.as_deref().is_some_and(|cursor| !is_cursor(cursor)) {
             let refusal = Refusal::Malformed {
@@ -113,13 +113,13 @@ impl NodeServices {
         })
     }
 
-    /// Reads contacts under the active configuration.
+    /// Returns a reader of contacts that uses the active configuration.
     #[must_use]
     pub fn contacts(&self) -> ContactReader {
         ContactReader::new(self.rows.clone(), self.centers.current(), self.hasher.clone())
     }
 
-    /// Reads workbins and follow-up lists.
+    /// Returns a reader of workbins and follow-up lists.
     pub fn lists(&self) -> ListReader {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
@@ -145,7 +145,7 @@ impl NodeServices {
         Box::pin(Reopener { send, center, hasher, now }.continue_unverified(session, party, first))
     }
 
-    /// Serves [`Request::Reopen`]. `send` takes a request to its owner.
+    /// Serves [`Request::Reopen`]. `send` must deliver a request to the owner of its shard.
     pub fn reopen(
         &self,
         (session, party): (SessionId, PartyId),
@@ -168,7 +168,7 @@ impl NodeServices {
         )
     }
 
-    /// Reads earlier versions of the configuration until one has what is wanted.
+    /// Reads earlier versions of the configuration until one of them contains `wanted`.
     pub fn load_former(&self, wanted: Wanted) -> Wait<Result<(), ReadError>> {
         let rows = self.rows.clone();
         let runtime = self.runtime.clone();
@@ -207,7 +207,7 @@ impl NodeServices {
         let runtime = self.runtime.clone();
         let centers = self.centers.clone();
         Box::pin(async move {
-            // After a failure, the loaded version stays active.
+            // Errors are ignored, because the version that is already loaded stays active.
             let _ = versions::load((&*rows, &*runtime), &centers).await;
             let _ = responses::load(&*rows, &centers).await;
         })

@@ -1,5 +1,5 @@
-//! Tests of a shard's active list with real workers: reads start above the tombstones, and it lists exactly
-//! the open sessions.
+//! Tests of a shard's active list with real workers. Reads of the list must skip the tombstones of deleted
+//! rows, and the list must contain exactly the open sessions.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, SHARDS, accepted, customer, live, session};
 
-/// A shard's list, and the sessions on it.
+/// Reads a shard's active list, and returns it with the ids of the sessions on it.
 pub(super) async fn listed((node, shard): (&Node, u16)) -> (reading::Active, BTreeSet<SessionId>) {
     let active = reading::active(&*node.store, shard).await.unwrap();
     let ids = active.rows.iter().filter_map(|(_, id)| match id {
@@ -39,7 +39,7 @@ pub(super) async fn until(of: (&Node, u16), is: impl Fn(&reading::Active, &BTree
         if is(&active, &ids) {
             return;
         }
-        assert!(now() < deadline, "the list stays {active:?}");
+        assert!(now() < deadline, "the active list never met the condition: {active:?}");
         tokio::task::yield_now().await;
     }
 }
@@ -64,8 +64,8 @@ fn the_list_starts_above_ended_sessions_and_keeps_the_open_ones() {
         }
     });
     disk.kill();
-    // As other sessions end, the new owner rewrites the previous owner's rows, so that reads can skip its
-    // tombstones.
+    // As other sessions end, the new owner rewrites the previous owner's rows, so that reads can skip the
+    // tombstones that the previous owner left.
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         until((&node, 0), |active, ids| *ids == alive && active.mark.epoch.generation() == 1).await;

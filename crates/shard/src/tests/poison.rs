@@ -40,14 +40,14 @@ fn a_journal_that_panics_on_replay_affects_no_other_session() {
         live(async {
             let node = Node::start(&disk, &clock).await.unwrap();
             let refused = node.say(&customer(), poisoned, (&format!("p{life}"), None, "more")).await;
-            assert_eq!(refused, Err(RequestError::Quarantined), "life {life}");
+            assert_eq!(refused, Err(RequestError::Quarantined), "restart {life}");
             for id in &all[1..] {
                 accepted(&node.say(&customer(), *id, (&format!("n{life}"), None, "go on")).await);
                 let seen = node.all(*id).await.unwrap();
                 let is_message = |event: &Event| matches!(event.what, EventKind::Message { .. });
                 let customer_messages =
                     seen.iter().filter(|event| is_message(event) && event.id.is_some()).count();
-                assert_eq!(customer_messages, 2 + life, "each message once, in life {life}");
+                assert_eq!(customer_messages, 2 + life, "message count after restart {life}");
             }
         });
     }

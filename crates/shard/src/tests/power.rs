@@ -1,5 +1,5 @@
-//! Tests power cuts of a whole node. Every event that was acknowledged or delivered survives with its seq and
-//! content (promises P1, P4).
+//! Tests of power cuts that hit a whole node. Every event that was acknowledged or delivered must survive
+//! with its seq and content (P1 and P4 in `docs/promises.md`).
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -21,7 +21,7 @@ const SEEDS: u64 = 22;
 /// What clients have observed, across all restarts.
 #[derive(Default)]
 struct Known {
-    /// Events that were delivered, by page or live.
+    /// The events that were delivered to a client, in a page or through a subscription.
     shown: BTreeMap<(SessionId, Seq), Arc<Event>>,
     /// Messages that were acknowledged.
     acked: BTreeMap<(SessionId, Seq), String>,
@@ -150,5 +150,5 @@ fn two_hundred_power_cuts_lose_nothing_acknowledged_or_shown() {
 #[test]
 fn a_disk_that_ignores_syncs_fails_the_test() {
     let found = (0..SEEDS).find_map(|seed| run(seed, CUTS, |disk| disk.lie(true)).err());
-    println!("detected: {}", found.expect("a lying disk loses something"));
+    println!("detected: {}", found.expect("a disk that ignores syncs loses data"));
 }

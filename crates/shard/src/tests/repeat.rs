@@ -1,5 +1,6 @@
-//! Promise P3 and protocol rule 9: a retry returns the first result and adds nothing, even much later, after
-//! the close or after archiving. The same id with other content is always rejected.
+//! Tests that a retry returns the first result and adds no event. This must hold much later too, even after
+//! the conversation is closed or archived. A request that reuses an id with different content must always be
+//! rejected. See P3 in `docs/promises.md` and rule 9 in `docs/protocol.md`.
 
 use futures_util::stream::{self, StreamExt};
 use holdfast_base::types::{Audience, MessageId, Role, Seq, SessionId};
@@ -14,8 +15,8 @@ use super::harness::{Answer, Clock, Node, accepted, auditor, customer, live, ses
 
 const EVENTS: usize = 50_000;
 
-/// Asserts that a retry returns the first result, that other content is rejected, and that neither adds an
-/// event.
+/// Asserts that a retry returns the first result, and that the same id with different content is rejected.
+/// Neither request may add an event.
 async fn assert_idempotent(node: &Node, id: SessionId, who: &Principal, name: &str, after: u64, seq: u64) {
     let before = node.router.summary(super::harness::auditor(), id).await.unwrap().seq;
     assert_eq!(accepted(&node.say(who, id, (name, Some(after), "first")).await), (seq, true), "{name}");
@@ -109,8 +110,8 @@ async fn until_archived(node: &Node, id: SessionId) {
     }
 }
 
-/// A message is retried much later on two connections. It is accepted once, and the sender's next message
-/// follows it.
+/// The same message is retried much later on two connections. It must be stored once, and the sender's next
+/// message must be stored after it.
 #[test]
 fn two_late_retries_store_one_message_and_keep_the_order() {
     let clock = Clock::new();

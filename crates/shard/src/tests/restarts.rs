@@ -1,5 +1,5 @@
 //! Sends random inputs through the router, across restarts. Delivered events and summaries must stay the
-//! same, and replaying the events must give the owner's state (promises P2, P4, P10).
+//! same, and replaying the events must give the owner's state (P2, P4 and P10 in `docs/promises.md`).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,5 @@
-//! The rows of the largest accepted inputs stay within the size that journal segments are designed for.
+//! Tests that the rows of the largest accepted inputs stay within the size that journal segments are designed
+//! for.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +12,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, accepted, auditor, birth, customer, live, session, staff};
 
-/// Userdata of about `bytes`, with the maximum number of keys.
+/// Builds userdata with the maximum number of keys and a total size of about `bytes`.
 fn data(bytes: usize, fill: char) -> BTreeMap<String, String> {
     let keys = limits::DATA_KEYS;
     let key = |n: usize| format!("customer.{n:03}");

@@ -14,7 +14,7 @@ use super::harness::{Clock, Node, SHARDS, accepted, auditor, center, customer, l
 /// Waits until the session is dormant, which removes its active-list row.
 async fn until_dormant(node: &Node, clock: &Clock, id: SessionId) {
     let store: &dyn Rows = &*node.store;
-    // Long enough for the session to become dormant, but not for an absent party to be removed.
+    // Advance far enough for the session to become dormant, but not so far that an absent party is removed.
     clock.advance(limits::DORMANT_AFTER + 1_000);
     let asked = clock_now();
     let shard = place::shard_of_session(id, SHARDS);
@@ -38,7 +38,7 @@ fn a_dormant_session_responds_immediately_after_a_restart() {
         node.serve("ann", id).await;
         let (first_seq, _) = accepted(&node.say(&customer(), id, ("m1", None, "first")).await);
         until_dormant(&node, &clock, id).await;
-        // Waking and becoming dormant again under the same owner needs no second claim.
+        // The session wakes and becomes dormant again. Its owner is unchanged, so this needs no second claim.
         assert_eq!(accepted(&node.say(&customer(), id, ("m1", None, "first")).await), (first_seq, true));
         until_dormant(&node, &clock, id).await;
         first_seq
@@ -57,7 +57,7 @@ fn a_dormant_session_responds_immediately_after_a_restart() {
     });
 }
 
-/// A dormant chat whose customer and agent were last seen 31 seconds ago.
+/// Starts a node with a dormant chat whose customer and agent were last seen 31 seconds ago.
 async fn abandoned(clock: &std::sync::Arc<Clock>, id: SessionId, timers: &str) -> Node {
     let node = Node::start(&Disk::new(), clock).await.unwrap();
     let text = format!("{}[service.support.timers]\n{timers}", center());

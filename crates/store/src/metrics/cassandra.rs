@@ -1,4 +1,5 @@
-//! The metrics of the Cassandra store, which are copied before each scrape, and of its preflight checks.
+//! The metrics of the Cassandra store and of its preflight checks. The store keeps its own counts, which are
+//! copied into these metrics before each scrape.
 
 use prometheus::{IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Registry};
 
@@ -9,7 +10,7 @@ use super::table;
 /// The handles of the Cassandra metrics. They stay at zero with the embedded store.
 #[derive(Debug)]
 pub struct Cassandra {
-    /// By kind and outcome.
+    /// Requests, by kind and outcome.
     requests: IntCounterVec,
     /// The latency of successful requests, by kind.
     pub seconds: Copied,
@@ -25,9 +26,9 @@ pub struct Cassandra {
     pub rows: IntCounter,
     /// Bytes written.
     pub bytes: IntCounter,
-    /// Groups of rows that shared another group's request.
+    /// Groups of rows that were merged into another group's request.
     pub merged: IntCounter,
-    /// Reads that shared another read's request.
+    /// Reads that were merged into another read's request.
     pub read_together: IntCounter,
     /// Rows read.
     pub rows_read: IntCounter,

@@ -40,7 +40,7 @@ pub struct Cluster {
     pub edges: IntGauge,
     /// Denied edge requests, by kind.
     pub edge_denied: IntCounterVec,
-    /// On an edge: the nodes from which it receives heartbeats.
+    /// The number of nodes from which this process receives heartbeats. Only an edge sets it.
     pub nodes_heard: IntGauge,
     /// Shards that were handed over.
     pub handed_over: IntCounter,
@@ -48,7 +48,7 @@ pub struct Cluster {
     pub drill_end: IntGauge,
     /// Whether the Raft log's file system is full.
     pub disk_full: IntGauge,
-    /// The time until each phase of a takeover, in seconds.
+    /// The time from the start of a takeover to the end of each phase, in seconds.
     pub(super) takeovers: HistogramVec,
 }
 

@@ -24,7 +24,7 @@ pub struct Edge {
 /// The metrics of shard workers.
 #[derive(Debug)]
 pub struct Shard {
-    /// Changes acknowledged.
+    /// Changes that were acknowledged to their sender.
     pub sends_acknowledged: IntCounter,
     /// Sessions in memory.
     pub sessions_active: IntGauge,
@@ -46,9 +46,9 @@ pub struct Shard {
     pub looks: IntCounter,
     /// Fence checks that failed.
     pub looks_failed: IntCounter,
-    /// The latency of clean fence checks, in seconds.
+    /// The latency of fence checks that found no fence, in seconds.
     pub look_seconds: Histogram,
-    /// Publications that clean fence checks released.
+    /// Publications that were released by a fence check that found no fence.
     pub looks_shared: IntCounter,
     /// Timers that fired.
     pub timers_fired_total: IntCounter,
@@ -71,7 +71,7 @@ pub struct Shard {
     pub live_waits: IntCounterVec,
     /// The latency of requests to external systems, by destination and result.
     pub outside_seconds: HistogramVec,
-    /// Steps that were entered, by flow and name.
+    /// Flow steps that were entered, by flow and step name.
     pub flow_steps: IntCounterVec,
     /// Templates that failed at run time, by source.
     pub template_failures: IntCounterVec,
@@ -115,7 +115,7 @@ pub struct Store {
     pub reopened: IntCounter,
     /// Queued operations.
     pub queue_depth: IntGauge,
-    /// Free space, bytes.
+    /// The free disk space, in bytes.
     pub free_bytes: IntGauge,
     /// Whether new input is rejected.
     pub full: IntGauge,
@@ -137,7 +137,7 @@ pub struct Listeners {
 /// The metrics of the process.
 #[derive(Debug)]
 pub struct Process {
-    /// Whether it accepts traffic.
+    /// Whether the process accepts traffic.
     pub ready: IntGauge,
     /// Version of the contact center's configuration.
     pub config_version: IntGauge,
@@ -247,7 +247,7 @@ impl Shard {
 }
 
 impl Shard {
-    /// Exports a queue's series at zero, so that Prometheus sees its first wait as an increase.
+    /// Exports a queue's series at zero, so that Prometheus sees the queue's first wait as an increase.
     pub fn knows(&self, queue: &str) {
         for outcome in ["answered", "abandoned"] {
             self.queue_wait.with_label_values(&[queue, outcome]);

@@ -1,6 +1,6 @@
-//! The handles of all metrics, which [`table`] declares and the ops listener exports. Labeled series are
-//! looked up once and kept, so an update on a hot path takes about two nanoseconds. Labels must never contain
-//! chat text, userdata, a person's name or a token.
+//! The handles of all metrics. [`table`] declares the metrics, and the ops listener exports them. Labeled
+//! series are looked up once and kept, so an update on a hot path takes about two nanoseconds. Labels must
+//! never contain chat text, userdata, a person's name or a token.
 
 mod backlog;
 mod cassandra;
@@ -36,13 +36,13 @@ pub use knowledge::Knowledge;
 pub use messaging::Messaging;
 pub use page::page;
 pub use privacy::Privacy;
-/// For code that updates a gauge from several places.
+/// Re-exported for code that updates a gauge from several places.
 pub use prometheus::IntGauge;
 pub use reports::Reports;
 pub use restore::Restore;
 pub use sites::Sites;
 
-/// All handles, registered.
+/// The registry, and the handles of all metrics in it.
 struct All {
     registry: Registry,
     edge: Edge,
@@ -97,13 +97,14 @@ type Copier = Box<dyn Fn() + Send>;
 
 static COPIERS: Mutex<Vec<Copier>> = Mutex::new(Vec::new());
 
-/// Counts one request with its API, its outcome (`ok`, `refused`, `unknown` or `failed`) and its latency.
+/// Counts one request and records its latency. `surface` names the API, and `outcome` is `ok`, `refused`,
+/// `unknown` or `failed`.
 pub fn edge(surface: &'static str, outcome: &'static str, seconds: f64) {
     ALL.edge.requests.with_label_values(&[surface, outcome]).inc();
     ALL.edge.seconds.with_label_values(&[surface]).observe(seconds);
 }
 
-/// Counts one act of a client with its outcome, as in [`edge`], and its latency.
+/// Counts one act of a client and records its latency. `outcome` has the same values as in [`edge`].
 pub fn sent(outcome: &'static str, seconds: f64) {
     ALL.edge.sends.with_label_values(&[outcome, ""]).observe(seconds);
 }
@@ -123,7 +124,7 @@ pub fn drill_takeover(phase: &str, seconds: f64) {
     ALL.cluster.takeovers.with_label_values(&[phase, "true"]).observe(seconds);
 }
 
-/// Counts a rejection that is due to a limit.
+/// Counts a request that was rejected because of a limit.
 pub fn shed(reason: &'static str) {
     ALL.edge.shed.with_label_values(&[reason]).inc();
 }
@@ -139,7 +140,7 @@ pub fn config_behind() -> &'static IntGauge {
     &ALL.config_behind
 }
 
-/// The reads of the embedded store.
+/// The counter of reads from the embedded store.
 #[must_use]
 pub fn store_reads() -> &'static IntCounter {
     &ALL.store_reads
@@ -229,7 +230,8 @@ pub fn process() -> &'static Process {
     &ALL.process
 }
 
-/// Runs `copy` before each scrape; for figures that are kept elsewhere, such as the store's.
+/// Registers `copy` to run before each scrape. Use it for values that are counted elsewhere, such as in the
+/// store.
 pub fn before_scrape(copy: impl Fn() + Send + 'static) {
     COPIERS.lock().push(Box::new(copy));
 }
@@ -248,6 +250,7 @@ pub fn scrape() -> Vec<u8> {
     let mut text = Vec::with_capacity(32 << 10);
     let written = TextEncoder::new().encode(&ALL.registry.gather(), &mut text);
     written.expect("text of registered metrics can be written to memory");
-    // Prometheus treats an empty label as absent, but scripts that match the text do not.
+    // Remove the `drill` label where it is empty. Prometheus treats an empty label as absent, but scripts
+    // that match the text do not.
     String::from_utf8_lossy(&text).replace("{drill=\"\",", "{").into_bytes()
 }

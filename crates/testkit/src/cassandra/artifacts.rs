@@ -1,5 +1,5 @@
-//! Provides what a Cassandra server needs: Java 17, and the jars, which Maven downloads once. It installs
-//! missing packages if it has the rights, and otherwise reports what to install.
+//! Provides what a Cassandra server needs: Java 17 and the Cassandra jars. Maven downloads the jars once.
+//! This module installs missing packages if it has permission, and otherwise reports what to install.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -21,7 +21,8 @@ pub fn is_root() -> bool {
     std::fs::metadata("/proc/self").is_ok_and(|about| about.uid() == 0)
 }
 
-/// A command that runs as root, through `sudo` without a password prompt if necessary.
+/// Builds a command that runs as root. If this process is not root, the command uses `sudo` without a
+/// password prompt.
 pub fn as_root(program: &str) -> Command {
     if is_root() {
         return Command::new(program);
@@ -64,7 +65,7 @@ fn is_17(java: &Path) -> bool {
     result.is_ok_and(|version| String::from_utf8_lossy(&version.stderr).contains("version \"17."))
 }
 
-/// The first prerequisite of a Cassandra server that is missing on this machine. Installs nothing.
+/// Returns the first prerequisite of a Cassandra server that is missing on this machine. Installs nothing.
 pub fn missing(version: Version) -> Option<&'static str> {
     match (java(), step::installed("mvn") || library(version).is_dir()) {
         (None, _) => Some("Java 17"),

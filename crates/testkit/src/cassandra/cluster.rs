@@ -17,18 +17,19 @@ use crate::process::State;
 /// The user and password of a cluster that requires authentication.
 pub const LOGIN: (&str, &str) = ("cassandra", "cassandra");
 
-/// A handle to a cluster. Its state is in files, so a later command can find it again.
+/// A handle to a cluster. The cluster's state is kept in files, so a later command can find the cluster
+/// again.
 #[derive(Debug, Clone)]
 pub struct Cluster {
-    /// Its addresses and its folder.
+    /// The cluster's addresses and folder.
     pub layout: ClusterLayout,
     pub settings: Settings,
     ours: bool,
 }
 
 impl Cluster {
-    /// Starts the servers that are not running, and waits until the cluster is ready. It keeps the data of
-    /// the last start if the settings are compatible, unless `fresh` is set.
+    /// Starts the servers that are not running, and waits until the cluster is ready. The data of the
+    /// previous run is kept, unless `fresh` is set or the settings are incompatible.
     pub fn up(layout: ClusterLayout, settings: Settings, fresh: bool) -> anyhow::Result<Self> {
         let cluster = Self { layout, settings, ours: false };
         if cluster.marker_file().exists() {
@@ -39,8 +40,8 @@ impl Cluster {
 
     /// Starts an empty cluster for this process. Dropping the guard kills its servers.
     pub fn ours(layout: ClusterLayout, settings: Settings) -> anyhow::Result<Guard> {
-        // Kill the servers that an aborted run left behind. A cluster that was started by hand has no marker,
-        // and makes `prepare_folder` fail if it is running.
+        // Kill the servers that an aborted test run left behind. A cluster that was started by hand has no
+        // marker file and is not killed. If such a cluster is running, `prepare_folder` fails.
         if let Some(previous) = Self::stored(layout)?.filter(|previous| previous.marker_file().exists()) {
             previous.kill_all()?;
         }
@@ -75,7 +76,7 @@ impl Cluster {
         Ok(self)
     }
 
-    /// Clears every fault, starts the stopped servers, and waits until all reach each other.
+    /// Clears every fault, starts the stopped servers, and waits until all servers reach each other.
     pub fn clear_faults(&self) -> anyhow::Result<()> {
         let nodes: Vec<u8> = self.nodes().collect();
         for node in &nodes {
@@ -87,7 +88,8 @@ impl Cluster {
         self.restart(&nodes).map(|_| ())
     }
 
-    /// Erases the old data if it is incompatible or `fresh` is set. Fails instead if that cluster is running.
+    /// Erases the previous cluster's data if it is incompatible or `fresh` is set. If the previous cluster is
+    /// still running and cannot be reused, this fails instead.
     fn prepare_folder(&self, fresh: bool) -> anyhow::Result<()> {
         let Some(previous) = Self::stored(self.layout)? else { return Ok(()) };
         let is_running = previous.nodes().any(|node| previous.server(node).state() != State::Gone);
@@ -115,7 +117,8 @@ impl Cluster {
         Server { layout: self.layout, node }
     }
 
-    /// The environment variables for tests and nodes that use it. The contact points come last.
+    /// The environment variables with which tests and Holdfast nodes use this cluster. The contact points
+    /// come last.
     pub fn variables(&self) -> anyhow::Result<Vec<(&'static str, String)>> {
         let mut variables = vec![
             ("HOLDFAST_CASSANDRA_XTASK", std::env::current_exe()?.display().to_string()),
@@ -158,12 +161,13 @@ impl Cluster {
         nodes.iter().try_for_each(|node| self.server(*node).start(&self.settings, self.ours))
     }
 
-    /// Whether all nodes serve and reach each other now. The cluster must have been ready before.
+    /// Whether all nodes currently serve requests and reach each other. Call this only after the cluster has
+    /// been ready at least once.
     pub fn is_whole(&self) -> bool {
         ready::is_whole(self)
     }
 
-    /// Waits until all hints are delivered to a node that was down. Until then, hinted handoff and read
+    /// Waits until all hints have been delivered to a node that was down. Until then, hinted handoff and read
     /// repair slow the cluster down.
     pub fn caught_up(&self) -> anyhow::Result<Duration> {
         ready::caught_up(self)
@@ -199,7 +203,7 @@ impl Cluster {
         self.server(node).resume()
     }
 
-    /// Cuts links of a node.
+    /// Cuts the network links of a node that `cut` selects.
     pub fn cut(&self, node: u8, cut: &Cut) -> anyhow::Result<()> {
         cut.make(self.layout, node, self.settings.nodes)
     }
@@ -209,7 +213,7 @@ impl Cluster {
         cut::heal(self.layout, node)
     }
 
-    /// Whether links of a node are cut.
+    /// Whether any network link of a node is cut.
     pub fn is_cut(&self, node: u8) -> bool {
         cut::is_cut(self.layout, node)
     }
@@ -223,7 +227,7 @@ impl Cluster {
         self.nodes().try_for_each(|node| self.server(node).stopped())
     }
 
-    /// Removes the cluster's files and data. It must be stopped.
+    /// Removes the cluster's files and data. The cluster must be stopped.
     pub fn erase(&self) -> anyhow::Result<()> {
         let folder = self.layout.folder();
         std::fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))

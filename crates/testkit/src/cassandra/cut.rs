@@ -1,6 +1,6 @@
 //! Cuts the links between servers with nftables. All loopback connections have the same source address, so
-//! the rules identify a sender by its group id. Each cut node has its own table, and no other table is
-//! changed.
+//! the rules identify a sender by the Unix group id of its process. Each node that is cut has its own
+//! nftables table, and no other table is changed.
 
 use std::fmt::Write as _;
 

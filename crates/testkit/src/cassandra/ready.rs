@@ -11,12 +11,12 @@ use super::cql::{Client, Consistency};
 use crate::process::State;
 use crate::wait::{Wait, now, pause};
 
-/// Three servers take a minute to start on a busy machine with two cores.
+/// How long to wait for a cluster. Three servers take a minute to start on a busy machine with two cores.
 const TIMEOUT: Duration = Duration::from_secs(240);
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(10);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-/// The time within which pending hints appear in files: twice `hints_flush_period`.
+/// The time within which a server writes its pending hints to files: twice `hints_flush_period`.
 const HINTS_FLUSHED_WITHIN: Duration = Duration::from_secs(2);
 
 /// The keyspace of the test writes.
@@ -51,7 +51,8 @@ pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
     }
 }
 
-/// Probes all nodes once. The cluster must have been ready before, so that the probe's table exists.
+/// Probes all nodes once. Call this only after the cluster has been ready at least once, because the probe's
+/// table must exist.
 pub fn is_whole(cluster: &Cluster) -> bool {
     let nodes: Vec<u8> = cluster.nodes().collect();
     probe(cluster, &nodes, &mut true).is_ok()
@@ -72,8 +73,8 @@ fn listens(cluster: &Cluster, node: u8) -> bool {
     TcpStream::connect_timeout(&cluster.layout.cql(node), POLL_INTERVAL).is_ok()
 }
 
-/// Probes the nodes once. The error says what is still missing. `has_table` records that the probe's table
-/// exists.
+/// Probes the nodes once. The error says what is still missing. `has_table` is set once the probe's table
+/// exists, so that later calls do not create it again.
 fn probe(cluster: &Cluster, nodes: &[u8], has_table: &mut bool) -> anyhow::Result<()> {
     let is_healthy =
         cluster.nodes().all(|node| cluster.server(node).state() == State::Running && !cluster.is_cut(node));
@@ -100,7 +101,7 @@ fn probe(cluster: &Cluster, nodes: &[u8], has_table: &mut bool) -> anyhow::Resul
     Ok(())
 }
 
-/// Checks that a node knows all others, and that all have the same schema.
+/// Checks that a node knows all other nodes, and that all of them have the same schema.
 fn check_peers(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
     let others = agreeing_peers(client)?;
     ensure!(others + 1 == usize::from(nodes), "sees {others} of {} others", nodes - 1);

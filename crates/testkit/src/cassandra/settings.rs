@@ -203,7 +203,7 @@ impl ClusterLayout {
         self.folder().join("settings")
     }
 
-    /// The settings of the last start; `None` when there was none.
+    /// The settings with which the cluster was last started; `None` if it was never started.
     pub fn stored(self) -> anyhow::Result<Option<Settings>> {
         let Ok(text) = std::fs::read_to_string(self.file()) else { return Ok(None) };
         let settings = Settings::parse(text.split_whitespace());
@@ -217,7 +217,7 @@ impl ClusterLayout {
     }
 }
 
-/// Writes a file, and names it in the error.
+/// Writes a file. An error includes the file's path.
 pub fn write(file: &Path, text: &str) -> anyhow::Result<()> {
     std::fs::write(file, text).with_context(|| format!("cannot write {}", file.display()))
 }

@@ -15,7 +15,7 @@ use crate::process::{Process, State};
 use crate::sites;
 use crate::wait::Wait;
 
-/// The default level, so that drills see the log that operators see.
+/// The log level of the nodes. It is the product's default, so that drills see the same log as operators.
 const LEVEL: &str = "info";
 /// How long a graceful stop may take: slightly longer than the node's own shutdown deadline.
 const STOP_TIMEOUT: Duration = Duration::from_secs(70);
@@ -25,7 +25,7 @@ const SIGNAL_TIMEOUT: Duration = Duration::from_secs(30);
 /// The secret with which the edges of a local cluster authenticate. It is public, and only for tests.
 const EDGE_SECRET: &str = "edges of a cluster of this machine alone";
 
-/// A node or an edge, running or not.
+/// A handle to a node or an edge, which may or may not be running.
 #[derive(Debug, Clone, Copy)]
 pub struct Node<'a> {
     /// The plan of its cluster.
@@ -68,12 +68,12 @@ impl Node<'_> {
         Some((process.pid, process.memory()?))
     }
 
-    /// Whether it was started and has not been stopped or killed on purpose.
+    /// Whether the process was started and has not been stopped or killed on purpose.
     pub fn was_started(self) -> bool {
         self.pid_file().exists()
     }
 
-    /// Whether it has ever joined the cluster.
+    /// Whether the node has ever joined the cluster.
     pub fn is_member(self) -> bool {
         self.raft().exists()
     }
@@ -83,7 +83,7 @@ impl Node<'_> {
         self.data().join("raft")
     }
 
-    /// Removes its Raft directory, even while it is running.
+    /// Removes the node's Raft directory, even while the node is running.
     pub fn wipe_raft(self) -> anyhow::Result<()> {
         let folder = self.raft();
         std::fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))
@@ -160,7 +160,8 @@ impl Node<'_> {
         self.gone_within(SIGNAL_TIMEOUT)
     }
 
-    /// Sends SIGTERM, and waits for the exit. Only its log shows whether the shutdown was clean.
+    /// Sends SIGTERM, and waits for the process to exit. Only the node's log shows whether the shutdown was
+    /// clean.
     pub fn end(self) -> anyhow::Result<()> {
         self.ask_to_end()?;
         self.ended()
@@ -215,7 +216,7 @@ impl Node<'_> {
         })
     }
 
-    /// Removes its files and data. It must be stopped.
+    /// Removes the node's files and data. The node must be stopped.
     pub fn erase(self) -> anyhow::Result<()> {
         let folder = self.folder();
         if !folder.exists() {
@@ -224,7 +225,7 @@ impl Node<'_> {
         std::fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))
     }
 
-    /// The last errors and non-JSON lines in its log, or the last lines if there are none.
+    /// The last errors and non-JSON lines in the node's log. If the log has neither, returns its last lines.
     pub fn last_words(self) -> String {
         let text = String::from_utf8_lossy(&std::fs::read(self.log()).unwrap_or_default()).into_owned();
         let last = |lines: Vec<&str>| lines[lines.len().saturating_sub(6)..].join("\n");

@@ -18,9 +18,9 @@ const STRIDE: u16 = 10;
 const BLOCK: u16 = 200;
 /// How many blocks are tried.
 const BLOCKS: u16 = 20;
-/// The base of the nodes' group ids, above those of users and of the Cassandra servers.
+/// The base of the nodes' Unix group ids. It is above the ids that users and the Cassandra servers have.
 const GROUP: u32 = 1_000_000;
-/// The number of voters in a cluster with at least this many nodes. Smaller clusters use three voters.
+/// A cluster with at least this many nodes has this many Raft voters. Smaller clusters use three voters.
 const MAX_VOTERS: usize = 5;
 
 /// The maximum number of nodes.
@@ -106,17 +106,18 @@ pub struct Plan {
     pub key: Option<String>,
     /// Whether the peer links use TLS.
     pub tls: bool,
-    /// Sorted by number.
+    /// The nodes, sorted by number.
     pub nodes: Vec<NodeSlot>,
-    /// Sorted by number.
+    /// The edges, sorted by number.
     pub edges: Vec<NodeSlot>,
     /// Whether each node has its own group id, so that its links can be cut.
     pub apart: bool,
-    /// Additional environment variables of the nodes. They are not stored.
+    /// Additional environment variables of the nodes. They are not saved with the plan.
     pub variables: Vec<(&'static str, String)>,
-    /// The `--sample-data` options that the first node gets instead of `center`. They are not stored.
+    /// The `--sample-data` options that the first node gets instead of `center`. They are not saved with the
+    /// plan.
     pub sample: Vec<String>,
-    /// The first port of its block.
+    /// The first port of the cluster's block of ports.
     first_port: u16,
 }
 
@@ -163,7 +164,7 @@ impl Plan {
         self.edges = (1..=edges.min(EDGES_MAX)).map(|number| edge(self.first_port, number)).collect();
     }
 
-    /// The first port of its block, which is unique among running clusters.
+    /// The first port of the cluster's block of ports. No other running cluster has the same block.
     pub fn first_port(&self) -> u16 {
         self.first_port
     }

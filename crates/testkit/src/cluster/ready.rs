@@ -13,7 +13,8 @@ pub use holdfast_pauses::history::SHARDS;
 use crate::process::State;
 use crate::wait::{Wait, now};
 
-/// A debug build on two busy cores takes most of a minute to recover a few hundred sessions.
+/// How long to wait for a cluster. A debug build on two busy cores takes most of a minute to recover a few
+/// hundred sessions.
 const WAIT: Wait = Wait::within(Duration::from_secs(240));
 
 /// Waits until the cluster has settled. All nodes of the plan must be running.
@@ -123,7 +124,7 @@ fn linked(snapshots: &[(u8, Snapshot)]) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The number of voters that a cluster of this size must have, which is always odd.
+/// The number of voters that a cluster of this size must have. The number is always odd.
 fn least_votes(wanted: usize, nodes: usize) -> usize {
     let most = wanted.min(nodes);
     if most.is_multiple_of(2) { most.saturating_sub(1) } else { most }

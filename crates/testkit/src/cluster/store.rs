@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::cassandra::cql::{Client, ConnectOptions, Consistency};
 use crate::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, named, ready};
 
-/// The last octet of the first Cassandra server that `cluster up` starts.
+/// The last octet of the address of the first Cassandra server that `cluster up` starts.
 const FIRST: u8 = 161;
 /// The prefix of every keyspace that this module creates or drops.
 const PREFIX: &str = "holdfast_try_";
@@ -31,7 +31,7 @@ pub struct Store {
 }
 
 impl Store {
-    /// A keyspace on running servers.
+    /// Describes a keyspace on servers that are already running.
     pub fn at(points: String, servers: u8, name: &str) -> Self {
         let datacenter = std::env::var("HOLDFAST_CASSANDRA_DATACENTER");
         let datacenter = datacenter.unwrap_or_else(|_| "datacenter1".to_owned());
@@ -43,7 +43,8 @@ impl Store {
         Self::at(String::new(), 0, "embedded")
     }
 
-    /// A keyspace on the servers in `HOLDFAST_CASSANDRA`, if that is set.
+    /// Describes a keyspace on the servers that `HOLDFAST_CASSANDRA` lists; `None` if that variable is not
+    /// set.
     pub fn named(name: &str) -> Option<Self> {
         let points = named()?;
         let servers = u8::try_from(points.split(',').count()).unwrap_or(3).min(3);
@@ -51,7 +52,8 @@ impl Store {
         Some(Self::at(points, servers, name))
     }
 
-    /// A keyspace on newly started servers, which run until [`Self::stop`].
+    /// Starts Cassandra servers, and describes a keyspace on them. The servers run until [`Self::stop`] is
+    /// called.
     pub fn started(servers: u8, name: &str) -> anyhow::Result<Self> {
         let layout = ClusterLayout { first: FIRST };
         eprintln!("--- start {servers} server(s) of Apache Cassandra at {}", layout.ip(1));
@@ -125,7 +127,7 @@ impl Store {
         cassandra.into_iter().filter(|_| self.servers > 0).chain(crate::node::test_switches()).collect()
     }
 
-    /// Stops the servers that were started for it, and keeps their data.
+    /// Stops the servers that were started for this store, and keeps their data.
     pub fn stop(&self) -> anyhow::Result<()> {
         match self.started {
             Some(first) => Cluster::found(ClusterLayout { first })?.down(),
@@ -133,12 +135,12 @@ impl Store {
         }
     }
 
-    /// A description for messages.
+    /// Describes the store in one line, for progress and error messages.
     pub fn about(&self) -> String {
         format!("Cassandra at {}, keyspace {}", self.points, self.keyspace)
     }
 
-    /// Its stored form.
+    /// Converts the store's description to JSON, to be saved with the cluster's plan.
     pub fn json(&self) -> Value {
         json!({
             "points": self.points, "datacenter": self.datacenter, "keyspace": self.keyspace,
@@ -146,7 +148,7 @@ impl Store {
         })
     }
 
-    /// Reads the stored form.
+    /// Parses the result of [`Self::json`].
     pub fn of(value: &Value) -> Option<Self> {
         let text = |name: &str| Some(value[name].as_str()?.to_owned());
         let small = |name: &str| u8::try_from(value[name].as_u64()?).ok();

@@ -29,7 +29,7 @@ impl Files {
         }
     }
 
-    /// The environment variables that configure a process to use them.
+    /// The environment variables that configure a process to use these files.
     pub fn variables(&self) -> [(&'static str, &Path); 3] {
         [
             ("HOLDFAST_LISTEN__PEER__TLS_CERTIFICATE", &self.certificate),

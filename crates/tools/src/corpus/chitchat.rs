@@ -29,9 +29,9 @@ fn timestamp<'de, D: Deserializer<'de>>(input: D) -> Result<jiff::Timestamp, D::
     String::deserialize(input)?.parse().map_err(D::Error::custom)
 }
 
-/// Converts the data set. The first sender is the customer, and empty texts are dropped. Two-sided
-/// conversations come first, so that a run that reads only part of the corpus uses them. Two-sided and
-/// one-sided conversations are each sorted by id.
+/// Converts the data set. The first sender in a conversation is treated as the customer, and empty texts are
+/// dropped. Conversations in which both sides write come first, so that a run that reads only part of the
+/// corpus uses those. Within each of the two groups, conversations are sorted by id.
 ///
 /// # Errors
 /// The input is not this data set.

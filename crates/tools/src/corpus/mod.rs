@@ -1,6 +1,6 @@
-//! A corpus is a file of conversations that `load` replays: JSON Lines with one conversation per line, or a
-//! table with the columns `conversation`, `side`, `at_ms` and `text`. This module also converts the data set
-//! `chitchat-dataset` into one.
+//! A corpus is a file of conversations that the `load` command replays. It is either JSON Lines with one
+//! conversation per line, or a table with the columns `conversation`, `side`, `at_ms` and `text`. This module
+//! also converts the data set `chitchat-dataset` into a corpus.
 //!
 //! ```json
 //! {"id":"0001","turns":[{"side":"customer","at_ms":0,"text":"Hello"},{"side":"agent","at_ms":2100,"text":"Hi"}]}
@@ -74,7 +74,7 @@ pub fn read(path: &Path, most: usize) -> Result<Vec<Conversation>> {
 /// Writes a corpus.
 ///
 /// # Errors
-/// If the file cannot be written, or a conversation is longer than a line may be.
+/// The file cannot be written, or a conversation exceeds the maximum line length.
 pub fn write(path: &Path, conversations: &[Conversation]) -> Result<()> {
     let file = std::fs::File::create(path).with_context(|| format!("cannot create {}", path.display()))?;
     let mut out = std::io::BufWriter::new(file);

@@ -1,5 +1,5 @@
-//! Canaries are the test conversations that a drill runs beside the real ones. They have a separate service
-//! and agents, so no customer meets them.
+//! Canaries are the test conversations that a drill runs alongside the real ones. They have their own service
+//! and their own agents, so customers never come into contact with them.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -29,7 +29,8 @@ const FOR_EVER: Duration = Duration::from_secs(86_400);
 /// The configuration that the canaries need. `hash` is the hash of their agents' password.
 #[must_use]
 pub fn center(hash: &str) -> String {
-    // Capacity is released only when a conversation is concluded, so each agent has some to spare.
+    // An agent's capacity is released only when a conversation is concluded, so each agent gets some spare
+    // capacity.
     let capacity = SESSIONS / AGENTS + 5;
     let mut text = format!(
         "# For `holdfast drill`: canary conversations, which customers never see.\n[unit.{NAME}]\ntitle = \

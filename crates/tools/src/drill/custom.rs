@@ -20,11 +20,11 @@ pub struct Commands {
     pub mends: String,
 }
 
-/// Injects the fault, and schedules its repair after `lasts`.
+/// Injects the fault, and schedules the repair to run after the duration `lasts`.
 pub fn play(commands: &Commands, lasts: Duration) -> Result<()> {
     let mut repairer = Command::new("/proc/self/exe")
         .args(["mend", &lasts.as_millis().to_string(), &commands.mends])
-        // A separate process group, so that Ctrl-C stops only the drill.
+        // Use a separate process group, so that Ctrl-C stops the drill but not the repair.
         .process_group(0)
         .stdin(Stdio::piped())
         .spawn()
@@ -44,7 +44,7 @@ pub fn play(commands: &Commands, lasts: Duration) -> Result<()> {
     Ok(())
 }
 
-/// The repair process: runs `command` after `within`, or as soon as the drill exits.
+/// The body of the repair process. Runs `command` once `within` has passed, or as soon as the drill exits.
 ///
 /// # Errors
 /// The command cannot be started, or fails.
@@ -55,7 +55,7 @@ pub fn mend(within: Duration, command: &str) -> Result<()> {
         let _ = std::io::stdin().read_to_end(&mut Vec::new());
         drop(gone);
     });
-    // Returns on the timeout, or when the drill closes the pipe.
+    // This returns when the timeout expires, or when the drill closes the pipe.
     let _ = closed.recv_timeout(within);
     let repaired = Command::new("sh").args(["-c", command]).status()?;
     ensure!(repaired.success(), "--mend failed ({repaired}); repair the fault manually: {command}");

@@ -1,5 +1,5 @@
-//! Computes the share of recent sends that failed on all nodes, so that a drill can abort before it disrupts
-//! real users. Performs no I/O.
+//! Computes the share of recent sends that failed, summed over all nodes, so that a drill can abort before it
+//! disrupts real users. This module performs no I/O.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -17,12 +17,12 @@ struct Count {
     bad: f64,
 }
 
-/// A sliding window over one sample per second.
+/// A sliding window of send counts, with one sample per second.
 #[derive(Debug, Default)]
 pub struct Guard {
     /// Each node's counters in the previous sample.
     before: BTreeMap<String, Count>,
-    /// The increase in each recent sample.
+    /// How much the counters increased in each recent sample.
     recent: VecDeque<Count>,
 }
 
@@ -33,7 +33,7 @@ impl Guard {
         for (node, text) in metrics {
             let now = count(text);
             let before = self.before.insert(node.clone(), now).unwrap_or(now);
-            // A restarted node counts from 0.
+            // A counter that has decreased belongs to a restarted node, which counts from 0 again.
             let since = |now: f64, before: f64| if now < before { now } else { now - before };
             new.all += since(now.all, before.all);
             new.bad += since(now.bad, before.bad);

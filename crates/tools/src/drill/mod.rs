@@ -41,7 +41,8 @@ use scenario::Scenario;
 
 /// The exit code of a drill that did not start.
 const NOT_STARTED: u8 = 3;
-/// Time to verify the messages after a signal. Kubernetes kills a pod 30 seconds after SIGTERM.
+/// How long the drill may spend verifying the messages after it receives a signal. Kubernetes kills a pod 30
+/// seconds after SIGTERM.
 const SIGNAL_GRACE: Duration = Duration::from_secs(20);
 
 /// A running drill.
@@ -165,7 +166,8 @@ impl DrillArgs {
                 History::default()
             }
         };
-        // When customers connect through `--url`, such as a load balancer, their nodes are unknown.
+        // When customers connect through `--url`, for example to a load balancer, the drill does not know
+        // which node each customer is connected to.
         let homes = nodes.endpoints.iter().filter(|_| self.urls.is_empty());
         let homes: Vec<_> = homes.map(|node| node.name.clone()).collect();
         report.rounds = rounds.into_iter().map(|round| Measured::of(round, &history, &homes)).collect();

@@ -112,7 +112,7 @@ impl Drill<'_> {
         }
     }
 
-    /// Injects the fault into each node in turn, and waits for recovery in between.
+    /// Injects the fault into each node in turn, and waits for the cluster to recover after each node.
     async fn each(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
         let fault = scenario.fault().context("nothing to do")?;
         for victim in victims {
@@ -146,8 +146,8 @@ impl Drill<'_> {
         statuses.pop().context("no node responds")
     }
 
-    /// Waits for the end of `window` and for full recovery. Returns the last time at which the cluster was
-    /// not healthy.
+    /// Waits until `window` has passed and the cluster has fully recovered. Returns the last time at which
+    /// the cluster was not healthy.
     async fn recovered(&self, scenario: Scenario, window: Duration) -> Result<UnixMicros> {
         let clock = Clock::start();
         let mut guard = Guard::default();
@@ -195,8 +195,8 @@ fn suspected(metrics: &[(String, String)]) -> f64 {
     values.fold(0.0, f64::max)
 }
 
-/// For each phase of the takeover of the `victims`' shards, the time at which the slowest node completed it,
-/// in milliseconds after `from`.
+/// Returns the phases of the takeover of the victims' shards. Each phase has the time at which the slowest
+/// node completed it, in milliseconds after `from`.
 async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(String, f64)> {
     let mut steps: Vec<(String, f64)> = Vec::new();
     let mut done = |name: &str, ms: f64| match steps.iter_mut().find(|(step, _)| step == name) {

@@ -1,4 +1,5 @@
-//! The scenarios of `holdfast drill` and their faults. Their limits are in `holdfast_pauses::limits`.
+//! The scenarios of `holdfast drill`, and the faults that they inject. The pass/fail limits of each scenario
+//! are in `holdfast_pauses::limits`.
 
 use std::time::Duration;
 
@@ -111,7 +112,8 @@ impl Scenario {
         })
     }
 
-    /// How long the fault lasts. It is zero for a stopped node, which stays down until it is restarted.
+    /// How long the fault lasts. It is zero if the scenario ends a process, because the node then stays down
+    /// until it is restarted.
     #[must_use]
     pub fn lasts(self) -> Duration {
         match self {

@@ -55,7 +55,10 @@
 {{- $majority := add (div (int .Values.nodes.votes) 2) 1 -}}
 {{- $wanted := int (include "holdfast.replicas" .) -}}
 {{- if and (eq .Values.store "cassandra") (not (.Values.site).name) (lt $wanted $majority) -}}
-{{- /* Safe only if the cluster is not shrinking. `helm template` and Argo CD cannot tell. */ -}}
+{{- /*
+Having fewer nodes than a quorum is safe only if the cluster is not shrinking. `helm template` and Argo CD
+cannot look up the current size.
+*/ -}}
 {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .) -}}
 {{- if or .Values.nodes.requireQuorum (lt $wanted (int ($running.spec).replicas)) -}}
 {{- $found = append $found (printf "nodes.replicas: nodes.votes is %d, so a quorum needs at least %d nodes. Lower nodes.votes only if the cluster never had more nodes." (int .Values.nodes.votes) $majority) -}}
@@ -95,7 +98,10 @@
 {{- end -}}
 {{- end }}
 
-{{/* Errors in the storage for uploads and in the proxy, as a YAML list. Every node must see every file. */}}
+{{/*
+Lists the errors in the storage and proxy values, as YAML. With several nodes, file storage must be shared,
+because every node must see every file.
+*/}}
 {{- define "holdfast.checks.files" -}}
 {{- $found := list -}}
 {{- $url := ((.Values.settings).files).url | default "" | trim -}}
@@ -150,7 +156,10 @@
 {{- if or .Values.gateway.enabled .Values.ingress.enabled (has "NodePort" $types) (has "LoadBalancer" $types) }}true{{ end -}}
 {{- end }}
 
-{{/* Errors in the TLS values, and resource kinds that the cluster lacks, as a YAML list. */}}
+{{/*
+Lists the errors in the TLS values, and the required resource kinds that the Kubernetes cluster lacks, as
+YAML.
+*/}}
 {{- define "holdfast.checks.tls" -}}
 {{- $found := list -}}
 {{- $peer := .Values.tls.peer -}}
@@ -178,7 +187,7 @@
 {{- if and .Values.gateway.enabled (not .Values.gateway.parentRefs) -}}
 {{- $found = append $found "gateway.parentRefs is missing: name the Gateway, for example [{name: web, namespace: gateways}]." -}}
 {{- end -}}
-{{- /* Kinds are known only with a live cluster; `helm template` lists only API groups. */ -}}
+{{- /* Helm knows the resource kinds only with a live cluster. `helm template` lists only API groups. */ -}}
 {{- if .Capabilities.APIVersions.Has "v1/Pod" -}}
 {{- $needs := dict
   "cert-manager.io/v1/Certificate" (list (or $made (and (include "holdfast.mutual" .) (eq $peer.from "certManager"))) "cert-manager is not installed. Install it, or set tls.peer.from to secret (or to none on a trusted network)")

@@ -1,14 +1,16 @@
-{{/* The process settings, as environment variables, so that a change restarts only the affected pods. */}}
+{{/*
+Renders the process settings as environment variables, so that a change restarts only the affected pods.
+*/}}
 
-{{/* One variable. */}}
+{{/* Renders one environment variable. Takes a list: the setting's dotted name, and its value. */}}
 {{- define "holdfast.env" -}}
 - name: HOLDFAST_{{ index . 0 | replace "." "__" | upper }}
   value: {{ index . 1 | toString | quote }}
 {{ end }}
 
 {{/*
-Flattens the nested map `settings` into variables. Helm reads integers as floats, and would print them as
-1e+06.
+Flattens the nested map `settings` into environment variables. Whole numbers are converted to integers,
+because Helm reads them as floats and would print a million as 1e+06.
 */}}
 {{- define "holdfast.settings" -}}
 {{- $path := .path -}}
@@ -23,7 +25,10 @@ Flattens the nested map `settings` into variables. Helm reads integers as floats
 {{- end -}}
 {{- end }}
 
-{{/* The variables of both nodes and edges. `without` matches settings that this role does not have. */}}
+{{/*
+The environment variables that nodes and edges share. `without` is a regular expression that matches the
+settings to omit for this role.
+*/}}
 {{- define "holdfast.env.common" -}}
 {{- $root := .root -}}
 - name: HOLDFAST_NODE__NAME
@@ -80,8 +85,8 @@ Flattens the nested map `settings` into variables. Helm reads integers as floats
 {{- end }}
 
 {{/*
-The cluster settings of a node. The first pods are listed whether or not they exist, so that scaling changes
-no variable. One of them bootstraps the cluster, once.
+The cluster settings of a node. The pods that can be Raft voters are listed whether or not they exist, so that
+scaling changes no variable. One of those pods bootstraps the cluster, and does so only once.
 */}}
 {{- define "holdfast.env.member" -}}
 {{- $peers := include "holdfast.peers" . -}}
@@ -124,7 +129,10 @@ no variable. One of them bootstraps the cluster, once.
 {{- end -}}
 {{- end }}
 
-{{/* The folder with that key, Vault's token or the service account's token, as YAML. */}}
+{{/*
+The folder to mount for encryption, as YAML. It holds the store's key, a Vault token, or the service account's
+token.
+*/}}
 {{- define "holdfast.folders.encryption" -}}
 {{- $vault := (.Values.encryption).vault | default dict -}}
 {{- if $vault.role -}}

@@ -2,7 +2,10 @@
 Names, labels, addresses and the image. No name depends on the number of pods or on the chart's version.
 */}}
 
-{{/* The limit of 40 characters leaves room for the suffixes in pod names and labels. */}}
+{{/*
+The base name of all objects. It is limited to 40 characters, which leaves room for the suffixes in pod names
+and labels.
+*/}}
 {{- define "holdfast.name" -}}
 {{- $chart := .Values.nameOverride | default .Chart.Name -}}
 {{- $name := .Values.fullnameOverride | default (contains $chart .Release.Name | ternary .Release.Name (printf "%s-%s" .Release.Name $chart)) -}}
@@ -15,12 +18,18 @@ app.kubernetes.io/name: {{ .Values.nameOverride | default .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 
-{{/* The labels of every object except pods, which each new chart version would otherwise restart. */}}
+{{/*
+The labels of every object except pods. They include the chart's version, so on a pod they would cause a
+restart with each new chart version.
+*/}}
 {{- define "holdfast.labels" -}}
 {{- include "holdfast.labelsWith" (list . dict) -}}
 {{- end }}
 
-{{/* Takes a list: the root, and the object's own labels, which override commonLabels. */}}
+{{/*
+Like holdfast.labels, with additions. Takes a list: the root context, and the object's own labels, which
+override commonLabels.
+*/}}
 {{- define "holdfast.labelsWith" -}}
 {{- $root := first . -}}
 {{- $chart := printf "%s-%s" $root.Chart.Name $root.Chart.Version | replace "+" "_" -}}
@@ -28,7 +37,10 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- merge $labels (include "holdfast.selector" $root | fromYaml) (last . | default dict) ($root.Values.commonLabels | default dict) | toYaml -}}
 {{- end }}
 
-{{/* An object's indented `annotations`, or nothing. Takes a list: the root, then the object's own annotations. */}}
+{{/*
+Renders an object's indented `annotations` field, or nothing if there are no annotations. Takes a list: the
+root context, then the object's own annotations.
+*/}}
 {{- define "holdfast.annotations" -}}
 {{- $all := deepCopy ((first .).Values.commonAnnotations | default dict) -}}
 {{- range rest . }}{{ $all = mergeOverwrite $all (. | default dict) }}{{ end -}}
@@ -37,7 +49,10 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end -}}
 {{- end }}
 
-{{/* A map without its null and "" entries, as YAML. Helm and Argo CD do not pass null on in every case. */}}
+{{/*
+Renders a map as YAML, without its null and "" entries. An empty string also removes an entry, because Helm
+and Argo CD do not always pass null through.
+*/}}
 {{- define "holdfast.compact" -}}
 {{- $kept := dict -}}
 {{- range $key, $value := . -}}

@@ -1,6 +1,9 @@
 {{/* The parts that all pods share. They meet the Pod Security standard "restricted". */}}
 
-{{/* The defaults of values.yaml, which `helm upgrade --reuse-values` from 0.4.0 or earlier does not read. */}}
+{{/*
+A copy of the defaults in values.yaml. `helm upgrade --reuse-values` from 0.4.0 or earlier does not read the
+new values.yaml, so the template must supply them.
+*/}}
 {{- define "holdfast.podSecurity.default" -}}
 runAsNonRoot: true
 runAsUser: 65532
@@ -43,13 +46,16 @@ imagePullPolicy: {{ .Values.image.pullPolicy }}
 securityContext: {{- include "holdfast.compact" $context | nindent 2 }}
 {{- end }}
 
-{{/* The labels that select the pods of a `pool`. The pool `jobs` has several kinds of `component`. */}}
+{{/* The labels that select the pods of a `pool`. In the pool `jobs`, pods are selected by `component`. */}}
 {{- define "holdfast.podSelector" -}}
 {{ include "holdfast.selector" .root }}
 {{ if eq .pool "jobs" }}app.kubernetes.io/component: {{ .component }}{{ else }}pool: {{ .pool }}{{ end }}
 {{- end }}
 
-{{/* A pod's labels and annotations. The most specific value wins. `labels` and `annotations` are optional additions. */}}
+{{/*
+A pod's labels and annotations. The most specific value wins. The optional arguments `labels` and
+`annotations` add further entries.
+*/}}
 {{- define "holdfast.podMetadata" -}}
 {{- $all := .root.Values -}}
 {{- $pool := index $all .pool | default dict -}}
@@ -63,11 +69,17 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
-{{/* The scheduling fields of a pod, or nothing: its pool's values, or else those for all pods. */}}
+{{/*
+The scheduling fields of a pod, if any. Each field comes from the values of the pod's pool, or else from the
+values for all pods.
+*/}}
 {{- define "holdfast.place" -}}
 {{- $all := .root.Values -}}
 {{- $pool := index $all .pool | default dict -}}
-{{- /* Jobs take only the nodes' tolerations: a selector or an affinity could leave no machine for them. */ -}}
+{{- /*
+Jobs inherit only the tolerations of the `nodes` pool. Its selector or affinity could leave no machine on
+which a job can run.
+*/ -}}
 {{- $defaults := pick $all.nodes "tolerations" -}}
 {{- if ne .pool "jobs" }}{{ $defaults = include "holdfast.spread" . | fromYaml }}{{ end -}}
 {{- $fields := dict -}}
@@ -81,8 +93,8 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
 
 {{/*
-Spreads pods evenly over machines, and over zones if possible. With Honor, a tainted machine does not count as
-empty.
+Spreads pods evenly over machines, and over zones if possible. `nodeTaintsPolicy: Honor` keeps the scheduler
+from counting a tainted machine as an empty one.
 */}}
 {{- define "holdfast.spread" -}}
 topologySpreadConstraints:
@@ -114,7 +126,10 @@ readinessProbe:
   successThreshold: {{ eq .Values.store "cassandra" | ternary 3 1 }}
 {{- end }}
 
-{{/* The argument maps each folder under /etc/holdfast to a Secret, or to the `audience` of a service account token. */}}
+{{/*
+The volume mounts for secrets. The argument maps each folder under /etc/holdfast to the name of a Secret, or
+to the `audience` of a service account token.
+*/}}
 {{- define "holdfast.mounts" -}}
 {{- range $folder, $secret := . -}}
 - {name: {{ $folder }}, mountPath: /etc/holdfast/{{ $folder }}, readOnly: true}

@@ -39,7 +39,7 @@ pub fn new_key() -> anyhow::Result<(String, String)> {
     Ok((key, hash))
 }
 
-/// 256 random bits.
+/// Returns 256 random bits in hexadecimal.
 pub(super) fn random_hex() -> anyhow::Result<String> {
     let mut random = [0; 32];
     aws_lc_rs::rand::fill(&mut random)

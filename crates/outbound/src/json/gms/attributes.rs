@@ -1,4 +1,4 @@
-//! The `messageType` and `eventAttributes` that a message is shown with.
+//! The GMS fields `messageType` and `eventAttributes` of a chat message.
 
 use std::borrow::Cow;
 
@@ -7,14 +7,14 @@ use serde_json::{Value, json};
 
 use super::position;
 
-/// The field with a message's type.
+/// The name of the field that holds a message's type.
 pub const TYPE: &str = "messageType";
-/// The field with its attributes.
+/// The name of the field that holds a message's attributes.
 pub const ATTRIBUTES: &str = "eventAttributes";
 /// The default message type.
 pub const TEXT: &str = "text";
 
-/// The type and the attributes that a message was sent with.
+/// Returns the type and the attributes with which a message was sent.
 pub fn sent(rich: Option<&Rich>) -> (Cow<'static, str>, Option<Value>) {
     match rich {
         Some(Rich::Attributes(kept)) => (
@@ -26,7 +26,7 @@ pub fn sent(rich: Option<&Rich>) -> (Cow<'static, str>, Option<Value>) {
     }
 }
 
-/// The attributes of an answer to the event at this transcript position.
+/// Returns the attributes that mark a message as the answer to the event at transcript position `index`.
 pub fn relating_to(index: u64) -> Value {
     json!({"general-properties": {"related-event-id": index.to_string()}})
 }

@@ -21,7 +21,7 @@ pub const CUSTOM: &str = "gms";
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Message {
-    /// Its transcript position.
+    /// The entry's position in the transcript.
     pub index: u64,
     #[serde(rename = "type")]
     kind: &'static str,
@@ -51,7 +51,7 @@ struct From {
 pub struct Cast(pub Vec<PartyInfo>);
 
 impl Cast {
-    /// Whether a party has left.
+    /// Whether `party` has left or is unknown. Always false if the list of participants is empty.
     pub fn lacks(&self, party: PartyId) -> bool {
         !self.0.is_empty() && !self.0.iter().any(|voice| voice.party == party && voice.is_here)
     }
@@ -92,8 +92,9 @@ impl Cast {
         }
     }
 
-    /// The author of an entry, and whether it is a bot. An older node does not return authors; party 1 is
-    /// then assumed to be the customer, and any other an agent.
+    /// Returns the author of an entry, and whether the author is a bot. A node of an older release sends no
+    /// list of participants. In that case, party 1 is assumed to be the customer and every other party an
+    /// agent.
     fn from(&self, by: &Actor) -> (From, bool) {
         let Actor::Party(party) = by else {
             return (From { nickname: "System".into(), participant_id: 0, kind: "External" }, false);
@@ -165,8 +166,8 @@ impl Cast {
         Some(message)
     }
 
-    /// The entry for the start or end of typing. Who stopped typing is not recorded, so the agent or
-    /// supervisor who joined last is assumed.
+    /// Builds the entry that reports the start or end of typing. The server does not record who stopped
+    /// typing, so the entry names the agent or supervisor who joined last.
     pub fn typing(&self, reader: PartyId, (index, began): (u64, bool), at: Time) -> Message {
         let serves =
             |voice: &&PartyInfo| voice.is_here && matches!(voice.role, Role::Agent | Role::Supervisor);
@@ -175,15 +176,16 @@ impl Cast {
         self.new_message(index, at, &Actor::Party(who.unwrap_or(PartyId(0))), kind, None)
     }
 
-    /// The file limits as an event. It is not part of the transcript, so it reuses the position of the last
-    /// event.
+    /// Builds the entry that tells a client its file upload limits. This entry is not part of the transcript,
+    /// so it reuses the position of the last event.
     pub fn file_limits(&self, last: Seq, at: Time, user_data: BTreeMap<&'static str, String>) -> Message {
         let text = Some("file-client-cfg-get".into());
         Message { user_data, ..self.new_message(position::index(last), at, &Actor::System, "Notice", text) }
     }
 }
 
-/// The GMS type of an event, the party that it is about if that is not its author, and its text.
+/// Returns an event's GMS type, the party that it is about, and its text. The party is `None` if the entry is
+/// attributed to the event's author.
 #[deny(clippy::wildcard_enum_match_arm)]
 fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str>)> {
     Some(match kind {
@@ -195,7 +197,7 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         EventKind::Notice(Notice::Custom { data, .. }) => ("CustomNotice", None, Some(data)),
         EventKind::Notice(Notice::File { .. }) => ("FileUploaded", None, None),
         EventKind::FileGone { .. } => ("FileDeleted", None, None),
-        // The flow sends the text as a separate message.
+        // These two entries have no text, because the flow sends the text as a separate message.
         EventKind::IdleAlert { .. } => ("IdleAlert", None, Some("")),
         EventKind::Closed { why: CloseWhy::Idle, .. } => ("IdleClose", None, Some("")),
         EventKind::Notice(Notice::Read(_))
@@ -259,7 +261,7 @@ impl Message {
     }
 }
 
-/// A page as GMS entries, and the client's next position.
+/// Converts a page of events to GMS entries. Also returns the position that the client should ask for next.
 pub fn shown(page: &EventPage, reader: PartyId, from: u64, now: Time) -> (Vec<Message>, u64) {
     let cast = Cast(page.voices.clone());
     let mut messages: Vec<Message> = page.events.iter().filter_map(|event| cast.message(event)).collect();

@@ -1,5 +1,5 @@
-//! Events and ids in the format of the Genesys Mobile Services (GMS) chat API, for its clients and for custom push
-//! gateways.
+//! Events and ids in the format of the Genesys Mobile Services (GMS) chat API. GMS clients and custom push
+//! gateways use this format.
 
 pub mod attributes;
 pub mod events;
@@ -8,7 +8,7 @@ pub mod position;
 use holdfast_base::types::{PartyId, SessionId};
 use holdfast_shard_api::api::place;
 
-/// The default number of shards, from which `alias` is computed.
+/// The default number of shards. [`alias`] always uses this number.
 const SHARDS: u16 = 256;
 
 /// The `alias` field: digits that a client sends back without interpreting them.
@@ -17,7 +17,7 @@ pub fn alias(session: SessionId) -> String {
     place::shard_of_session(session, SHARDS).to_string()
 }
 
-/// The id of a customer's party.
+/// Returns the GMS user id of a customer, which is derived from the session id and the party id.
 #[must_use]
 pub fn user_id(session: SessionId, party: PartyId) -> String {
     let half = session.0.last_chunk::<8>().copied().unwrap_or_default();

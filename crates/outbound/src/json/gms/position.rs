@@ -1,6 +1,6 @@
-//! GMS transcript positions. An event's position is three times its `seq`, and the next two positions are for
-//! the start and end of typing after it. Every node therefore computes the same positions, and a client's
-//! position tells what it has seen, without any state on the server.
+//! GMS transcript positions. An event's position is three times its `seq`. The two positions after it are
+//! reserved for the start and the end of typing. Every node therefore computes the same positions, and the
+//! server can tell from a client's position what the client has seen, without keeping any state.
 
 use holdfast_base::types::Seq;
 
@@ -22,18 +22,21 @@ pub const fn seen(position: u64) -> Seq {
 /// The typing entry to send to a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Typing {
-    /// Its position, and whether typing started; `None` if the client is up to date.
+    /// The entry's position, and whether it reports the start of typing (`true`) or the end (`false`). `None`
+    /// if there is nothing new to report.
     pub shown: Option<(u64, bool)>,
     /// The client's next position.
     pub next: u64,
 }
 
-/// The typing entry for a client that asked from `position` and has now seen all events up to `last`. Between
-/// two events, only the first start and stop are reported.
+/// Returns the typing entry for a client that asked from `position` and has now seen all events up to `last`.
+/// `types` says whether another participant is typing now. Between two events, only the first start and the
+/// first stop of typing are reported.
 pub const fn typing(position: u64, last: Seq, types: bool) -> Typing {
     let base = index(last);
-    // `state` is 1 if no typing was reported, 2 if its start was reported, and 3 if its end was reported too.
-    // Typing that started before newer events continues until its end is reported.
+    // `state` is 1 if no typing was reported, 2 if the start of typing was reported, and 3 if the end was
+    // reported too. If the client saw typing start and newer events have arrived since, the state stays 2
+    // until the end is reported.
     let state = match position.saturating_sub(base) {
         place @ 1..=3 => place,
         _ if position % 3 == 2 => 2,

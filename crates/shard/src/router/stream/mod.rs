@@ -1,5 +1,6 @@
-//! The stream from one connection to one session or agent. Requests are kept until they are answered. When
-//! the owner changes, they are resent in order before any newer request, and subscriptions are renewed.
+//! The stream from one connection to one session or agent. The stream keeps each request until it is
+//! answered. When the owner changes, the stream resends the pending requests in order, before any newer
+//! request, and subscriptions are renewed.
 
 mod way;
 
@@ -31,7 +32,7 @@ use crate::router::local_calls::Missed;
 pub(super) enum Target {
     /// A session.
     Session(SessionId),
-    /// An agent's journal, for a device.
+    /// An agent's journal, with the name of the subscribing device.
     Agent(AgentId, String),
 }
 
@@ -61,7 +62,7 @@ struct State {
 struct Unanswered {
     tag: u64,
     ask: ActRequest,
-    /// The monotonic time at which it fails with an unknown outcome.
+    /// The monotonic time at which the request fails with an unknown outcome.
     until: u64,
 }
 
@@ -131,7 +132,7 @@ impl SessionStream {
         Arc::new(Self { search, streams, who, of, shard, to, state: Mutex::default() })
     }
 
-    /// Whether nothing is left to do.
+    /// Whether the stream has no pending request and no subscription.
     pub(super) fn is_done(&self) -> bool {
         let state = self.state.lock();
         state.unanswered.is_empty() && state.attaching.is_none() && !state.attached
@@ -191,7 +192,8 @@ impl SessionStream {
         self.finish();
     }
 
-    /// Sends on the current route. If there is none, finds one and then sends everything that is pending.
+    /// Calls `send` if the stream has a route. Otherwise finds a route, and then sends everything that is
+    /// pending.
     fn send_on(self: &Arc<Self>, state: &mut State, send: impl FnOnce(&Arc<Self>, &mut State) -> bool) {
         let sent = match state.route {
             Route::Seeking => return,
@@ -205,7 +207,8 @@ impl SessionStream {
         }
     }
 
-    /// Routes to the local worker, if this node owns the shard, and sends everything that is pending.
+    /// Routes the stream to the local worker, and sends everything that is pending. Returns false if this
+    /// node does not own the shard or the send fails.
     fn use_local(self: &Arc<Self>, state: &mut State) -> bool {
         if !matches!(self.search.owners.owner(self.shard), Owner::Here(_)) {
             return false;
@@ -268,8 +271,8 @@ impl SessionStream {
         let Some(attaching) = &state.attaching else { return true };
         let from = attaching.from;
         match &state.route {
-            // The worker has ended, but the map does not show it yet. Retrying without a pause would be a
-            // busy loop.
+            // The worker has ended, but the ownership map does not show that yet. Report the route as failed,
+            // because retrying the attach without a pause would be a busy loop.
             Route::Here(_) if !self.search.local_shards.is_here(self.shard) => false,
             Route::Here(replies) => {
                 let stream = self.clone();
@@ -328,8 +331,8 @@ impl SessionStream {
         self.finish();
     }
 
-    /// Retries an attach if the owner has fewer events than the connection, because that owner may have been
-    /// evicted without knowing it yet. Returns whether it is retried.
+    /// Retries an attach if the owner has fewer events than the connection has already seen. Such an owner
+    /// may have been evicted without knowing it yet. Returns whether a retry was scheduled.
     fn is_stale(self: &Arc<Self>, result: &Result<Seq, RequestError>) -> bool {
         if !matches!(result, Err(RequestError::Refused(Refusal::Stale { .. }))) {
             return false;

@@ -1,5 +1,5 @@
 //! Manages a stream's route: finds the owner on this node or another, sends everything that is pending, and
-//! receives until the route ends. It keeps retrying while anything is left to send.
+//! receives responses until the route ends. It keeps retrying while anything is left to send.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,21 +18,21 @@ use super::super::StreamOpen;
 use super::{Route, SessionStream, Target, Up};
 
 impl SessionStream {
-    /// Handles the end of the local worker.
+    /// Looks for a new route after the local worker has ended.
     pub(super) async fn lost(self: Arc<Self>, route_number: u64) {
         if self.drop_route(route_number) {
             self.find_owner().await;
         }
     }
 
-    /// Abandons a failed route; `false` if it was already replaced.
+    /// Abandons a failed route. Returns false if the route was already abandoned or replaced.
     fn drop_route(&self, route_number: u64) -> bool {
         let mut state = self.state.lock();
         if state.route_number != route_number || matches!(state.route, Route::Idle | Route::Seeking) {
             return false;
         }
         let there = matches!(std::mem::replace(&mut state.route, Route::Seeking), Route::There(_));
-        // A local worker notifies its subscribers itself.
+        // Tell the subscriber that a remote stream has ended. A local worker notifies its subscribers itself.
         if std::mem::take(&mut state.attached) && there {
             self.to.put(match &self.of {
                 Target::Session(session) => Delivery::Ended { session: *session, resume: true },
@@ -70,7 +70,7 @@ impl SessionStream {
         }
     }
 
-    /// Whether anything is left to send.
+    /// Fails expired requests, and returns whether anything is left to send.
     fn still_wanted(&self) -> bool {
         self.fail_expired();
         let wanted = {
@@ -160,8 +160,9 @@ impl SessionStream {
         route_number != 0 && self.drop_route(route_number)
     }
 
-    /// Completes when the opening of the route or the oldest request may have timed out. It sets no timer
-    /// while no request is pending, because most subscribers send nothing.
+    /// Completes when a timeout may have expired: the timeout for opening the route, or that of the oldest
+    /// request. While no request is pending, it waits for `asked` instead of setting a timer, because most
+    /// subscribers never send a request.
     async fn until_late(&self, is_open: bool, asked: &Notify) {
         let runtime = &self.search.runtime;
         if !is_open {
@@ -176,7 +177,7 @@ impl SessionStream {
         }
     }
 
-    /// Handles a frame from the owner; `false` if it is invalid.
+    /// Handles a frame from the owner. Returns false if the frame is invalid.
     fn receive(self: &Arc<Self>, frame: wire::Down) -> bool {
         match frame {
             wire::Down::Opened => {}
@@ -203,7 +204,8 @@ impl SessionStream {
         }
     }
 
-    /// The session of the incoming events. An agent's stream has none, and returns a placeholder.
+    /// The session to which incoming events belong. For an agent's stream, which has no session, this returns
+    /// a placeholder.
     fn session(&self) -> SessionId {
         match &self.of {
             Target::Session(session) => *session,

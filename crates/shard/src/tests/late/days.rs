@@ -1,5 +1,5 @@
-//! Tests of an agent's days across a takeover: an ended day is removed completely, and its reservations carry
-//! over.
+//! Tests of an agent's days across a takeover. An agent has one journal per day. A day that has ended must be
+//! removed completely, and its reservations must carry over to the next day.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -32,8 +32,8 @@ fn shard() -> u16 {
     place::shard_of_agent(&ann(), SHARDS)
 }
 
-/// Runs a node on which the agent signs in and out, and a session starts. Then restores the ended day's
-/// active-list row, as if its delete had been lost.
+/// Runs a node on which the agent signs in and out, and a session starts. Then writes the ended day's row to
+/// the active list again, as if the delete of that row had been lost.
 fn leave_ended_day_listed(clock: &Arc<Clock>, disk: &Disk, live_session: SessionId) {
     live(async {
         let node = Node::start(disk, clock).await.unwrap();
@@ -50,7 +50,7 @@ fn leave_ended_day_listed(clock: &Arc<Clock>, disk: &Disk, live_session: Session
     disk.kill();
 }
 
-/// Waits until the agent's shard lists exactly these journals.
+/// Waits until the active list of the agent's shard has exactly these journals.
 async fn until_listed(node: &Node, who: &[JournalId]) {
     let wanted = who.to_vec();
     until((node, shard()), move |active, _| active.rows.iter().map(|(_, id)| id).eq(&wanted)).await;
@@ -64,7 +64,7 @@ fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
     leave_ended_day_listed(&clock, &disk, live_session);
     let live_session = JournalId::Session(live_session);
     let order = vec![
-        // The list returns the previous day while the current one is being opened.
+        // The read of the active list returns the previous day while the current day is being opened.
         (reads_list(shard()), reads(Table::RecordHeads, &day(0), 1)),
         (reads(Table::Heads, &day(2), 1), reads(Table::Heads, &live_session, 1)),
     ];
@@ -109,7 +109,7 @@ fn a_sign_in_at_the_end_of_a_day_starts_the_next_one() {
 
 const RESERVATION: ReservationId = ReservationId(7);
 
-/// The record of a day that ended during a chat.
+/// Builds the record of a day that ended while the agent was in a chat.
 fn ended_in_a_chat() -> Mutation {
     let session = SessionId([3; 16]);
     let held = Held {
@@ -133,7 +133,7 @@ fn ended_in_a_chat() -> Mutation {
     RecordHead { parts: 0, last: Seq(2), state }.put(&day(1))
 }
 
-/// Runs a node that writes these rows, and kills it.
+/// Starts a node, writes these rows to its store, and kills the node.
 fn left_behind(clock: &Arc<Clock>, disk: &Disk, rows: Vec<Mutation>) {
     live(async { write(&Node::start(disk, clock).await.unwrap(), rows).await });
     disk.kill();

@@ -30,7 +30,8 @@ fn sessions<const N: usize>(shard: u16) -> [SessionId; N] {
     [(); N].map(|()| ids.next().unwrap())
 }
 
-/// An active-list row for a journal, from the first generation and at a late position.
+/// Builds an active-list row for a journal, as an owner of the first generation would write it, at a position
+/// after all real rows.
 fn row(shard: u16, id: &JournalId) -> Mutation {
     let place = ListPosition { epoch: Epoch::new(1, 1), k: 9_000 };
     list(shard, id, (place, stamp(place.epoch, place.k)))
@@ -72,8 +73,8 @@ fn one_lives_one_ended(
     [lives, ended]
 }
 
-/// Sends the next owner a request for the ended session, with store operations in this order, and waits until
-/// it is unlisted.
+/// Starts the next owner, whose store operations happen in the given `order`. Sends it a request for the
+/// ended session, and waits until that session has left the active list.
 fn is_forgotten(clock: &Arc<Clock>, disk: &Disk, [lives, ended]: [SessionId; 2], order: Vec<(Nth, Nth)>) {
     live(async {
         let (node, _) = next_owner(clock, disk, Faults { order, ..Faults::default() }).await;
@@ -121,8 +122,8 @@ fn a_rejected_delete_of_a_list_row_is_retried() {
     live(async { accepted(&Node::start(&disk, &clock).await.unwrap().create(lives).await) });
     disk.kill();
     live(async {
-        // The first delete, which fails, is for the previous owner's row. It happens after the new owner has
-        // written its own row for the session.
+        // The first delete fails. It is the delete of the previous owner's row, which the new owner sends
+        // after writing its own row for the session.
         let fails = vec![(Step::Deletes(Table::ActiveSessions, keys::shard(0)), 1)];
         let (node, _) = next_owner(&clock, &disk, Faults { fails, ..Faults::default() }).await;
         accepted(&node.say(&customer(), lives, ("m", None, "still here")).await);
@@ -139,8 +140,8 @@ fn an_earlier_owners_row_stays_while_its_replacement_is_unwritten() {
     live(async {
         let [id, fifth] = [lives, others[4]].map(JournalId::Session);
         let claim = wrote(Table::Heads, &id, 1);
-        // The claim's write is made to wait for itself, so it is never stored. The list is read after the
-        // claim was sent.
+        // The write of the claim is made to wait for its own completion, so it is never stored. The active
+        // list is read only after the claim has been sent.
         let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
         let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let who = customer();

@@ -53,7 +53,7 @@ fn a_signed_in_agent_gets_the_new_capacity_and_queues() {
         })
         .await;
         soon(async || node.agent("ann").await.capacity == 5).await;
-        assert_eq!(node.agent("ann").await.held.len(), 1, "she keeps her current chat");
+        assert_eq!(node.agent("ann").await.held.len(), 1, "ann keeps her current chat");
         accepted(&node.create(session(2)).await);
         apply(&node, |text| with_billing(text).replace("queue = \"support\"", "queue = \"billing\"")).await;
         let billing =
@@ -71,10 +71,10 @@ fn sign_out_or_removal_requeues_at_the_original_position() {
         node.serve("ann", id).await;
         let out = AgentAct::SignOut { device: "d".into() };
         node.router.ask_agent(AgentId("ann".into()), MessageId("out".into()), out).await.unwrap();
-        tokio::time::timeout(SOON, node.serve("ben", id)).await.expect("the next agent has the customer");
+        tokio::time::timeout(SOON, node.serve("ben", id)).await.expect("the next agent gets the chat");
         accepted(&node.say(&staff("ben"), id, ("hi", None, "Ben here")).await);
         apply(&node, |text| text.replace("[agent.ben]", "[agent.bill]")).await;
-        tokio::time::timeout(SOON, node.serve("sue", id)).await.expect("the next agent has the customer");
+        tokio::time::timeout(SOON, node.serve("sue", id)).await.expect("the next agent gets the chat");
         let events = node.all(id).await.unwrap();
         let since = events.iter().filter_map(|event| match &event.what {
             EventKind::Queued { since, .. } => Some(*since),

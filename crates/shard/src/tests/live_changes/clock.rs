@@ -1,5 +1,5 @@
-//! Tests of a wall clock that jumps, or was wrong at startup. No party is removed, offers keep their
-//! duration, and event times never decrease.
+//! Tests of a wall clock that jumps, or that was wrong at startup. In both cases, no party may be removed,
+//! offers must keep their duration, and event times must never decrease.
 
 use std::time::Duration;
 
@@ -61,7 +61,7 @@ async fn jump_clock(by: i64) {
     node.router.ask_agent(AgentId("ann".into()), MessageId("busy".into()), busy).await.unwrap();
     accepted(&node.create(waits).await);
     clock.set(by);
-    // Too short for a party to count as away.
+    // This is too short for a party to count as away.
     clock.advance(10_000);
     accepted(&node.say(&staff("ann"), talks, ("a", None, "here I am")).await);
     accepted(&node.say(&customer(), talks, ("c", None, "so am I")).await);
@@ -101,7 +101,7 @@ fn a_backward_clock_jump_delays_no_timer() {
     live(jump_clock(-HOUR));
 }
 
-/// A node starts with a clock that is ahead, and restarts after it was corrected.
+/// A node starts with a clock that is an hour ahead, and restarts after the clock has been corrected.
 #[test]
 fn timers_keep_running_in_a_session_created_under_a_fast_clock() {
     let clock = Clock::new();
@@ -159,7 +159,8 @@ fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
     });
 }
 
-/// Advancing the conversation to the corrected time would make the agent's first message an hour overdue.
+/// The conversation must not jump to the corrected time here, because the agent's first reply would then be
+/// an hour overdue.
 #[test]
 fn a_corrected_clock_does_not_remove_an_agent_who_has_yet_to_reply() {
     live(async {

@@ -13,7 +13,7 @@ const fn detection_time() -> u64 {
     limits::IDLE_LOOK_MS + limits::STORE_SILENT + limits::STORE_ASKED
 }
 
-/// The store hangs for all nodes, and then responds only to the first.
+/// Makes the store hang for all nodes, and then lets it respond to the first node only.
 async fn recover_for_first_node(members: &[Member]) {
     members.iter().for_each(|member| member.store_link().cut(true));
     members[0].pass(2 * detection_time()).await;
@@ -34,7 +34,7 @@ fn an_owner_cut_off_from_the_store_gives_up_its_shards() {
             members[1].store_link().cut(true);
             fleet.until(|shares| shares.get("a") == Some(&16)).await;
             acked.grows_by(200).await;
-            assert!(!*members[1].isolated().borrow(), "it reaches other nodes, so it keeps its clients");
+            assert!(!*members[1].isolated().borrow(), "b reaches its peers, so it is not isolated");
             members[1].store_link().cut(false);
         };
         talk_everywhere(&members, &store, &sessions, 60, &acked, cutting).await;
@@ -82,7 +82,7 @@ fn a_node_that_reconnects_to_the_store_slightly_later_keeps_its_incarnation() {
         accepted(&node(&members[0], &store).create(session(1)).await);
         recover_for_first_node(&members).await;
         members[0].pass(detection_time()).await;
-        assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2), "it has time to reconnect");
+        assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2), "b gets time to reconnect");
         members[1].store_link().cut(false);
         members[0].pass(2 * detection_time()).await;
         assert_eq!((fleet.shares().len(), fleet.lives()), (2, 2));
@@ -111,7 +111,7 @@ fn an_evicted_node_rejoins_only_when_the_store_responds() {
         members[0].pass(3 * detection_time()).await;
         members[1].store_link().cut(false);
         fleet.until(|shares| shares.len() == 2 && even(shares)).await;
-        assert_eq!(fleet.lives(), 3, "it would take shards that it cannot read, and lose them again");
+        assert_eq!(fleet.lives(), 3, "b rejoins only once, after the store responds to it again");
     });
 }
 

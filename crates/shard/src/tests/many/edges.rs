@@ -1,5 +1,5 @@
-//! Tests of edges. Their customers are not affected by a node's failure, and a compromised edge can do only
-//! what customers can.
+//! Tests of edges. An edge's customers must not be affected by a node's failure, and a compromised edge must
+//! not be able to do more than a customer can.
 
 use bytes::Bytes;
 use futures_util::StreamExt as _;
@@ -84,8 +84,8 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let (shown, mut seen) = mpsc::channel(64);
         let talk = async {
-            // Kill the session's owner, and later a second node. Each time, the edge also loses one of its
-            // feeds.
+            // Kill the session's owner, and later a second node. Each time, the edge also loses the feed of
+            // cluster state that it received from that node.
             for number in 0..30 {
                 if let Some(member) = [(10, 2), (20, 1)]
                     .iter()
@@ -104,11 +104,11 @@ fn an_edges_customer_is_unaffected_by_node_failures() {
             () = talk => {}
             () = follow(&edge, id, shown) => panic!("the follower ended early"),
         }
-        assert!(!*edge.edge_view.isolated().borrow(), "one node is left, and that is enough");
+        assert!(!*edge.edge_view.isolated().borrow(), "the edge still reaches one node");
         let all = node(&members[0], &store).all(id).await.expect("the read should succeed");
         let outcome =
             all.iter().filter(|event| matches!(&event.what, EventKind::Message { .. }) && event.id.is_some());
-        assert_eq!(outcome.count(), 30, "each once");
+        assert_eq!(outcome.count(), 30, "each message is stored once");
     });
 }
 
@@ -127,7 +127,7 @@ fn requests_to_a_frozen_owner_continue_once_it_is_evicted() {
             let mut outcome = Box::pin(ask(&edge, customer(), id, ("m1", text_message("m1"))));
             assert!(futures_util::poll!(&mut outcome).is_pending(), "the frozen owner does not respond");
             fleet.depose("c");
-            // Well before the request's timeout.
+            // The response must arrive well before the request times out.
             let answered = tokio::time::timeout(WITHIN / 4, outcome).await;
             accepted(&answered.expect("the next owner answers"));
             assert_eq!(seen.recv().await.as_deref(), Some("m1"), "the subscription continues");
@@ -151,13 +151,13 @@ fn an_edge_is_isolated_while_it_reaches_no_node() {
         edge.cut(true);
         tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| *isolated))
             .await
-            .expect("soon")
-            .expect("still running");
+            .expect("the edge becomes isolated in time")
+            .expect("the edge is running");
         edge.cut(false);
         tokio::time::timeout(WITHIN, isolated.wait_for(|isolated| !isolated))
             .await
-            .expect("soon")
-            .expect("still running");
+            .expect("the edge reconnects in time")
+            .expect("the edge is running");
     });
 }
 
@@ -177,7 +177,7 @@ fn an_edge_receives_only_the_public_configuration() {
         assert_eq!(received.services.keys().collect::<Vec<_>>(), known.services.keys().collect::<Vec<_>>());
         assert!(
             received.agents.is_empty() && received.keys.is_empty() && received.queues.is_empty(),
-            "and nothing else"
+            "the edge receives no agents, keys or queues"
         );
         assert_eq!(*edge.edge_view.key().borrow(), Some([9; 32]));
         assert_eq!(edge.edge_view.count(), 2);
@@ -344,8 +344,8 @@ fn an_edge_cannot_use_an_agents_party_id() {
         let id = session(1);
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         let here = node(&members[0], &store);
-        let joined = here.join("ann", id, "join").await.expect("she joins");
-        let party = joined.party.expect("a party of hers");
+        let joined = here.join("ann", id, "join").await.expect("ann joins");
+        let party = joined.party.expect("ann has a party");
         let whisper = Act::say("whisper", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("whisper", None, whisper)).await);
         let as_ann = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
@@ -356,7 +356,7 @@ fn an_edge_cannot_use_an_agents_party_id() {
         let (mailbox, _inbox) = Mailbox::open(8);
         let attached = edge.router.attach(as_ann, id, Seq(0), mailbox).await;
         assert_eq!(attached, Err(Refusal::NoSession.into()));
-        let own = edge.router.page(customer(), id, Seq(0), 100).await.expect("the customer's own");
+        let own = edge.router.page(customer(), id, Seq(0), 100).await.expect("the customer can read");
         let whispered =
             |what: &EventKind| matches!(what, EventKind::Message { text, .. } if text == "whisper");
         assert!(!own.events.iter().any(|event| whispered(&event.what)), "a customer sees no staff message");
@@ -459,7 +459,7 @@ fn devices_reopen_into_one_session_through_an_edge_and_any_node() {
         let summary = edge.router.summary(customer(), last).await.unwrap();
         assert_eq!((summary.head.thread, summary.parties[0].nick.as_str()), (Some(first), "Cleo"));
 
-        // Only a node may name a thread, or the contact that a session inherits.
+        // Only a node may create a session that continues a thread or inherits a contact. An edge may not.
         let created =
             members[0].router.page(super::harness::auditor(), last, Seq(0), 1).await.unwrap().events;
         let EventKind::Created(init) = created[0].what.clone() else { panic!("{created:?}") };

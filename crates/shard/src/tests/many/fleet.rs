@@ -122,8 +122,8 @@ impl Table {
     }
 }
 
-/// One node's view of the [`Table`]. While the node is cut off or frozen, its view is stale and its proposals
-/// wait.
+/// One node's view of the [`Table`]. While the node is cut off or frozen, its view is not updated and its
+/// proposals are blocked.
 struct MapView {
     table: Arc<Table>,
     cut: Arc<watch::Sender<bool>>,
@@ -185,7 +185,7 @@ impl OwnershipLog for MapView {
     }
 }
 
-/// A node as its peers reach it.
+/// The handle through which peers and edges reach a node.
 #[derive(Clone)]
 struct Endpoint {
     runtime: Arc<Killable>,
@@ -276,7 +276,7 @@ pub struct Member {
 /// An edge in front of the fleet.
 pub struct Edge {
     pub router: Arc<dyn SessionRouter>,
-    /// Its view of the cluster.
+    /// The edge's view of the cluster.
     pub edge_view: Arc<EdgeView>,
     /// Raw access to the nodes, as a compromised edge would have.
     pub network: Arc<Network>,
@@ -284,7 +284,7 @@ pub struct Edge {
     _runtime: Arc<Killable>,
 }
 
-/// Nodes on one store.
+/// A test cluster whose nodes share one store.
 pub struct Fleet {
     store: Arc<Embedded>,
     table: Arc<Table>,
@@ -292,7 +292,7 @@ pub struct Fleet {
     secret: [u8; 32],
     /// The client for external systems, which all nodes share.
     pub outside: Arc<dyn OutboundPort>,
-    /// The level of the next node that joins.
+    /// The storage level that the next node to join supports.
     pub level: u32,
     /// The secret directory of the next node that joins.
     pub secret_directory: Option<std::path::PathBuf>,
@@ -378,7 +378,7 @@ impl Fleet {
 
     /// Evicts a node's incarnation in the map.
     pub fn depose(&self, name: &str) {
-        let life = self.life(name).expect("it has joined");
+        let life = self.life(name).expect("the node has joined");
         let depose = Command::Depose { incarnation: life, reason: Reason::Silent };
         self.table.propose(&depose).expect("deposed");
     }
@@ -398,7 +398,7 @@ impl Fleet {
         self.table.now.lock().map.incarnations().len()
     }
 
-    /// How many shards each node that is up owns.
+    /// The number of shards that each live node owns, by node name.
     pub fn shares(&self) -> BTreeMap<String, usize> {
         let map = self.table.now.lock().map.clone();
         let up = map.nodes().iter().filter(|(_, node)| map.state(node.incarnation).is_some_and(State::owns));
@@ -411,7 +411,7 @@ impl Fleet {
         let within = tokio::time::timeout(Duration::from_secs(30), changed.wait_for(|_| so(&self.shares())));
         within
             .await
-            .unwrap_or_else(|_| panic!("the shares stay {:?}", self.shares()))
+            .unwrap_or_else(|_| panic!("the shard counts are still {:?}", self.shares()))
             .expect("the table exists");
     }
 
@@ -455,7 +455,8 @@ impl Member {
         self.runtime.kill();
     }
 
-    /// Cuts the node off from the map and its peers, but not from the store; or reconnects it.
+    /// If `off` is true, cuts the node off from the ownership map and its peers, but not from the store.
+    /// Otherwise reconnects the node.
     pub fn cut(&self, off: bool) {
         self.cut.send_replace(off);
     }
@@ -465,12 +466,12 @@ impl Member {
         self.held.send_replace(true);
     }
 
-    /// Its connection to the store.
+    /// The node's connection to the store.
     pub fn store_link(&self) -> Arc<StoreLink> {
         self.store_link.clone()
     }
 
-    /// Whether it is isolated.
+    /// A receiver that tells whether the node is isolated.
     pub fn isolated(&self) -> Isolated {
         self.isolated.clone()
     }
@@ -480,7 +481,7 @@ impl Member {
         self.runtime.sleep(Duration::from_millis(milliseconds)).await;
     }
 
-    /// The number of tasks that it has spawned.
+    /// The number of tasks that the node has spawned.
     pub fn spawned(&self) -> usize {
         self.runtime.spawned.load(SeqCst)
     }
@@ -492,7 +493,7 @@ impl Member {
         }
     }
 
-    /// Whether it has reported a fatal error.
+    /// Whether the node has reported a fatal error.
     pub fn gave_up(&self) -> bool {
         self.runtime.gave_up.load(SeqCst)
     }

@@ -22,7 +22,7 @@ use super::super::harness::{accepted, customer, session, staff};
 use super::fleet::{Fleet, Member};
 use super::{fleet, node, play};
 
-/// A session whose owner is this node.
+/// Returns a session that the node `name` owns.
 fn owned_by(fleet: &Fleet, name: &str) -> SessionId {
     let is = |id: &SessionId| {
         fleet.owner(place::shard_of_session(*id, super::fleet::SHARDS)).as_deref() == Some(name)
@@ -67,7 +67,7 @@ impl<'f> Connection<'f> {
         self.member.router.submit(customer(), self.id, ask, (self.mailbox.clone(), tag));
     }
 
-    /// Receives until it has this many responses and messages.
+    /// Receives deliveries until the connection has `answers` responses and `shown` messages in total.
     async fn receive(&mut self, answers: usize, shown: usize) {
         while self.answered.len() < answers || self.shown.len() < shown {
             match self.inbox.recv().await.expect("the mailbox is open") {
@@ -126,7 +126,7 @@ fn pending_requests_reach_the_next_owner_in_order() {
             }
             connection.receive(60, 60).await;
             let expected: Vec<_> = (1..=60).map(|tag| format!("t{tag}")).collect();
-            assert_eq!(connection.shown, expected, "each once, in sending order; kill: {kill}");
+            assert_eq!(connection.shown, expected, "each message arrives once, in order; kill: {kill}");
             let mut answered = connection.answered.clone();
             answered.sort_unstable();
             assert!(
@@ -145,7 +145,7 @@ fn pending_requests_reach_the_next_owner_in_order() {
 fn an_attach_to_an_ended_worker_waits_without_spinning() {
     play(async {
         let (fleet, store, mut members) = fleet(&["a", "b"]).await;
-        // The shard that the node hands over first.
+        // Find the shard that the node will hand over first.
         let last = (0..super::fleet::SHARDS).rev().find(|shard| fleet.owner(*shard).as_deref() == Some("b"));
         let is_there = |id: &SessionId| Some(place::shard_of_session(*id, super::fleet::SHARDS)) == last;
         let id = (0..).map(session).find(is_there).expect("the node owns a session");
@@ -153,8 +153,8 @@ fn an_attach_to_an_ended_worker_waits_without_spinning() {
         let mut owner = members.remove(1);
         let connection = Connection::open(&owner, id).await;
         let Connection { mut inbox, mailbox, .. } = connection;
-        // The node's workers stop, but its handover cannot reach the map, so the map still lists it as the
-        // owner.
+        // The node's workers stop, but the node cannot record the handover in the ownership map. The map
+        // therefore still lists the node as the owner.
         owner.cut(true);
         let router = owner.router.clone();
         let leaving = owner.drain();
@@ -195,7 +195,7 @@ fn subscriptions_on_any_node_continue_after_a_takeover() {
 /// The number of owners that have claimed a session.
 async fn claims(store: &Arc<Embedded>, id: SessionId) -> usize {
     let slice = whole(Table::Heads, &keys::journal(&JournalId::Session(id)).into());
-    let rows = store.read(slice).await.expect("it answers").rows;
+    let rows = store.read(slice).await.expect("the store responds").rows;
     rows.iter().filter(|row| !row.clustering.is_empty()).count()
 }
 
@@ -212,7 +212,8 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
         accepted(&here.say(&customer(), id, ("m1", None, "first")).await);
         connection.receive(0, 1).await;
         let known = here.all(id).await.expect("the read should succeed").len() as u64;
-        // An event that the customer cannot see needs no claim either.
+        // The new owner must not need to claim the session even if the customer has missed an event, provided
+        // that the event is hidden from the customer.
         let aside = Act::say("between us", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("aside", None, aside)).await);
         while connection.last < known {
@@ -223,7 +224,7 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
         fleet.depose("b");
         while !matches!(connection.inbox.recv().await, Some(Delivery::Ended { resume: true, .. })) {}
         connection.attach().await;
-        assert_eq!(claims(&store, id).await, 1, "only its first owner has claimed it");
+        assert_eq!(claims(&store, id).await, 1, "only the first owner has claimed the session");
         accepted(&here.say(&customer(), id, ("m2", None, "second")).await);
         connection.receive(0, 2).await;
         assert_eq!((connection.shown, claims(&store, id).await), (vec!["first".into(), "second".into()], 2));
@@ -238,7 +239,7 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
         let id = owned_by(&fleet, "b");
         accepted(&node(&members[0], &store).create(id).await);
         let mut connection = Connection::open(&members[0], id).await;
-        // Fence checks hang on all nodes, so none gives up its shards.
+        // Fence checks hang on all nodes, so no node gives up its shards.
         members.iter().for_each(|member| member.store_link().hold_fence_checks(true));
         connection.submit(1);
         let answered = async {
@@ -254,7 +255,8 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
     });
 }
 
-/// A reader that starts at 0 does not state its position, and may already have seen every event.
+/// A reader that starts at seq 0 does not reveal how much it has seen. It may already have seen every event,
+/// so a new owner must not return fewer.
 #[test]
 fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
     play(async {
@@ -271,8 +273,8 @@ fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
         fleet.depose("b");
         let (first, ()) = join(read(), async {
             while claims(&store, id).await < 2 {}
-            // The claim is stored but not checked. A response at this point must still contain all earlier
-            // events.
+            // The new owner's claim is stored, but no fence check has confirmed it yet. A response at this
+            // point must still contain all earlier events.
             for _ in 0..20 {
                 let early = tokio::time::timeout(Duration::from_millis(10), read()).await;
                 assert!(early.is_err() || early == Ok(shown), "{early:?} of {shown} events");
@@ -284,8 +286,8 @@ fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
     });
 }
 
-/// An owner with fewer events than the client may have been evicted. A fence check shows whether it was, long
-/// before the request times out.
+/// If a client has seen more events than the owner has, the owner may have been evicted without knowing it. A
+/// fence check settles that question long before the request would time out.
 #[test]
 fn a_client_ahead_of_the_journal_is_rejected_quickly() {
     play(async {
@@ -300,7 +302,7 @@ fn a_client_ahead_of_the_journal_is_rejected_quickly() {
             let followed = members[0].router.attach(customer(), id, Seq(1_000), mailbox).await;
             assert_eq!(followed, Err(Refusal::Rewound.into()), "{owner}");
             let read = members[0].router.page(customer(), id, Seq(1_000), 10).await;
-            assert_eq!(read.expect_err("there is nothing"), Refusal::Rewound.into(), "{owner}");
+            assert_eq!(read.expect_err("the seq is too high"), Refusal::Rewound.into(), "{owner}");
         }
     });
 }
@@ -335,7 +337,8 @@ fn assignments_and_routing_survive_the_loss_of_two_nodes() {
         let here = node(&members[0], &store);
         accepted(&here.create(id).await);
         here.serve("ann", id).await;
-        // Two of the three nodes are killed, whichever own the agent, the session and the matchmaker.
+        // Kill two of the three nodes, regardless of which nodes own the agent, the session and the
+        // matchmaker.
         for (member, name) in [(&members[1], "b"), (&members[2], "c")] {
             member.kill();
             fleet.depose(name);
@@ -343,7 +346,7 @@ fn assignments_and_routing_survive_the_loss_of_two_nodes() {
             assert_eq!(
                 held.values().map(|held| held.session).collect::<Vec<_>>(),
                 vec![id],
-                "she keeps her chat"
+                "ann keeps her chat"
             );
         }
         let second = session(2);
@@ -353,8 +356,8 @@ fn assignments_and_routing_survive_the_loss_of_two_nodes() {
                 tokio::task::yield_now().await;
             }
         };
-        tokio::time::timeout(Duration::from_secs(20), offered).await.expect("the next one is offered");
+        tokio::time::timeout(Duration::from_secs(20), offered).await.expect("ann is offered the chat");
         let agents: BTreeMap<_, _> = here.agent("ann").await.held;
-        assert_eq!(agents.len(), 2, "she is at her capacity");
+        assert_eq!(agents.len(), 2, "ann is at her capacity");
     });
 }

@@ -1,5 +1,5 @@
-//! Tests of takeovers in a cluster. The next owner has every acknowledged message once and in order, answers
-//! pending requests, and continues subscriptions.
+//! Tests of takeovers in a cluster. The next owner must have every acknowledged message exactly once and in
+//! order. It must also answer pending requests and continue subscriptions.
 
 mod claims;
 mod collaboration;
@@ -38,7 +38,7 @@ fn store() -> Arc<Embedded> {
     open_at(Box::new(Disk::new()), options).expect("an empty disk opens")
 }
 
-/// A configured cluster with nodes of these names.
+/// Starts a cluster with nodes of these names, and applies the test configuration.
 async fn fleet(names: &[&str]) -> (Fleet, Arc<Embedded>, Vec<Member>) {
     fleet_with(names, Arc::new(NoOutbound)).await
 }
@@ -92,7 +92,8 @@ impl Acked {
         self.0.lock().push((session, id.to_owned(), seq));
     }
 
-    /// Asserts that the journals have no gaps, and have each acknowledged message once, at its seq.
+    /// Asserts that the journals have no gaps, and that each acknowledged message appears exactly once, at
+    /// the seq with which it was acknowledged.
     async fn holds(&self, node: &Node, sessions: &[SessionId]) {
         for session in sessions {
             let events = node.all(*session).await.expect("the read should succeed");
@@ -103,7 +104,11 @@ impl Acked {
                 events.iter().filter(is).map(|event| event.seq.0).collect()
             };
             for (_, id, seq) in self.0.lock().iter().filter(|(of, ..)| of == session) {
-                assert_eq!(at(id), vec![*seq], "{id} of {session}: once, where it was acknowledged");
+                assert_eq!(
+                    at(id),
+                    vec![*seq],
+                    "{id} of {session}: must appear once, at its acknowledged seq"
+                );
             }
         }
     }
@@ -126,7 +131,8 @@ async fn talk_everywhere(
     futures_util::future::join(futures_util::future::join_all(all), meanwhile).await;
 }
 
-/// Sends `count` messages in turn, retries each until it is acknowledged, and records it.
+/// Sends `count` messages one after another. Retries each message until it is acknowledged, and records it in
+/// `acked`.
 async fn talk(
     (router, store): (Arc<dyn StaffRouter>, Arc<Embedded>),
     session: SessionId,

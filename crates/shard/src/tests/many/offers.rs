@@ -13,7 +13,7 @@ use super::super::harness::{Node, accepted, session, staff};
 use super::fleet::{Fleet, Member, SHARDS};
 use super::{fleet, node, play};
 
-/// The matchmaker's node, another node, and an agent whose journal the other node owns.
+/// Returns the matchmaker's node, a second node, and an agent whose journal the second node owns.
 fn apart<'s>(fleet: &Fleet, members: &'s [Member]) -> (&'s Member, &'s Member, String) {
     let owned = |member: &Member, shard: u16| fleet.owner(shard).as_deref() == Some(&member.name);
     let matchmaker = members
@@ -89,7 +89,7 @@ fn a_proposal_lost_with_the_agents_owner_is_sent_to_the_new_owner() {
         other.freeze();
         let second = beside(&fleet, matchmaker, 1_000);
         accepted(&here.create(second).await);
-        // By then the proposal has been sent to the frozen node.
+        // Give the matchmaker time to send its proposal to the frozen node.
         matchmaker.pass(200).await;
         other.kill();
         fleet.depose(&other.name);
@@ -106,7 +106,7 @@ fn a_decline_after_a_takeover_is_rerouted_immediately() {
         let next = "the-next";
         let id = beside(&fleet, other, 0);
         accepted(&here.create(id).await);
-        // The offer is stored, and its owner dies before it can withdraw the routing request.
+        // The offer is stored, but the session's owner dies before it can withdraw the routing request.
         other.store_link().hold_responses(Some(id));
         ready(&here, &first).await;
         other.store_link().unanswered(1).await;
@@ -117,7 +117,7 @@ fn a_decline_after_a_takeover_is_rerouted_immediately() {
         let held = here.agent(&first).await.held;
         let reservation =
             held.iter().find(|(_, held)| held.session == id).map(|(reservation, _)| *reservation);
-        let act = Act::Decline { reservation: reservation.expect("it is offered") };
+        let act = Act::Decline { reservation: reservation.expect("the chat is offered") };
         accepted(&here.ask(&staff(&first), id, ("no", None, act)).await);
         is_offered(&here, next, id, limits::PROPOSAL_MAX / 2).await;
     });

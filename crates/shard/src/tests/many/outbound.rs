@@ -1,5 +1,6 @@
-//! Tests of external calls while owners are killed. A call arrives at least once, always with the same body,
-//! and one response is recorded. A bot answers each message once and in order, or hands the customer over.
+//! Tests of calls to external systems while owners are killed. Each call must arrive at least once and always
+//! with the same body, and exactly one response must be recorded. A bot must answer each message once and in
+//! order, or hand the customer over to an agent.
 #![expect(clippy::disallowed_methods, reason = "the mock's delays use real time")]
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,7 +18,7 @@ use parking_lot::Mutex;
 use super::super::harness::{accepted, auditor, center, customer, session};
 use super::{Fleet, Member, Node, fleet_with, node, play};
 
-/// The numbers of killed owners and of conversations.
+/// The number of owners that are killed.
 const KILLS: usize = 6;
 const CONVERSATIONS: u64 = 24;
 /// The number of messages from each customer.
@@ -50,16 +51,17 @@ step = "agent"
 queue = "support"
 "#;
 
-/// A mock webhook and bot, which records its requests. It is sometimes slow, fails or responds twice.
+/// A mock webhook and bot that records the requests it receives. It is sometimes slow, sometimes fails, and
+/// sometimes responds twice.
 #[derive(Default)]
 struct Mock {
     received: Mutex<BTreeMap<String, (BTreeSet<String>, usize)>>,
-    /// The turns that are answered a second time, through the API and with another text.
+    /// The bot turns that the test later answers a second time, through the API and with a different text.
     again: Mutex<Vec<(SessionId, PartyId, holdfast_base::types::Seq)>>,
 }
 
 impl Mock {
-    /// Records a request, and returns how often its id has arrived.
+    /// Records a request, and returns how many times a request with this id has arrived.
     fn record(&self, id: &str, body: String) -> usize {
         let mut received = self.received.lock();
         let (bodies, times) = received.entry(id.to_owned()).or_default();
@@ -70,7 +72,7 @@ impl Mock {
 
     fn verify(&self, steps: usize) {
         let received = self.received.lock();
-        assert!(received.values().all(|(bodies, _)| bodies.len() == 1), "an id has one content");
+        assert!(received.values().all(|(bodies, _)| bodies.len() == 1), "retries have the same body");
         let times: usize = received.values().map(|(_, times)| times).sum();
         println!("{KILLS} owners died; {steps} calls, {} ids, heard {times} times", received.len());
     }
@@ -119,7 +121,7 @@ async fn kill_owners(fleet: &Fleet, members: &Mutex<Vec<Member>>, kills: usize) 
     for number in 0..kills {
         tokio::time::sleep(Duration::from_millis(150)).await;
         let new = fleet.join(&format!("n{number}")).await;
-        // The first node stays, because the clients use it.
+        // The first node is never killed, because the clients use it.
         let victim = {
             let mut members = members.lock();
             members.push(new);
@@ -207,7 +209,7 @@ fn verify(events: &[Arc<Event>]) {
     };
     let asked = message(|text| !text.starts_with("re: "));
     let answered = message(|text| text.starts_with("re: "));
-    assert_eq!(asked[..answered.len()], answered, "each once, in order");
+    assert_eq!(asked[..answered.len()], answered, "each message is answered once, in order");
     assert!(answered.len() == MESSAGES || is_handed_over(events), "answered or handed over");
     let tickets = events.iter().filter(
         |event| matches!(&event.what, EventKind::Data { set, .. } if set.contains_key("system.ticket")),
@@ -241,7 +243,7 @@ fn external_calls_survive_takeovers_and_retries_have_the_same_body() {
     });
 }
 
-/// Asserts that every started call arrived, and returns their number.
+/// Asserts that every call that the flow started has reached the mock, and returns the number of calls.
 fn count_received_calls(mock: &Mock, id: SessionId, events: &[Arc<Event>]) -> usize {
     let begun = events.iter().filter(|event| {
         matches!(&event.what, EventKind::Step { state: StepState::Entered(step), .. } if !step.request.is_empty())
@@ -252,7 +254,7 @@ fn count_received_calls(mock: &Mock, id: SessionId, events: &[Arc<Event>]) -> us
         .count()
 }
 
-/// A bot's second response to a turn changes nothing.
+/// Asserts that a bot's second response to a turn changes nothing.
 async fn answered_twice(mock: &Mock, entry_node: &Node) {
     let again = mock.again.lock().clone();
     for (number, (id, party, seq)) in again.into_iter().enumerate() {

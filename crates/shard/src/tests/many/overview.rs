@@ -1,4 +1,5 @@
-//! Every node's overview for supervisors has the conversations of all nodes, also after a takeover.
+//! Tests that the supervisors' overview on every node has the conversations of all nodes, even after a
+//! takeover.
 
 use std::time::Duration;
 
@@ -13,7 +14,7 @@ async fn shows(member: &Member, what: &str, so: impl Fn(&Overview) -> bool) {
     let mut seen = member.router.overview();
     let shown = async {
         while !so(&seen.borrow_and_update().overview) {
-            seen.changed().await.expect("the node lives");
+            seen.changed().await.expect("the node is running");
         }
     };
     let in_time = tokio::time::timeout(Duration::from_secs(10), shown).await;
@@ -36,7 +37,7 @@ fn every_node_lists_all_waiting_customers_also_after_a_takeover() {
             overview.silent.is_empty() && waiting == 12 && ids.iter().all(is_there)
         };
         for member in &members {
-            shows(member, "all who wait", all).await;
+            shows(member, "all waiting customers", all).await;
         }
         let all_lines = members[0].router.overview().borrow().overview.sessions.clone();
         let (units, last) = (vec![all_lines[0].unit.clone()], &all_lines[3]);
@@ -47,6 +48,6 @@ fn every_node_lists_all_waiting_customers_also_after_a_takeover() {
         assert_eq!(members[1].router.live_sessions(filter).await.sessions, all_lines[4..9]);
         members[2].kill();
         fleet.depose("c");
-        shows(&members[0], "all who wait after a takeover", all).await;
+        shows(&members[0], "all waiting customers after a takeover", all).await;
     });
 }

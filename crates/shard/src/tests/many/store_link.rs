@@ -1,5 +1,6 @@
 //! One node's connection to the shared store, with injectable faults. As on a real network, a write can be
-//! stored while its response is delayed.
+//! stored while its response is delayed. In this file, an "opening" is the read of a journal's head, with
+//! which a worker starts to load the journal.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -22,19 +23,20 @@ pub struct StoreLink {
     cut: watch::Sender<bool>,
     holding: watch::Sender<bool>,
     holding_checks: watch::Sender<bool>,
-    /// The minimum duration of a journal's opening, in milliseconds.
+    /// The minimum time that opening a journal takes, in milliseconds.
     latency_ms: AtomicU64,
-    /// The number of wake-up reads that have started.
+    /// The number of reads of the wake-up table that have started.
     wakeup_reads: AtomicUsize,
-    /// The journals whose opening is currently held, and the highest number held at once.
+    /// The journals whose opening is currently held back, and the highest number that were held back at once.
     held: Arc<Mutex<(BTreeSet<Bytes>, usize)>>,
-    /// How many concurrent openings the store can serve, and how often that was exceeded.
+    /// The number of concurrent openings that the store can serve, and how many times that limit was
+    /// exceeded.
     capacity: Arc<(AtomicUsize, AtomicUsize)>,
     /// The journals whose record head this node has written.
     written_heads: Arc<Mutex<BTreeSet<Bytes>>>,
     /// The session whose writes get no response.
     silent: watch::Sender<Option<SessionId>>,
-    /// The number of such writes.
+    /// The number of writes whose response was held back because of `silent`.
     unanswered: AtomicUsize,
 }
 
@@ -85,7 +87,7 @@ impl StoreLink {
         self.silent.send_replace(of);
     }
 
-    /// Waits until `count` writes of that session are held back.
+    /// Waits until the responses to `count` writes have been held back by [`Self::hold_responses`].
     pub async fn unanswered(&self, count: usize) {
         while self.unanswered.load(SeqCst) < count {
             tokio::task::yield_now().await;
@@ -99,7 +101,7 @@ impl StoreLink {
         }
     }
 
-    /// The number of wake-up reads that this node has started.
+    /// The number of reads of the wake-up table that this node has started.
     pub fn wakeup_reads(&self) -> usize {
         self.wakeup_reads.load(SeqCst)
     }

@@ -17,7 +17,7 @@ const NODETOOL: &str = include_str!("../templates/nodetool.args");
 /// The JMX port of a server in a container.
 const JMX: u16 = 7199;
 
-/// Writes all configuration files of a node. Its data stays unchanged.
+/// Writes all configuration files of a node. The node's data is not changed.
 pub fn write_all(layout: ClusterLayout, node: u8, settings: &Settings, library: &Path) -> anyhow::Result<()> {
     let folder = std::path::absolute(layout.node(node))?;
     std::fs::create_dir_all(folder.join("tmp"))
@@ -57,12 +57,13 @@ fn arguments(
     format!("{MODULES}{filled}")
 }
 
-/// The files of server `node` of `nodes` in a container, as pairs of a path in `folder` and the content.
-/// Hosts are named `cassandra-0` and so on, like the pods of a StatefulSet, and each server listens on its
-/// host's address.
+/// Generates the files for a server that runs in a container, as number `node` of `nodes` servers. Returns
+/// pairs of a path relative to `folder` and the file's content. Hosts are named `cassandra-0` and so on, like
+/// the pods of a StatefulSet, and each server listens on its host's address.
 pub fn packed(folder: &Path, jars: &[PathBuf], heap: &str, (node, nodes): (u8, u8)) -> [(String, String); 3] {
     let own = format!("cassandra-{}", node - 1);
-    // A host can resolve its own name immediately, but those of the others only once they exist.
+    // The server's own name is the first seed, because it resolves immediately. The other hosts' names
+    // resolve only once those hosts exist.
     let others = (0..nodes).map(|other| format!("cassandra-{other}.cassandra"));
     let seeds: Vec<_> = std::iter::once(own.clone()).chain(others).collect();
     let yaml = fill("packed", "", &seeds, node, &Settings::of(nodes, Version::V5_0)).replace("%TLS%", "");

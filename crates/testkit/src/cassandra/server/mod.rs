@@ -22,7 +22,7 @@ const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 /// How long a signal may take to have its effect.
 const SIGNAL_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// A server, running or not.
+/// A handle to a Cassandra server, which may or may not be running.
 #[derive(Debug, Clone, Copy)]
 pub struct Server {
     /// The layout of its cluster.
@@ -88,8 +88,9 @@ impl Server {
         Process::of(child.id())?.keep(&self.pid_file())
     }
 
-    /// The wrapper command that executes Java in a new session. As root, it also sets the server's group id,
-    /// and drops the capability to lock memory, which would double the server's resident size.
+    /// Builds the wrapper command that runs Java in a new session. If this process is root, the wrapper also
+    /// sets the server's group id and drops the capability to lock memory. Locked memory would double the
+    /// server's resident size.
     fn command(self, ours: bool) -> Command {
         let mut command = sites::command(self.site(), "setsid");
         command.arg("setpriv");
@@ -115,7 +116,7 @@ impl Server {
         Ok(())
     }
 
-    /// Whether it has undelivered hints for another server.
+    /// Whether this server has undelivered hints for another server.
     pub fn keeps_hints(self) -> bool {
         let entries = std::fs::read_dir(self.folder().join("data/hints"));
         entries.is_ok_and(|files| {
@@ -139,7 +140,7 @@ impl Server {
         process.signal("CONT")
     }
 
-    /// Waits until it has stopped, and kills it after a timeout.
+    /// Waits until the server has stopped. Kills the server if it does not stop in time.
     pub fn stopped(self) -> anyhow::Result<()> {
         if self.process().is_some_and(|process| !gone_within(process, STOP_TIMEOUT)) {
             eprintln!("    node {} did not stop within {STOP_TIMEOUT:?}; killing it", self.node);
@@ -179,7 +180,7 @@ impl Server {
         Ok(tool.stdin(Stdio::null()).status()?.code().unwrap_or(1))
     }
 
-    /// The last errors in its log, or the last lines if there are none.
+    /// The last errors in the server's log, or the last lines of the log if it has no errors.
     pub fn last_words(self) -> String {
         let text = std::fs::read(self.log()).unwrap_or_default();
         let text = String::from_utf8_lossy(&text);

@@ -30,7 +30,8 @@ pub fn refusals(scenario: Scenario, status: &Status, drill_statuses: &[DrillStat
     why
 }
 
-/// Checks that the remaining nodes form a quorum, and that at least one can take over.
+/// Checks that the nodes that survive the scenario form a quorum, and that at least one node is left to take
+/// over. Returns the reason if the check fails.
 fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
     let loses = scenario.loses();
     let voters = status.members().filter(|node| node.votes).count();
@@ -42,7 +43,8 @@ fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
     Some(format!("{loses} of {voters} voters would be down, and a quorum needs {needed}"))
 }
 
-/// The nodes that have no known supervisor to restart them, if the scenario ends processes.
+/// Returns the nodes that have no known supervisor to restart them. The result is empty unless the scenario
+/// ends processes.
 #[must_use]
 pub fn left_alone(scenario: Scenario, drill_statuses: &[DrillStatus]) -> Vec<&str> {
     let alone = drill_statuses.iter().filter(|drill_status| drill_status.restarted_by.is_none());

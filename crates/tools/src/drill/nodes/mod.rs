@@ -22,7 +22,7 @@ pub struct Nodes {
     scheme: &'static str,
     /// The URL of the node from which the others are discovered.
     first: String,
-    /// This drill's id, with which nodes lock out other drills.
+    /// This drill's id. Nodes use it to lock out other drills.
     drill: String,
     /// The members at the start of the drill.
     pub endpoints: Vec<NodeEndpoints>,
@@ -41,7 +41,7 @@ impl Nodes {
     /// # Errors
     /// That node does not respond, or is not part of a cluster.
     pub async fn find(first: &str, key: SecretString, drill: String) -> Result<(Self, Status)> {
-        // This fails if a provider is already installed, which works just as well.
+        // This call fails if a crypto provider is already installed, which is harmless.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
         let http = reqwest::Client::builder().timeout(DRILL_ANSWER_WAIT).build()?;
         let first = first.trim_end_matches('/').to_owned();
@@ -77,7 +77,7 @@ impl Nodes {
         Status::read(&text)
     }
 
-    /// The first node's status, with the store's replication.
+    /// Reads the first node's status, including the store's replication settings.
     pub async fn probe(&self) -> Result<Value> {
         let text = self.send(self.http.get(format!("{}/cluster.json?probe=true", self.first))).await?;
         Ok(serde_json::from_str(&text)?)
@@ -105,7 +105,7 @@ impl Nodes {
         Ok(drill_statuses)
     }
 
-    /// Injects a fault that expires after `lasts`.
+    /// Injects a fault into the node `name`. The fault expires after the duration `lasts`.
     ///
     /// # Errors
     /// The node rejects the request, or does not respond.
@@ -130,7 +130,8 @@ impl Nodes {
         join_all(asked).await.into_iter().collect()
     }
 
-    /// Ends this drill's faults and locks. On a node that does not respond, they expire.
+    /// Ends this drill's faults and locks. If a node does not respond, its faults and locks expire by
+    /// themselves.
     pub async fn heal(&self) {
         let asked = self.endpoints.iter().map(|node| async {
             let request = self.http.delete(format!("{}/v1/drill", self.ops(node)));
@@ -139,7 +140,7 @@ impl Nodes {
         let _ = join_all(asked).await;
     }
 
-    /// The metrics of each responding node, with its name.
+    /// Returns the name and the metrics text of each node that responds.
     pub async fn metrics(&self) -> Vec<(String, String)> {
         let asked = self.endpoints.iter().map(|node| async {
             let text = self.send(self.http.get(format!("{}/metrics", self.ops(node)))).await.ok()?;

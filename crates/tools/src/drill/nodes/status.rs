@@ -21,7 +21,7 @@ pub struct Status {
     pub nodes: Vec<Node>,
     /// All shards, by number.
     pub shards: Vec<Shard>,
-    /// The takeovers that it has observed.
+    /// The takeovers that the reporting node has observed.
     pub takeovers: Vec<Takeover>,
 }
 
@@ -38,7 +38,7 @@ pub struct Node {
     pub name: String,
     /// `up`, `draining`, `deposed`, `gone`, `joining`.
     pub state: String,
-    /// Whether it votes.
+    /// Whether the node is a Raft voter.
     pub votes: bool,
     /// The number of shards that it owns.
     pub shards: usize,
@@ -157,7 +157,8 @@ impl Status {
     }
 }
 
-/// A listener on a wildcard address is reached at the host of the peer listener.
+/// Extracts a node's listener addresses. If a listener is bound to a wildcard address, the host of the node's
+/// peer listener is used instead.
 fn node_endpoints(node: &Node) -> Result<NodeEndpoints> {
     let host = node.peer.rsplit_once(':').map_or(node.peer.as_str(), |(host, _)| host);
     let listener = |name: &str| {

@@ -32,7 +32,8 @@ pub struct Measured {
 }
 
 impl Measured {
-    /// `homes` are the nodes that customers are assigned to in turn.
+    /// Measures a round's impact. `homes` are the nodes to which the canary customers connect, assigned in
+    /// round-robin order.
     #[must_use]
     pub fn of(round: Round, history: &History, homes: &[String]) -> Self {
         let fault = Fault {
@@ -88,14 +89,14 @@ impl Load {
 /// The results of a drill.
 #[derive(Debug, Default)]
 pub struct Report {
-    /// When it began, as RFC 3339.
+    /// When the drill began, in RFC 3339 format.
     pub began: String,
     pub ended: String,
     pub subject: Subject,
     pub scenarios: Vec<Scenario>,
-    /// The operator's objective, in milliseconds above the baseline.
+    /// The operator's pause limit (`--most`), in milliseconds above the baseline.
     pub most: Option<f64>,
-    /// The history's SHA-256, if it is complete.
+    /// The SHA-256 of the history file, if the history is complete.
     pub checksum: Option<String>,
     pub load: Option<Load>,
     /// All rounds.
@@ -112,7 +113,7 @@ pub struct Report {
 pub const BROKEN_OFF: u8 = 4;
 /// The exit code of a drill whose baseline was unhealthy.
 const INCONCLUSIVE: u8 = 5;
-/// The highest p99 of a healthy baseline in milliseconds, as in the latency objective.
+/// The highest p99 pause that counts as a healthy baseline, in milliseconds. It equals the latency objective.
 const HEALTHY_BASELINE: f64 = 500.0;
 
 /// The result of a drill.
@@ -150,13 +151,13 @@ impl Report {
         self.rounds.iter().filter(|one| one.round.scenario == scenario).map(|one| &one.impact).collect()
     }
 
-    /// A scenario's findings, each with what it measures.
+    /// Returns a scenario's findings, each with the name of the quantity that it measures.
     fn findings_of(&self, scenario: Scenario) -> impl Iterator<Item = (&str, &Finding)> {
         let prefix = format!("{}: ", scenario.name());
         self.findings.iter().filter_map(move |one| Some((one.what.strip_prefix(prefix.as_str())?, one)))
     }
 
-    /// The p99 pause before a scenario; NaN without messages.
+    /// The p99 pause in a scenario's baseline window; NaN if that window had no messages.
     fn baseline(&self, scenario: Scenario) -> f64 {
         pooled_baseline(&self.impacts(scenario)).p99
     }
@@ -169,14 +170,15 @@ impl Report {
         self.baseline(scenario) <= self.baseline_limit()
     }
 
-    /// A scenario without limits only verifies messages, so its baseline does not matter.
+    /// Whether a scenario's result is meaningful, which normally requires a healthy baseline. A scenario
+    /// without limits only verifies messages, so its baseline does not matter.
     fn is_conclusive(&self, scenario: Scenario) -> bool {
         self.is_healthy(scenario)
             || checks(Suite::Operator, &scenario.name()).into_iter().flatten().next().is_none()
     }
 
-    /// A lost message fails the drill even if a baseline is unhealthy. So does a missed limit in any scenario
-    /// whose own baseline is healthy.
+    /// Decides the result of the drill. A lost message fails the drill even if a baseline is unhealthy. An
+    /// exceeded limit fails the drill only if that scenario's own baseline is healthy.
     fn outcome(&self) -> Outcome {
         let has_missed =
             |one: &Scenario| self.is_healthy(*one) && self.findings_of(*one).any(|(_, found)| !found.holds());
@@ -218,7 +220,7 @@ impl Report {
     /// Writes `report.json` and `report.html` into a folder.
     ///
     /// # Errors
-    /// If they cannot be written.
+    /// A file cannot be written.
     pub fn write(&self, folder: &Path, history: &History) -> Result<()> {
         let files =
             [("report.json", format!("{:#}\n", self.json())), ("report.html", page::page(self, history))];

@@ -1,6 +1,7 @@
-//! Lists the emails that could not be read. The mailbox is the list's only record, so an email leaves it when
-//! somebody moves or deletes it. A sender or subject that a conversation has received is taken from there, so
-//! that redaction and erasure apply.
+//! Lists the emails that Holdfast could not process and that a person must review. The list is read directly
+//! from the mailbox, so an email disappears from the list when somebody moves or deletes it. If an email has
+//! reached a conversation, the listed sender and subject reflect the conversation's stored data, so that
+//! redaction and erasure apply to this list too.
 
 use std::time::Duration;
 
@@ -18,7 +19,7 @@ use crate::outbound::channels::Channels;
 
 const PAGE: usize = 20;
 const TIMEOUT: Duration = Duration::from_secs(25);
-/// The reason of an email that the server does not return.
+/// The reason that is listed for an email that the mail server fails to return.
 const UNAVAILABLE: &str = "unavailable";
 
 /// An email that a person must check.
@@ -38,7 +39,8 @@ pub struct Unread {
 }
 
 impl Channels {
-    /// One page, newest first, and the UID before which the next one starts.
+    /// Returns one page of the emails to review, newest first. Also returns the UID to pass as `before` for
+    /// the next page, if there is one.
     #[doc(hidden)]
     pub async fn unread_emails(
         &self,
@@ -64,7 +66,8 @@ impl Channels {
         self.timeout(TIMEOUT, listing).await.ok_or_else(timed_out)?
     }
 
-    /// Reads the start of an email again to find the reason.
+    /// Builds the list entry for one email. Parses the start of the email again to find out why it needs
+    /// review.
     async fn describe_unread(
         &self,
         imap: &mut Connection,
@@ -76,7 +79,8 @@ impl Channels {
             Unread { reason: UNAVAILABLE, folder: mailbox.review_folder.clone(), ..Unread::default() };
         let Some(listed) = imap.list(&[uid]).await?.pop() else { return Ok(unread) };
         unread.arrived = Some(listed.arrived);
-        // Of a larger email, the reader has derived the id from as many bytes.
+        // For an oversized email, the mailbox reader derived the id from the first `HEADER_BYTES`. Fetch the
+        // same bytes, so that the id matches.
         let wanted = if listed.size > EMAIL_BYTES { HEADER_BYTES } else { 2 * HEADER_BYTES };
         let Some(raw) = imap.try_fetch(uid, 0..wanted).await? else { return Ok(unread) };
         let is_cut = raw.len() == 2 * HEADER_BYTES;
@@ -109,7 +113,8 @@ impl Channels {
         let is_customers =
             |kind: &InboundKind| intake.unmatched.is_none() && !matches!(kind, InboundKind::Receipt(_));
         let Some(event) = intake.event.as_ref().filter(|event| is_customers(&event.kind)) else {
-            // No conversation has it, but it may repeat the subject of one.
+            // The email belongs to no conversation. If it replies to or copies a conversation's email, it may
+            // repeat that conversation's subject, so the subject is omitted.
             let is_copy =
                 headers.is_reply() || !tokens.is_empty() || headers.message_id.as_deref() == Some(REMOVED_ID);
             return Ok(Unread { from, subject: (!is_copy).then_some(headers.subject), ..unread });
@@ -118,7 +123,8 @@ impl Channels {
             Reason::new(ErrorClass::Transient, "The conversation of an email cannot be read. Try again.")
         })?;
         let Some(mut stored) = stored else { return Ok(unread) };
-        // A sender other than the customer is stored among the other recipients.
+        // If the sender is not the customer, the conversation stores the sender's address in its CC list. An
+        // address that is now missing from that list has been redacted.
         let is_redacted = |from: &str| {
             let [received, kept] = [&event.data, &stored].map(|data| {
                 data.get(keys::CC).is_some_and(|cc| keys::addresses(cc).any(|it| is_same(it, from)))
@@ -130,7 +136,8 @@ impl Channels {
     }
 }
 
-/// The emails that the server does not return. They stay in the inbox, and so become its oldest.
+/// Lists the inbox emails that the mail server fails to return. Such emails are never moved out of the inbox,
+/// so only the oldest emails there are checked.
 async fn unavailable_emails(imap: &mut Connection, mailbox: &Mailbox) -> Result<Vec<Unread>, Reason> {
     imap.select(&mailbox.folder).await?;
     let mut uids = imap.search(&since(mailbox.starts_at())).await?;
@@ -144,7 +151,7 @@ async fn unavailable_emails(imap: &mut Connection, mailbox: &Mailbox) -> Result<
             failed.push(uid);
         }
     }
-    // The reader may have moved some meanwhile.
+    // The mailbox reader may have moved some of these emails out of the inbox in the meantime.
     let present = imap.search(&since(mailbox.starts_at())).await?;
     failed.retain(|uid| present.contains(uid));
     let unread = |uid| Unread {

@@ -25,7 +25,7 @@ fn every_node_reaches_every_session() {
             let again = third.say(&super::harness::customer(), id, ("m", None, "hello")).await;
             let (seq, repeated) = accepted(&sent);
             let (same, known) = accepted(&again);
-            assert_eq!((repeated, known, seq), (false, true, same), "once, whichever node is asked");
+            assert_eq!((repeated, known, seq), (false, true, same), "any node detects the retry");
             assert_eq!(first.all(id).await, third.all(id).await);
         }
     });
@@ -48,10 +48,10 @@ fn a_killed_owner_loses_no_acknowledged_message() {
                 .map(|id| talk((members[0].router.clone(), store.clone()), *id, (from, 40), acked.clone()));
             let dying = async {
                 // Wait until the sending is well under way.
-                while acked.0.lock().len() < usize::try_from(from * SESSIONS + 60).expect("few") {
+                while acked.0.lock().len() < usize::try_from(from * SESSIONS + 60).expect("a small count") {
                     tokio::task::yield_now().await;
                 }
-                members.iter().find(|member| member.name == victim).expect("it lives").kill();
+                members.iter().find(|member| member.name == victim).expect("the node exists").kill();
                 fleet.depose(victim);
             };
             join(join_all(talking), dying).await;
@@ -110,7 +110,7 @@ fn a_join_and_a_drain_lose_no_message() {
         };
         let (_, fourth) = join(join_all(talking), moving).await;
         let moved = owners().iter().filter(|(shard, owner)| before.get(*shard) != Some(*owner)).count();
-        assert!(moved <= 4, "only what the new node needs has moved: {moved}");
+        assert!(moved <= 4, "{moved} shards moved, more than the new node's share");
         let mut leaving = members.remove(1);
         let talking = sessions
             .iter()
@@ -121,8 +121,8 @@ fn a_join_and_a_drain_lose_no_message() {
     });
 }
 
-/// When one process joins, it evicts the other process with the same name. Both must back off after two short
-/// incarnations, or they would evict each other forever.
+/// When a process joins, it evicts the other process that has the same name. Both processes must back off
+/// after two short incarnations, or they would evict each other forever.
 #[test]
 fn two_processes_with_the_same_name_back_off() {
     play(async {
