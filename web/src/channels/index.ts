@@ -15,6 +15,5 @@ export { tChannel } from "./i18n.ts";
 export { RedactDataMenu } from "./redaction/RedactDataMenu.tsx";
 export { redactionCount } from "./redaction/RedactDialog.tsx";
 export { readChannel, useObstacle, useSessionChannel } from "./session.ts";
-export { unsentMessages } from "./timeline/delivery.ts";
 export { Quote } from "./timeline/Quote.tsx";
 export { describeMessageWrite, StaffTimeline } from "./timeline/StaffTimeline.tsx";

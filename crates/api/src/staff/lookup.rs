@@ -14,7 +14,7 @@ use holdfast_shard_api::api::Principal;
 /// to which an owner of an older release would not respond.
 pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<Act, Problem> {
     if center.level < CORRECTIONS_LEVEL
-        && let Act::Correct(Correction::Complete { disposition, note, outcome }) = &mut act
+        && let Act::Correct(Correction::Complete { disposition, note, outcome, .. }) = &mut act
     {
         act = outcome.immediately(disposition.take(), note.take());
     }

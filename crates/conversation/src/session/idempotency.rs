@@ -204,6 +204,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::EndConsult { consult } => ends_consult(*consult, kind),
         Act::Pull(_) => {
             matches!(kind, Kind::Assigned { .. } | Kind::InboxChanged(_) | Kind::CompletionCanceled)
+                || matches!(kind, Kind::MessageDeleted(_))
                 || starts_handover(kind)
         }
         Act::Park(_) => matches!(kind, Kind::Note { .. } | Kind::Parked(_)) || starts_handover(kind),

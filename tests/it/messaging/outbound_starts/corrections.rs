@@ -1,4 +1,4 @@
-//! Merging two emails, reopening without a message, and notes and tags after the end.
+//! Undo, merging two emails, reopening without a message, and notes and tags after the end.
 
 use std::collections::BTreeMap;
 
@@ -45,6 +45,30 @@ impl Shop {
 #[track_caller]
 fn assert_rejected(answer: &Answer, status: u16, code: &str) {
     assert_eq!((answer.status, answer.code().as_str()), (status, code), "{}", answer.text);
+}
+
+#[tokio::test]
+async fn an_undo_cancels_only_the_email_that_was_sent_with_the_completion() {
+    let shop = Shop::start_with_delay("team", "", "1m").await;
+    let session = shop.email("pass", CLEO, "Lid").await;
+    let undo = async |id: &str| {
+        act(&shop.ann, &session, "pull", json!({"id": id})).await;
+        let events = shop.events(&session).await;
+        let canceled = events.iter().filter(|it| it["type"] == "message_deleted");
+        canceled.map(|it| it["of"].clone()).collect::<Vec<_>>()
+    };
+    let before = shop.status(&session).await["seq"].clone();
+    let separate = act(&shop.ann, &session, "messages", json!({"text": "It is in stock"})).await;
+    act(&shop.ann, &session, "conclude", json!({"undoable": true, "after": before})).await;
+    assert!(undo("plain").await.is_empty());
+
+    let reply = act(&shop.ann, &session, "messages", json!({"text": "It ships today"})).await;
+    let complete = json!({"undoable": true, "with_reply": true, "after": separate["seq"]});
+    act(&shop.ann, &session, "conclude", complete).await;
+    for _retry in 0..2 {
+        assert_eq!(undo("with-reply").await, [reply["seq"].clone()]);
+    }
+    assert_eq!(shop.status(&session).await["head"]["inbox"]["state"], "open");
 }
 
 #[tokio::test]

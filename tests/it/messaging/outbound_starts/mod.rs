@@ -40,7 +40,6 @@ imap_password = "secret"
 since = "2026-01-01"
 authentication_server = "mx.example.com"
 poll_every = "100ms"
-send_delay = "0s"
 rate = 100
 "#;
 
@@ -83,12 +82,16 @@ impl Shop {
     }
 
     async fn start_with(service: &str, more: &str) -> Self {
+        Self::start_with_delay(service, more, "0s").await
+    }
+
+    async fn start_with_delay(service: &str, more: &str, send_delay: &str) -> Self {
         let smtp = SmtpServer::start(Behavior::PlainOnly).await;
         let mut urls = BTreeMap::new();
         crate::released::mail::start(&mut urls);
         let tables = format!(
             "{more}[privacy]\nteam_reading = true\n{TABLES}service = '{service}'\nimap = {}\n\
-             smtp = 'smtp://127.0.0.1:{}?tls=none'\n",
+             send_delay = '{send_delay}'\nsmtp = 'smtp://127.0.0.1:{}?tls=none'\n",
             urls["imap"], smtp.port
         );
         let node = start(&tables).await;

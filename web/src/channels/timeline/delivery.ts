@@ -98,10 +98,3 @@ function advanced(known: Delivery, progress: Progress): Delivery {
     known.status === "failed" || known.status === "skipped" ? !known.reached : PROGRESS.some((status) => status === known.status);
   return isSettled ? { ...known, status: reached, reached, reason: undefined, code: undefined } : { ...known, reached };
 }
-
-/** The `seq` of each message by these parties that has not left yet. */
-export function unsentMessages(events: readonly Event[], isAuthor: (party: number) => boolean): number[] {
-  const deliveries = deliveriesOf(events);
-  const isUnsent = (seq: number) => ["sending", "retrying"].includes(deliveries.get(seq)?.status ?? "");
-  return events.filter(({ seq, by }) => by !== undefined && isAuthor(by) && isUnsent(seq)).map(({ seq }) => seq);
-}

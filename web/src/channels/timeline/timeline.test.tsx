@@ -4,7 +4,7 @@ import type { Event } from "../../api/index.ts";
 import { ConversationModel } from "../../conversation/index.ts";
 import { Store } from "../../transport/index.ts";
 import { amend } from "./amendments.ts";
-import { deliveriesOf, unsentMessages } from "./delivery.ts";
+import { deliveriesOf } from "./delivery.ts";
 import { StaffTimeline } from "./StaffTimeline.tsx";
 
 const [CUSTOMER, AGENT] = [1, 2];
@@ -34,11 +34,6 @@ test("only what goes to the channel has a delivery state", () => {
   const events = journal(TARGET, ...others, say(undefined), say(AGENT, "direct", { audience: { only: CUSTOMER } }));
   expect([...deliveriesOf(events).keys()]).toEqual([6, 7]);
   expect(deliveriesOf(journal({ ...TARGET, kind: "email" }, say(AGENT))).size).toBe(0);
-});
-
-test("an undo finds only the agent's own messages that have not left", () => {
-  const events = journal(TARGET, say(AGENT), record(2, "sent"), say(AGENT), say(3), say(AGENT, "note", { audience: "staff" }));
-  expect(unsentMessages(events, (party) => party === AGENT)).toEqual([4]);
 });
 
 test("a message is sent once its last part is, and its status only advances", () => {

@@ -4,9 +4,8 @@ import { useComputed, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { FollowUpReach } from "../../api/index.ts";
-import { unsentMessages } from "../../channels/index.ts";
 import { dayAndTime, isolate } from "../../i18n/index.ts";
-import { channelOf, hasCorrections, hasLevel3, resultName } from "../../staff/choices.ts";
+import { hasCorrections, hasLevel3, resultName } from "../../staff/choices.ts";
 import { customerName } from "../../staff/customerName.ts";
 import { callStaff, isSupervisor, way } from "../../staff/index.ts";
 import { ErrorLine } from "../../staff/parts/FormDialog.tsx";
@@ -28,7 +27,7 @@ interface DoneProps {
 }
 
 export function Done({ desk, one }: DoneProps) {
-  const { phase, isClosed, audience, invitedAs, service, completing } = one.facts.value;
+  const { phase, isClosed, audience, invitedAs, service, completing, inbox } = one.facts.value;
   if (phase === "taking") return <p class="done">{tDesk("done.taking", { name: isolate(one.name) })}</p>;
   if (phase === "wrap-up" && audience === "all" && !invitedAs) {
     return (
@@ -41,7 +40,7 @@ export function Done({ desk, one }: DoneProps) {
   if (completing) {
     return (
       <Footer key="completing" desk={desk} one={one} text={t(completing.outcome === "spam" ? "done.spam" : "done.closed")}>
-        <Button disabled={desk.pulling.value.has(one.session)} onClick={() => void undo(desk, one)}>
+        <Button disabled={desk.pulling.value.has(one.session)} onClick={() => void desk.pull(one.session, inbox?.assignee)}>
           {t("undo")}
         </Button>
       </Footer>
@@ -56,14 +55,6 @@ export function Done({ desk, one }: DoneProps) {
     );
   }
   return service ? <Elsewhere desk={desk} one={one} /> : null;
-}
-
-/** Undoes the completion, and cancels the agent's emails that have not left yet. */
-async function undo(desk: Desk, { session, facts, model }: Conversation): Promise<void> {
-  await desk.pull(session, facts.peek().inbox?.assignee);
-  if (channelOf(facts.peek().channel)?.kind !== "email") return;
-  const unsent = unsentMessages(model.events.peek(), (party) => model.isMine(party));
-  for (const seq of unsent) model.thread.post({ op: "retract", seq });
 }
 
 function Closed({ desk, one }: DoneProps) {

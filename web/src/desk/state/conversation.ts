@@ -188,8 +188,9 @@ export class Conversation {
   }
 
   /** In the inbox, the server rejects this too after an unseen message. */
-  complete({ after = this.lastShown, ...options }: CompleteOptions = {}): void {
-    const inInbox = this.facts.peek().inbox && { after, ...(hasCorrections() && { undoable: true }) };
+  complete({ after = this.lastShown, with_reply, ...options }: CompleteOptions = {}): void {
+    const undo = hasCorrections() && { undoable: true, ...(with_reply && { with_reply }) };
+    const inInbox = this.facts.peek().inbox && { after, ...undo };
     this.request({ op: "conclude", ...inInbox, ...options });
   }
 
@@ -213,7 +214,7 @@ export class Conversation {
         end();
         if (hasFailed || this.model.thread.outbox.some(({ frame, state }) => frame.op === op && state !== "refused")) return;
         if (op === "park") this.park({ after });
-        else this.complete({ after });
+        else this.complete({ after, with_reply: true });
       });
     });
   }

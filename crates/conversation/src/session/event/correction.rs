@@ -1,7 +1,7 @@
 //! The acts and events with which staff correct mistakes: undo, reopening, late notes and merges.
 
 use holdfast_base::codec::{Redacted, Row, not_redacted};
-use holdfast_base::types::{SessionId, Time};
+use holdfast_base::types::{Seq, SessionId, Time};
 
 use super::{StartOnChannel, TagChange};
 use crate::session::input::Act;
@@ -20,6 +20,7 @@ pub enum Correction {
         #[peer(2)] disposition: Option<String>,
         #[peer(3)] note: Option<String>,
         #[peer(4)] #[show] outcome: CompleteAs,
+        #[peer(10)] reply_after: Option<Seq>,
     },
     /// Adds a note to a conversation that has stopped. The sending node has audited it.
     #[peer(2)]
@@ -68,6 +69,9 @@ pub struct Completing {
     pub closes_at: Time,
     #[store(2)]
     pub outcome: CompleteAs,
+    /// Set if it was sent with a reply: its author's messages after this event. An undo cancels them.
+    #[store(3)]
+    pub reply_after: Option<Seq>,
 }
 
 /// Another conversation belongs to this one.

@@ -95,7 +95,7 @@ impl Act {
             }
             Self::Conclude { disposition, note }
             | Self::Dismiss { disposition, note, is_spam: _ }
-            | Self::Correct(Correction::Complete { disposition, note, outcome: _ }) => {
+            | Self::Correct(Correction::Complete { disposition, note, outcome: _, reply_after: _ }) => {
                 disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::Line(code)));
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
             }

@@ -231,7 +231,7 @@ fn inbox() -> [(&'static str, Event); 3] {
 fn corrections() -> [(&'static str, Event); 3] {
     let link =
         Linked { session: SessionId([2; 16]), kind: LinkKind::MergedFrom, waiting_since: Some(Time(5)) };
-    let completing = Completing { closes_at: Time(99), outcome: CompleteAs::Spam };
+    let completing = Completing { closes_at: Time(99), outcome: CompleteAs::Spam, reply_after: None };
     [
         ("completing", sample(EventKind::Completing(completing))),
         ("completion-canceled", sample(EventKind::CompletionCanceled)),

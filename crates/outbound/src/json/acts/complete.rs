@@ -1,5 +1,6 @@
 //! The request body of `conclude`.
 
+use holdfast_base::types::Seq;
 use holdfast_conversation::session::event::{CompleteAs, Correction};
 use holdfast_conversation::session::input::Act;
 use serde::Deserialize;
@@ -27,11 +28,13 @@ pub struct Conclude {
     spam: Option<bool>,
     /// In the inbox, from storage level 6 on: close it after ten seconds, in which `pull` undoes the request.
     undoable: Option<bool>,
+    /// With `undoable`: an undo also cancels the caller's unsent emails that follow `after`.
+    with_reply: Option<bool>,
 }
 
 impl ActBody for Conclude {
     fn into_write(self) -> Write {
-        let Self { id, disposition, note, after, dismiss, spam, undoable } = self;
+        let Self { id, disposition, note, after, dismiss, spam, undoable, with_reply } = self;
         if undoable != Some(true) {
             return bodies::Conclude { id, disposition, note, after, dismiss, spam }.into_write();
         }
@@ -40,6 +43,8 @@ impl ActBody for Conclude {
             (_, Some(true)) => CompleteAs::Dismissed,
             _ => CompleteAs::Done,
         };
-        Write { id, after, act: Ok(Act::Correct(Correction::Complete { disposition, note, outcome })) }
+        let reply_after = (with_reply == Some(true)).then_some(Seq(after.unwrap_or(0)));
+        let complete = Correction::Complete { disposition, note, outcome, reply_after };
+        Write { id, after, act: Ok(Act::Correct(complete)) }
     }
 }

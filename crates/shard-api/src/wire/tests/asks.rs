@@ -198,7 +198,10 @@ fn corrections() -> [(&'static str, Act); 4] {
     let disposition = Some("solved".into());
     let note = Some("called".into());
     [
-        ("complete-undoably", Correction::Complete { disposition, note, outcome: CompleteAs::Spam }),
+        (
+            "complete-undoably",
+            Correction::Complete { disposition, note, outcome: CompleteAs::Spam, reply_after: None },
+        ),
         ("late-note", Correction::LateNote { text: "called".into() }),
         ("link", Correction::Link(Linked { session, kind: LinkKind::MergedFrom, waiting_since })),
         ("merge-into", Correction::Merge(Merge { into: session, waiting_since, is_dry_run: true })),

@@ -138,7 +138,12 @@ impl Owner {
     }
 
     async fn complete_and_undo(&self, session: SessionId) {
-        let complete = Correction::Complete { disposition: None, note: None, outcome: CompleteAs::Done };
+        let complete = Correction::Complete {
+            disposition: None,
+            note: None,
+            outcome: CompleteAs::Done,
+            reply_after: None,
+        };
         self.as_ann(session, "complete", Act::Correct(complete)).await.expect("a completion");
         self.pass(1).await;
         self.as_ann(session, "undo", Act::Pull(Pull::default())).await.expect("an undo");

@@ -102,7 +102,7 @@ impl Session {
     }
 
     /// An agent is the same author inside and outside the conversation. Flows and bots sign nothing.
-    fn email_author(&self, by: &Actor) -> Option<u64> {
+    pub(in crate::session) fn email_author(&self, by: &Actor) -> Option<u64> {
         let has_inbox = self.inbox().is_some() || self.channel().is_some_and(|origin| origin.topic.is_some());
         if !has_inbox || !self.is_on_email() || self.sender(by) == Sender::Automatic {
             return None;

@@ -108,12 +108,11 @@ impl DecisionBuilder<'_> {
             // It entered the inbox while capacity was reserved, which only a rejection releases.
             return Err(Refusal::NoOffer);
         }
-        let is_undo = self.state.completion().is_some_and(|completion| completion.by == caller.by_name());
-        self.cancel_completion(caller.by_name());
-        if is_undo {
+        if self.state.completion().is_some_and(|completion| completion.by == caller.by_name()) {
             // It keeps the assignee.
-            return Ok(());
+            return self.undo_completion(caller);
         }
+        self.cancel_completion(caller.by_name());
         let current = self.state.inbox_assignee();
         if current.is_some() && current != Some(agent) && current != pull.from.as_ref() {
             return Err(Refusal::AlreadyAssigned);

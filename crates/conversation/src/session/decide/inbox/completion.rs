@@ -1,7 +1,7 @@
 //! A completion that can be undone. The conversation leaves the lists at once, but nothing else changes until
 //! it closes, so an undo has nothing to restore.
 
-use holdfast_base::types::Audience;
+use holdfast_base::types::{Audience, Seq};
 
 use crate::session::Refusal;
 use crate::session::decide::{Caller, DecisionBuilder};
@@ -20,6 +20,7 @@ impl DecisionBuilder<'_> {
         disposition: Option<&str>,
         note: Option<&str>,
         outcome: CompleteAs,
+        reply_after: Option<Seq>,
     ) -> Result<(), Refusal> {
         if self.state.inbox().is_none() || !self.rules.has_level(CORRECTIONS_LEVEL) {
             return match outcome {
@@ -41,8 +42,19 @@ impl DecisionBuilder<'_> {
         self.push(
             caller.by_name(),
             Audience::Staff,
-            EventKind::Completing(Completing { closes_at, outcome }),
+            EventKind::Completing(Completing { closes_at, outcome, reply_after }),
         );
+        Ok(())
+    }
+
+    /// Cancels the completion for its author, and the email that was sent with it unless that has left.
+    pub(super) fn undo_completion(&mut self, caller: &Caller<'_>) -> Result<(), Refusal> {
+        if let Some(after) = self.state.completion().and_then(|completion| completion.plan.reply_after) {
+            for message in self.state.unstarted_emails(&caller.by, after) {
+                self.cancel(caller, message)?;
+            }
+        }
+        self.cancel_completion(caller.by_name());
         Ok(())
     }
 

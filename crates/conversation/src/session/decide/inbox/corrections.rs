@@ -60,8 +60,8 @@ impl DecisionBuilder<'_> {
         after: Option<Seq>,
     ) -> Result<(), Refusal> {
         match correction {
-            Correction::Complete { disposition, note, outcome } => {
-                self.complete(caller, disposition.as_deref(), note.as_deref(), *outcome)
+            Correction::Complete { disposition, note, outcome, reply_after } => {
+                self.complete(caller, disposition.as_deref(), note.as_deref(), *outcome, *reply_after)
             }
             Correction::Link(link) => self.link(caller, *link),
             Correction::Merge(merge) => self.merge(caller, merge, after),

@@ -5,7 +5,7 @@ use holdfast_base::types::{PartyId, Seq, Time};
 
 use super::delivery::QueuedMessage;
 use crate::contact::ChannelAddress;
-use crate::session::event::{ChannelEvent, ChannelEventKind, HOUR, Redirect, SendHistory};
+use crate::session::event::{Actor, ChannelEvent, ChannelEventKind, HOUR, Redirect, SendHistory};
 use crate::session::{Phase, Refusal, Session, email};
 
 /// Automatic emails per address, and the milliseconds in which they are counted.
@@ -88,6 +88,16 @@ impl Session {
     #[doc(hidden)]
     pub fn has_unstarted_email(&self) -> bool {
         self.is_on_email() && self.messaging.delivery.outbox.as_ref().is_some_and(|it| !it.head.is_started)
+    }
+
+    /// An author's messages after this event that are in no email whose sending has started.
+    pub(crate) fn unstarted_emails(&self, by: &Actor, after: Seq) -> Vec<Seq> {
+        let outbox = self.messaging.delivery.outbox.as_deref();
+        let Some((outbox, author)) = outbox.zip(self.email_author(by)) else { return Vec::new() };
+        let joined = self.next_batch().map_or(0, |further| further.len());
+        let started = if outbox.head.is_started { 1 + joined } else { 0 };
+        let waiting = outbox.queue.iter().skip(started);
+        waiting.filter(|it| it.author == Some(author) && it.message > after).map(|it| it.message).collect()
     }
 
     /// The further messages of the next email; `None` if the next message is skipped or resent.

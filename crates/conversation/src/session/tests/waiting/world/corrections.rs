@@ -13,7 +13,12 @@ impl World {
     pub(super) fn complete_later(&mut self, pick: usize) {
         let outcome = [CompleteAs::Done, CompleteAs::Spam, CompleteAs::Done, CompleteAs::Dismissed][pick % 4];
         let before = self.play.session.seq();
-        self.staff(Act::Correct(Correction::Complete { disposition: None, note: None, outcome }));
+        self.staff(Act::Correct(Correction::Complete {
+            disposition: None,
+            note: None,
+            outcome,
+            reply_after: None,
+        }));
         self.note_dismissal(before);
     }
 
