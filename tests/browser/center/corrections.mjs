@@ -77,6 +77,9 @@ test("an agent corrects mistakes", async ({ startNode, person }) => {
 
   await test.step("two emails are merged", async () => {
     await row("Photo of the lid").click();
+    await ann.button("Merge", header).click();
+    await expect(ann.dialog().getByRole("radio", { name: "Broken lid" })).toBeChecked();
+    await page.keyboard.press("Escape");
     await ann.box().fill("Thank you for the photo.");
     await ann.box().press("Alt+Enter");
     await ann.side().getByText("Broken lid").waitFor();

@@ -12,10 +12,12 @@ use holdfast_shard_api::api::parking::{Paging, Selection, UnitList};
 use holdfast_shard_api::api::{RecordPage, RecordQuery};
 use holdfast_store::store::contacts::Hasher;
 
+use super::contacts::contact_id_of;
 use super::conversation::own_summary;
 use super::inbox_counts::team_queues;
 use super::{Caller, Permission, cursors};
 use crate::staff::contacts::errors::unavailable;
+use crate::staff::records::contact_links::records_of;
 
 /// The most workbins that one page merges.
 const WORKBINS_MAX: usize = 256;
@@ -110,6 +112,23 @@ impl Caller {
         page.cursor =
             page.cursor.map(|it| cursors::encrypt(&hasher, &it).ok_or(Code::Internal)).transpose()?;
         Ok(page)
+    }
+
+    /// The other conversations in the team inbox that have this one's contact. Unlike the contact's history,
+    /// they are open to the whole team.
+    pub async fn inbox_of_contact(&self, session: SessionId, limit: usize) -> Result<InboxRows, Problem> {
+        self.rights().require(Permission::ListInbox)?;
+        self.conversation(session).await?;
+        self.audit_list("inbox");
+        if self.shared.center().level < INBOX_LEVEL {
+            return Ok(InboxRows::default());
+        }
+        let contact = contact_id_of(&*self.router, session).await?;
+        let states = vec![RecordState::New, RecordState::Open];
+        let query = RecordQuery { states, limit, ..RecordQuery::default() };
+        let mut heads = records_of(&*self.router, contact, &self.who, &query).await?.heads;
+        heads.retain(|(id, head)| *id != session && head.inbox.is_some());
+        Ok(RecordPage { heads, cursor: None }.into())
     }
 
     /// The current row of a conversation that the caller may read.

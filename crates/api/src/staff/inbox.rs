@@ -3,7 +3,7 @@
 use axum::Json;
 use axum::response::{IntoResponse, Response};
 use holdfast_base::text::normalize::fold;
-use holdfast_base::types::{AgentId, Time};
+use holdfast_base::types::{AgentId, SessionId, Time};
 use holdfast_conversation::session::{FollowUpReason, RecordState};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_outbound::json::time::Moment;
@@ -165,9 +165,12 @@ enum InboxStatus {
 /// supervisor or team reading. `queue` narrows `waiting`, `unattended` and `open`. `limit` is at most 50; the
 /// first page of `mine` adds all conversations that the agent holds. A page may lag by a moment, and can be
 /// short or empty and still have a `cursor`.
+///
+/// `contact_of` replaces the view by one page: the other conversations in the team inbox, open or snoozed,
+/// that have the contact of this conversation.
 #[utoipa::path(get, path = "/v1/inbox", tag = "inbox",
     params(("view" = Option<String>, Query), ("agent" = Option<String>, Query),
-        ("queue" = Option<String>, Query),
+        ("queue" = Option<String>, Query), ("contact_of" = Option<String>, Query),
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query)),
     responses((status = 200, body = InboxPage), (status = 403, description = "not_allowed"),
         (status = 409, description = "level_too_low")))]
@@ -181,7 +184,11 @@ async fn list_inbox(shared: SharedState, caller: Caller, params: Params) -> Resu
     let queue = params.text("queue").filter(|name| !name.is_empty()).map(str::to_owned);
     let limit = params.number("limit")?.unwrap_or(PAGE_DEFAULT).clamp(1, PAGE_MAX);
     let paging = Paging { limit, cursor: params.text("cursor").map(str::to_owned) };
-    let page = caller.inbox_page(view, (agent, queue), paging).await?;
+    let invalid = || Problem::field(Code::MalformedQuery, "contact_of", "`contact_of` must be a session ID.");
+    let page = match params.text("contact_of") {
+        Some(text) => caller.inbox_of_contact(SessionId::parse(text).ok_or_else(invalid)?, limit).await?,
+        None => caller.inbox_page(view, (agent, queue), paging).await?,
+    };
     let entries = page.rows.iter().map(|row| entry(row, &caller, shared.runtime.now())).collect();
     Ok(Json(InboxPage { entries, cursor: page.cursor.as_deref(), partial: page.is_partial }).into_response())
 }

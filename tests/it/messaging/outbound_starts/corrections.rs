@@ -78,6 +78,14 @@ async fn a_merge_moves_the_wait_and_the_later_email_to_the_target() {
     let target = shop.email("pass", CLEO, "Pot").await;
     let before = shop.status(&source).await;
     assert_eq!(before["head"]["subject"], "Lid");
+    shop.email("pass", "kim@example.org", "Cup").await;
+    let path = format!("/v1/inbox?contact_of={source}");
+    let candidates = until("the target", || async {
+        let page = shop.ann.ask("GET", &path).send().await.good();
+        page["entries"].as_array().filter(|entries| !entries.is_empty()).cloned()
+    })
+    .await;
+    assert_eq!((candidates.len(), &candidates[0]["session"]), (1, &json!(target)));
     let request = json!({"id": "m1", "after": before["seq"]});
     assert_eq!(shop.merge(&source, &target, request.clone()).await.good()["repeated"], false);
     let record = shop.record_in(&source, "closed").await;

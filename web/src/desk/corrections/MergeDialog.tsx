@@ -2,12 +2,12 @@
 
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
-import type { RecordHead } from "../../api/index.ts";
+import type { InboxEntry } from "../../api/index.ts";
 import { isUnverified } from "../../channels/email.ts";
 import { bareAddress, readChannel } from "../../channels/index.ts";
-import { dayAndTime, isolate } from "../../i18n/index.ts";
+import { isolate } from "../../i18n/index.ts";
 import { serviceTitle } from "../../staff/choices.ts";
-import { callStaff, isSupervisor, retryStaff } from "../../staff/index.ts";
+import { callStaff, retryStaff } from "../../staff/index.ts";
 import { FormDialog, Option } from "../../staff/parts/FormDialog.tsx";
 import { problemText, useAction, useResource } from "../../staff/requests.ts";
 import { uid } from "../../transport/index.ts";
@@ -17,15 +17,12 @@ import type { Desk } from "../state/desk.ts";
 
 import "./corrections.css";
 
-const HISTORY_ENTRIES = 50;
+const TARGETS_MAX = 50;
 
 /** The contact's other open conversations on this channel. */
-async function readTargets({ session, through, facts }: Conversation): Promise<RecordHead[]> {
-  const { link, channel } = facts.peek();
-  const options = { path: { contact: link?.contact_id ?? session }, query: { through, limit: HISTORY_ENTRIES } };
-  const { entries } = await callStaff("GET /v1/contacts/{contact}/history", options);
-  const records = entries.flatMap(({ record }) => record ?? []);
-  return records.filter((other) => other.session !== session && other.ended === null && other.channel === channel);
+async function readTargets({ session, facts }: Conversation): Promise<InboxEntry[]> {
+  const { entries } = await callStaff("GET /v1/inbox", { query: { contact_of: session, limit: TARGETS_MAX } });
+  return entries.filter((other) => other.channel === facts.peek().channel);
 }
 
 function label(address: string): string {
@@ -46,8 +43,7 @@ export function MergeDialog({ desk, one, address, onClose }: MergeProps) {
   const { busy, error, run } = useAction();
   // The dialog covers whatever arrives while it is open.
   const after = useRef(one.lastShown);
-  const mayRead = one.through !== "" || isSupervisor.value;
-  const targets = useResource(async () => (mayRead ? readTargets(one) : null), `${session} ${mayRead}`);
+  const targets = useResource(() => readTargets(one), session);
   const chosen = useSignal("");
   const into = chosen.value || (targets.data.value?.length === 1 && targets.data.value[0]?.session) || "";
   const channel = useResource(async () => (into ? readChannel(into) : null), into);
@@ -72,7 +68,7 @@ export function MergeDialog({ desk, one, address, onClose }: MergeProps) {
       onSubmit={() => void run(merge)}
       onClose={onClose}
     >
-      <p>{t(mayRead ? (targets.data.value?.length === 0 ? "merge.none" : "merge.hint") : "merge.take")}</p>
+      <p>{t(targets.data.value?.length === 0 ? "merge.none" : "merge.hint")}</p>
       {!!targets.data.value?.length && (
         <fieldset class="options" aria-label={t("merge.title")}>
           {targets.data.value.map((other) => (
@@ -81,7 +77,7 @@ export function MergeDialog({ desk, one, address, onClose }: MergeProps) {
               name="into"
               value={other.session}
               checked={other.session === into}
-              detail={dayAndTime(other.started)}
+              detail={other.preview?.text ?? ""}
               onSelect={() => (chosen.value = other.session)}
             >
               {other.subject ?? serviceTitle(other.service)}

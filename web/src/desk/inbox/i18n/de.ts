@@ -122,7 +122,6 @@ const de: InboxTexts = {
   "merge.hint":
     "Dieses Gespräch wird geschlossen. Seine Nachrichten und spätere Antworten erscheinen im gewählten Gespräch. Das lässt sich nicht rückgängig machen.",
   "merge.none": "Dieser Kunde hat auf diesem Kanal keine weitere offene E-Mail.",
-  "merge.take": "Weisen Sie sich dieses Gespräch zu, um die anderen E-Mails des Kunden zu sehen.",
   "merge.confirm": "{source} und {target} sind dieselbe Person. Antworten gehen nur an {target}.",
   "merge.unverified": "{address} (nicht verifiziert)",
   "done.spam": "Als Spam markiert",

@@ -121,7 +121,6 @@ const en = {
   "merge.hint":
     "This conversation closes. Its messages and later replies appear in the one that you choose. A merge cannot be undone.",
   "merge.none": "This customer has no other open email on this channel.",
-  "merge.take": "Assign this conversation to yourself to see the customer’s other emails.",
   "merge.confirm": "{source} and {target} are the same person. Replies go only to {target}.",
   "merge.unverified": "{address} (not verified)",
   "done.spam": "Marked as spam",
