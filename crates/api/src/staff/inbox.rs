@@ -105,6 +105,10 @@ struct InboxAttention {
     waiting_since: Option<Moment>,
     #[schema(required)]
     reply_by: Option<Moment>,
+    /// The time of its latest change, such as a reply. Set while it is open and nobody waits.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    last_activity: Option<Moment>,
     /// Set while its flow or a bot still has it. It is then unattended only while its customer waits.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -277,6 +281,7 @@ fn entry<'a>(row: &'a InboxRow, caller: &Caller, now: Time) -> InboxEntry<'a> {
             unattended: inbox.unattended.is_some(),
             waiting_since: wait.map(|wait| Moment(wait.since)),
             reply_by: wait.map(|wait| Moment(wait.due)),
+            last_activity: (inbox.open.is_some() && wait.is_none()).then_some(Moment(head.last_at)),
             with_bot: head.is_with_bot().then_some(true),
         }),
     }

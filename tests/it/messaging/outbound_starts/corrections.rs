@@ -209,7 +209,10 @@ async fn reopening_without_a_message_restores_the_tags_and_a_dismissed_wait() {
     let (status, location, _) = shop.reopen(&session).await;
     assert_eq!((status, location.as_str()), (409, next));
 
-    act(&shop.ann, next, "messages", json!({"text": "It ships today"})).await;
+    let row = async || shop.get(&format!("/v1/inbox/{next}")).await["inbox"].clone();
+    assert!(row().await["last_activity"].is_null());
+    let reply = act(&shop.ann, next, "messages", json!({"text": "It ships today"})).await;
+    assert!(row().await["last_activity"].as_str() >= Some(reply["at"].as_str().expect("a time")));
     shop.sent("It ships today").await;
     act(&shop.ann, next, "conclude", json!({})).await;
     let last = shop.reopen(next).await.2["session"].clone();

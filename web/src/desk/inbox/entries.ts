@@ -34,6 +34,9 @@ export function isUnread({ mentioned, inbox, agent, unread }: InboxEntry, me: st
 export const waitingSince = ({ status, at, inbox }: InboxEntry): string | null =>
   status === "waiting" ? at : (inbox?.waiting_since ?? null);
 
+/** The time of a row without a wait. An open conversation's `at` is when it opened, which a reply does not change. */
+export const shownTime = ({ at, inbox }: InboxEntry): string => inbox?.last_activity ?? at;
+
 /** The live chats. A closed one without an agent only waits for its survey. */
 export function fromBoard({ waiting, open }: Pick<Board, "waiting" | "open">): InboxEntry[] {
   const served = open
@@ -83,7 +86,7 @@ function groupOf(entry: InboxEntry, isMine: boolean): Group {
 
 /** Live chats come first, then the longest waits. Of two entries of a conversation, the later one counts. */
 export function grouped(entries: readonly InboxEntry[], isMine: boolean): [Group, InboxEntry[]][] {
-  const since = (entry: InboxEntry) => Date.parse(waitingSince(entry) ?? "") || 0;
+  const since = (entry: InboxEntry) => Date.parse(waitingSince(entry) ?? entry.inbox?.last_activity ?? "") || 0;
   const sorted = [...new Map(entries.map((entry) => [entry.session, entry])).values()].sort((a, b) => since(a) - since(b));
   const groups = GROUPS.map((group): [Group, InboxEntry[]] => [
     group,

@@ -13,7 +13,7 @@ import { customerName, givenName } from "../../staff/customerName.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { ReplyIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
-import { isUnread, waitingSince } from "../inbox/entries.ts";
+import { isUnread, shownTime, waitingSince } from "../inbox/entries.ts";
 import { tInbox as t } from "../inbox/i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { view } from "../state/view.ts";
@@ -65,7 +65,7 @@ export function EntryRow({ desk, entry, found }: EntryRowProps) {
       channel={channel}
       class={`${isNew ? "unread" : ""} ${found ? "hit" : ""}`}
       wait={since ? { since, due: entry.inbox?.reply_by, isOverdue: overdue } : null}
-      time={<time dateTime={entry.at}>{found?.time ?? dayAndTime(entry.at)}</time>}
+      time={<time dateTime={shownTime(entry)}>{found?.time ?? dayAndTime(shownTime(entry))}</time>}
       badges={
         <>
           {entry.mentioned ? (
