@@ -99,6 +99,7 @@ test("an agent corrects mistakes", async ({ startNode, person }) => {
     await ann.dialog().getByLabel("To", { exact: true }).fill("maker@customer.test");
     await ann.dialog().getByRole("button", { name: "Send" }).click();
     await page.getByRole("link", { name: "Original conversation" }).waitFor();
+    await ann.side().locator(".people").getByText("Recipient").waitFor();
     await visit(source);
     const forward = () => emails.find(({ to }) => to.text.includes("maker"));
     await expect.poll(forward).toBeTruthy();

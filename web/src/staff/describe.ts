@@ -45,11 +45,18 @@ export const describeWithNames: DescribeEvent = (event, model) => {
   return HIDDEN.includes(event.type) ? null : describeForStaff(withNames(event, model), model);
 };
 
+/** What the other side of a conversation is called. The recipient of a forward is not a customer. */
+export function customerRole({ events }: ConversationView): string {
+  const [first] = events.peek();
+  return tStaff(first?.type === "created" && first.forwarded_from ? "role.recipient" : "role.customer");
+}
+
 /** The author of a message, such as "Ann · Agent". */
 export function authorOf({ by, by_staff, by_integration }: Event, model: ConversationView): string {
   const party = model.parties.value.get(by ?? 0);
   const role = party?.role ?? (by_staff ? "agent" : by_integration ? "integration" : "flow");
   const name = party?.nick || (by_staff ? agentName(by_staff) : by_integration);
   const isNamed = role !== "flow" && (role !== "customer" || givenName(name));
-  return [isNamed && name && isolate(name), tStaff(`role.${role}`)].filter(Boolean).join(" · ");
+  const label = role === "customer" ? customerRole(model) : tStaff(`role.${role}`);
+  return [isNamed && name && isolate(name), label].filter(Boolean).join(" · ");
 }

@@ -36,6 +36,9 @@ async fn every_answer_to_a_forward_is_erased_with_its_source() {
     let covered = shop.covered(&target).await;
     assert!(answers.iter().all(|answer| covered.contains_key(answer)), "{answers:?} in {covered:?}");
     let last = answers.last().expect("an answer");
+    for session in [&copy, last] {
+        assert_eq!(shop.event(session, "created").await["forwarded_from"], source);
+    }
     assert_eq!(shop.get(&format!("/v1/sessions/{last}/channel")).await["address"], MAKER);
     assert!(shop.get(&format!("/v1/sessions/{last}")).await["waiting_since"].is_string());
     shop.erase(target, covered.len()).await;

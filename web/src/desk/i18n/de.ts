@@ -127,7 +127,6 @@ const de: DeskTexts = {
   "people.writes": "schreibt",
   "people.watches": "sieht zu, ungesehen",
   "people.coaches": "hilft, ungesehen",
-  "people.customer": "Kunde",
   "people.bot": "Assistent",
   "people.youAnswer": "antworten",
   "people.answers": "antwortet",

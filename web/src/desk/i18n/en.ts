@@ -124,7 +124,6 @@ const en = {
   "people.writes": "Typing",
   "people.watches": "Monitoring",
   "people.coaches": "Coaching",
-  "people.customer": "Customer",
   "people.bot": "Bot",
   "people.youAnswer": "Agent",
   "people.answers": "Agent",

@@ -1,6 +1,7 @@
 /** The conversation's participants, and which of them are hidden from the customer. */
 
 import { customerName } from "../../staff/customerName.ts";
+import { customerRole } from "../../staff/describe.ts";
 import { Avatar, BotIcon } from "../../ui/index.tsx";
 import { ColleagueActions, Invitation } from "../collaboration/Consults.tsx";
 import { tDesk } from "../i18n.ts";
@@ -48,7 +49,7 @@ function doing(party: Here, one: Conversation): string {
   if (consult) return tDesk(`people.${consult.mode}`);
   if (party.audience === "supervisors") return tDesk("people.watches");
   if (isUnseen(party)) return tDesk("people.coaches");
-  if (party.role === "customer") return tDesk("people.customer");
+  if (party.role === "customer") return customerRole(one.model);
   if (party.party === one.facts.value.me) return tDesk("people.youAnswer");
   return tDesk(party.role === "bot" ? "people.bot" : "people.answers");
 }

@@ -66,6 +66,7 @@ const de: StaffTexts = {
   "customer.numbered": "Kunde {number}",
   "customer.visitor": "Besucher {code}",
   "role.customer": "Kunde",
+  "role.recipient": "Empfänger",
   "role.agent": "Agent",
   "role.supervisor": "Supervisor",
   "role.bot": "Bot",

@@ -64,6 +64,7 @@ const en = {
   "customer.numbered": "Customer {number}",
   "customer.visitor": "Visitor {code}",
   "role.customer": "Customer",
+  "role.recipient": "Recipient",
   "role.agent": "Agent",
   "role.supervisor": "Supervisor",
   "role.bot": "Bot",

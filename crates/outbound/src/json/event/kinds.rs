@@ -106,6 +106,7 @@ impl<'a> EventKindJson<'a> {
     fn created(init: &'a SessionInit, staff: bool) -> Self {
         let data = init.data.iter().filter(|(key, _)| staff || key.starts_with("customer."));
         let reopened = init.reopened.as_deref().filter(|_| staff);
+        let source = init.channel.as_ref().and_then(|channel| channel.forwarded_from).filter(|_| staff);
         Self::Created {
             service: &init.service,
             unit: staff.then_some(init.unit.as_str()),
@@ -114,6 +115,7 @@ impl<'a> EventKindJson<'a> {
             data: data.map(|(key, value)| (key.as_str(), value.as_str())).collect(),
             thread: reopened.map(|reopened| reopened.thread.to_string()),
             reopens: reopened.map(|reopened| reopened.reopens.to_string()),
+            forwarded_from: source.map(|session| session.to_string()),
             channel: init.channel.as_ref().map(|channel| channel.name.as_str()),
         }
     }

@@ -109,6 +109,10 @@ enum EventKindJson<'a> {
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
         reopens: Option<String>,
+        /// Staff only: the session whose messages this thread forwards. Its customer is then the recipient.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        forwarded_from: Option<String>,
         /// The messaging channel; absent for a web chat.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[schema(nullable = false)]
