@@ -82,9 +82,9 @@ impl Initiator {
     }
 }
 
-/// Reads a page of events for a client. The `identified` event of a reopened conversation can hold the
-/// contact's tags and previous conversation, so these are removed for an agent to whom it opens no history. The
-/// owner answers an agent's attach with `Behind` in order to send such an event through here.
+/// Reads a page of events for a client. An `identified` event can hold the contact's tags and previous
+/// conversation, so these are removed for an agent to whom the conversation opens no history. The owner never
+/// streams such an event to an agent, but interrupts the stream, so that the event passes through here.
 pub async fn client_page(
     shared: &ApiState,
     who: Principal,
@@ -97,9 +97,7 @@ pub async fn client_page(
     let Some(agent) = agent.filter(|_| page.events.iter().any(|event| event.shows_contact_data())) else {
         return Ok(page);
     };
-    // The directory has withheld them from the first conversation of a thread.
-    let is_first = matches!(&page.events[0].what, EventKind::Created(birth) if birth.reopened.is_none());
-    if is_first {
+    if matches!(&page.events[0].what, EventKind::Created(birth) if !birth.may_have_initiator()) {
         return Ok(page);
     }
     let initiator = Box::pin(Initiator::of(shared, session)).await.map_err(|_| RequestError::Unknown)?;

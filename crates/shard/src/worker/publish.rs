@@ -13,6 +13,7 @@ use holdfast_store::store::journal::lists::ListPosition;
 use holdfast_store::store::rows::FenceState;
 
 use super::journal::{AfterPublish, Follower, Item, Journals, Machine, OpenJournal};
+use super::read::needs_page;
 use super::{BUSY, Completion, Key, Worker};
 
 /// What a clean fence check allows.
@@ -203,9 +204,15 @@ impl Worker {
                     if event.seq <= follower.known {
                         return true;
                     }
+                    let before = Seq(event.seq.0 - 1);
+                    if needs_page(session, &follower.who, event) {
+                        // The follower attaches again, and is then told that it is behind.
+                        follower.to.put(Delivery::Ended { session: id, resume: true });
+                        follower.note_gone(presence, before, now);
+                        return false;
+                    }
                     let delivery = Delivery::Event { session: id, event: event.clone() };
                     let mut stays = !reader.may_see(event) || follower.to.put(delivery);
-                    let before = Seq(event.seq.0 - 1);
                     originals.show(session, (&follower.who, reader, &follower.to), (before, event.seq), now);
                     if stays && reader.ends_with(event) {
                         follower.to.put(Delivery::Ended { session: id, resume: false });

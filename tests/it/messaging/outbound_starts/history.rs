@@ -29,6 +29,13 @@ impl History {
         Self { session, contact }
     }
 
+    async fn tag_as_debtor(&self, shop: &Shop) {
+        let contact = format!("/v1/contacts/{}", self.contact);
+        let version = shop.get(&contact).await["version"].to_string();
+        let tag = admin(&shop.node, "PATCH", &contact).header("If-Match", &version);
+        tag.json(&json!({"add_tags": ["debtor"]})).send().await.good();
+    }
+
     /// Whether `through` opens it. All routes must agree.
     async fn is_open(&self, agent: &Agent, through: &str) -> bool {
         let (Self { session, contact }, mut statuses) = (self, Vec::new());
@@ -128,14 +135,37 @@ async fn identified_for(shop: &Shop, agent: &Agent, session: &str) -> Vec<Value>
 }
 
 #[tokio::test]
+async fn a_link_that_is_made_while_the_initiator_watches_shows_them_no_contact_data() {
+    let shop = Shop::start_with("team", "[tag.debtor]\n").await;
+    let history = History::of_cleo(&shop).await;
+    history.tag_as_debtor(&shop).await;
+    let session = session_of(&shop.write(&shop.ann, "own@example.org", "Hello", json!({})).await);
+    let url = format!("{}/v1/agents/me/ws?watches=1", shop.node.staff());
+    let mut sockets = Vec::new();
+    for agent in [&shop.ann, &Agent::sign_in(&shop.node, "ben").await] {
+        let mut socket = Socket::open(&url, &agent.token).await.expect("a socket");
+        socket.send(&json!({"op": "watch", "session": session, "from": 0})).await;
+        socket.find(|frame| (frame["event"]["type"] == "identified").then_some(())).await;
+        sockets.push(socket);
+    }
+    let link = admin(&shop.node, "POST", &format!("/v1/sessions/{session}/identify"));
+    link.json(&json!({"id": "link", "contact_id": history.contact})).send().await.good();
+
+    let is_link = |event: &&Value| event["contact_id"] == history.contact;
+    let own = sockets[0].find(|frame| Some(&frame["event"]).filter(is_link).cloned()).await;
+    assert!(!own.to_string().contains("debtor") && own["previous"].is_null(), "{own}");
+    let other = sockets[1].find(|frame| Some(&frame["event"]).filter(is_link).cloned()).await;
+    assert_eq!(other["tags"], json!(["debtor"]));
+    let page = shop.ann.ask("GET", &format!("/v1/sessions/{session}/events")).send().await.good();
+    assert!(!page.to_string().contains("debtor"), "{page}");
+}
+
+#[tokio::test]
 async fn a_web_chat_that_an_agent_created_opens_no_history_because_they_hold_its_invitation() {
     let shop = Shop::start_with("team", "[tag.debtor]\n").await;
     let history = History::of_cleo(&shop).await;
     let ann = &shop.ann;
-    let contact = format!("/v1/contacts/{}", history.contact);
-    let version = shop.get(&contact).await["version"].to_string();
-    let tag = admin(&shop.node, "PATCH", &contact).header("If-Match", &version);
-    tag.json(&json!({"add_tags": ["debtor"]})).send().await.good();
+    history.tag_as_debtor(&shop).await;
     let created = post(ann, "/v1/sessions", json!({"service": "team", "contact": {"email": CLEO}})).await;
     let first = session_of(&created);
     let join = ask("POST", &format!("{}/v1/sessions/{first}/join", shop.node.public()));

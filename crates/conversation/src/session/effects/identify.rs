@@ -6,7 +6,7 @@ use holdfast_config::center::Center;
 use crate::contact::{ContactTags, Conversation, Identification, Identify, NAME_ATTRIBUTE, Policy, signed};
 use crate::session::Session;
 use crate::session::email::STARTED_BY;
-use crate::session::event::{Actor, Identified};
+use crate::session::event::{Actor, Event, Identified};
 use crate::session::state::center::contact::IDENTIFYING;
 use crate::session::state::messaging::inbound::DEFAULT_NICK;
 
@@ -45,6 +45,12 @@ impl Session {
                 remove: tags.remove.clone(),
             }),
         }
+    }
+
+    /// Whether the event has contact data that the agent who started the thread must not get.
+    #[doc(hidden)]
+    pub fn needs_initiator_check(&self, event: &Event) -> bool {
+        event.shows_contact_data() && self.birth.as_ref().is_some_and(|birth| birth.may_have_initiator())
     }
 
     /// The name or identifier that one of an event's `text_fields` supplies to a profile, if any.

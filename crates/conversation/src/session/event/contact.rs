@@ -3,7 +3,7 @@
 use holdfast_base::codec::{Row, not_redacted};
 use holdfast_base::types::{ContactId, Disclosure, Previous, Seq, SessionId};
 
-use super::{Event, EventKind};
+use super::{Actor, Event, EventKind, SessionInit};
 
 /// The contact directory's result for a conversation. A later one replaces an earlier one.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
@@ -69,6 +69,14 @@ impl Identified {
     #[must_use]
     pub const fn is_linked(&self) -> bool {
         self.stamp > 0
+    }
+}
+
+impl SessionInit {
+    /// Whether an agent may have chosen the customer, in this conversation or earlier in its thread.
+    #[doc(hidden)]
+    pub const fn may_have_initiator(&self) -> bool {
+        self.reopened.is_some() || matches!(self.creator, Actor::Staff(_) | Actor::System)
     }
 }
 

@@ -120,7 +120,7 @@ impl Worker {
         if from > published && journal.gauge.is_quarantined() {
             return Err(Refusal::Stale { known: published }.into());
         }
-        if !journal.recent_covers(from) || needs_page(journal, &who, from) {
+        if !journal.recent_covers(from) || needs_page_after(journal, &who, from) {
             return Err(RequestError::Behind);
         }
         if journal.followers.len() >= limits::SESSION_FOLLOWERS {
@@ -370,14 +370,17 @@ impl Worker {
     }
 }
 
-/// Whether an agent would get contact data in a reopened conversation. Their right to it depends on the
-/// earlier conversations of the thread, which the API checks when it reads a page.
-fn needs_page(journal: &OpenJournal, who: &Principal, from: Seq) -> bool {
+/// Whether a follower must get the event from a page. An agent's right to contact data depends on the earlier
+/// conversations of the thread, which the API checks when it reads a page.
+pub(super) fn needs_page(session: &Session, who: &Principal, event: &Event) -> bool {
+    session.needs_initiator_check(event) && who.plain_agent().is_some()
+}
+
+fn needs_page_after(journal: &OpenJournal, who: &Principal, from: Seq) -> bool {
+    let Some(session) = journal.session() else { return false };
     let mut news =
         journal.recent.iter().filter(|recent| recent.seq > from && recent.seq <= journal.readable());
-    who.plain_agent().is_some()
-        && news.any(|recent| matches!(&recent.item, Item::Session(event) if event.shows_contact_data()))
-        && journal.session().is_some_and(|session| session.head().thread.is_some())
+    news.any(|recent| matches!(&recent.item, Item::Session(event) if needs_page(session, who, event)))
 }
 
 /// Whether staff or an integration belongs to the session's unit; a customer's token names the session
