@@ -12,7 +12,9 @@ use holdfast_store::store::journal::keys::number;
 use holdfast_store::store::reading;
 use holdfast_store::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 
+use crate::api::access::Access;
 use crate::api::{ApplyError, RequestError};
+use crate::config::accounts::revocations;
 use crate::config::accounts::security::reset_reused_names;
 use crate::config::centers::Centers;
 use crate::config::former::Wanted;
@@ -221,6 +223,7 @@ fn decode(&StoredText { version, level, ref text }: &StoredText) -> Result<Parse
 pub async fn apply(
     (rows, runtime): (&dyn Rows, &dyn Runtime),
     (centers, levels): (&Centers, &Levels),
+    access: &Access,
     (base, text, provenance): (u64, String, Provenance),
 ) -> Result<u64, ApplyError> {
     let parsed = parse_beside(runtime, text.len(), move || {
@@ -240,6 +243,8 @@ pub async fn apply(
     }
     let old = centers.current();
     let level = level_for(&old, required, levels).await?;
+    // Before the commit, so that an interruption cannot leave a token that becomes valid again.
+    revocations::end_disabled(rows, access, &old, &new, runtime.now()).await?;
     let is_ours = if level < SPLIT_LEVEL {
         let stored = level::stored(&text, &new, level);
         // If this version already exists with the same text, it came from our own earlier attempt or is

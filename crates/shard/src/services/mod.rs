@@ -162,10 +162,11 @@ impl NodeServices {
         let rows = self.rows.clone();
         let centers = self.centers.clone();
         let levels = self.levels.clone();
+        let access = self.access.clone();
         let runtime = self.runtime.clone();
-        Box::pin(
-            async move { versions::apply((&*rows, &*runtime), (&centers, &levels), (base, text, by)).await },
-        )
+        Box::pin(async move {
+            versions::apply((&*rows, &*runtime), (&centers, &levels), &access, (base, text, by)).await
+        })
     }
 
     /// Reads earlier versions of the configuration until one of them contains `wanted`.

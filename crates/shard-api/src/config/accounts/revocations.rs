@@ -8,7 +8,9 @@ use std::sync::atomic::Ordering::Relaxed;
 
 use bytes::Bytes;
 use futures_util::future::try_join_all;
+use holdfast_base::limits::STAFF_TOKEN;
 use holdfast_base::types::{AgentId, Time};
+use holdfast_config::center::Center;
 use holdfast_config::center::sign_in::Revocation;
 use holdfast_store::store::codec::access::{decode_revocations, encode_revocations};
 use holdfast_store::store::journal::keys::number;
@@ -113,6 +115,24 @@ pub async fn put(
     // A lost race needs no retry: the revision has still changed after the entry was stored, so every node
     // reloads.
     revision.swap(rows, old, next.to_be_bytes().to_vec()).await.map(drop)
+}
+
+/// Revokes the sign-ins of each account that `new` disables, or no longer disables. The latter covers those
+/// that began on a node before it saw the account disabled.
+pub(crate) async fn end_disabled(
+    rows: &dyn Rows,
+    access: &Access,
+    old: &Center,
+    new: &Center,
+    now: Time,
+) -> Result<(), RequestError> {
+    for (agent, known) in &old.agents {
+        if known.disabled != new.agents.get(agent).is_some_and(|known| known.disabled) {
+            let revocation = Revocation { agent: agent.clone(), device: None, cutoff: now.plus(STAFF_TOKEN) };
+            put(rows, access, &revocation, now, old.level).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Returns the bucket's entries.

@@ -62,9 +62,15 @@ fn an_agent_who_was_removed_while_the_node_was_down_is_signed_out() {
         let centers = Centers::new(SecretDirectory::default());
         let levels = Levels::single(clock.runtime());
         let text = center().replace("[agent.ann]", "[agent.anna]");
-        versions::apply((&*store, &*clock.runtime()), (&centers, &levels), (1, text, Default::default()))
-            .await
-            .unwrap();
+        let access = holdfast_shard_api::api::access::Access::default();
+        versions::apply(
+            (&*store, &*clock.runtime()),
+            (&centers, &levels),
+            &access,
+            (1, text, Default::default()),
+        )
+        .await
+        .unwrap();
 
         let node = Node::on(store, &clock).await.unwrap();
         let transferred =
