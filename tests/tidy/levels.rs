@@ -29,6 +29,7 @@ const EXEMPT: &[(&str, &str)] = &[
     ("Turn", "part of Session 140"),
     ("TurnKind", "part of Session 140"),
     ("Loss", "part of Session 140"),
+    ("OwnAbsence", "a row that is written only from level 6"),
     ("ClosedAs", "the numbers that a checkpoint stored as a `Verdict`"),
 ];
 

@@ -325,6 +325,35 @@ async fn the_mode_limits_the_console_but_not_apply() {
 }
 
 #[tokio::test]
+async fn an_agents_absence_needs_no_console_and_lasts_until_a_file_names_another() {
+    let mut node = Plan::new().set("HOLDFAST_ADMIN__CONSOLE", "read-only").start().await;
+    let token = Agent::sign_in(&node, "ann").await.token;
+    let set_away = async |node: &Node, until: Value| {
+        let request = Agent::with_token(node, &token).ask("PUT", "/v1/agents/me/away");
+        assert_eq!(request.json(&json!({ "until": until })).send().await.status, 204);
+    };
+    let away_until = async |node: &Node| {
+        let page = Agent::with_token(node, &token).ask("GET", "/v1/colleagues?agent=ann").send().await.good();
+        page["agents"][0]["away_until"].clone()
+    };
+    let apply = async |node: &Node, base: &str, keys: &str| {
+        let text = center().replace("[agent.ann]\n", &format!("[agent.ann]\n{keys}\n"));
+        node.admin("PUT", "/v1/config").header("If-Match", base).text(text).send().await.good();
+    };
+    set_away(&node, json!("2099-03-01")).await;
+    apply(&node, "1", "").await;
+    node.kill();
+    node.start_again().await;
+    assert_eq!(away_until(&node).await, "2099-03-01T00:00:00.000Z");
+
+    apply(&node, "2", "away_until = '2099-04-01'").await;
+    assert_eq!(away_until(&node).await, "2099-04-01T00:00:00.000Z");
+    set_away(&node, Value::Null).await;
+    apply(&node, "3", "away_until = '2099-04-01'").await;
+    assert_eq!(away_until(&node).await, Value::Null);
+}
+
+#[tokio::test]
 async fn the_command_line_shows_the_level_and_warns_of_a_raise() {
     const WARNING: &str = "raises the storage level from 3 to 4; earlier releases of Holdfast can then no longer \
                            open the store, which ends rollbacks";

@@ -59,6 +59,11 @@ async fn a_providers_user_becomes_an_agent_by_their_groups_and_survives_a_restar
     let renewed = lea.ask("POST", "/v1/agents/me/token").send().await.good();
     let again = Agent::with_token(&node, renewed["token"].as_str().expect("a token"));
     assert_eq!(again.ask("GET", "/v1/agents/me").send().await.good()["capacity"], 2);
+
+    let away = again.ask("PUT", "/v1/agents/me/away").json(&json!({"until": "2099-03-01"}));
+    assert_eq!(away.send().await.status, 204);
+    let colleagues = again.ask("GET", "/v1/colleagues?q=lea").send().await.good();
+    assert_eq!(colleagues["agents"][0]["away_until"], "2099-03-01T00:00:00.000Z");
 }
 
 #[tokio::test]

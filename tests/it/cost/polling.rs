@@ -123,8 +123,10 @@ async fn versions_passwords_and_responses_arrive_within_a_second() {
     cluster.pass(QUIET).await;
     let old = writer.center().agents[&ann].password.clone();
     assert_eq!(writer.change_password(ann.clone(), old, "new".into()).await, Ok(true));
+    writer.set_away_until(ann.clone(), Some("2099-03-01".into())).await.unwrap();
     writer.apply_responses(0, "# none\n".into()).await.unwrap();
     cluster.pass(1_000).await;
     assert_eq!(reader.center().agents[&ann].effective_password(), "new");
+    assert_eq!(reader.center().agents[&ann].away_until.as_deref(), Some("2099-03-01"));
     assert_eq!(reader.responses().version, 1);
 }

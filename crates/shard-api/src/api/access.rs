@@ -46,6 +46,12 @@ pub trait Accounts {
     /// checks the storage level.
     fn change_password(&self, agent: AgentId, old: String, new: String) -> Wait<Result<bool, RequestError>>;
 
+    /// Sets an agent's own `away_until`, which is stored apart from the configuration. It applies on this node
+    /// on return, and on the others at their next poll. The caller checks the storage level.
+    fn set_away_until(&self, _agent: AgentId, _until: Option<String>) -> Wait<Result<(), RequestError>> {
+        Box::pin(std::future::ready(Err(RequestError::Unknown)))
+    }
+
     /// The stored nickname and groups of a single sign-on user.
     fn person(&self, agent: &AgentId) -> Option<holdfast_config::center::Person>;
 

@@ -13,6 +13,7 @@ use holdfast_conversation::session::event::TargetKind;
 use holdfast_store::runtime::watch;
 use parking_lot::Mutex;
 
+use super::absences;
 use super::former::{Former, Wanted};
 use super::mask_history::MaskHistory;
 use super::passwords::{self, Overrides};
@@ -35,7 +36,7 @@ pub struct Centers {
     secret_directory: SecretDirectory,
     /// The active standard responses.
     responses: ArcSwap<Document>,
-    /// Publishes the number of the active version.
+    /// Publishes the number of the active version, also when an absence changes.
     renewed: watch::Sender<u64>,
     /// The latest check of each service's opening hours.
     hours: Mutex<BTreeMap<String, HoursCheck>>,
@@ -88,6 +89,7 @@ impl Known {
     fn derive_current(&mut self) {
         let mut current = self.declared.with_people(&self.people);
         passwords::apply(&mut current, &self.passwords);
+        absences::apply(&mut current, &self.passwords.absences);
         self.secret_errors = Arc::new(current.resolve_secrets(&self.secret_files));
         current.messaging = current.messaging.or_else(|| self.default_messaging.clone());
         self.current = Arc::new(current);
@@ -170,7 +172,9 @@ impl Centers {
         let known = Arc::new(known);
         self.known.store(known.clone());
         known.log_secrets(&before);
-        self.renewed.send_if_modified(|active| std::mem::replace(active, version) != version);
+        let has_absence_changed = known.passwords.absences != before.passwords.absences;
+        self.renewed
+            .send_if_modified(|active| std::mem::replace(active, version) != version || has_absence_changed);
         result
     }
 
@@ -301,7 +305,7 @@ impl Centers {
         self.known.load().people_seen
     }
 
-    /// Applies the password changes up to row `seen`, unless a concurrent read has already applied that row.
+    /// Applies the passwords and absences up to row `seen`, unless a concurrent read has already done so.
     pub(super) fn add_passwords(&self, seen: u64, changed: Overrides) {
         self.change(|known| {
             if seen > known.passwords_seen {
@@ -314,6 +318,10 @@ impl Centers {
 
     pub(super) fn passwords_seen(&self) -> u64 {
         self.known.load().passwords_seen
+    }
+
+    pub(super) fn configured_absence(&self, agent: &AgentId) -> Option<String> {
+        self.known.load().declared.agents.get(agent)?.away_until.clone()
     }
 
     /// A counter that increases when a user's groups or password change. Such changes do not create a new
@@ -342,6 +350,17 @@ impl Centers {
         async move {
             // The sender is dropped only when the node stops.
             if version.wait_for(|version| *version != known).await.is_err() {
+                std::future::pending::<()>().await;
+            }
+        }
+    }
+
+    /// Completes when the version or an absence has changed since `known` was current, or sooner.
+    pub fn changed(&self, known: &Arc<Center>) -> impl Future<Output = ()> + Send + use<> {
+        let mut changes = self.renewed.subscribe();
+        let is_current = Arc::ptr_eq(known, &self.current());
+        async move {
+            if is_current && changes.changed().await.is_err() {
                 std::future::pending::<()>().await;
             }
         }

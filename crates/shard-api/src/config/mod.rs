@@ -1,5 +1,6 @@
 //! Stores and loads the versioned configuration, and keeps this node's copy of it.
 
+pub mod absences;
 pub mod accounts;
 pub mod centers;
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! The passwords that agents chose themselves. They are not in the configuration, where the next `apply` would
-//! revert them. Each change is a numbered row, so a node reads on from the newest that it knows.
+//! revert them. Each change is a numbered row, so a node reads on from the newest that it knows. The same
+//! rows hold their [absences](super::absences).
 
 use std::collections::BTreeMap;
 
@@ -11,6 +12,7 @@ use holdfast_store::store::reading;
 use holdfast_store::store::rows::{ReadError, Rows, Table};
 use sha2::{Digest as _, Sha256};
 
+use super::absences::OwnAbsence;
 use super::accounts::{ATTEMPTS, CONTENDED, swapped, unreadable};
 use super::centers::Centers;
 use crate::api::RequestError;
@@ -22,8 +24,19 @@ pub const PARTITION: Bytes = Bytes::from_static(b"passwords");
 /// The storage level of these rows.
 const LEVEL: u32 = 3;
 
-/// The newest override of each agent.
-pub(super) type Overrides = BTreeMap<AgentId, PasswordOverride>;
+/// The newest rows of each agent.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Overrides {
+    passwords: BTreeMap<AgentId, PasswordOverride>,
+    pub(super) absences: BTreeMap<AgentId, OwnAbsence>,
+}
+
+impl Overrides {
+    pub(super) fn extend(&mut self, newer: Self) {
+        self.passwords.extend(newer.passwords);
+        self.absences.extend(newer.absences);
+    }
+}
 
 /// A fingerprint of a password's hash. Tokens carry it, so that a new password ends those of the old one.
 #[must_use]
@@ -33,7 +46,7 @@ pub fn password_mark(hash: &str) -> u64 {
 
 /// Applies each override whose configured hash is still active.
 pub(super) fn apply(center: &mut Center, overrides: &Overrides) {
-    for (name, own) in overrides {
+    for (name, own) in &overrides.passwords {
         if let Some(agent) = center.agents.get_mut(name)
             && password_mark(&agent.password) == own.configured
         {
@@ -48,8 +61,9 @@ pub(super) fn apply(center: &mut Center, overrides: &Overrides) {
 /// The store does not respond, or holds a row that this release cannot read.
 pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
     if centers.current().level >= LEVEL {
-        let (last, changed) = read_after(rows, centers.passwords_seen()).await?;
-        if !changed.is_empty() {
+        let seen = centers.passwords_seen();
+        let (last, changed) = read_after(rows, seen).await?;
+        if last > seen {
             centers.add_passwords(last, changed);
         }
     }
@@ -77,9 +91,9 @@ pub async fn change(
             return Ok(known.effective_password() == new);
         }
         let configured = password_mark(&known.password);
+        let own = PasswordOverride { agent: agent.clone(), hash: new.to_owned(), configured, at };
         // Whether this write or another node's wins, the next round reads the result.
-        append(rows, last, &PasswordOverride { agent: agent.clone(), hash: new.to_owned(), configured, at })
-            .await?;
+        append(rows, last, own.to_bytes()).await?;
     }
     Err(CONTENDED)
 }
@@ -89,7 +103,7 @@ pub async fn change(
 /// # Errors
 /// The store does not respond, or holds a row that this release cannot read.
 pub async fn password_overrides(rows: &dyn Rows) -> Result<Vec<PasswordOverride>, ReadError> {
-    Ok(read_after(rows, 0).await?.1.into_values().collect())
+    Ok(read_after(rows, 0).await?.1.passwords.into_values().collect())
 }
 
 /// Stores exported overrides, except where the agent has the same or a newer one. Returns how many it stored.
@@ -104,10 +118,10 @@ pub async fn restore_password_overrides(
     let (mut last, mut known) = read_after(rows, 0).await.map_err(unreadable)?;
     let (mut stored, mut lost) = (0, 0);
     for new in exported {
-        while known.get(&new.agent).is_none_or(|old| old.at < new.at) {
-            if append(rows, last, new).await? {
+        while known.passwords.get(&new.agent).is_none_or(|old| old.at < new.at) {
+            if append(rows, last, new.to_bytes()).await? {
                 (last, stored, lost) = (last + 1, stored + 1, 0);
-                known.insert(new.agent.clone(), new.clone());
+                known.passwords.insert(new.agent.clone(), new.clone());
                 continue;
             }
             lost += 1;
@@ -126,21 +140,23 @@ pub async fn restore_password_overrides(
 /// skipping it would make the previous password valid again.
 async fn read_after(rows: &dyn Rows, seen: u64) -> Result<(u64, Overrides), ReadError> {
     let mut last = seen;
-    let mut overrides = Overrides::new();
+    let mut overrides = Overrides::default();
     for row in reading::partition(rows, Table::Config, PARTITION, key(seen + 1)).await? {
-        let own =
-            PasswordOverride::from_bytes(&row.value).map_err(|why| ReadError(format!("passwords: {why}")))?;
-        overrides.insert(own.agent.clone(), own);
+        let damaged = |why| ReadError(format!("passwords: {why}"));
+        if let Some(own) = OwnAbsence::from_bytes(&row.value).map_err(damaged)? {
+            overrides.absences.insert(own.agent.clone(), own);
+        } else {
+            let own = PasswordOverride::from_bytes(&row.value).map_err(damaged)?;
+            overrides.passwords.insert(own.agent.clone(), own);
+        }
         last = number(&row.clustering);
     }
     Ok((last, overrides))
 }
 
 /// Returns false if the row after `last` exists.
-async fn append(rows: &dyn Rows, last: u64, new: &PasswordOverride) -> Result<bool, RequestError> {
-    swapped(
-        rows.compare_and_set(Table::Config, (PARTITION, key(last + 1)), None, new.to_bytes().into()).await,
-    )
+pub(super) async fn append(rows: &dyn Rows, last: u64, row: Vec<u8>) -> Result<bool, RequestError> {
+    swapped(rows.compare_and_set(Table::Config, (PARTITION, key(last + 1)), None, row.into()).await)
 }
 
 fn key(number: u64) -> Bytes {

@@ -1,7 +1,7 @@
 //! The job that loads the dormant conversations of an assignee who is away or has left a unit's team. Their owners
 //! then make them unattended. One that it misses reaches the team after half of its reply target.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -29,9 +29,11 @@ impl MaintenanceJob for AbsentAssignees {
         Box::pin(async move {
             let mut before = services.centers.current();
             loop {
-                services.centers.renewed(before.version).await;
+                services.centers.changed(&before).await;
                 let current = services.centers.current();
-                for agent in before.agents.keys().filter(|_| current.level >= INBOX_LEVEL) {
+                let all = before.agents.keys().chain(current.agents.keys());
+                let agents: BTreeSet<&AgentId> = all.filter(|_| current.level >= INBOX_LEVEL).collect();
+                for agent in agents {
                     let units = left_units(agent, &before, &current, services.runtime.now());
                     release(&services, agent, &units).await;
                 }
@@ -42,9 +44,13 @@ impl MaintenanceJob for AbsentAssignees {
 }
 
 fn left_units(agent: &AgentId, before: &Center, current: &Center, now: Time) -> Vec<String> {
-    let units = before.agents.get(agent).into_iter().flat_map(|known| &known.units);
-    let has_left =
-        |unit: &&String| before.is_at_work(agent, unit, now) && !current.is_at_work(agent, unit, now);
+    let old = before.agents.get(agent);
+    // A first single sign-on does not wake this job, so an agent can be both new and away.
+    let known = old.or_else(|| current.agents.get(agent).filter(|new| new.away_until.is_some()));
+    let units = known.into_iter().flat_map(|known| &known.units);
+    let has_left = |unit: &&String| {
+        (old.is_none() || before.is_at_work(agent, unit, now)) && !current.is_at_work(agent, unit, now)
+    };
     units.filter(has_left).cloned().collect()
 }
 

@@ -9,7 +9,7 @@ use holdfast_config::center::sign_in::{Binding, Revocation};
 use holdfast_shard_api::api::access::Accounts;
 use holdfast_shard_api::api::{RequestError, Wait};
 use holdfast_shard_api::config::accounts::{bindings, revocations};
-use holdfast_shard_api::config::passwords;
+use holdfast_shard_api::config::{absences, passwords};
 
 use super::staff::{NodeRouter, for_node_routers};
 use crate::services::NodeServices;
@@ -75,6 +75,17 @@ for_node_routers!(impl Accounts for Router {
             };
             node.access.note_people(node.centers.accounts_revision());
             result
+        })
+    }
+
+    fn set_away_until(&self, agent: AgentId, until: Option<String>) -> Wait<Result<(), RequestError>> {
+        let node = self.services().clone();
+        Box::pin(async move {
+            let set = Box::pin(absences::set(&*node.rows, &node.centers, &agent, until));
+            match select(set, node.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT))).await {
+                Either::Left((result, _)) => result,
+                Either::Right(_) => Err(RequestError::Unknown),
+            }
         })
     }
 

@@ -32,11 +32,11 @@ impl Worker {
         }
     }
 
-    /// Waits for the next configuration.
+    /// Waits for the next configuration or absence.
     pub(super) fn watch_center(&mut self) {
-        let renewed = self.shared.centers.renewed(self.center.version);
+        let changed = self.shared.centers.changed(&self.center);
         self.wait(async move {
-            renewed.await;
+            changed.await;
             Completion::CenterChanged
         });
     }

@@ -22,7 +22,6 @@ const de: DeskTexts = {
   "away.day": "Erster Tag nach der Rückkehr",
   "away.save": "Speichern",
   "away.end": "Ich bin zurück",
-  "away.askAdmin": "Für Ihr Konto kann nur ein Admin eine Abwesenheit eintragen.",
   "own.signOut": "Abmelden",
   "reason.break": "Pause",
   "reason.lunch": "Mittag",

@@ -19,7 +19,6 @@ const en = {
   "away.day": "First day back",
   "away.save": "Save",
   "away.end": "I am back",
-  "away.askAdmin": "Only an admin can enter an absence for your account.",
   "own.signOut": "Sign out",
   "reason.break": "Break",
   "reason.lunch": "Lunch",

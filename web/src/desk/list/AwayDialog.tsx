@@ -1,6 +1,5 @@
 /** Sets or ends the agent's own absence. */
 
-import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { colleague, learnChoices } from "../../staff/choices.ts";
 import { awayText } from "../../staff/colleagues.tsx";
 import { retryStaff } from "../../staff/index.ts";
@@ -16,9 +15,7 @@ const DAY_MS = 86_400_000;
 const localDay = (at: number): string => localInputValue(at).slice(0, "2027-03-01".length);
 
 export function AwayDialog({ agent, onClose }: { agent: string; onClose: () => void }) {
-  const { busy, error, run } = useAction((problem) =>
-    problem.code === "config_read_only" ? tDesk("away.askAdmin") : staffErrorText(problem),
-  );
+  const { busy, error, run } = useAction();
   const own = colleague(agent);
   const current = own && awayText(own) ? own.away_until : undefined;
   const save = (until: string | null) =>

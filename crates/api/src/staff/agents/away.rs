@@ -1,14 +1,17 @@
 //! An agent sets their own absence.
 
 use axum::http::StatusCode;
+use holdfast_conversation::session::Refusal;
+use holdfast_conversation::session::event::WAITING_LEVEL;
 use holdfast_outbound::json::errors::Problem;
-use holdfast_outbound::json::time;
+use holdfast_outbound::json::time::{self, Moment};
+use holdfast_shard_api::api::RequestError;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use crate::http::Body;
-use crate::policy::Caller;
-use crate::resource::{Routes, handlers};
+use crate::policy::{Caller, Roster};
+use crate::resource::{Routes, SharedState, handlers};
 
 pub(super) fn routes() -> Routes {
     handlers![set_absence]
@@ -24,15 +27,26 @@ struct Absence {
 
 /// Set or end the caller's absence
 ///
-/// Until the agent returns, the team sees their waiting work at once. It is stored as `away_until`
-/// in a new version of the configuration, and requires storage level 6. A retry is safe.
+/// Until the agent returns, the team sees their waiting work at once. The absence is stored apart from the
+/// configuration, and requires storage level 6. A time in the past ends it. A retry is safe.
 #[utoipa::path(put, path = "/v1/agents/me/away", tag = "agents", request_body = Absence,
-    responses((status = 204), (status = 409, description = "level_too_low, config_read_only")))]
-async fn set_absence(caller: Caller, Body(body): Body<Absence>) -> Result<StatusCode, Problem> {
-    caller.agent()?;
+    responses((status = 204), (status = 409, description = "level_too_low")))]
+async fn set_absence(
+    shared: SharedState,
+    roster: Roster,
+    caller: Caller,
+    Body(body): Body<Absence>,
+) -> Result<StatusCode, Problem> {
+    let (agent, _) = caller.agent()?;
     let invalid =
         || Problem::malformed("until", "`until` must be a day such as 2027-03-01, or an RFC 3339 time.");
     let until = body.until.map(|text| time::parse(&text).ok_or_else(invalid)).transpose()?;
-    caller.set_away_until(until).await?;
+    // The row records the configured absence, which another node may just have changed.
+    roster.look_for_center().await;
+    if shared.center().level < WAITING_LEVEL {
+        return Err(RequestError::from(Refusal::LevelTooLow { required: WAITING_LEVEL }).into());
+    }
+    let until = until.filter(|until| *until > shared.runtime.now()).map(|until| Moment(until).to_string());
+    roster.set_away_until(agent.clone(), until).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -190,9 +190,12 @@ async fn list(
         let agents = agents.map(|(id, agent)| AgentChoice::new(id, agent, &index)).collect();
         return Json(Choices { agents, ..choices(&center, units) }).into_response();
     }
-    // Single sign-on adds accounts and changes rights without a new version.
+    // Single sign-on adds accounts and changes rights without a new version. Absences need none either.
+    let absences: Vec<_> =
+        center.agents.iter().filter_map(|(id, agent)| Some((id, agent.away_until.as_ref()?))).collect();
     let caller = (caller.rights().account(), caller.grant.rights);
-    let inputs = (env!("CARGO_PKG_VERSION"), center.version, center.level, center.agents.len(), caller);
+    let inputs =
+        (env!("CARGO_PKG_VERSION"), center.version, center.level, center.agents.len(), caller, absences);
     let revision = format!("{:016x}", xxh3_64(format!("{inputs:?}").as_bytes()));
     if params.text("unless") == Some(revision.as_str()) {
         return StatusCode::NO_CONTENT.into_response();

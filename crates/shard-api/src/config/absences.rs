@@ -1,0 +1,82 @@
+//! The absences that agents set themselves. Like their passwords, they are not in the configuration, so `apply`
+//! keeps them, and they need neither an `[agent.NAME]` table nor a console that may edit. They share the
+//! numbered rows of [`passwords`], which every node already polls.
+
+use std::collections::BTreeMap;
+
+use holdfast_base::codec::{Decoded, Fields, Row, Store, Writer};
+use holdfast_base::types::AgentId;
+use holdfast_config::center::Center;
+use holdfast_store::store::rows::Rows;
+
+use super::accounts::{ATTEMPTS, CONTENDED, unreadable};
+use super::centers::Centers;
+use super::passwords;
+use crate::api::RequestError;
+
+/// Precedes the row of an absence. That of a password starts with its version number.
+const PREFIX: &[u8] = b"absence";
+const VERSION: u8 = 1;
+
+/// An agent's own value of `away_until`.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(super) struct OwnAbsence {
+    #[store(1)]
+    pub(super) agent: AgentId,
+    /// `None` if they ended their absence.
+    #[store(2)]
+    until: Option<String>,
+    /// The value in the configuration at that time. A different one takes precedence over this row.
+    #[store(3)]
+    configured: Option<String>,
+}
+
+impl OwnAbsence {
+    fn to_bytes(&self) -> Vec<u8> {
+        let mut out = PREFIX.to_vec();
+        Writer::<Store>::row(VERSION, &mut out, |row| row.flatten(self));
+        out
+    }
+
+    /// `None` if the row is not an absence.
+    pub(super) fn from_bytes(bytes: &[u8]) -> Decoded<Option<Self>> {
+        let Some(row) = bytes.strip_prefix(PREFIX) else { return Ok(None) };
+        Fields::<Store>::read(VERSION, row)?.flatten().map(Some)
+    }
+}
+
+/// Applies each absence, unless the configuration has since named another.
+pub(super) fn apply(center: &mut Center, absences: &BTreeMap<AgentId, OwnAbsence>) {
+    for (name, own) in absences {
+        if let Some(agent) = center.agents.get_mut(name)
+            && (agent.away_until.is_none() || agent.away_until == own.configured)
+        {
+            agent.away_until.clone_from(&own.until);
+        }
+    }
+}
+
+/// Sets an agent's `away_until`. The caller checks the storage level.
+///
+/// # Errors
+/// The outcome is unknown, or the write was rejected; a retry is safe.
+pub async fn set(
+    rows: &dyn Rows,
+    centers: &Centers,
+    agent: &AgentId,
+    until: Option<String>,
+) -> Result<(), RequestError> {
+    for _ in 0..ATTEMPTS {
+        passwords::load(rows, centers).await.map_err(unreadable)?;
+        // In this order, a concurrent load can only make the write lose.
+        let last = centers.passwords_seen();
+        if centers.current().agents.get(agent).is_none_or(|known| known.away_until == until) {
+            return Ok(());
+        }
+        let configured = centers.configured_absence(agent);
+        let own = OwnAbsence { agent: agent.clone(), until: until.clone(), configured };
+        // Whether this write or another node's wins, the next round reads the result.
+        passwords::append(rows, last, own.to_bytes()).await?;
+    }
+    Err(CONTENDED)
+}
