@@ -152,4 +152,8 @@ async fn what_waits_for_an_away_disabled_or_removed_assignee_goes_to_the_team_at
     for (session, name) in sessions.iter().zip(names) {
         assert_eq!(entry_in(&ann, "unattended", session).await["agent"], name);
     }
+
+    replace_in_center(&harness, "disabled = true\n", "").await.good();
+    assert_eq!(disabled.ask("GET", "/v1/agents/me").send().await.status, 401);
+    Agent::sign_in(&harness.node, "disabled").await.ask("GET", "/v1/agents/me").send().await.good();
 }
