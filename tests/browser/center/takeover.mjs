@@ -56,6 +56,7 @@ test("an agent takes over from the bot, and the team covers their absence", asyn
   await write("It has not arrived. Where is it?");
   await ben.view("Team");
   await ben.row("It has not arrived").click();
+  await expect(ben.row("It has not arrived")).toHaveText(/Ann · Away until/);
   await ben.page.locator(".assign").click();
   await ben.button("Assign to me").click();
   await expect(ben.page.locator(".assign")).toHaveText("Ben");

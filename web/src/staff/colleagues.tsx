@@ -6,7 +6,7 @@ import type { AgentChoice } from "../api/index.ts";
 import { shortDay } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
 import { clock } from "../transport/index.ts";
-import { choices, isLarge, learnChoices, searchColleagues } from "./choices.ts";
+import { agentName, choices, colleague, isLarge, learnChoices, searchColleagues } from "./choices.ts";
 import { type Choice, Choose } from "./parts/Choose.tsx";
 
 const DEBOUNCE_MS = 100;
@@ -25,6 +25,12 @@ export const colleagueLabel = ({ agent, nick }: AgentChoice): string =>
 /** "Away until 21 Dec"; empty for a colleague who is not away. */
 export const awayText = ({ away_until: until }: AgentChoice): string =>
   until && Date.parse(until) > clock.now() ? tStaff("colleague.away", { day: shortDay(until) }) : "";
+
+/** "Ann", or "Ann · Away until 21 Dec". */
+export function nameAndAbsence(agent: string): string {
+  const known = colleague(agent);
+  return [agentName(agent), known && awayText(known)].filter(Boolean).join(" · ");
+}
 
 /** Until the results arrive, Enter could choose the wrong person, so it does nothing. */
 function holdEnter(): () => void {

@@ -8,7 +8,8 @@ import { ChannelBadge, redactionCount } from "../../channels/index.ts";
 import { loadOpening, type Opening } from "../../channels/timeline/opening.ts";
 import { isSampleShown } from "../../channels/timeline/sample.ts";
 import { dayAndTime } from "../../i18n/index.ts";
-import { agentName, hasInbox, queueTitle, serviceTitle, tagTitle, workbinTitle } from "../../staff/choices.ts";
+import { hasInbox, queueTitle, serviceTitle, tagTitle, workbinTitle } from "../../staff/choices.ts";
+import { nameAndAbsence } from "../../staff/colleagues.tsx";
 import { customerName, givenName } from "../../staff/customerName.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { ReplyIcon } from "../../ui/index.tsx";
@@ -20,7 +21,7 @@ import { view } from "../state/view.ts";
 import { Row } from "./Row.tsx";
 
 export const ownerOf = ({ agent, workbin }: InboxEntry): string =>
-  agent ? agentName(agent) : workbin ? workbinTitle(workbin) : "";
+  agent ? nameAndAbsence(agent) : workbin ? workbinTitle(workbin) : "";
 
 /** Stands in for a missing preview. It is read once after the row appears, and not with each reload of the list. */
 function useOpening({ session, readable, status, preview }: InboxEntry): Opening | null {

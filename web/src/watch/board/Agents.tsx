@@ -5,8 +5,8 @@ import { useEffect, useMemo } from "preact/hooks";
 import type { AgentRow } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
-import { agentName, choices, hasInbox, hasLevel3, isLarge, queueTitle, skillLevels } from "../../staff/choices.ts";
-import { useColleagues } from "../../staff/colleagues.tsx";
+import { choices, hasInbox, hasLevel3, isLarge, learnChoices, queueTitle, skillLevels } from "../../staff/choices.ts";
+import { awayText, nameAndAbsence, useColleagues } from "../../staff/colleagues.tsx";
 import { callStaff, inboxAddress, secondsSince, waitTime } from "../../staff/index.ts";
 import { find } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
@@ -15,6 +15,8 @@ import { Button, EyeIcon, MoreIcon } from "../../ui/index.tsx";
 import { tWatch } from "../i18n.ts";
 import type { SupervisorState } from "../state.ts";
 import { type Group, groups, loadOf } from "./board.ts";
+
+const ABSENCES_REFRESH_MS = 60_000;
 
 /** The board is limited to 1,000 agents, so the search also supplies rows. */
 function search(rows: readonly AgentRow[], text: string, unit: string): AgentRow[] {
@@ -65,8 +67,36 @@ export function Agents({ agents, supervisor }: { agents: readonly AgentRow[]; su
           </ul>
         </div>
       ))}
+      {!isLarge.value && <OnLeave unit={unit} />}
       {hasInbox() && <Assigned />}
     </section>
+  );
+}
+
+/** It needs all colleagues, which the page of a large center does not have. */
+function OnLeave({ unit }: { unit: string }) {
+  useEffect(() => {
+    const timer = setInterval(() => void learnChoices(), ABSENCES_REFRESH_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const away = (choices.value?.agents ?? []).filter((one) => awayText(one) && (!unit || one.units.includes(unit)));
+  if (away.length === 0) return null;
+  return (
+    <div class="group">
+      <h3>
+        {tWatch("agents.onLeave")} <span>{away.length}</span>
+      </h3>
+      <ul class="one">
+        {away.map((one) => (
+          <li key={one.agent}>
+            <a class="link" href={inboxAddress({ view: "mine", agent: one.agent })}>
+              {one.nick}
+            </a>
+            <span class="end soft">{awayText(one)}</span>
+          </li>
+        ))}
+      </ul>
+    </div>
   );
 }
 
@@ -87,7 +117,7 @@ function Assigned() {
         {agents?.map(({ agent, open, snoozed }) => (
           <li key={agent}>
             <a class="link" href={inboxAddress({ view: "mine", agent })}>
-              {agentName(agent)}
+              {nameAndAbsence(agent)}
             </a>
             <span class="end soft">{tWatch("agents.counts", { open, snoozed })}</span>
           </li>

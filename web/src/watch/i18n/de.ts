@@ -142,6 +142,7 @@ const de: WatchTexts = {
   "done.not_ready": "{name} ist jetzt nicht bereit.",
   conversations: "Offene Gespräche",
   "agents.skills": "Fähigkeiten: {skills}.",
+  "agents.onLeave": "Abwesend",
   "agents.assigned": "Im Posteingang zugewiesen",
   "agents.noneAssigned": "Es ist nichts zugewiesen.",
   "agents.counts": "{open} offen, {snoozed} zurückgestellt",

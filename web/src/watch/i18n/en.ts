@@ -139,6 +139,7 @@ const en = {
   "done.not_ready": "{name} is now unavailable.",
   conversations: "Open conversations",
   "agents.skills": "Skills: {skills}.",
+  "agents.onLeave": "On leave",
   "agents.assigned": "Assigned in the inbox",
   "agents.noneAssigned": "Nothing is assigned.",
   "agents.counts": "{open} open, {snoozed} snoozed",
