@@ -46,8 +46,8 @@ pub trait Accounts {
     /// checks the storage level.
     fn change_password(&self, agent: AgentId, old: String, new: String) -> Wait<Result<bool, RequestError>>;
 
-    /// Sets an agent's own `away_until`, which is stored apart from the configuration. It applies on this node
-    /// on return, and on the others at their next poll. The caller checks the storage level.
+    /// Sets an agent's own `away_until`, which is stored apart from the configuration. It applies on this
+    /// node on return, and on the others at their next poll. The caller checks the storage level.
     fn set_away_until(&self, _agent: AgentId, _until: Option<String>) -> Wait<Result<(), RequestError>> {
         Box::pin(std::future::ready(Err(RequestError::Unknown)))
     }

@@ -1,6 +1,6 @@
-//! The absences that agents set themselves. Like their passwords, they are not in the configuration, so `apply`
-//! keeps them, and they need neither an `[agent.NAME]` table nor a console that may edit. They share the
-//! numbered rows of [`passwords`], which every node already polls.
+//! The absences that agents set themselves. Like their passwords, they are not in the configuration, so
+//! `apply` keeps them, and they need neither an `[agent.NAME]` table nor a console that may edit. They share
+//! the numbered rows of [`passwords`], which every node already polls.
 
 use std::collections::BTreeMap;
 

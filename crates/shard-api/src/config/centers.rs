@@ -9,13 +9,13 @@ use holdfast_base::masking::Masks;
 use holdfast_base::types::{AgentId, Time, WorkbinId};
 use holdfast_config::center::messaging::Messaging;
 use holdfast_config::center::{Center, Person, Queue, SecretFiles, Service};
-use holdfast_conversation::session::event::TargetKind;
 use holdfast_store::runtime::watch;
 use parking_lot::Mutex;
 
 use super::absences;
 use super::former::{Former, Wanted};
 use super::mask_history::MaskHistory;
+use super::metrics::declare_metrics;
 use super::passwords::{self, Overrides};
 use super::secrets::SecretDirectory;
 use crate::api::Document;
@@ -484,22 +484,5 @@ impl Place {
     #[must_use]
     pub fn center(&self) -> &Center {
         &self.current
-    }
-}
-
-/// Exports the counters that alerts use at zero, before anything is counted. Prometheus does not treat the
-/// first sample of a series as an increase, so an alert would otherwise miss the first burst of failures.
-fn declare_metrics(center: &Center) {
-    center.queues.keys().for_each(|queue| holdfast_store::metrics::shard().knows(queue));
-    let messaging = holdfast_store::metrics::messaging();
-    let declare = |kind: TargetKind, name: &str| messaging.declare_destination(kind.label(), name);
-    for name in center.channels.keys() {
-        messaging.declare_requests(name);
-        declare(TargetKind::Channel, name);
-    }
-    center.subscriptions().for_each(|(name, _)| declare(TargetKind::Webhook, name));
-    center.public_push(|_| None).services.iter().for_each(|name| declare(TargetKind::Push, name));
-    if center.mail.is_some() {
-        declare(TargetKind::Email, "");
     }
 }

@@ -9,6 +9,7 @@ pub mod documents;
 pub mod former;
 pub mod levels;
 mod mask_history;
+mod metrics;
 pub mod passwords;
 pub mod people;
 pub mod responses;
