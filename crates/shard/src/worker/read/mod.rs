@@ -2,10 +2,12 @@
 //! discloses an event that is in flight.
 
 mod authors;
+mod contact_data;
 mod corrections;
 mod originals;
 mod published;
 
+pub(super) use contact_data::needs_page;
 pub(super) use originals::Originals;
 
 use std::collections::BTreeMap;
@@ -26,6 +28,7 @@ use holdfast_store::runtime::oneshot;
 use holdfast_store::store::rows::ReadError;
 
 use self::authors::{Published, Storage};
+use self::contact_data::needs_page_after;
 use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, PendingInput};
 use super::publish::CallerAhead;
 use super::requests::channel::Incoming;
@@ -368,19 +371,6 @@ impl Worker {
             ToSession::Detach(_) => {}
         }
     }
-}
-
-/// Whether a follower must get the event from a page. An agent's right to contact data depends on the earlier
-/// conversations of the thread, which the API checks when it reads a page.
-pub(super) fn needs_page(session: &Session, who: &Principal, event: &Event) -> bool {
-    session.needs_initiator_check(event) && who.plain_agent().is_some()
-}
-
-fn needs_page_after(journal: &OpenJournal, who: &Principal, from: Seq) -> bool {
-    let Some(session) = journal.session() else { return false };
-    let mut news =
-        journal.recent.iter().filter(|recent| recent.seq > from && recent.seq <= journal.readable());
-    news.any(|recent| matches!(&recent.item, Item::Session(event) if needs_page(session, who, event)))
 }
 
 /// Whether staff or an integration belongs to the session's unit; a customer's token names the session
