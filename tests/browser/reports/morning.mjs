@@ -41,11 +41,14 @@ test("the demo opens on a morning that can be worked, and that reports judge by 
   // Counted by hand from morning.txt: of the twelve customers, Mateo, Oliver, Marie and Sam have their answer.
   await expect(tiles).toHaveText(["12", "1", "29 min 30 s", "87.5%", "8", "–"]);
   await expect(page.locator(".report-tiles")).toContainText("Oldest wait: 5 h");
-  await expect(cells("Channel performance", "Email")).toHaveText(["", "6", "0", "45 min", "75.0%", "5", "5 h", "–"]);
+  await expect(cells("Channel performance", "Email")).toHaveText(["", "6", "0", "45 min", "75.0%", "5", /^5 h 1\d min$/, "–"]);
   await expect(cells("Where customers wait", "In the inbox")).toHaveText(["", "8"]);
   await look(page, "morning-overview");
   await page.getByRole("link", { name: "Agents" }).click();
   await expect(cells("Agent performance", "Ben").nth(5)).toHaveText("2");
+  await expect(tiles).toHaveText(["12", "1", "29 min 30 s", "87.5%", "8", "–"]);
+  await expect(cells("Agent performance", "Unassigned or bot")).toHaveText(["", "4", "0", "", "", "4", "", "", "0"]);
+  await expect(cells("Agent performance", "Total").nth(4)).toHaveText("87.5%");
 
   await node.kill();
   await node.start();
@@ -56,7 +59,7 @@ test("the demo opens on a morning that can be worked, and that reports judge by 
   await expect.poll(later).toContain('"sent"');
   await expect.poll(report).toMatchObject({ total: { metrics: { inbox_replies: 8 } } });
   await page.goto(`${node.staff}/watch`);
-  await expect(page.locator(".tile", { hasText: "Oldest wait" })).toHaveText(/5 h\s*Email/);
+  await expect(page.locator(".tile", { hasText: "Oldest wait" })).toHaveText(/5 h 1\d min\s*Email/);
   await expect(cells("Backlog", "WhatsApp")).toHaveText(["2", "0", /min/, /%|–/]);
   await look(page, "morning-monitor");
   await page.goto(`${node.staff}/watch/wall`);

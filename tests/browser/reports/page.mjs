@@ -7,8 +7,8 @@ import { Agent } from "../support/pages.mjs";
 /** The tabs, with the dimension of their tables, and whether the tiles show the table's total. */
 export const TABS = {
   overview: { of: "channel" },
-  queues: { of: "queue", tilesFromTable: true },
-  agents: { of: "agent", tilesFromTable: true },
+  queues: { of: "queue" },
+  agents: { of: "agent" },
   bots: { of: "bot", tilesFromTable: true },
   channels: { of: "channel" },
   satisfaction: { of: "queue" },
@@ -115,7 +115,13 @@ export class ReportsPage extends Agent {
     const all = await this.page.locator(".report-card > .scroller td[data-metric]").evaluateAll(readFigures);
     const cells = all.filter(inPeriod);
     for (const { metric, id, text } of cells) {
-      const row = id === undefined ? table.total : table.rows.find((one) => one.id === id);
+      if (id === "") {
+        const rest = table.rows.reduce((left, { metrics }) => left - metrics[metric], total.metrics[metric]);
+        if (text) assertShows(text, rest, `${tab}, remainder, ${metric}`);
+        continue;
+      }
+      const footer = of === "tag" ? table.total : total;
+      const row = id === undefined ? footer : table.rows.find((one) => one.id === id);
       const value = metric in total.metrics ? shownValue(row, metric) : total.breakdowns[metric][id];
       assertShows(text, value, `${tab}, ${id ?? "total"}, ${metric}`);
     }

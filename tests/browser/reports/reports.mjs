@@ -19,7 +19,7 @@ async function everyTab(sue, api) {
     await sue.tab(tab);
     assert.ok((await sue.compare(api, tab, PERIOD)) >= 6, `${tab} shows figures`);
     const notes = await sue.page.getByText("count in the tiles, but not in this table").count();
-    assert.equal(notes, ["satisfaction", "tags"].includes(tab) ? 1 : 0, `${tab} explains a smaller total`);
+    assert.equal(notes, tab === "tags" ? 1 : 0, `${tab} explains a smaller total`);
     await look(sue.page, `reports-${tab}`);
   }
 }
@@ -100,7 +100,7 @@ async function choices(sue, api) {
   await page.locator('th[aria-sort="descending"]', { hasText: "Speed of answer" }).waitFor();
   const order = await sue
     .card("Queue performance")
-    .locator("tbody tr[data-id]")
+    .locator('tbody tr[data-id]:not([data-id=""])')
     .evaluateAll((rows) => rows.map((row) => row.dataset.id));
   const { rows } = await api.report({ ...PERIOD, of: "queue" });
   const waits = order.map((id) => rows.find((row) => row.id === id).metrics.asa ?? -1);

@@ -53,9 +53,6 @@ function Figures({ view }: { view: View }) {
         </>
       )}
       <Tiles view={view} />
-      {view.tab.tilesFromTable && (selection.group === "agent" || selection.group === "queue") && (
-        <p class="soft small-text">{t(`tiles.only.${selection.group}`)}</p>
-      )}
       {volume && <Volume view={view} volume={volume} />}
       {trends.length > 0 && <Trend view={view} />}
       {breakdowns.slice(0, beside).map((metric) => (

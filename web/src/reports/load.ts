@@ -4,7 +4,7 @@ import type { Backlog, Report } from "../api/index.ts";
 import { callStaff } from "../staff/index.ts";
 import { Problem } from "../transport/index.ts";
 import type { Metric } from "./i18n.ts";
-import { toRequest, withBacklog, withoutUncounted } from "./logic/overview.ts";
+import { hasRemainder, toRequest, withBacklog, withoutUncounted } from "./logic/overview.ts";
 import { type Bounds, previousPeriod } from "./logic/ranges.ts";
 import { baseQuery, type Selection } from "./logic/selection.ts";
 import { withoutEmptyWaits, withWitness } from "./logic/waits.ts";
@@ -32,8 +32,11 @@ export interface Loaded {
 
 /** The period's figures are shown even if this fails. */
 async function loadBacklog({ filters, group }: Selection): Promise<Backlog | null> {
+  const read = (more: Partial<Record<"of", string>>) =>
+    callStaff("GET /v1/statistics/backlog", { query: { ...filters, ...more }, timeoutMs: TIMEOUT_MS });
   try {
-    return await callStaff("GET /v1/statistics/backlog", { query: { ...filters, of: group }, timeoutMs: TIMEOUT_MS });
+    const [grouped, all] = await Promise.all([read({ of: group }), hasRemainder(group) ? read({}) : null]);
+    return { ...(all ?? grouped), rows: grouped.rows };
   } catch (problem) {
     if (problem instanceof Problem) return null;
     throw problem;
@@ -50,10 +53,11 @@ export async function load(selection: Selection, now: number): Promise<Loaded> {
     return withoutUncounted(withoutEmptyWaits(figures), "from" in more);
   };
   const totals = [...tiles, ...activity, ...breakdowns];
+  const columns = tables.flatMap((layout) => layout.columns);
   const charted = [...trends, ...(volume?.bars ?? []), ...(volume?.more ?? []), ...(volume?.line ? [volume.line] : [])];
   const [grouped, series, previousSeries, previousTable, weekdays, backlog] = await Promise.all([
-    report([...totals, ...tables.flatMap(({ columns }) => columns)], { of: group }),
-    report([...totals, ...charted], { step }),
+    report([...totals, ...columns], { of: group }),
+    report([...totals, ...charted, ...(hasRemainder(group) ? columns : [])], { step }),
     previous ? report([...tiles, ...trends], { ...previous, step }) : null,
     previous && tilesFromTable ? report(tiles, { ...previous, of: group }) : null,
     heatMap ? report(heatMap, { step: "weekday_hour" }) : null,

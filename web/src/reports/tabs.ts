@@ -64,7 +64,6 @@ const tabs = {
   queues: {
     filters: COMMON,
     groups: ["queue", "service"],
-    tilesFromTable: true,
     activity: ["offered", "answered", "abandoned", "turned_away", "handled", "inbox_replies", "inbox_late"],
     tiles: ["offered", "answered", "service_level", "asa", "longest_wait", "abandon_rate"],
     volume: { title: "chart.volume", bars: ["answered", "timed_out", "abandoned"], more: ["offered"] },
@@ -97,7 +96,6 @@ const tabs = {
   agents: {
     filters: [...COMMON, "agent"],
     groups: ["agent"],
-    tilesFromTable: true,
     activity: ["received", "handled", "signed_in_time", "inbox_replies", "inbox_late", "backlog"],
     tiles: MAIN,
     volume: { title: "chart.time", bars: ["busy_time", "available_time", "not_ready_time"] },

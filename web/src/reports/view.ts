@@ -1,7 +1,7 @@
 /** Turns the figures of a loaded report into the columns and cells of tables and charts. */
 
 import type { MetricCatalog, MetricInfo, ReportFigures } from "../api/index.ts";
-import { inboxAddress, waitTime } from "../staff/index.ts";
+import { inboxAddress, waitAge } from "../staff/index.ts";
 import { commonTarget, heatOf } from "../staff/serviceLevel.ts";
 import { type Metric, t, translatedDefinition } from "./i18n.ts";
 import type { Loaded } from "./load.ts";
@@ -55,7 +55,7 @@ export class View {
 
   cell(metric: Metric, figures: ReportFigures | undefined, scope: Scope, target = this.target): Cell {
     const value = figures?.metrics[metric] ?? null;
-    if (metric === "oldest_wait" && value !== null) return { value, text: waitTime(value / 1000) };
+    if (metric === "oldest_wait" && value !== null) return { value, text: waitAge(value / 1000) };
     return { ...this.linked(metric, value, scope), heat: metric === "service_level" ? heatOf(value, target) : "" };
   }
 

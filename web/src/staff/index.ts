@@ -6,4 +6,4 @@ export { AsOf, Frame, inboxAddress, pageAddress, type StaffPage, way } from "./F
 export { callStaff, isSupervisor, type Me, me, retryStaff, signedOut, signOut, staffStore } from "./me.ts";
 export { SignIn } from "./SignIn.tsx";
 export { StaffSocket } from "./socket.ts";
-export { asOf, duration, isCurrent, now, secondsSince, waitTime } from "./time.ts";
+export { asOf, duration, isCurrent, now, secondsSince, waitAge, waitTime } from "./time.ts";

@@ -49,6 +49,14 @@ export function waitTime(seconds: number): string {
   return tStaff(`wait.${unit}`, { count: Math.max(0, Math.floor(seconds / size)) });
 }
 
+/** Formats a wait with two units from an hour on: "12 min", "5 h 10 min" or "2 d 17 h". */
+export function waitAge(seconds: number): string {
+  const at = WAIT_UNITS.findIndex(([, size]) => seconds >= size);
+  const [large, small] = [WAIT_UNITS[at], WAIT_UNITS[at + 1]];
+  if (!large || !small || seconds % large[1] < small[1]) return waitTime(seconds);
+  return `${waitTime(seconds)} ${waitTime(seconds % large[1])}`;
+}
+
 /** Formats a duration with at most two units: "45 s", "6 min 12 s" or "25 h 4 min". */
 export function duration(seconds: number): string {
   const isLong = Math.round(seconds) >= 3600;

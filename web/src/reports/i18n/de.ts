@@ -150,8 +150,8 @@ const de: ReportTexts = {
   "table.satisfaction": "Zufriedenheit im Detail",
   "table.tags": "Beendete Gespräche",
   "table.overlap": "Ein Gespräch zählt in jeder passenden Zeile. Die Summe der Zeilen kann daher größer sein als der Gesamtwert.",
-  "table.without.queue": "Gespräche ohne Warteschlange zählen in den Kacheln, aber nicht in dieser Tabelle.",
-  "table.without.agent": "Gespräche ohne Agenten zählen in den Kacheln, aber nicht in dieser Tabelle.",
+  "table.remainder.queue": "Ohne Warteschlange",
+  "table.remainder.agent": "Nicht zugewiesen oder Bot",
   "table.without.tag": "Gespräche ohne Tag zählen in den Kacheln, aber nicht in dieser Tabelle.",
   "table.tagged": "Gespräche mit Tags",
   "table.noTime":
@@ -191,8 +191,6 @@ const de: ReportTexts = {
 
   uncounted:
     "Eingegangen, Gelöst und Erste Antwort enthalten keine Gespräche aus der Zeit vor Speicherstufe 6. Um die nicht gelöschten zu ergänzen, hebt die Administration die Stufe an und führt „holdfast statistics rebuild“ aus.",
-  "tiles.only.agent": "In diesen Summen fehlt, was bei keinem Agenten lag, etwa ein ohne Zuweisung verfehltes Antwortziel.",
-  "tiles.only.queue": "In diesen Summen fehlt, was außerhalb einer Warteschlange geschah. Die Übersicht enthält es.",
   "chart.received": "Eingegangen und gelöst",
   "table.chats": "Live-Chats",
   "table.traffic": "Nachrichten und Warteschlangen",

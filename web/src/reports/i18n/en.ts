@@ -149,8 +149,8 @@ const en = {
   "table.satisfaction": "Satisfaction in detail",
   "table.tags": "Closed conversations",
   "table.overlap": "A conversation counts in every row that applies, so rows can add up to more than the total.",
-  "table.without.queue": "Conversations without a queue count in the tiles, but not in this table.",
-  "table.without.agent": "Conversations without an agent count in the tiles, but not in this table.",
+  "table.remainder.queue": "No queue",
+  "table.remainder.agent": "Unassigned or bot",
   "table.without.tag": "Conversations without a tag count in the tiles, but not in this table.",
   "table.tagged": "Tagged conversations",
   "table.noTime": "Agent time belongs to no service, queue or channel. Clear those filters to see it.",
@@ -189,8 +189,6 @@ const en = {
 
   uncounted:
     "Received, Resolved and First reply omit conversations from before storage level 6. To add those that were not erased, an administrator raises the level and runs “holdfast statistics rebuild”.",
-  "tiles.only.agent": "These totals omit what no agent had, such as a target that was missed while unassigned.",
-  "tiles.only.queue": "These totals omit what happened outside a queue. The overview includes it.",
   "chart.received": "Received and resolved",
   "table.chats": "Live chats",
   "table.traffic": "Messages and queues",

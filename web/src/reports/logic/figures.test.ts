@@ -3,6 +3,7 @@ import type { Report } from "../../api/index.ts";
 import { time } from "../../i18n/time.ts";
 import { language } from "../../i18n/translate.ts";
 import { heatOf } from "../../staff/serviceLevel.ts";
+import { waitAge } from "../../staff/time.ts";
 import { change, formatInstant, formatInterval, formatShort, formatValue } from "./format.ts";
 import { labelStride, linePath, shade, ticks } from "./scales.ts";
 import { isAllOther, nextOrder, sortRows } from "./table.ts";
@@ -112,4 +113,8 @@ test.each(["en-US", "en-GB", "de"])("reports show the same time as the desk in %
   language.value = code;
   const at = new Date(2026, 2, 2, 13, 38).getTime();
   expect(formatInstant(at, Intl.DateTimeFormat().resolvedOptions().timeZone)).toContain(time(at));
+});
+
+test("an age has two units from an hour on", () => {
+  expect([45, 750, 3600, 18_630, 235_000].map(waitAge)).toEqual(["45 s", "12 min", "1 h", "5 h 10 min", "2 d 17 h"]);
 });

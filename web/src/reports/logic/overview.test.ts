@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Backlog, Report } from "../../api/index.ts";
-import { lacksFigures, toRequest, withBacklog, withoutUncounted } from "./overview.ts";
+import { lacksFigures, remainder, toRequest, withBacklog, withoutUncounted } from "./overview.ts";
 
 const figures = (started: number, classified: number) => ({
   metrics: { started, closed: 0, classified, received: classified },
@@ -32,4 +32,8 @@ test("the backlog is not requested as a metric, and adds the rows that the perio
     ["r0", 0, null],
     ["email", 2, 4000],
   ]);
+});
+
+test("the remainder makes a table's counts add up to the tiles", () => {
+  expect([7, 5, 4].map((all) => remainder("received", figures(all, all), report([2, 2], [3, 3])))).toEqual([2, 0, 0]);
 });

@@ -31,6 +31,13 @@ export function withoutUncounted(report: Report, isComparison: boolean): Report 
   return { ...report, total: correct(report.total), rows: report.rows.map(correct) };
 }
 
+/** Whether a report by this dimension omits some figures, which its table shows in an extra row. */
+export const hasRemainder = (group: string): group is "agent" | "queue" => group === "agent" || group === "queue";
+
+/** The part of a count that is in no row of the table. */
+export const remainder = (metric: string, all: ReportFigures, { rows }: Report): number =>
+  Math.max(0, (all.metrics[metric] ?? 0) - rows.reduce((sum, row) => sum + (row.metrics[metric] ?? 0), 0));
+
 /** Adds the backlog to the total and to each row, and rows for those who have nothing but a backlog. */
 export function withBacklog(report: Report, backlog: Backlog, now: number): Report {
   const add = <T extends ReportFigures>(figures: T, waits: BacklogFigures | undefined): T => {

@@ -5,8 +5,9 @@ import { displayTitle } from "../../i18n/names.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { type Metric, t } from "../i18n.ts";
 import { formatShort, formatValue } from "../logic/format.ts";
+import { hasRemainder, remainder } from "../logic/overview.ts";
 import { oneOf, queryString } from "../logic/selection.ts";
-import { type Cell, NAME } from "../logic/table.ts";
+import { type Cell, NAME, type Row } from "../logic/table.ts";
 import { nameOf } from "../names.ts";
 import type { TableLayout } from "../tabs.ts";
 import type { View } from "../view.ts";
@@ -15,6 +16,7 @@ import { Switch } from "./controls.tsx";
 import { Table } from "./Table.tsx";
 
 const TARGET = "target";
+const BLANK: Cell = { value: null, text: "" };
 
 export function GroupTable({ view, layout, half }: { view: View; layout: TableLayout; half?: boolean }) {
   const { selection, table } = view.data;
@@ -27,7 +29,7 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
   const keys = metrics.flatMap((metric): (Metric | typeof TARGET)[] =>
     metric === "service_level" && hasTargets ? [metric, TARGET] : [metric],
   );
-  const rows = table.rows
+  const rows: Row[] = table.rows
     .filter((row) => metrics.some((metric) => row.metrics[metric]))
     .map((row) => {
       const { id = "" } = row;
@@ -41,15 +43,20 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
         ),
       };
     });
-  const total = keys.map((key) => (key === TARGET ? { value: null, text: "" } : view.cell(key, table.total, { of: group })));
+  if (hasRemainder(group)) {
+    const cells = keys.map((key) => (key === TARGET ? BLANK : remainderCell(view, key)));
+    if (cells.some(({ value }) => value)) rows.push({ key: "", name: t(`table.remainder.${group}`), cells });
+  }
+  const totalCell = (metric: Metric) =>
+    hasRemainder(group) ? view.cell(metric, view.data.total, {}) : view.cell(metric, table.total, { of: group });
+  const total = keys.map((key) => (key === TARGET ? BLANK : totalCell(key)));
   const orders = [...keys, NAME].flatMap((key) => [`-${key}`, key]);
   const parameter = layout === view.tab.tables[0] ? "sort" : `sort${view.tab.tables.indexOf(layout) + 1}`;
   const lacksAgentTime =
     layout.title === "table.time" && ["service", "queue", "channel"].some((name) => name in selection.filters);
-  const isPartial = !view.tab.tilesFromTable && !selection.filters[group];
   const notes = [
     (group === "tag" || group === "missed_deadline") && t("table.overlap"),
-    isPartial && (group === "queue" || group === "agent" || group === "tag") && t(`table.without.${group}`),
+    group === "tag" && !selection.filters.tag && t("table.without.tag"),
   ];
   return (
     <Card
@@ -88,6 +95,13 @@ export function GroupTable({ view, layout, half }: { view: View; layout: TableLa
 function narrowed({ data: { selection } }: View, id: string) {
   const tags = selection.group === "tag" ? (selection.filters.tag?.split(",") ?? []) : [];
   return { [selection.group]: [...new Set([...tags, id])].join() };
+}
+
+/** Averages and shares cannot be subtracted. */
+function remainderCell(view: View, metric: Metric): Cell {
+  if (view.kind(metric) !== "count" || view.data.total.metrics[metric] == null) return BLANK;
+  const value = remainder(metric, view.data.total, view.data.table);
+  return { value, text: formatValue(value, "count") };
 }
 
 function targetCell(view: View, row: ReportRow): Cell {

@@ -2,7 +2,7 @@
 
 import type { Backlog, Board } from "../../api/index.ts";
 import { channelTitle } from "../../staff/choices.ts";
-import { secondsSince, waitTime } from "../../staff/index.ts";
+import { secondsSince, waitAge } from "../../staff/index.ts";
 import { tWatch } from "../i18n.ts";
 import { oldestFirst, repliesInTime } from "./backlog.ts";
 
@@ -37,7 +37,7 @@ export function Channels({ board, backlog }: { board: Board; backlog: Backlog })
                 </th>
                 <td class="n">{waiting}</td>
                 <td class="n">{followUps}</td>
-                <td class="n">{since ? waitTime(secondsSince(since)) : "–"}</td>
+                <td class="n">{since ? waitAge(secondsSince(since)) : "–"}</td>
                 <td class="n">{repliesInTime(board, channel)}</td>
               </tr>
             );

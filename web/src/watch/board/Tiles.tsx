@@ -3,7 +3,7 @@
 import type { Backlog, Board } from "../../api/index.ts";
 import { asked } from "../../staff/address.ts";
 import { channelTitle, queueTitle } from "../../staff/choices.ts";
-import { now, secondsSince, waitTime } from "../../staff/index.ts";
+import { now, secondsSince, waitAge, waitTime } from "../../staff/index.ts";
 import { type Heat, limit, waitOf } from "../../staff/waitLimit.ts";
 import { tWatch } from "../i18n.ts";
 import { oldestFirst, repliesInTime } from "./backlog.ts";
@@ -74,7 +74,7 @@ function BacklogTiles({ board, backlog }: { board: Board; backlog: Backlog }) {
       />
       <Tile
         name={tWatch("backlog.oldest")}
-        value={since ? waitTime(secondsSince(since)) : "–"}
+        value={since ? waitAge(secondsSince(since)) : "–"}
         more={channel ? channelTitle(channel) : tWatch("tile.nobody")}
       />
     </>

@@ -34,5 +34,5 @@ export function repliesInTime({ today }: Board, channel?: string): string {
   const rows = (today?.inbox ?? []).filter((row) => (!channel || row.channel === channel) && (!unit || row.unit === unit));
   const inTime = rows.reduce((sum, row) => sum + row.in_time, 0);
   const all = rows.reduce((sum, row) => sum + row.late, inTime);
-  return all ? (inTime / all).toLocaleString(language.value, { style: "percent" }) : "–";
+  return all ? (inTime / all).toLocaleString(language.value, { style: "percent", maximumFractionDigits: 1 }) : "–";
 }
