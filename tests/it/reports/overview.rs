@@ -90,6 +90,12 @@ impl Day {
         self.question(session.await, "Where is my parcel?").await
     }
 
+    async fn spam(&self, name: &str) -> String {
+        let session = self.email(name).await.session;
+        act(&self.ann, &session, "conclude", json!({"spam": true})).await;
+        session
+    }
+
     /// The milliseconds from a question to the answer in this conversation.
     async fn reply_time(&self, question: &Question, session: &str) -> i64 {
         millis(&self.harness.event(session, |event| event["text"] == ANSWER).await["at"])
@@ -127,7 +133,7 @@ impl Day {
 
     /// Spam, and five customers who still wait. Returns the oldest questions by email, WhatsApp and chat.
     async fn unanswered(&self) -> [Value; 3] {
-        act(&self.ann, &self.email("offers").await.session, "conclude", json!({"spam": true})).await;
+        self.spam("offers").await;
         let canceled = self.email("emil").await;
         let sent = act(&self.ann, &canceled.session, "messages", json!({"text": ANSWER})).await;
         act(&self.ann, &canceled.session, &format!("messages/{}/retract", sent["seq"]), json!({})).await;
@@ -213,4 +219,13 @@ async fn the_figures_and_the_backlog_of_all_channels_equal_a_count_by_hand() {
     assert_eq!(error(&day.ben, "/v1/statistics/backlog?agent=ann").await, "403 not_allowed agent");
     assert_eq!(error(&sue, "/v1/statistics/backlog?unit=other").await, "403 not_allowed unit");
     assert_eq!(error(&sue, "/v1/statistics/backlog?of=tag").await, "400 malformed_query of");
+
+    // Spam that was genuine, reopened without and with an answer.
+    let unanswered = day.spam("fay").await;
+    post(&day.ann, &format!("/v1/records/{unanswered}/reopen"), json!({})).await;
+    let answered = day.spam("gus").await;
+    let next = post(&day.ann, &format!("/v1/records/{answered}/reopen"), json!({"text": ANSWER})).await;
+    act(&day.ann, next["session"].as_str().expect("the next conversation"), "conclude", json!({})).await;
+    let by_channel = json!({"web": [3, 1], "whatsapp": [4, 2], "mail": [4, 1]});
+    expect("the channels", by_channel, async || rows(&sue, "channel", &names[..2]).await).await;
 }

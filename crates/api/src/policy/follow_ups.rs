@@ -1,12 +1,13 @@
 //! The list "Needs follow-up". It is open to the agents and supervisors of a unit, who may read a conversation
 //! while it is listed.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use holdfast_base::types::{AgentId, MessageId, SessionId, Time};
-use holdfast_conversation::session::Refusal;
 use holdfast_conversation::session::event::{Actor, EventKind, FOLLOW_UP_LEVEL, FollowUpResolved};
 use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_conversation::session::{Refusal, Session, WaitHistory};
 use holdfast_outbound::json::errors::{Code, Problem};
 use holdfast_shard_api::api::parking::{Paging, UnitList};
 use holdfast_shard_api::api::{Principal, RecordPage, RequestError, StaffRouter, Summary};
@@ -212,6 +213,23 @@ impl ListedConversation<'_> {
         });
         visits.await.map_err(|_| Code::Unknown)?;
         Ok(is_dismissed.then_some(entry.since))
+    }
+
+    /// The userdata that tells the next conversation's statistics what this one has counted.
+    pub async fn reopening_data(&self) -> Result<BTreeMap<String, String>, Problem> {
+        let head = &self.summary.head;
+        let scan = self.caller.router.journals().scan(head.id).await.map_err(|_| Code::Unknown)?;
+        let Some(scan) = scan else { return Ok(BTreeMap::new()) };
+        let center = self.caller.router.center();
+        let service = center.services.get(&head.service);
+        let mut session = Box::new(Session::new(head.id));
+        let mut history = WaitHistory::<()>::default();
+        let visits = scan.for_each(|event| {
+            session.apply(event);
+            history.observe(&session, service, ());
+        });
+        visits.await.map_err(|_| Code::Unknown)?;
+        Ok(history.reopening_data(&session))
     }
 
     /// The agent who chose the customer of the thread, unless that customer has written since.

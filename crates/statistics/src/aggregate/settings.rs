@@ -66,6 +66,16 @@ impl<'a> Settings<'a> {
         self.versions.current.level >= WAITING_LEVEL
     }
 
+    /// Whether the conversation started at level 6. An earlier one keeps its released figures in a rebuild.
+    pub(super) const fn started_with_requests(&self) -> bool {
+        self.versions.created.level >= WAITING_LEVEL
+    }
+
+    /// The same name, borrowed from the configuration.
+    pub(super) fn agent_name(&self, agent: &AgentId) -> Option<&'a str> {
+        self.versions.find(|center| center.agents.get_key_value(agent).map(|(name, _)| name.0.as_str()))
+    }
+
     pub(super) fn elapsed(&self, from: Time, to: Time) -> Elapsed {
         let clock = to.since(from);
         let hours = self.hours.filter(|_| clock > 0);

@@ -5,9 +5,9 @@ import type { Metric } from "../i18n.ts";
 const de: Record<Exclude<Metric, "backlog" | "oldest_wait">, string> = {
   started: "Gespräche, die im Zeitraum begonnen haben.",
   closed: "Gespräche, die im Zeitraum beendet wurden.",
-  received: "Gespräche auf allen Kanälen, in denen der Kunde etwas angefragt hat. Spam zählt nicht.",
+  received: "Gespräche, in denen ein Kunde etwas angefragt hat, ohne Spam. Eine wieder geöffnete Anfrage zählt einmal.",
   resolved:
-    "Beendete Gespräche, in denen jede Anfrage beantwortet wurde. Sie zählen für den Agenten, der zuletzt geantwortet hat.",
+    "Beendete Gespräche, in denen jede Anfrage beantwortet wurde. Sie zählen für den Agenten, der zuletzt geantwortet hat, zusammengeführte nur einmal.",
   first_reply_time:
     "Durchschnittliche Zeit von der ersten Anfrage bis zur ersten Antwort eines Menschen, die weder abgebrochen wurde noch verloren ging.",
   inbox_replies: "Antworten an Kunden, die im Posteingang gewartet haben.",

@@ -115,7 +115,7 @@ async fn reopen_record(
         let detail = "This conversation was merged into another one, which continues it.";
         return Ok(located(target, Problem { detail: detail.into(), ..Code::SessionOpen.into() }));
     }
-    if request.silent_tags.is_some() && end.last.head.id == session {
+    if center.level >= CORRECTIONS_LEVEL && end.last.head.id == session {
         request.waiting_since = request.waiting_since.or(closed.dismissed_wait().await?);
     }
     let work = Box::pin(continue_thread(&center, &caller, &closed, &end, &request));
@@ -169,6 +169,9 @@ async fn continue_thread(
     let mut request = request.clone();
     if let Some(agent) = listed.started_by(end).await? {
         request.start.birth.data.insert(STARTED_BY.to_owned(), agent.0);
+    }
+    if center.level >= CORRECTIONS_LEVEL && end.last.head.id == listed.summary().head.id {
+        request.start.birth.data.extend(listed.reopening_data().await?);
     }
     let started = start_next(center, caller, end, &request).await?;
     if let Started::New(session, _) = started {

@@ -7,7 +7,15 @@ use holdfast_base::types::{Seq, Time};
 use holdfast_config::center::Service;
 
 use super::{TURNS_MAX, TurnKind};
-use crate::session::{Phase, Session};
+use crate::session::event::Actor;
+use crate::session::{Phase, SPAM, Session};
+
+/// Userdata of a reopened conversation: its request has not been counted, because it was marked as spam.
+const WAS_SPAM: &str = "system.was_spam";
+/// Likewise: the first reply has been counted.
+const WAS_ANSWERED: &str = "system.was_answered";
+/// Likewise: the inherited wait has been counted as a missed reply target.
+const WAS_LATE: &str = "system.was_late";
 
 /// A person's answer to a request.
 #[derive(Clone, Copy, Debug)]
@@ -51,9 +59,10 @@ impl<T: Copy> WaitHistory<T> {
         // A dismissal empties the fold, but answers nothing.
         if is_open || !waits.turns.is_empty() {
             let trust = session.trust(false);
-            // The target of a merge is resolved in place of its source.
-            self.is_answered =
-                waits.wait(trust).is_none() && waits.has_answer(trust) && session.merged_into().is_none();
+            // The conversation that has taken over the wait is resolved instead.
+            let is_continued = session.merged_into().is_some()
+                || session.follow_up.entry.as_ref().is_some_and(|entry| entry.replied_in.is_some());
+            self.is_answered = waits.wait(trust).is_none() && waits.has_answer(trust) && !is_continued;
         }
     }
 
@@ -63,7 +72,9 @@ impl<T: Copy> WaitHistory<T> {
         } else if self.own_request.is_some() {
             return;
         }
-        let has_form = service.is_some_and(|service| session.has_form_question(service, |_| true));
+        // Reopening copies the form, whose question belongs to the earlier conversation.
+        let has_form = !session.is_reopened_by_staff()
+            && service.is_some_and(|service| session.has_form_question(service, |_| true));
         let turns = session.waits.turns.iter().filter(|turn| turn.kind == TurnKind::Request);
         let requests = turns.map(|turn| turn.at).chain(has_form.then_some(session.born_at));
         self.first_request = self.first_request.or_else(|| requests.clone().min());
@@ -82,6 +93,47 @@ impl<T: Copy> WaitHistory<T> {
         self.first_request
     }
 
+    /// When the conversation counts as received. A wait that staff have resumed counts where it started.
+    #[must_use]
+    pub fn received_at(&self, session: &Session) -> Option<Time> {
+        let resumed = session.resumed_wait();
+        if session.data.contains_key(WAS_SPAM) {
+            resumed.or(Some(session.born_at))
+        } else {
+            self.own_request().filter(|_| resumed.is_none())
+        }
+    }
+
+    /// The answer that counts as the first reply, unless an earlier conversation had it.
+    #[must_use]
+    pub fn first_reply(&self, session: &Session) -> Option<&PersonsAnswer<T>> {
+        self.standing_answers().next().filter(|_| session.resumed_wait_with(WAS_ANSWERED).is_none())
+    }
+
+    /// The userdata with which staff reopen the conversation, so that reports count each figure once.
+    #[must_use]
+    pub fn reopening_data(&self, session: &Session) -> BTreeMap<String, String> {
+        let is_spam = session.data.contains_key(SPAM);
+        let entry = session.follow_up.entry.as_ref();
+        let is_answered = entry.is_some() && self.standing_answers().next().is_some();
+        let is_late = session.inbox.current.is_some()
+            && entry.is_some_and(|entry| session.waits.missed_from >= Some(entry.since));
+        let flags = [
+            (WAS_SPAM, is_spam && self.received_at(session).is_some()),
+            (WAS_ANSWERED, is_answered && !is_spam || session.resumed_wait_with(WAS_ANSWERED).is_some()),
+            (WAS_LATE, is_late && !is_spam || session.resumed_late_wait().is_some()),
+        ];
+        let set = flags.into_iter().filter(|(_, is_set)| *is_set);
+        set.map(|(key, _)| (key.to_owned(), "true".to_owned())).collect()
+    }
+
+    /// Whether the answer that was written at this time is lost, and no later one stands.
+    #[must_use]
+    pub fn has_lost_answer(&self, at: Time) -> bool {
+        self.answers.values().any(|answer| answer.at == at)
+            && self.standing_answers().all(|answer| answer.at < at)
+    }
+
     /// The answers of people that still stand, oldest first.
     pub fn standing_answers(&self) -> impl DoubleEndedIterator<Item = &PersonsAnswer<T>> {
         self.answers.values().filter(|answer| answer.stands)
@@ -91,5 +143,27 @@ impl<T: Copy> WaitHistory<T> {
     #[must_use]
     pub const fn is_answered(&self) -> bool {
         self.is_answered && self.first_request.is_some()
+    }
+}
+
+impl Session {
+    fn is_reopened_by_staff(&self) -> bool {
+        let birth = self.birth.as_ref();
+        birth.is_some_and(|birth| birth.reopened.is_some() && !matches!(birth.creator, Actor::Party(_)))
+    }
+
+    /// The start of the wait that it has inherited, unless the customer started it.
+    fn resumed_wait(&self) -> Option<Time> {
+        self.birth.as_ref()?.reopened.as_ref()?.waiting_since.filter(|_| self.is_reopened_by_staff())
+    }
+
+    fn resumed_wait_with(&self, key: &str) -> Option<Time> {
+        self.resumed_wait().filter(|_| self.data.contains_key(key))
+    }
+
+    /// The start of the inherited wait, if an earlier conversation counts its missed reply target.
+    #[doc(hidden)]
+    pub fn resumed_late_wait(&self) -> Option<Time> {
+        self.resumed_wait_with(WAS_LATE)
     }
 }

@@ -13,12 +13,14 @@ pub(super) struct InboxWaits<'a> {
     pub has_entered: bool,
     /// Who has just replied or missed the target.
     pub agent: Option<&'a str>,
+    /// The assignee, now or at the close.
+    pub assignee: Option<&'a str>,
     current: Option<InboxWait>,
     /// The start of the current reply time. After a promise it is the customer's next message.
     from: Option<Time>,
     /// Whether the current wait has been counted as late.
     is_late: bool,
-    /// The wait that a snooze hides, if it has been counted as late.
+    /// The wait that a snooze hides or that is inherited, if it has been counted as late.
     hidden_late: Option<Time>,
     /// Counted at the end, because a reply may still be canceled or fail.
     replies: Vec<CountedReply<'a>>,
@@ -61,6 +63,12 @@ impl InboxWaits<'_> {
 
 impl Tracker<'_> {
     pub(super) fn track_inbox(&mut self, event: &Event) {
+        if matches!(event.what, EventKind::Created(_)) {
+            self.inbox.hidden_late = self.session.resumed_late_wait();
+        }
+        if let Some(inbox) = self.session.inbox() {
+            self.inbox.assignee = inbox.assignee.as_ref().and_then(|agent| self.settings.agent_name(agent));
+        }
         let state = self.session.inbox().map(|inbox| inbox.open.is_some());
         if let Some(is_open) = state {
             self.inbox.has_entered = true;
@@ -102,6 +110,13 @@ impl Tracker<'_> {
     }
 
     pub(super) fn count_inbox(&mut self) {
+        if self.settings.started_with_requests() {
+            if self.is_forward() {
+                return;
+            }
+            // After the close, no wait returns to report a loss.
+            self.inbox.replies.retain(|reply| !self.requests.has_lost_answer(reply.at));
+        }
         for reply in std::mem::take(&mut self.inbox.replies) {
             let vector = self.inbox.ledger.at(reply.at, reply.cell);
             vector.add(Measure::InboxReplies, 1);

@@ -18,6 +18,11 @@ impl<'a> Tracker<'a> {
         }
     }
 
+    /// The other party of a forward is not a customer.
+    pub(super) fn is_forward(&self) -> bool {
+        self.init.channel.as_ref().is_some_and(|origin| origin.forwarded_from.is_some())
+    }
+
     /// Runs after the latest event, because an answer may still be lost and the conversation may be spam.
     /// `last` has its last queue, agent and bot.
     pub(super) fn count_requests(&mut self, last: Cell<'a>) {
@@ -30,15 +35,14 @@ impl<'a> Tracker<'a> {
         if let Some(at) = closed {
             self.ledger.at(at, last).add(Measure::Classified, 1);
         }
-        // The other party of a forward is not a customer.
-        let is_forward = self.init.channel.as_ref().is_some_and(|origin| origin.forwarded_from.is_some());
-        if is_forward || self.session.data().contains_key(SPAM) {
+        if self.is_forward() || self.session.data().contains_key(SPAM) {
             return;
         }
-        if let Some(at) = history.own_request() {
-            self.ledger.at(at, last).add(Measure::Received, 1);
+        if let Some(at) = history.received_at(&self.session) {
+            let agent = self.inbox.assignee.or(last.agent);
+            self.ledger.at(at, Cell { agent, ..last }).add(Measure::Received, 1);
         }
-        if let Some((since, answer)) = history.first_request().zip(history.standing_answers().next()) {
+        if let Some((since, answer)) = history.first_request().zip(history.first_reply(&self.session)) {
             let vector = self.ledger.at(answer.at, answer.author);
             vector.add(Measure::FirstReplies, 1);
             self.settings.elapsed(since, answer.at).add_to(vector, Measure::FirstReplyTime);

@@ -1,9 +1,11 @@
 //! Received and resolved conversations, and first replies.
 
+use holdfast_base::types::Time;
 use holdfast_config::center::Center;
-use holdfast_conversation::session::event::{EventKind, Reopened};
+use holdfast_conversation::session::event::{EventKind, FollowUpResolved, Reopened};
+use holdfast_conversation::session::{Session, WaitHistory};
 use holdfast_reports::Dimension::{Agent, Queue};
-use holdfast_reports::{Basis, Measure};
+use holdfast_reports::{Basis, Measure, Quarter};
 
 use super::script::{Chat, Figures, ID, START, center};
 
@@ -20,6 +22,21 @@ fn at_level(level: u32, service: &str) -> Center {
 #[track_caller]
 fn play(service: &str, script: &str) -> Figures {
     Chat::new(&at_level(6, service), START).run(script).figures()
+}
+
+/// The conversation with which staff continue a closed one at this time.
+fn reopen<'a>(center: &'a Center, closed: &Chat<'_>, at: Time) -> Chat<'a> {
+    let mut session = Session::new(ID);
+    let mut history = WaitHistory::<()>::default();
+    for event in &closed.events {
+        session.apply(event);
+        history.observe(&session, None, ());
+    }
+    let waiting_since = session.head().follow_up.map(|entry| entry.since);
+    let mut chat = Chat::new(center, at);
+    chat.init.reopened = Some(Box::new(Reopened { waiting_since, ..Reopened::new(ID, ID) }));
+    chat.init.data = history.reopening_data(&session);
+    chat
 }
 
 #[test]
@@ -48,9 +65,12 @@ fn only_a_request_is_received() {
 }
 
 #[test]
-fn a_canceled_answer_is_neither_a_first_reply_nor_a_resolution() {
+fn a_canceled_or_failed_answer_counts_in_no_figure() {
     let canceled = "0 phone texts Where?; 60 eve says Today.; 70 eve cancels";
-    play(INBOX, &format!("{canceled}; 80 eve concludes")).expect("received=1 first_replies=0 resolved=0");
+    play(INBOX, &format!("{canceled}; 80 eve concludes"))
+        .expect("received=1 first_replies=0 resolved=0 inbox_replies=0 inbox_in_time=0");
+    play(INBOX, "0 phone texts Where?; 60 eve says Today.; 65 eve concludes; 70 phone fails")
+        .expect("received=1 first_replies=0 resolved=0 inbox_replies=0 inbox_in_time=0");
     play(INBOX, &format!("{canceled}; 100 adam says Tomorrow.; 110 adam concludes")).expect_of(
         Agent,
         "adam",
@@ -73,7 +93,7 @@ fn a_forward_does_not_count() {
     chat.run("0 phone texts Which parcel?; 5 eve says Number 4711.; 9 eve concludes");
     let EventKind::Created(init) = &mut chat.events[0].what else { panic!("not the first event") };
     init.channel.as_mut().unwrap().forwarded_from = Some(ID);
-    chat.figures().expect("received=0 resolved=0 first_replies=0 classified=2");
+    chat.figures().expect("received=0 resolved=0 first_replies=0 classified=2 inbox_in_time=0");
 }
 
 #[test]
@@ -91,6 +111,58 @@ fn an_inherited_wait_is_resolved_without_being_received_again() {
     chat.init.reopened = Some(Box::new(Reopened { waiting_since: Some(START), ..Reopened::new(ID, ID) }));
     chat.run("0 eve reaches It arrives today.; 9 eve concludes");
     chat.figures().expect("received=0 resolved=1 first_replies=1 first_reply=600");
+}
+
+#[test]
+fn reopened_spam_is_received_at_the_time_of_its_request() {
+    let center = at_level(6, INBOX);
+    let mut spam = Chat::new(&center, START);
+    spam.run("0 phone texts Where?; 9 eve discards");
+    let mut next = reopen(&center, &spam, START.plus(7_200_000));
+    let figures = next.run("0 eve reaches It arrives today.; 9 eve concludes").figures();
+    figures.expect("received=1 resolved=1 first_reply=7200");
+    assert_eq!(figures.0.intervals.keys().next(), Some(&Quarter::containing(START.0)));
+}
+
+#[test]
+fn a_follow_up_and_its_reply_count_once() {
+    let center = at_level(6, INBOX);
+    let mut first = Chat::new(&center, START);
+    first.run("0 phone texts Where?; 5 eve says Today.; 7 phone texts When exactly?; 9 eve concludes");
+    let mut next = reopen(&center, &first, START.plus(600_000));
+    next.run("0 eve reaches It arrives at noon.; 5 phone texts Which door?; 7 eve says The front door.");
+    next.run("9 eve concludes").figures().expect("received=0 resolved=1 first_replies=0");
+
+    let mut resolved = first.events.last().unwrap().clone();
+    resolved.seq = resolved.seq.next();
+    resolved.what =
+        EventKind::FollowUpResolved(FollowUpResolved { replied_in: Some(ID), is_other_thread: false });
+    first.events.push(resolved);
+    first.figures().expect("received=1 resolved=0 first_replies=1");
+}
+
+#[test]
+fn a_reopened_wait_misses_its_target_once() {
+    let center = at_level(6, INBOX);
+    let mut first = Chat::new(&center, START);
+    first.run("0 phone texts Where?; 4000 eve concludes").figures().expect("inbox_late=1");
+    let mut next = reopen(&center, &first, START.plus(5_000_000));
+    next.run("0 eve reopens; 60 eve says Today.").figures().expect("inbox_late=0 inbox_replies=1");
+}
+
+#[test]
+fn reopening_does_not_repeat_the_question_of_a_form() {
+    let center = at_level(6, INBOX);
+    let mut chat = Chat::new(&center, START);
+    chat.init.reopened = Some(Box::new(Reopened::new(ID, ID)));
+    chat.init.data.insert("customer.question".into(), "Where is my parcel?".into());
+    chat.run("0 eve reaches It has arrived.; 9 eve concludes");
+    chat.figures().expect("received=0 resolved=0 first_replies=0");
+}
+
+#[test]
+fn an_unanswered_conversation_is_received_for_its_assignee() {
+    play(INBOX, "0 phone texts Where?; 90 sam hands adam").expect_of(Agent, "adam", "received=1");
 }
 
 #[test]

@@ -13,8 +13,8 @@ use holdfast_base::types::{
 use holdfast_config::center::{Center, Source, parse};
 use holdfast_conversation::session::event::{
     Actor, AfterLeave, ChannelEvent, ChannelEventKind, ChannelMessage, ChannelOrigin, Consult, ConsultTarget,
-    Event, EventKind, Notice, Park, Pull, PullReservation, SessionInit, StartOnChannel, TagChange, TagScope,
-    Target,
+    Correction, DeliveryOutcome, DeliveryRecorded, Event, EventKind, Notice, Park, Pull, PullReservation,
+    SessionInit, StartOnChannel, TagChange, TagScope, Target,
 };
 use holdfast_conversation::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use holdfast_conversation::session::{DecisionContext, Effect, Presence, Queues, Refusal, Session};
@@ -207,7 +207,7 @@ impl<'a> Chat<'a> {
             "starts" => {
                 Act::Create { birth: self.init.clone().into(), customer: Some("Cleo".into()), text: given }
             }
-            "texts" | "reaches" => self.channel_act(verb, text),
+            "texts" | "reaches" | "reopens" => self.channel_act(verb, text),
             "says" => Act::say(given.unwrap_or("Hello".into()), Audience::All),
             "whispers" => Act::say("Look at this", Audience::Staff),
             "shares" => {
@@ -237,6 +237,10 @@ impl<'a> Chat<'a> {
             "monitors" => join(Audience::Supervisors),
             "parks" => Act::Park(Park::default()),
             "cancels" => Act::Retract { seq: self.session.next_send().expect("a queued message").message },
+            "fails" => {
+                let next = self.session.next_send().expect("a queued message");
+                Act::RecordDelivery(DeliveryRecorded::new(next.target, next.message, DeliveryOutcome::Failed))
+            }
             "tags" => {
                 Act::Tags(TagChange { of: TagScope::Conversation, add: vec![text], remove: Vec::new() })
             }
@@ -251,15 +255,18 @@ impl<'a> Chat<'a> {
         let address = "4711".to_owned();
         let origin = ChannelOrigin { name, address: address.clone(), ..ChannelOrigin::default() };
         let birth = Box::new(SessionInit { channel: Some(origin.into()), ..self.init.clone() });
-        if verb == "reaches" {
+        if verb != "texts" {
             let start = StartOnChannel {
                 birth,
                 nick: "Cleo".into(),
                 text,
                 rich: None,
                 reservation: None,
-                is_follow_up: false,
+                is_follow_up: self.init.reopened.is_some(),
             };
+            if verb == "reopens" {
+                return Act::Correct(Correction::Reopen { start: start.into(), tags: Vec::new() });
+            }
             return Act::StartOnChannel(start.into());
         }
         let kind = ChannelEventKind::Message(ChannelMessage { text, ..ChannelMessage::default() });
