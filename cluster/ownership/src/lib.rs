@@ -2,7 +2,7 @@
 //! randomness, and ordered collections only), so every node that applies the same log holds the same map. It
 //! does not detect failures: [`Command::Depose`] reports them.
 //!
-//! It imports no other crate of this workspace. Start at `apply.rs`.
+//! It has no workspace dependencies. Start at `apply.rs`.
 //!
 //! It implements rules 1 to 3 and 13 of the ownership protocol. An active incarnation loses a shard only by
 //! releasing it (trace F5). Every assignment raises the shard's epoch, even if the owner stays the same.

@@ -1,6 +1,6 @@
 //! Holdfast's stored audit log: who did what to which object, and how it ended.
 //!
-//! Of this workspace, it imports only the layers up to `store`. Start at `log.rs`.
+//! Workspace dependencies: only the layers up to `store`. Start at `log.rs`.
 //!
 //! | Module | Purpose |
 //! |---|---|

@@ -1,6 +1,6 @@
 //! Pure adapters between Holdfast and messaging and push providers.
 //!
-//! It imports no other crate of this workspace. Start at `model/`.
+//! It has no workspace dependencies. Start at `model/`.
 //!
 //! An adapter implements [`ChannelAdapter`]. It turns a provider's webhook into [`InboundEvent`]s and a
 //! [`Job`] into requests. It has no network, clock or randomness: the server supplies them.

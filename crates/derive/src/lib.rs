@@ -1,6 +1,6 @@
 //! Derive macros of Holdfast. The generated code refers to `crate::codec` and `crate::center`.
 //!
-//! It imports no other crate of this workspace. Start at `row/`.
+//! It has no workspace dependencies. Start at `row/`.
 
 mod row;
 mod section;

@@ -1,7 +1,7 @@
 //! Edits Holdfast's configuration text, redacts its secrets and compares versions. It is pure: the caller
 //! reads and stores the texts.
 //!
-//! Of this workspace, it imports only the layers up to `config`. Start at `snapshot.rs`.
+//! Workspace dependencies: only the layers up to `config`. Start at `snapshot.rs`.
 //!
 //! A [`Snapshot`] is one parsed version. A [`Proposal`] turns it into a [`Review`], which holds the new text
 //! and everything that an admin sees before applying it. Only [`Snapshot::text`] and [`Snapshot::center`]

@@ -1,6 +1,6 @@
 //! Encryption at rest. `docs/runbook/encryption.md` defines the formats, which never change.
 //!
-//! Of this workspace, it imports only the layers up to `store`. Start at `rows.rs`.
+//! Workspace dependencies: only the layers up to `store`. Start at `rows.rs`.
 //!
 //! | Module | Purpose |
 //! |---|---|

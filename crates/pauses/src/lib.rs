@@ -1,7 +1,7 @@
 //! The evaluator of all failover drills: `holdfast drill`, `cargo xtask drill takeover` and `cargo xtask k8s
 //! test`. They inject faults and record when; this crate decides whether the limits were met.
 //!
-//! It imports no other crate of this workspace. Start at `evaluate.rs`.
+//! It has no workspace dependencies. Start at `evaluate.rs`.
 //!
 //! A pause is the time from a message's scheduled send to its acknowledgement. [`history`] reads the messages
 //! that `holdfast load` recorded, [`impact`] attributes their pauses to a fault, [`limits`] is the table of

@@ -1,6 +1,6 @@
 //! Holdfast's archive format for records, and the converters of other systems' history.
 //!
-//! Of this workspace, it imports `audit`, `mail`, `privacy`, `spreadsheet`, `statistics` and the layers up to
+//! Workspace dependencies: `audit`, `mail`, `privacy`, `spreadsheet`, `statistics` and the layers up to
 //! `shard-api`. Start at `archive/`.
 
 pub mod api;

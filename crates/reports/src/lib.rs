@@ -1,6 +1,6 @@
 //! Report arithmetic. It has no chat logic and does no I/O.
 //!
-//! It imports no other crate of this workspace. Start at `metric/catalog.rs`.
+//! It has no workspace dependencies. Start at `metric/catalog.rs`.
 
 mod dimension;
 pub mod encoding;

@@ -1,6 +1,6 @@
 //! The embedded full-text index. It has no chat logic.
 //!
-//! Of this workspace, it imports only `tokens`. Start at `index/`.
+//! Workspace dependencies: only `tokens`. Start at `index/`.
 //!
 //! One tokenizer serves documents, queries and snippets. A [`Writer`] opens the index and replaces whole
 //! [`Document`]s, and an [`Index`] answers a [`Request`] with ids, newest first. The index stores no text, so

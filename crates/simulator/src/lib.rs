@@ -1,6 +1,6 @@
 //! Simulates messaging providers, push services and a webhook consumer on loopback.
 //!
-//! It imports no other crate of this workspace. Start at `server.rs`.
+//! It has no workspace dependencies. Start at `server.rs`.
 //!
 //! [`Simulator::channel_toml`] points Holdfast at it, and [`Simulator::connect`] points it at Holdfast. A
 //! [`Phone`] then writes and receives in the same way on every channel. The wire formats follow the providers'

@@ -1,6 +1,6 @@
 //! SMS over SMPP 3.4, as the client (ESME) of an SMS center.
 //!
-//! Of this workspace, it imports only `channels`. Start at `bind/`.
+//! Workspace dependencies: only `channels`. Start at `bind/`.
 //!
 //! | Type | Purpose |
 //! |---|---|

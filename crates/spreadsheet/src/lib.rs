@@ -1,6 +1,6 @@
 //! Reads CSV files and workbooks as programs save them. Pure: it knows neither the configuration nor the store.
 //!
-//! It imports no other crate of this workspace. Start at `reader.rs`.
+//! It has no workspace dependencies. Start at `reader.rs`.
 //!
 //! | Module | Purpose |
 //! |---|---|

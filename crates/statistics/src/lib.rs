@@ -1,6 +1,6 @@
 //! Derives statistics from journals, stores them and answers reports.
 //!
-//! Of this workspace, it imports `reports` and the layers up to `shard-api`. Start at `aggregate/`.
+//! Workspace dependencies: `reports` and the layers up to `shard-api`. Start at `aggregate/`.
 
 pub mod aggregate;
 pub mod export;

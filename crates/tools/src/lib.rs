@@ -1,6 +1,6 @@
 //! The `load`, `check`, `corpus` and `drill` commands. They use only the public API, as any client does.
 //!
-//! Of this workspace, it imports `pauses` and `base`. Start at `load/`.
+//! Workspace dependencies: `pauses` and `base`. Start at `load/`.
 
 pub mod check;
 mod clock;
