@@ -207,7 +207,7 @@ impl TemplateBuilder<'_> {
         let presence = Presence::opened(self.now);
         let wake =
             self.session.next_wake(&presence, &self.rules).context("the session has no next deadline")?;
-        ensure!(wake > self.now.plus(86_400_000), "the session does not sleep for long");
+        ensure!(wake > self.now.plus(86_400_000), "the session's next deadline must be more than a day away");
         let row = |event: &Event| {
             let mut body = Vec::new();
             codec::encode_event(event, &mut body);
@@ -290,7 +290,7 @@ impl BatchWriter {
         let mutations = std::mem::take(&mut self.batch);
         self.in_flight.push_back(self.store.write(Batch { mutations }));
         while self.in_flight.len() > BATCHES_IN_FLIGHT {
-            self.in_flight.pop_front().context("it is not empty")?.await?;
+            self.in_flight.pop_front().context("no batch is in flight")?.await?;
         }
         Ok(())
     }

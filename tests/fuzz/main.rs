@@ -53,7 +53,7 @@ fn saved_fuzzer_inputs_cause_no_failure() {
 fn damaged_rows_cause_no_panic() {
     let golden = golden();
     assert!(golden.len() > 20, "{} rows", golden.len());
-    let mut draw = drawing(1);
+    let mut draw = seeded_rng(1);
     let rounds = if !cfg!(debug_assertions) || std::env::var_os("FULL_SWEEPS").is_some() {
         VARIANTS
     } else {
@@ -79,7 +79,7 @@ fn damaged_rows_cause_no_panic() {
 }
 
 /// A seeded xorshift generator.
-fn drawing(seed: u64) -> impl FnMut() -> u64 {
+fn seeded_rng(seed: u64) -> impl FnMut() -> u64 {
     let mut state = seed;
     move || {
         state ^= state << 13;

@@ -3,7 +3,7 @@
 use holdfast_channels::signature::hex;
 use holdfast_spreadsheet::{Kind, Options};
 
-use super::{drawing, folder, readers, rows};
+use super::{folder, readers, rows, seeded_rng};
 
 const MUTATIONS: usize = 500;
 
@@ -41,7 +41,7 @@ fn no_mutation_of_a_seed_breaks_its_target() {
     let mut failures = Vec::new();
     for (name, read) in readers::all() {
         let inputs = [seeds(name), rows(&folder(&format!("fuzz/corpus/{name}.hex")))].concat();
-        let mut random = drawing(1);
+        let mut random = seeded_rng(1);
         let mutated = inputs.iter().cycle().take(count).map(|input| mutate(input, &mut random));
         let mut all = seeds(name).into_iter().chain(mutated);
         let failure = all.find(|input| std::panic::catch_unwind(|| read(input)).is_err());

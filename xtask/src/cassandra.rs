@@ -86,7 +86,7 @@ struct Nodes {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let layout = ClusterLayout { first: args.first };
     let found = |nodes: &[u8]| -> anyhow::Result<Cluster> {
-        let cluster = Cluster::found(layout)?;
+        let cluster = Cluster::find(layout)?;
         cluster.check(nodes)?;
         Ok(cluster)
     };
@@ -97,7 +97,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     match &args.what {
         What::Up { settings, fresh } => up(layout, settings, *fresh),
         What::Down { erase } => down(layout, *erase),
-        What::Status => status(&Cluster::found(layout)?),
+        What::Status => status(&Cluster::find(layout)?),
         What::Kill(nodes) => each(nodes, Cluster::kill),
         What::Pause(nodes) => each(nodes, Cluster::pause),
         What::Resume(nodes) => each(nodes, Cluster::resume),
@@ -107,7 +107,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
             eprintln!("    ready after {:.1} s", took.as_secs_f64());
             Ok(())
         }
-        What::Mend => Cluster::found(layout)?.clear_faults(),
+        What::Mend => Cluster::find(layout)?.clear_faults(),
         What::Cut { node, cut } => found(&[*node])?.cut(*node, cut),
         What::Nodetool { node, arguments } => {
             std::process::exit(found(&[*node])?.server(*node).nodetool(arguments)?)
@@ -139,7 +139,7 @@ fn up(layout: ClusterLayout, settings: &Settings, fresh: bool) -> anyhow::Result
 }
 
 fn down(layout: ClusterLayout, erase: bool) -> anyhow::Result<()> {
-    let Ok(cluster) = Cluster::found(layout) else {
+    let Ok(cluster) = Cluster::find(layout) else {
         eprintln!("--- nothing is running at {}", layout.ip(1));
         return Ok(());
     };

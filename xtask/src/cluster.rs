@@ -139,7 +139,7 @@ struct Nodes {
 }
 
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let found = || Cluster::found(&Plan::home());
+    let found = || Cluster::find(&Plan::home());
     let each = |nodes: &Nodes, act: fn(node::Node<'_>) -> anyhow::Result<()>| {
         let cluster = found()?;
         nodes.nodes.iter().try_for_each(|number| act(cluster.node(*number)?))
@@ -150,7 +150,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Status => status(&found()?),
         What::Kill(nodes) => each(nodes, |node| node.kill()),
         What::Stop(nodes) => each(nodes, |node| node.stop()),
-        What::Cont(nodes) => each(nodes, |node| node.go_on()),
+        What::Cont(nodes) => each(nodes, |node| node.resume()),
         What::Restart(nodes) => {
             each(nodes, |node| node.end())?;
             let cluster = found()?;
@@ -192,9 +192,9 @@ fn up(args: &Up) -> anyhow::Result<()> {
                 left.erase()?;
             }
             let store = Store::named(NAME).map_or_else(|| Store::started(args.cassandra, NAME), Ok)?;
-            let mut plan = Plan::draw(Plan::home(), (binary, store), args.nodes)?;
+            let mut plan = Plan::allocate(Plan::home(), (binary, store), args.nodes)?;
             plan.tls = args.tls;
-            plan.put_in_front(args.edges);
+            plan.set_edges(args.edges);
             center(&mut plan, args.center.as_deref())?;
             plan
         }

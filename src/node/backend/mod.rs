@@ -51,7 +51,7 @@ use super::logs;
 use super::ops::{self, Admit, ClusterAdmin, Person};
 
 /// Builds a node on the configured store.
-struct Inside {
+struct NodeBuilder {
     /// Used if the store has no configuration.
     initial: Initial,
 }
@@ -60,7 +60,7 @@ struct Inside {
 #[must_use]
 pub fn build(role: Role, initial: Initial) -> Box<dyn Build> {
     match role {
-        Role::Node => Box::new(Inside { initial }),
+        Role::Node => Box::new(NodeBuilder { initial }),
         Role::Edge => Box::new(edge_process::Outside),
     }
 }
@@ -85,7 +85,7 @@ struct Running {
 /// Stops the shards within a deadline.
 type Stop = Box<dyn FnOnce(Duration) -> Wait<()> + Send>;
 
-impl Build for Inside {
+impl Build for NodeBuilder {
     fn build(
         self: Box<Self>,
         settings: &Settings,

@@ -4,7 +4,7 @@ use super::super::addresses::Addresses;
 use super::super::assembly::{self, Build, RunError};
 use super::super::config::{Flags, Role, Settings, Sources, load, unknown_variables};
 use super::super::exit::Exit;
-use super::super::listeners::Files;
+use super::super::listeners::OpenFileLimit;
 use super::super::{file_modes, logs};
 use super::demo::Initial;
 use super::{Serve, Wrong, center, demo};
@@ -31,7 +31,7 @@ pub fn serve(options: &Serve, build: impl FnOnce(Role, Initial) -> Box<dyn Build
         Wrong(format!("store.directory: {} cannot be created: {error}", settings.store.directory.display()))
     })?;
     let traces = logs::start(&settings).map_err(|error| Wrong(error.to_string()))?;
-    let files = Files::raise(&mut settings);
+    let files = OpenFileLimit::raise(&mut settings);
     // A demo never reaches the full load that the limit is compared with.
     if !files.suffice() && !is_demo {
         let runbook = "docs/runbook/node.md#open_files";

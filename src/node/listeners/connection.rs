@@ -28,7 +28,7 @@ use tokio_rustls::server::TlsStream;
 use tower::ServiceExt as _;
 use tracing::Instrument as _;
 
-use super::pace::Pace;
+use super::pace::ConnectionTimer;
 use super::{App, Closing, body, response};
 
 /// The header with a request's id, in both the request and its response.
@@ -67,7 +67,7 @@ impl Drop for Counted {
 #[derive(Debug)]
 pub struct Io {
     stream: Stream,
-    pace: Arc<Pace>,
+    pace: Arc<ConnectionTimer>,
     counted: Counted,
 }
 
@@ -164,7 +164,7 @@ impl Connection {
                 Stream::Tls(Box::new(done?))
             }
         };
-        Some(Io { stream, pace: Pace::begin(Arc::clone(runtime)), counted: self.counted })
+        Some(Io { stream, pace: ConnectionTimer::begin(Arc::clone(runtime)), counted: self.counted })
     }
 }
 
@@ -174,7 +174,7 @@ struct Requests {
     peer: SocketAddr,
     router: Router,
     runtime: Arc<dyn Runtime>,
-    pace: Arc<Pace>,
+    pace: Arc<ConnectionTimer>,
     closing: Closing,
 }
 
@@ -226,8 +226,8 @@ async fn http(io: Io, requests: Arc<Requests>, min_free_slots: usize) {
     // Boxed, so that an idle connection does not hold the memory of a response future.
     let service = hyper::service::service_fn(move |request| Box::pin(Arc::clone(&requests).answer(request)));
     let connection = http1::Builder::new()
-        // Hyper's timeout cannot distinguish a slow request head from an idle connection, so `Pace` enforces
-        // both timeouts instead.
+        // Hyper's timeout cannot distinguish a slow request head from an idle connection, so `ConnectionTimer`
+        // enforces both timeouts instead.
         .header_read_timeout(None)
         .max_buf_size(limits::REQUEST_HEAD_BYTES)
         .serve_connection(TokioIo::new(io), service)

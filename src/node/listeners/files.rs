@@ -14,13 +14,13 @@ const RESERVED: u64 = 512;
 
 /// The open-file limit, and the number of descriptors that the settings need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::node) struct Files {
+pub(in crate::node) struct OpenFileLimit {
     /// `None` means unlimited.
     max_open: Option<u64>,
     needed: u64,
 }
 
-impl Files {
+impl OpenFileLimit {
     /// Reads the system's hard limit on open files, without changing any limit.
     pub(in crate::node) fn of(settings: &Settings) -> Self {
         Self { max_open: getrlimit(Resource::Nofile).maximum, needed: needed(settings) }
@@ -73,7 +73,7 @@ fn needed(settings: &Settings) -> u64 {
     clients.into_iter().fold(RESERVED, |sum, listener| sum.saturating_add(listener as u64))
 }
 
-impl fmt::Display for Files {
+impl fmt::Display for OpenFileLimit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.max_open {
             None => f.write_str("there is no limit on open files")?,
@@ -94,7 +94,7 @@ mod tests {
     #[test]
     fn a_low_open_file_limit_scales_the_connection_limits_down() {
         let mut settings = Settings::default();
-        let few = Files { max_open: Some(1_024), needed: needed(&settings) };
+        let few = OpenFileLimit { max_open: Some(1_024), needed: needed(&settings) };
         few.fit(&mut settings);
         let listen = &settings.listen;
         let [public, staff, ops] =
@@ -104,7 +104,7 @@ mod tests {
             few.to_string(),
             "the open-file limit is 1024; 25712 are needed at full load: accepting fewer connections"
         );
-        Files { max_open: Some(3), needed: 1 << 40 }.fit(&mut settings);
+        OpenFileLimit { max_open: Some(3), needed: 1 << 40 }.fit(&mut settings);
         assert!(settings.listen.all().iter().all(|(_, listener)| listener.connections >= 1));
     }
 
@@ -112,7 +112,7 @@ mod tests {
     fn a_sufficient_open_file_limit_changes_nothing() {
         let mut settings = Settings::default();
         for max_open in [None, Some(needed(&settings))] {
-            let files = Files { max_open, needed: needed(&settings) };
+            let files = OpenFileLimit { max_open, needed: needed(&settings) };
             files.fit(&mut settings);
             assert!(files.suffice());
             assert_eq!(settings.listen.public.connections, 20_000);

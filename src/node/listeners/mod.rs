@@ -31,7 +31,7 @@ pub use tls::{Mutual, Renew, Tls, TlsError};
 
 pub(super) use connection::REQUEST_ID;
 use connection::{Connection, Counted};
-pub(super) use files::Files;
+pub(super) use files::OpenFileLimit;
 
 /// What serves a listener's connections.
 #[derive(Clone)]

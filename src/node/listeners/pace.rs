@@ -26,12 +26,12 @@ enum Phase {
 
 /// A connection's phase and the time at which it began. They are packed into one atomic, because the I/O
 /// stream and the request handler both update them.
-pub(super) struct Pace {
+pub(super) struct ConnectionTimer {
     word: AtomicU64,
     runtime: Arc<dyn Runtime>,
 }
 
-impl Pace {
+impl ConnectionTimer {
     /// Starts tracking a new connection, which waits for its first request head.
     pub(super) fn begin(runtime: Arc<dyn Runtime>) -> Arc<Self> {
         let pace = Self { word: AtomicU64::new(0), runtime };
@@ -104,8 +104,8 @@ impl Pace {
     }
 }
 
-impl std::fmt::Debug for Pace {
+impl std::fmt::Debug for ConnectionTimer {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_tuple("Pace").field(&self.phase()).finish()
+        f.debug_tuple("ConnectionTimer").field(&self.phase()).finish()
     }
 }

@@ -139,7 +139,7 @@ async fn a_reconnected_agent_receives_the_missed_events() {
     let seq = ann.say(&mut desk, &known.session, ("a1", "Hello")).await;
     drop(desk);
 
-    let mut desk = ann.back(1).await.expect("a socket");
+    let mut desk = ann.reconnect(1).await.expect("a socket");
     // If the server wrongly replayed the conversation before the `watch` frame, this request would give it
     // time to do so.
     known.send("c1", "Are you there?").await.good();
@@ -159,7 +159,7 @@ async fn a_reconnected_agent_receives_the_missed_events() {
 async fn an_agent_who_sends_fewer_watches_than_announced_gets_offers() {
     let node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
-    let mut desk = ann.back(3).await.expect("a socket");
+    let mut desk = ann.reconnect(3).await.expect("a socket");
     assert!(desk.send(&json!({"op": "state", "state": "ready"})).await);
     let customer = Customer::create(&node, "support").await;
     // The timeout is short, so that the offer must arrive before the server's next heartbeat.

@@ -5,12 +5,12 @@ use serde_json::{Value, json};
 
 use super::super::support::wait::until;
 use super::super::support::{Agent, Customer, Node};
-use super::{Dice, instant};
+use super::{Rng, sleep_millis};
 
 #[tokio::test]
 async fn a_disposition_survives_kills_and_is_filed_once() {
     let rounds: u64 = if std::env::var_os("FULL_SWEEPS").is_some() { 6 } else { 2 };
-    let mut dice = Dice::new();
+    let mut rng = Rng::new();
     let mut node = Node::start().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut kills = 0;
@@ -28,10 +28,10 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
 
         let filed = json!({"id": "d1", "code": "solved"});
         let first =
-            send_through_kill(&mut node, &ann, &session, "disposition", &filed, &mut dice, &mut requests)
+            send_through_kill(&mut node, &ann, &session, "disposition", &filed, &mut rng, &mut requests)
                 .await;
         let again =
-            send_through_kill(&mut node, &ann, &session, "disposition", &filed, &mut dice, &mut requests)
+            send_through_kill(&mut node, &ann, &session, "disposition", &filed, &mut rng, &mut requests)
                 .await;
         assert_eq!((&first["seq"], &again["repeated"]), (&again["seq"], &json!(true)), "round {round}");
         let other = json!({"id": "d1", "code": "unsolved"});
@@ -39,10 +39,10 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         assert_eq!(ann.ask("POST", &path).json(&other).send().await.code(), "message_id_reused");
         // Also kill the node during the `conclude` request, after which the conversation is archived.
         let done = json!({"id": "c1", "note": "done"});
-        send_through_kill(&mut node, &ann, &session, "conclude", &done, &mut dice, &mut requests).await;
+        send_through_kill(&mut node, &ann, &session, "conclude", &done, &mut rng, &mut requests).await;
         wait_until_closed(&ann, &session).await;
         let late =
-            send_through_kill(&mut node, &ann, &session, "disposition", &filed, &mut dice, &mut requests)
+            send_through_kill(&mut node, &ann, &session, "disposition", &filed, &mut rng, &mut requests)
                 .await;
         assert_eq!((&first["seq"], &late["repeated"]), (&late["seq"], &json!(true)), "round {round}");
         kills += 5;
@@ -59,7 +59,7 @@ async fn a_disposition_survives_kills_and_is_filed_once() {
         let head = ann.ask("GET", &format!("/v1/records/{session}")).send().await.good();
         assert_eq!(head["disposition"], "solved", "round {round}");
     }
-    println!("seed {}: {rounds} interactions, {kills} kills, {requests} requests", dice.seed);
+    println!("seed {}: {rounds} interactions, {kills} kills, {requests} requests", rng.seed);
 }
 
 /// Sends a request and kills the node at a random moment. Then restarts the node, and retries the request
@@ -70,14 +70,14 @@ async fn send_through_kill(
     session: &str,
     what: &str,
     body: &Value,
-    dice: &mut Dice,
+    rng: &mut Rng,
     requests: &mut u32,
 ) -> Value {
     let path = format!("/v1/sessions/{session}/{what}");
-    let after = dice.below(12);
+    let after = rng.below(12);
     *requests += 1;
     let kill = async {
-        instant(after).await;
+        sleep_millis(after).await;
         node.kill();
     };
     let (first, ()) = tokio::join!(ann.ask("POST", &path).json(body).maybe(), kill);

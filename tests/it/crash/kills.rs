@@ -15,7 +15,7 @@ use super::super::support::agent::PASSWORD;
 use super::super::support::http::ask;
 use super::super::support::node::{Node, Plan, center};
 use super::super::support::wait::until;
-use super::{Dice, began_millis, instant};
+use super::{Rng, now_millis, sleep_millis};
 
 const KILLS: usize = 20;
 /// At least this many kills must interrupt a send. Otherwise the test proves too little.
@@ -33,7 +33,7 @@ const SESSIONS: usize = 24;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn twenty_kills_under_load_lose_nothing() {
-    let mut dice = Dice::new();
+    let mut rng = Rng::new();
     // Give the two agents enough capacity for all customers.
     let center = center().replace("capacity = 5", "capacity = 100");
     let mut node = Plan::new().center(&center).start().await;
@@ -43,28 +43,27 @@ async fn twenty_kills_under_load_lose_nothing() {
         let options = options(&node);
         let history = options.history.clone();
         let (report, killed) =
-            tokio::join!(load::run(options), kills(&mut node, &mut dice, KILLS - hits.len()));
+            tokio::join!(load::run(options), kills(&mut node, &mut rng, KILLS - hits.len()));
         let report = report.expect("the load run completes");
         report.print();
-        assert!(report.verdict.is_ok(), "seed {}: {}", dice.seed, report.verdict);
+        assert!(report.verdict.is_ok(), "seed {}: {}", rng.seed, report.verdict);
         hits.extend(self::hits(&history, &killed));
     }
     let hit = hits.iter().filter(|repeated| **repeated > 0).count();
-    println!("seed {}: {KILLS} kills, {hit} hit; sends repeated at each: {hits:?}", dice.seed);
+    println!("seed {}: {KILLS} kills, {hit} hit; sends repeated at each: {hits:?}", rng.seed);
     assert!(hit >= HITS, "only {hit} of {KILLS} kills hit a send: {hits:?}");
 }
 
 /// Repeatedly kills and restarts the node, each time at a random moment after sends have resumed. Returns the
 /// times of the kills in Unix milliseconds.
-async fn kills(node: &mut Node, dice: &mut Dice, most: usize) -> Vec<u64> {
+async fn kills(node: &mut Node, rng: &mut Rng, most: usize) -> Vec<u64> {
     let mut killed = Vec::new();
-    let began = began_millis();
-    while killed.len() < most
-        && Duration::from_millis(began_millis().saturating_sub(began)) < RUN_TIME - SPARED
+    let began = now_millis();
+    while killed.len() < most && Duration::from_millis(now_millis().saturating_sub(began)) < RUN_TIME - SPARED
     {
         wait_for_sends(node).await;
-        instant(dice.below(SPAN)).await;
-        killed.push(began_millis());
+        sleep_millis(rng.below(SPAN)).await;
+        killed.push(now_millis());
         node.kill();
         node.start_again().await;
     }

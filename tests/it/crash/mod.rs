@@ -16,17 +16,17 @@ use std::time::Duration;
 const SEED: &str = "HOLDFAST_TEST_SEED";
 
 /// A seeded random number generator (splitmix64).
-struct Dice {
+struct Rng {
     seed: u64,
     state: u64,
 }
 
-impl Dice {
+impl Rng {
     /// Creates a generator with the seed from [`SEED`], or with a random seed. If the test fails, the
     /// generator prints its seed when it is dropped.
     fn new() -> Self {
         let given = std::env::var(SEED).ok().and_then(|text| text.parse().ok());
-        let seed = given.unwrap_or_else(|| u64::from(std::process::id()) ^ began_millis());
+        let seed = given.unwrap_or_else(|| u64::from(std::process::id()) ^ now_millis());
         Self { seed, state: seed }
     }
 
@@ -39,7 +39,7 @@ impl Dice {
     }
 }
 
-impl Drop for Dice {
+impl Drop for Rng {
     fn drop(&mut self) {
         if std::thread::panicking() {
             let thread = std::thread::current();
@@ -51,13 +51,13 @@ impl Drop for Dice {
 
 /// The current Unix time in milliseconds.
 #[expect(clippy::disallowed_methods, reason = "the test must use the same clock as the load clients")]
-fn began_millis() -> u64 {
+fn now_millis() -> u64 {
     let since = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
     u64::try_from(since.expect("after 1970").as_millis()).expect("before the year 500 million")
 }
 
 /// Sleeps. These tests kill the node at random moments, so there is no condition to wait for.
 #[expect(clippy::disallowed_methods, reason = "a random kill time has no condition to wait for")]
-async fn instant(millis: u64) {
+async fn sleep_millis(millis: u64) {
     tokio::time::sleep(Duration::from_millis(millis)).await;
 }

@@ -7,7 +7,7 @@ use super::super::support::http::ask;
 use super::super::support::node::{KEY, Plan, center};
 use super::super::support::wait::until;
 use super::super::support::{Agent, Customer, Node};
-use super::began_millis;
+use super::now_millis;
 
 /// The permitted delay of a timer, in milliseconds.
 const MAX_DELAY_MS: i64 = 1_000;
@@ -46,12 +46,12 @@ async fn timers_fire_on_time_after_a_kill_without_traffic() {
     let waiting = Customer::create(&node, "quick").await;
     drop((desk, quiet_desk));
     node.kill();
-    let began = began_millis();
+    let began = now_millis();
     node.start_again().await;
-    let back = began_millis() - began;
+    let back = now_millis() - began;
 
     // Poll only the metrics, because any other request could load a session and hide a lost timer.
-    until("three timers", || async {
+    until("two timers to fire", || async {
         let page = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
         let fired = page.lines().find_map(|line| line.strip_prefix("holdfast_timers_fired_total "));
         fired.and_then(|fired| fired.parse::<f64>().ok()).filter(|fired| *fired >= 2.0)

@@ -267,7 +267,7 @@ impl Story {
                 serde_json::from_str(&answer.text).unwrap_or_else(|_| answer.text.clone().into());
             let is_there = !matches!(at(&json, &line.until), None | Some(Value::Null))
                 || answer.text.contains(&line.until);
-            let has_caught_up = !line.may_lag() || holds(&line.answer, &json).is_ok();
+            let has_caught_up = !line.may_lag() || check_compatible(&line.answer, &json).is_ok();
             (is_there && has_caught_up).then_some((answer.status, json))
         };
         // A recording waits up to a minute for conversations to become dormant.
@@ -318,7 +318,7 @@ impl Responses {
         for (line, status, answer) in &self.0 {
             if *status != line.status {
                 wrong.push(format!("{}: {status} instead of {}: {answer}", line.ask, line.status));
-            } else if let Err(other) = holds(&line.answer, answer) {
+            } else if let Err(other) = check_compatible(&line.answer, answer) {
                 wrong.push(format!("{}: {other}", line.ask));
             }
         }
@@ -331,7 +331,7 @@ impl Responses {
         let alike = self.0.iter().zip(&other.0).map(|((line, status, one), (_, _, two))| {
             let mut answer = alike(&stable_part(line, *status, one), &stable_part(line, *status, two));
             if !stored || line.ask.starts_with("POST") {
-                blur(&mut answer);
+                mask_varying_fields(&mut answer);
             }
             Line { status: *status, answer, ..line.clone() }
         });
@@ -416,15 +416,15 @@ fn alike(one: &Value, two: &Value) -> Value {
     }
 }
 
-fn blur(answer: &mut Value) {
+fn mask_varying_fields(answer: &mut Value) {
     match answer {
         Value::Object(fields) => fields.iter_mut().for_each(|(name, value)| match name.as_str() {
             "seq" | "next" | "idle_s" if value.is_number() => *value = "~number".into(),
             // These strings are derived from the numbers above, so they vary too.
             "contact_stamp" | "reservation" if value.is_string() => *value = "~string".into(),
-            _ => blur(value),
+            _ => mask_varying_fields(value),
         }),
-        Value::Array(items) => items.iter_mut().for_each(blur),
+        Value::Array(items) => items.iter_mut().for_each(mask_varying_fields),
         _ => {}
     }
 }
@@ -441,7 +441,7 @@ const fn kind(value: &Value) -> &'static str {
 }
 
 /// Checks that `is` has everything in `was`. It may have more fields and list items, and longer strings.
-fn holds(was: &Value, is: &Value) -> Result<(), String> {
+fn check_compatible(was: &Value, is: &Value) -> Result<(), String> {
     let other = || Err(format!("{is} instead of {was}"));
     match (was, is) {
         (Value::Null, _) => Ok(()),
@@ -451,12 +451,12 @@ fn holds(was: &Value, is: &Value) -> Result<(), String> {
             if name == "last_activity" && is["state"] != "closed" && now.as_str() > was.as_str() {
                 return Ok(());
             }
-            holds(was, now).map_err(|other| format!("{name}: {other}"))
+            check_compatible(was, now).map_err(|other| format!("{name}: {other}"))
         }),
         (Value::Array(was), Value::Array(now)) => {
             let mut now = now.iter();
             was.iter().try_for_each(|was| {
-                let found = now.by_ref().any(|now| holds(was, now).is_ok());
+                let found = now.by_ref().any(|now| check_compatible(was, now).is_ok());
                 if found { Ok(()) } else { Err(format!("{was} is missing from {is}")) }
             })
         }
@@ -470,7 +470,7 @@ fn holds(was: &Value, is: &Value) -> Result<(), String> {
 #[test]
 fn a_response_may_add_but_not_remove_or_change() {
     let was = serde_json::json!({"a": 1, "b": ["x", {"c": "~string"}]});
-    let is_compatible = |now: Value| holds(&was, &now).is_ok();
+    let is_compatible = |now: Value| check_compatible(&was, &now).is_ok();
     assert!(is_compatible(serde_json::json!({"a": 1, "b": ["x", "y", {"c": "d", "e": 2}], "f": null})));
     assert!(!is_compatible(serde_json::json!({"a": 2, "b": ["x", {"c": "d"}]})));
     assert!(!is_compatible(serde_json::json!({"a": 1, "b": [{"c": "d"}, "x"]})), "order matters");
@@ -483,7 +483,7 @@ fn only_an_open_conversation_may_have_later_activity() {
     let head = |state, time| serde_json::json!({"state": state, "last_activity": time});
     let early = "2026-12-26T18:13:14.450Z";
     let late = "2026-12-26T18:13:34.450Z";
-    assert!(holds(&head("new", early), &head("new", late)).is_ok());
-    assert!(holds(&head("new", late), &head("new", early)).is_err());
-    assert!(holds(&head("closed", early), &head("closed", late)).is_err());
+    assert!(check_compatible(&head("new", early), &head("new", late)).is_ok());
+    assert!(check_compatible(&head("new", late), &head("new", early)).is_err());
+    assert!(check_compatible(&head("closed", early), &head("closed", late)).is_err());
 }

@@ -35,11 +35,11 @@ impl Agent {
 
     /// Opens the agent's socket.
     pub async fn socket(&self) -> Option<Socket> {
-        self.back(0).await
+        self.reconnect(0).await
     }
 
     /// Opens the socket as a reconnecting client that announces how many sessions it will watch.
-    pub async fn back(&self, watches: usize) -> Option<Socket> {
+    pub async fn reconnect(&self, watches: usize) -> Option<Socket> {
         Socket::open(&format!("{}/v1/agents/me/ws?watches={watches}", self.base), &self.token).await
     }
 

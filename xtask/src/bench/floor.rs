@@ -68,6 +68,10 @@ struct Round {
     bytes: f64,
     /// The percentage of a core that the idle node used during a baseline round.
     idle_node: f64,
+    /// The round's duration, including the warm-up.
+    seconds: f64,
+    /// The number of sends, including the warm-up.
+    sends: f64,
 }
 
 /// The processes under test.
@@ -213,22 +217,18 @@ impl Setup {
         let (fence_checks, bytes) = counters()?;
         let mut round = self.round(&self.node.url(), self.node.pid(), what)?;
         let after = counters()?;
-        let seconds = round.fence_checks;
-        let sends = round.bytes;
-        round.fence_checks = (after.0 - fence_checks) / seconds;
-        round.bytes = (after.1 - bytes) / (sends * what.2 as f64);
+        round.fence_checks = (after.0 - fence_checks) / round.seconds;
+        round.bytes = (after.1 - bytes) / (round.sends * what.2 as f64);
         Ok(round)
     }
 
     fn floor_round(&self, what: (u64, u64, u64)) -> anyhow::Result<Round> {
         let before = cpu(self.node.pid())?;
         let round = self.round(&self.floor.url, self.floor.process.id(), what)?;
-        Ok(Round { idle_node: (cpu(self.node.pid())? - before) * 100.0 / round.fence_checks, ..round })
+        Ok(Round { idle_node: (cpu(self.node.pid())? - before) * 100.0 / round.seconds, ..round })
     }
 
-    /// Runs one round. Two fields of the result hold temporary values: `fence_checks` is the round's duration
-    /// in seconds, and `bytes` is its number of sends. Both include the warm-up. The caller uses them to turn
-    /// its own counters into rates.
+    /// Runs one round. The caller fills in the figures that come from its own counters.
     fn round(&self, url: &str, pid: u32, what: (u64, u64, u64)) -> anyhow::Result<Round> {
         let before = self.used(pid)?;
         let began = now();
@@ -240,17 +240,7 @@ impl Setup {
         let [p50, p99] = [number(&found, "p50")?, number(&found, "p99")?];
         let of = |at: usize| (after[at] - before[at]) * 1e6 / sends.max(1.0);
         let [micros, stores, whole] = [of(0), of(1), of(2)];
-        Ok(Round {
-            rate,
-            p50,
-            p99,
-            micros,
-            stores,
-            whole,
-            fence_checks: seconds,
-            bytes: sends,
-            idle_node: 0.0,
-        })
+        Ok(Round { rate, p50, p99, micros, stores, whole, seconds, sends, ..Round::default() })
     }
 
     /// CPU seconds used by the process, by the Cassandra servers and by the whole machine.

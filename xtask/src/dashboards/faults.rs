@@ -17,7 +17,7 @@ use holdfast_testkit::wait::{Wait, now, pause};
 
 use super::live::prometheus::Prometheus;
 use crate::cluster::Program;
-use crate::drill::play::{People, Play};
+use crate::drill::play::{LoadProcess, People};
 use crate::drill::testbed;
 use crate::load::center;
 
@@ -71,7 +71,7 @@ pub fn run(args: &Args) -> Result<()> {
     let people = People { sessions: 4, rate: 1.0, agents: 1, ..super::live::people() };
     center::write(&binary, &file, (people.sessions, people.agents))?;
     let mut plan = testbed::draw(folder.join("cluster"), (binary, store), 3)?;
-    plan.put_in_front(2);
+    plan.set_edges(2);
     plan.variables.push(("HOLDFAST_DECISION_LOG__URL", log.display().to_string()));
     let (mut guard, key) = testbed::settle(plan, &file)?;
     // With the key, the load would poll every node for its shards.
@@ -85,7 +85,7 @@ pub fn run(args: &Args) -> Result<()> {
     let slots = cluster.plan.nodes.iter().chain(&cluster.plan.edges);
     let targets: Vec<_> = slots.map(|slot| (slot.name(), slot.ops())).collect();
     let prometheus = Prometheus::start(&folder, &targets, 5)?;
-    let _load = Play::start(cluster, (&people, None), &folder.join("history.jsonl"))?;
+    let _load = LoadProcess::start(cluster, (&people, None), &folder.join("history.jsonl"))?;
     let scene = Scene { cluster, servers: &servers, prometheus, key, log, filler: disk.join("filler") };
     eprintln!("--- watch the healthy cluster for {} minutes", args.healthy);
     pause(Duration::from_secs(args.healthy * 60));

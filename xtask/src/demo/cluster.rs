@@ -172,7 +172,7 @@ impl Controls<'_> {
         match action {
             "kill" => node.kill(),
             "freeze" => node.stop(),
-            "resume" => node.go_on(),
+            "resume" => node.resume(),
             "restart" => {
                 node.end()?;
                 Ok(self.starts.send(node.slot.number)?)

@@ -21,7 +21,7 @@ pub enum From {
     /// The other nodes.
     Peers,
     /// The other nodes, in one direction: the node does not receive their packets.
-    PeersWord,
+    PeersInbound,
     /// Cassandra.
     Store,
     /// The clients of the node's public, staff and ops listeners.
@@ -78,7 +78,7 @@ impl Cuts {
                     drop_packets("", &BOTH, &cut.peer().port().to_string());
                     drop_packets(&opened, &BOTH, &others);
                 }
-                From::PeersWord => {
+                From::PeersInbound => {
                     drop_packets("", &["dport"], &cut.peer().port().to_string());
                     drop_packets(&opened, &["sport"], &others);
                 }
@@ -136,7 +136,7 @@ mod tests {
 
     fn rules(from: &[From]) -> Vec<String> {
         let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");
-        let plan = Plan::draw("a-folder".into(), ("holdfast".into(), store), 3).expect("free ports");
+        let plan = Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).expect("free ports");
         let (table, cleanup) = ("t".to_owned(), Command::new("true").spawn().expect("a process"));
         let text = Cuts { table, cleanup }.rules(&plan, plan.nodes[1], from);
         let port =
@@ -152,7 +152,7 @@ mod tests {
         assert_eq!(peers[..2], ["tcp sport { n2 } drop", "tcp dport { n2 } drop"]);
         assert!(peers[2].starts_with("ct mark OWN tcp sport { n1, n3, n4"), "{peers:?}");
         assert!(peers[3].starts_with("ct mark OWN tcp dport { n1, n3, n4"), "{peers:?}");
-        let one_way = rules(&[From::PeersWord]);
+        let one_way = rules(&[From::PeersInbound]);
         assert_eq!((one_way.len(), one_way[0].as_str()), (2, "tcp dport { n2 } drop"));
         assert!(one_way[1].starts_with("ct mark OWN tcp sport { n1, n3"), "{one_way:?}");
         let store = ["ct mark OWN tcp sport { 9042 } drop", "ct mark OWN tcp dport { 9042 } drop"];

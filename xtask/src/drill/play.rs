@@ -10,7 +10,7 @@ use anyhow::{Context as _, bail, ensure};
 use holdfast_testkit::cluster::control::Cluster;
 use holdfast_testkit::wait::{now, pause};
 
-use super::address::Address;
+use super::address::Haproxy;
 use crate::load::center;
 
 /// The `--duration` of the load run in seconds. It is longer than any drill, because a signal ends the run.
@@ -25,8 +25,8 @@ const PROGRESS: &str = "load.log";
 /// The number of output lines that are printed for a failed run.
 const PRINTED_LINES: usize = 80;
 
-/// The time that clients need to reconnect to their original nodes after [`Play::call_home`]. Each client
-/// checks for that signal once a second.
+/// The time that clients need to reconnect to their original nodes after [`LoadProcess::rebalance_clients`].
+/// Each client checks for that signal once a second.
 const RETURN_TIME: Duration = Duration::from_secs(3);
 
 /// The options for the simulated customers and agents.
@@ -57,7 +57,7 @@ pub struct People {
 
 /// Returns a `holdfast load` command that runs until it is signalled. It targets the load balancer `one` if
 /// that is given, and all nodes otherwise. The caller adds the options that select the conversations.
-pub fn load(cluster: &Cluster, one: Option<&Address>) -> Command {
+pub fn load(cluster: &Cluster, one: Option<&Haproxy>) -> Command {
     let mut load = Command::new("setpriv");
     // Kill the load run when this process exits, for example after Ctrl-C.
     load.args(["--pdeathsig", "KILL"]).arg(&cluster.plan.binary).arg("load");
@@ -78,7 +78,7 @@ pub fn load(cluster: &Cluster, one: Option<&Address>) -> Command {
 }
 
 /// A running `holdfast load`, which is killed on drop.
-pub struct Play {
+pub struct LoadProcess {
     process: Child,
     output_file: PathBuf,
     history: PathBuf,
@@ -87,12 +87,12 @@ pub struct Play {
     pub homes: Vec<u8>,
 }
 
-impl Play {
+impl LoadProcess {
     /// Starts a synthetic load, and records it in `history`. The clients connect through the load balancer
     /// `one` if that is given, and directly to all nodes otherwise.
     pub fn start(
         cluster: &Cluster,
-        (people, one): (&People, Option<&Address>),
+        (people, one): (&People, Option<&Haproxy>),
         history: &Path,
     ) -> anyhow::Result<Self> {
         eprintln!("--- {} sessions, {} sends/s", people.sessions, people.rate);
@@ -142,7 +142,7 @@ impl Play {
     }
 
     /// Waits until the public listeners have at least `sessions` connections.
-    pub fn gathers(&mut self, cluster: &Cluster, sessions: f64) -> anyhow::Result<()> {
+    pub fn wait_for_connections(&mut self, cluster: &Cluster, sessions: f64) -> anyhow::Result<()> {
         let began = now();
         let name = "holdfast_connections";
         let scrapes = || cluster.nodes().filter_map(|node| node.snapshot().ok());
@@ -193,7 +193,7 @@ impl Play {
 
     /// Makes the clients reconnect to their original nodes. This is needed because a fault moves all clients
     /// to the surviving nodes.
-    pub fn call_home(&mut self) -> anyhow::Result<()> {
+    pub fn rebalance_clients(&mut self) -> anyhow::Result<()> {
         self.alive()?;
         let asked = Command::new("kill").args(["-USR1", &self.process.id().to_string()]).status()?;
         ensure!(asked.success(), "the load run cannot be signalled");
@@ -234,7 +234,7 @@ impl Play {
     }
 }
 
-impl Drop for Play {
+impl Drop for LoadProcess {
     fn drop(&mut self) {
         if !self.ended {
             // The process may already have exited.

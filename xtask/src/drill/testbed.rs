@@ -12,13 +12,13 @@ use holdfast_testkit::cluster::key;
 use holdfast_testkit::cluster::plan::Plan;
 use holdfast_testkit::cluster::store::Store;
 
-use super::address::Address;
+use super::address::Haproxy;
 use super::cut::Cuts;
 use super::observe::cpu_pressure::{CpuPressure, Sampler};
 use super::observe::history::History;
 use super::observe::logs;
 use super::observe::timeline::Timeline;
-use super::play::{People, Play};
+use super::play::{LoadProcess, People};
 use super::report::analysis::RoundAnalysis;
 use super::scenario::{Scenario, Setup};
 use super::scene::clock::{micros, unix};
@@ -111,8 +111,8 @@ impl Testbed {
             "this scenario kills Cassandra servers, so it must start its own: unset {VARIABLE}"
         );
         let one = self.setup == Setup::Address;
-        let address = one.then(|| Address::open(&guard.0.plan, &folder)).transpose()?;
-        let play = Play::start(&guard.0, (people, address.as_ref()), &history)?;
+        let address = one.then(|| Haproxy::open(&guard.0.plan, &folder)).transpose()?;
+        let play = LoadProcess::start(&guard.0, (people, address.as_ref()), &history)?;
         let window = Duration::from_secs(args.window);
         let mut scene = Scene {
             play,
@@ -171,7 +171,7 @@ impl Testbed {
             let people = self.people(&args.people);
             let talkers = people.talkers.unwrap_or(people.sessions);
             if self.setup == Setup::Crowd {
-                scene.play.gathers(&scene.guard.0, f64::from(people.sessions))?;
+                scene.play.wait_for_connections(&scene.guard.0, f64::from(people.sessions))?;
             }
             scene.play.acknowledges(&scene.guard.0, f64::from(talkers) * 2.0)?;
             eprintln!("--- warm up for {} s", args.warm_up);
@@ -229,7 +229,7 @@ pub fn draw(home: PathBuf, program: (PathBuf, Store), nodes: u8) -> anyhow::Resu
         leftover.kill_all()?;
         leftover.erase()?;
     }
-    Plan::draw(home, program, nodes)
+    Plan::allocate(home, program, nodes)
 }
 
 /// Adds an admin key to the configuration in `file`, starts the cluster, and waits until it has settled.

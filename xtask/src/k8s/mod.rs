@@ -145,12 +145,12 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         }
         What::Test(args) => test::run(args),
         What::CheckProduct(args) => test::product::run(args),
-        What::Node(act) => shake(act),
+        What::Node(act) => apply_node_action(act),
         What::Outside { command } => cluster::outside(command),
     }
 }
 
-fn shake(act: &Break) -> anyhow::Result<()> {
+fn apply_node_action(act: &Break) -> anyhow::Result<()> {
     let on = |which: &Which, act: fn(Node) -> anyhow::Result<()>| act(Node::found(which.node)?);
     match act {
         Break::Kill(which) => on(which, Node::kill),

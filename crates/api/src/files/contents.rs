@@ -65,7 +65,7 @@ async fn scan(
 ) -> Result<(), Problem> {
     for file in &contents.files {
         let mut scan = Scanned::begin(files, rules.scan).await?;
-        scan.show(&file.content).await?;
+        scan.feed(&file.content).await?;
         scan.passed(shared).await?;
     }
     Ok(())

@@ -284,7 +284,7 @@ pub(super) async fn receive(
         admission.admit(file, bytes)?;
         head.see(&part, (file, admission))?;
         hash.update(&part);
-        scan.show(&part).await?;
+        scan.feed(&part).await?;
         upload.write(part).await?;
     }
     if bytes == 0 {
@@ -376,7 +376,7 @@ impl Scanned {
         if self.must { Err(Code::ScannerUnavailable.into()) } else { Ok(()) }
     }
 
-    pub(super) async fn show(&mut self, part: &[u8]) -> Result<(), Problem> {
+    pub(super) async fn feed(&mut self, part: &[u8]) -> Result<(), Problem> {
         let Some(scan) = &mut self.scan else { return Ok(()) };
         match scan.show(part).await {
             Ok(()) => Ok(()),

@@ -55,7 +55,7 @@ impl Cluster {
     }
 
     /// The cluster that was last started with this layout, whether or not it is running.
-    pub fn found(layout: ClusterLayout) -> anyhow::Result<Self> {
+    pub fn find(layout: ClusterLayout) -> anyhow::Result<Self> {
         let found = Self::stored(layout)?;
         found.with_context(|| format!("there is no cluster at {}: `cargo xtask cassandra up`", layout.ip(1)))
     }
@@ -177,7 +177,7 @@ impl Cluster {
     pub fn alive(&self, nodes: &[u8]) -> anyhow::Result<()> {
         match nodes.iter().map(|node| self.server(*node)).find(|server| server.state() == State::Gone) {
             Some(gone) => {
-                bail!("node {} exited; {}:\n{}", gone.node, gone.log().display(), gone.last_words())
+                bail!("node {} exited; {}:\n{}", gone.node, gone.log().display(), gone.log_excerpt())
             }
             None => Ok(()),
         }

@@ -27,7 +27,7 @@ impl Cluster {
     }
 
     /// The cluster that was last started in a folder, whether or not it is running.
-    pub fn found(folder: &Path) -> anyhow::Result<Self> {
+    pub fn find(folder: &Path) -> anyhow::Result<Self> {
         let plan = Plan::kept(folder)?.context("there is no cluster: `cargo xtask cluster up`")?;
         Ok(Self::of(plan, false))
     }
@@ -84,7 +84,7 @@ impl Cluster {
     pub fn start_all(&self) -> anyhow::Result<()> {
         for node in self.nodes() {
             match node.state() {
-                State::Paused => node.go_on()?,
+                State::Paused => node.resume()?,
                 State::Running | State::Gone => node.start(false, self.ours)?,
             }
         }

@@ -200,7 +200,7 @@ impl Node<'_> {
     }
 
     /// Resumes it with SIGCONT.
-    pub fn go_on(self) -> anyhow::Result<()> {
+    pub fn resume(self) -> anyhow::Result<()> {
         self.process()
             .with_context(|| format!("node {} is not running", self.slot.number))?
             .signal("CONT")?;
@@ -226,7 +226,7 @@ impl Node<'_> {
     }
 
     /// The last errors and non-JSON lines in the node's log. If the log has neither, returns its last lines.
-    pub fn last_words(self) -> String {
+    pub fn log_excerpt(self) -> String {
         let text = String::from_utf8_lossy(&std::fs::read(self.log()).unwrap_or_default()).into_owned();
         let last = |lines: Vec<&str>| lines[lines.len().saturating_sub(6)..].join("\n");
         let errors: Vec<&str> =

@@ -123,7 +123,7 @@ pub struct Plan {
 
 impl Plan {
     /// Plans a cluster of this many nodes on a free block of ports.
-    pub fn draw(folder: PathBuf, (binary, store): (PathBuf, Store), nodes: u8) -> anyhow::Result<Self> {
+    pub fn allocate(folder: PathBuf, (binary, store): (PathBuf, Store), nodes: u8) -> anyhow::Result<Self> {
         ensure!((1..=NODES_MAX).contains(&nodes), "a local cluster must have 1 to {NODES_MAX} nodes");
         let mut blocks = (0..BLOCKS).map(|block| FIRST_PORT + block * BLOCK);
         let is_free =
@@ -160,7 +160,7 @@ impl Plan {
     }
 
     /// Sets the number of edges.
-    pub fn put_in_front(&mut self, edges: u8) {
+    pub fn set_edges(&mut self, edges: u8) {
         self.edges = (1..=edges.min(EDGES_MAX)).map(|number| edge(self.first_port, number)).collect();
     }
 
@@ -267,13 +267,13 @@ mod tests {
 
     fn plan() -> Plan {
         let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");
-        Plan::draw("a-folder".into(), ("holdfast".into(), store), 3).unwrap()
+        Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).unwrap()
     }
 
     #[test]
     fn a_saved_plan_round_trips() {
         let mut plan = plan();
-        plan.put_in_front(2);
+        plan.set_edges(2);
         assert_eq!(Plan::of(&plan.folder, &plan.json()), Some(plan));
     }
 
@@ -290,7 +290,7 @@ mod tests {
     #[test]
     fn no_two_listeners_share_a_port() {
         let mut plan = plan();
-        plan.put_in_front(1);
+        plan.set_edges(1);
         let listeners = plan
             .nodes
             .iter()

@@ -59,7 +59,7 @@ pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
                 edge.state() != State::Gone,
                 "edge {name} exited; {}:\n{}",
                 log.display(),
-                edge.last_words()
+                edge.log_excerpt()
             );
             Ok(edge.snapshot().is_ok_and(is_connected).then_some(()))
         })?;
@@ -73,7 +73,7 @@ fn alive(cluster: &Cluster) -> anyhow::Result<()> {
     for number in cluster.numbers().into_iter().filter(started) {
         let node = cluster.node(number)?;
         if node.state() == State::Gone {
-            bail!("node {number} exited; {}:\n{}", node.log().display(), node.last_words());
+            bail!("node {number} exited; {}:\n{}", node.log().display(), node.log_excerpt());
         }
     }
     Ok(())

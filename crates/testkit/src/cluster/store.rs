@@ -65,7 +65,7 @@ impl Store {
     pub fn prepare(&self, binary: &Path, fresh: bool) -> anyhow::Result<()> {
         if let Some(first) = self.started {
             // The servers may have been stopped since they were started.
-            Cluster::found(ClusterLayout { first })?.clear_faults()?;
+            Cluster::find(ClusterLayout { first })?.clear_faults()?;
         }
         if fresh {
             self.drop_keyspace()?;
@@ -130,7 +130,7 @@ impl Store {
     /// Stops the servers that were started for this store, and keeps their data.
     pub fn stop(&self) -> anyhow::Result<()> {
         match self.started {
-            Some(first) => Cluster::found(ClusterLayout { first })?.down(),
+            Some(first) => Cluster::find(ClusterLayout { first })?.down(),
             None => Ok(()),
         }
     }

@@ -28,7 +28,7 @@ pub struct Guard {
 
 impl Guard {
     /// Adds a sample with the metrics of all responding nodes. Call it once a second.
-    pub fn look(&mut self, metrics: &[(String, String)]) {
+    pub fn record(&mut self, metrics: &[(String, String)]) {
         let mut new = Count::default();
         for (node, text) in metrics {
             let now = count(text);
@@ -46,7 +46,7 @@ impl Guard {
 
     /// The share of sends in the window that failed; `None` while there is too little data.
     #[must_use]
-    pub fn suffering(&self) -> Option<f64> {
+    pub fn failure_rate(&self) -> Option<f64> {
         let sum = |part: fn(&Count) -> f64| self.recent.iter().map(part).sum::<f64>();
         let all = sum(|count| count.all);
         let bad = sum(|count| count.bad);
@@ -82,19 +82,19 @@ mod tests {
     fn the_failure_share_covers_the_recent_window() {
         let mut guard = Guard::default();
         for second in 0..10 {
-            assert_eq!(guard.suffering(), None);
-            guard.look(&metrics(1_000 + 90 * second, 10 * second));
+            assert_eq!(guard.failure_rate(), None);
+            guard.record(&metrics(1_000 + 90 * second, 10 * second));
         }
-        assert_eq!(guard.suffering(), Some(0.1));
+        assert_eq!(guard.failure_rate(), Some(0.1));
         // The node has restarted, which resets its counters.
-        guard.look(&metrics(100, 0));
-        assert!(guard.suffering().is_some_and(|share| share < 0.1));
+        guard.record(&metrics(100, 0));
+        assert!(guard.failure_rate().is_some_and(|share| share < 0.1));
     }
 
     #[test]
     fn too_few_requests_give_no_share() {
         let mut guard = Guard::default();
-        (0..20).for_each(|second| guard.look(&metrics(second, second)));
-        assert_eq!(guard.suffering(), None);
+        (0..20).for_each(|second| guard.record(&metrics(second, second)));
+        assert_eq!(guard.failure_rate(), None);
     }
 }

@@ -197,7 +197,7 @@ impl DrillArgs {
                 is_clear = false;
                 println!("{:<12} BLOCKED: {why}", "");
             }
-            let alone = margin::left_alone(*scenario, drill_statuses);
+            let alone = margin::skipped_nodes(*scenario, drill_statuses);
             if !alone.is_empty() {
                 println!(
                     "{:<12} no supervisor detected; be ready to restart manually: {}",

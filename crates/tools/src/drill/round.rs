@@ -63,9 +63,9 @@ impl Drill<'_> {
 
     /// Fails if too many sends fail or the canaries have stopped. Call it once a second.
     async fn check_failures(&self, guard: &mut Guard) -> Result<()> {
-        guard.look(&self.nodes.metrics().await);
+        guard.record(&self.nodes.metrics().await);
         let most = self.args.abort_above / 100.0;
-        if let Some(share) = guard.suffering().filter(|share| *share > most) {
+        if let Some(share) = guard.failure_rate().filter(|share| *share > most) {
             bail!(Suffering(share * 100.0));
         }
         ensure!(self.canaries.acknowledged().is_some(), "the canaries stopped");

@@ -250,11 +250,11 @@ fn current_address(ip: Option<IpAddr>, address: String) -> String {
 /// This node's join command.
 fn me(settings: &Settings, peer: String) -> Join {
     let listen = &settings.listen;
-    let doors = [("public", &listen.public), ("staff", &listen.staff), ("ops", &listen.ops)];
-    let doors = doors.map(|(name, listener)| (name.to_owned(), listener.address.to_string()));
+    let listeners = [("public", &listen.public), ("staff", &listen.staff), ("ops", &listen.ops)];
+    let listeners = listeners.map(|(name, listener)| (name.to_owned(), listener.address.to_string()));
     Join {
         node: NodeName::from(settings.node.name.as_str()),
-        addresses: Addresses { peer, doors: doors.into() },
+        addresses: Addresses { peer, doors: listeners.into() },
         zone: settings.node.zone.clone(),
         level: center::level::NEWEST,
         nonce: Nonce(0),

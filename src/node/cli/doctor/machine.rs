@@ -6,7 +6,7 @@ use std::path::Path;
 
 use super::super::super::addresses::{self, Addresses};
 use super::super::super::config::{ByteSize, FilesAt, Settings, StoreKind};
-use super::super::super::listeners::{Files, Mutual, Tls, open};
+use super::super::super::listeners::{Mutual, OpenFileLimit, Tls, open};
 use crate::cassandra::preflight::{Finding, Severity};
 
 /// Every check code, in the order in which the findings are reported. Each code is a heading in the runbook.
@@ -178,8 +178,8 @@ fn secrets(settings: &Settings) -> Finding {
     let key = &settings.encryption.key_file;
     let token = settings.encryption.vault.clone().map(|vault| vault.token_file);
     let files = [&settings.cluster.secret_file, &cassandra.password_file, &cassandra.tls_key, key, &token];
-    let doors = settings.listen.all().map(|(_, listener)| listener.tls_key.clone());
-    let files = files.into_iter().flatten().cloned().chain(doors.into_iter().flatten());
+    let tls_keys = settings.listen.all().map(|(_, listener)| listener.tls_key.clone());
+    let files = files.into_iter().flatten().cloned().chain(tls_keys.into_iter().flatten());
     let open = |file: &std::path::PathBuf| {
         std::fs::metadata(file).is_ok_and(|found| found.permissions().mode() & 0o007 != 0)
     };
@@ -193,7 +193,7 @@ fn secrets(settings: &Settings) -> Finding {
 /// Checks the limit on open files. Each connection needs a file descriptor, and the store and libraries need
 /// some too.
 fn open_files(settings: &Settings) -> Finding {
-    let files = Files::of(settings);
+    let files = OpenFileLimit::of(settings);
     let severity = if files.suffice() { Severity::Ok } else { Severity::Warn };
     Finding::new("open_files", severity, files.to_string())
 }

@@ -20,7 +20,7 @@ use holdfast_testkit::step;
 use holdfast_testkit::wait::now;
 
 use crate::cluster::Program;
-use crate::drill::play::{People, Play};
+use crate::drill::play::{LoadProcess, People};
 use crate::load::center;
 use crate::providers::Simulator;
 use prometheus::{PROMETHEUS, Prometheus};
@@ -62,7 +62,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     store.prepare(&binary, true)?;
     let people = people();
     let simulator = Simulator::start(&args.program.simulator()?, 0, 1)?;
-    let plan = Plan::draw(folder.join("cluster"), (binary, store), 3)?;
+    let plan = Plan::allocate(folder.join("cluster"), (binary, store), 3)?;
     let cluster = start(&folder, &people, plan, &messaging::configuration(&simulator)?)?;
     simulator.connect(cluster.0.edges().map(|edge| edge.slot.public()))?;
     let nodes = cluster.0.nodes().chain(cluster.0.edges());
@@ -70,7 +70,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let prometheus = Prometheus::start(&folder, &targets, 1)?;
     let from = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
     converse(args, &cluster.0, &people, &folder, &simulator)?;
-    prometheus.comes("holdfast:slo_budget:left30d")?;
+    prometheus.wait_for_result("holdfast:slo_budget:left30d")?;
     let to = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
     let seen = seen::evaluate(&prometheus, (from, to))?;
     for board in seen.iter().filter(|_| args.pictures) {
@@ -114,7 +114,7 @@ fn start(folder: &Path, people: &People, mut plan: Plan, tables: &str) -> anyhow
         leftover.erase()?;
     }
     plan.tls = true;
-    plan.put_in_front(1);
+    plan.set_edges(1);
     let file = folder.join("center.toml");
     center::write(&plan.binary, &file, (people.sessions, people.agents))?;
     std::fs::write(&file, std::fs::read_to_string(&file)? + tables)?;
@@ -137,7 +137,7 @@ fn converse(
     simulator: &Simulator,
 ) -> anyhow::Result<()> {
     let time = Duration::from_secs(args.seconds);
-    let mut play = Play::start(cluster, (people, None), &folder.join("history.jsonl"))?;
+    let mut play = LoadProcess::start(cluster, (people, None), &folder.join("history.jsonl"))?;
     play.acknowledges(cluster, f64::from(people.sessions))?;
     let mut customers = 0;
     let mut chat = |time: Duration| {

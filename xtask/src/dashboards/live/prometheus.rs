@@ -67,11 +67,11 @@ impl Prometheus {
     }
 
     fn wait_for_scrapes(&self, targets: usize) -> anyhow::Result<()> {
-        self.comes(&format!("count(up == 1) == {targets}")).context("not all targets are scraped")
+        self.wait_for_result(&format!("count(up == 1) == {targets}")).context("not all targets are scraped")
     }
 
     /// Waits until a query has a result.
-    pub fn comes(&self, query: &str) -> anyhow::Result<()> {
+    pub fn wait_for_result(&self, query: &str) -> anyhow::Result<()> {
         let wait = Wait::within(DATA_TIMEOUT).every(200);
         wait.retry(query, || self.instant(query)?.map(drop).context("no data; see the Prometheus log"))
     }

@@ -19,7 +19,7 @@ const PROGRAM: &str = "/usr/sbin/haproxy";
 const START_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// A running HAProxy, which is killed on drop.
-pub struct Address {
+pub struct Haproxy {
     process: Child,
     /// The load balancer's address for customers.
     pub public: SocketAddr,
@@ -27,7 +27,7 @@ pub struct Address {
     pub staff: SocketAddr,
 }
 
-impl Address {
+impl Haproxy {
     /// Starts HAProxy for the nodes of `plan`. Its configuration and log are written to `folder`.
     pub fn open(plan: &Plan, folder: &Path) -> anyhow::Result<Self> {
         if !installed("haproxy") && !Path::new(PROGRAM).is_file() {
@@ -62,7 +62,7 @@ impl Address {
     }
 }
 
-impl Drop for Address {
+impl Drop for Haproxy {
     fn drop(&mut self) {
         // The process may already have exited.
         let _ = self.process.kill();
@@ -94,7 +94,7 @@ mod tests {
     #[test]
     fn customers_and_staff_prefer_different_nodes() {
         let store = Store::at("127.0.0.1:9042".to_owned(), 1, "somewhere");
-        let plan = Plan::draw("a-folder".into(), ("holdfast".into(), store), 3).expect("free ports");
+        let plan = Plan::allocate("a-folder".into(), ("holdfast".into(), store), 3).expect("free ports");
         let text = configuration(&plan, plan.one_address());
         assert!(!text.contains('%'), "{text}");
         let first = |name: &str| {

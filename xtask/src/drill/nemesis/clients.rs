@@ -10,7 +10,7 @@ use holdfast_testkit::cluster::plan::NodeSlot;
 use holdfast_testkit::http::{Nodes, Timeouts};
 use serde_json::Value;
 
-use super::phases::Talk;
+use super::phases::ConversationTimeline;
 
 /// After a timeout, the request is retried on the next node.
 const TIMEOUTS: Timeouts = Timeouts::seconds(1, 4);
@@ -19,7 +19,7 @@ const TIMEOUTS: Timeouts = Timeouts::seconds(1, 4);
 #[derive(Debug, Default)]
 pub struct ClientResults {
     /// The timelines of their conversations.
-    pub talks: Vec<Talk>,
+    pub talks: Vec<ConversationTimeline>,
     /// The number of acknowledged requests that were compared with the stored events.
     pub compared: usize,
     /// The violations found.

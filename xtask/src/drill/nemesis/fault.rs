@@ -14,7 +14,7 @@ use serde_json::json;
 use crate::drill::cut::{Cuts, From};
 use crate::drill::observe::owners::Owners;
 use crate::drill::observe::window::UnixMicros;
-use crate::drill::play::Play;
+use crate::drill::play::LoadProcess;
 use crate::drill::scene::clock::unix;
 
 /// The range of a fault's duration in milliseconds. The shortest faults end before the cluster detects them.
@@ -95,9 +95,9 @@ impl fmt::Display for Injection {
 }
 
 /// A seeded random number generator (splitmix64).
-pub struct Dice(pub u64);
+pub struct Rng(pub u64);
 
-impl Dice {
+impl Rng {
     fn roll(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
@@ -128,8 +128,8 @@ pub struct Scene<'a> {
     pub servers: Option<Servers>,
     /// An admin's API key.
     pub key: String,
-    pub play: Play,
-    pub dice: Dice,
+    pub play: LoadProcess,
+    pub rng: Rng,
 }
 
 impl Scene<'_> {
@@ -143,8 +143,8 @@ impl Scene<'_> {
         self.settle()?;
         let asked = self.cluster.plan.nodes.first().context("a cluster has a node")?;
         let owners = Owners::fetch(asked.ops(), &self.key)?;
-        let victim = u8::try_from(self.dice.between((1, 4)))?;
-        let lasts = Duration::from_millis(self.dice.between(DURATION_MS));
+        let victim = u8::try_from(self.rng.between((1, 4)))?;
+        let lasts = Duration::from_millis(self.rng.between(DURATION_MS));
         let from = unix();
         self.begin(fault, victim)?;
         let waited = self.play.wait(lasts);
@@ -160,12 +160,12 @@ impl Scene<'_> {
             Fault::Kill => self.cluster.node(victim)?.kill(),
             Fault::Stop => self.cluster.node(victim)?.stop(),
             Fault::CutPeers => cut(From::Peers),
-            Fault::OneWay => cut(From::PeersWord),
+            Fault::OneWay => cut(From::PeersInbound),
             Fault::CutStore => cut(From::Store),
             Fault::StoreNode => self.servers()?.kill(victim),
             Fault::ClockJump => {
                 let ahead =
-                    i64::try_from(self.dice.between((0, 2 * MAX_JUMP_MS)))? - i64::try_from(MAX_JUMP_MS)?;
+                    i64::try_from(self.rng.between((0, 2 * MAX_JUMP_MS)))? - i64::try_from(MAX_JUMP_MS)?;
                 self.set_clock(victim, ahead)
             }
         }
@@ -216,7 +216,7 @@ mod tests {
 
     #[test]
     fn a_seed_determines_the_order_of_all_faults() {
-        let order = |seed| Dice(seed).shuffled(Fault::all(true));
+        let order = |seed| Rng(seed).shuffled(Fault::all(true));
         assert_eq!(order(7), order(7));
         assert!((1..9).any(|seed| order(seed) != order(7)));
         let mut sorted = order(3);

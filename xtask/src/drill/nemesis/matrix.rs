@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use super::fault::{Fault, Injection};
-use super::phases::{Phase, Talk};
+use super::phases::{ConversationTimeline, Phase};
 use crate::drill::scene::clock::micros;
 
 /// A fault counts as hitting conversations only for this long after it starts. After this time, the cluster
@@ -17,9 +17,9 @@ pub type Coverage = BTreeMap<Phase, u64>;
 /// Counts the conversations that a fault hit, grouped by the phases that they were in during the fault's
 /// first second ([`FRESH`]). A node fault hits the conversations that the node owns; a store fault hits all
 /// of them.
-pub fn coverage(injected: &Injection, talks: &[Talk]) -> Coverage {
+pub fn coverage(injected: &Injection, talks: &[ConversationTimeline]) -> Coverage {
     let to = injected.to.min(injected.from + micros(FRESH));
-    let is_hit = |talk: &&Talk| {
+    let is_hit = |talk: &&ConversationTimeline| {
         injected.fault == Fault::StoreNode || injected.owners.owner(talk.shard) == Some(injected.victim)
     };
     let mut coverage = Coverage::new();
@@ -82,7 +82,7 @@ mod tests {
         let to = 19_000_000;
         let injected =
             |fault| Injection { fault, victim: 2, from, to, owners: owners.as_ref().unwrap().clone() };
-        let talk = |shard, phases: &[(Phase, u64, u64)]| Talk {
+        let talk = |shard, phases: &[(Phase, u64, u64)]| ConversationTimeline {
             shard,
             phases: phases.iter().map(|(phase, from, to)| (*phase, Span { from: *from, to: *to })).collect(),
         };

@@ -31,7 +31,7 @@ use holdfast_testkit::step;
 use holdfast_testkit::wait::now;
 
 use self::clients::{ClientResults, PublicEndpoints};
-use self::fault::{Dice, Fault, Injection, Scene};
+use self::fault::{Fault, Injection, Rng, Scene};
 use self::ledger::Ledger;
 use self::matrix::Matrix;
 use super::cut::Cuts;
@@ -100,7 +100,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let play = people::begin(&guard.0, args.sessions, &history)?;
     let visitors = visitors::begin(&endpoints, seed);
     let servers = servers.as_deref().cloned().filter(|_| args.cassandra > 1);
-    let mut scene = Scene { cluster: &guard.0, cuts, servers, key, play, dice: Dice(seed) };
+    let mut scene = Scene { cluster: &guard.0, cuts, servers, key, play, rng: Rng(seed) };
     let (injected, broken) = inject_faults(&mut scene, args);
     let others = [("sleepers", sleepers.end()?), ("visitors", visitors.end()?)];
     let Scene { play, cuts, .. } = scene;
@@ -125,7 +125,7 @@ fn inject_faults(scene: &mut Scene<'_>, args: &Args) -> (Vec<Injection>, Option<
         let mut faults = Vec::new();
         while began.elapsed() < time {
             let Some(fault) = faults.pop() else {
-                faults = scene.dice.shuffled(Fault::all(scene.servers.is_some()));
+                faults = scene.rng.shuffled(Fault::all(scene.servers.is_some()));
                 faults.reverse();
                 continue;
             };

@@ -8,7 +8,7 @@ use holdfast_testkit::cluster::control::Cluster;
 use serde_json::json;
 
 use super::visitors;
-use crate::drill::play::{Play, load};
+use crate::drill::play::{LoadProcess, load};
 use crate::drill::silent;
 use crate::load::center;
 
@@ -47,7 +47,7 @@ fn script(number: u64) -> serde_json::Value {
 }
 
 /// Starts the load run.
-pub fn begin(cluster: &Cluster, sessions: u32, history: &Path) -> anyhow::Result<Play> {
+pub fn begin(cluster: &Cluster, sessions: u32, history: &Path) -> anyhow::Result<LoadProcess> {
     let corpus = history.with_file_name("corpus.jsonl");
     let lines: String = (0..SCRIPTS).map(|number| format!("{}\n", script(number))).collect();
     std::fs::write(&corpus, lines)?;
@@ -62,5 +62,5 @@ pub fn begin(cluster: &Cluster, sessions: u32, history: &Path) -> anyhow::Result
     ]);
     load.args(["--sessions", &sessions.to_string(), "--agents-count", &AGENTS.to_string()]);
     load.args(["--transfer-every", "3", "--hesitation", "2", "--patience", "120", "--transport", "mixed"]);
-    Play::of(load, cluster.numbers(), history)
+    LoadProcess::of(load, cluster.numbers(), history)
 }

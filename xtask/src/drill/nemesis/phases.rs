@@ -63,7 +63,7 @@ impl Phase {
 
 /// The timeline of one conversation.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Talk {
+pub struct ConversationTimeline {
     pub shard: usize,
     pub phases: Vec<(Phase, Span)>,
 }
@@ -104,7 +104,7 @@ fn phases(events: &[(UnixMicros, String)]) -> Vec<(Phase, Span)> {
 }
 
 /// Reads the conversations whose transcripts staff have fetched.
-pub fn read(history: &Path) -> anyhow::Result<Vec<Talk>> {
+pub fn read(history: &Path) -> anyhow::Result<Vec<ConversationTimeline>> {
     let file = std::fs::File::open(history).with_context(|| format!("cannot read {}", history.display()))?;
     let mut began = 0;
     let mut shards = HashMap::new();
@@ -133,7 +133,7 @@ pub fn read(history: &Path) -> anyhow::Result<Vec<Talk>> {
         }
     }
     let talk = |(session, events): (u64, Vec<_>)| {
-        Some(Talk { shard: *shards.get(&session)?, phases: phases(&events) })
+        Some(ConversationTimeline { shard: *shards.get(&session)?, phases: phases(&events) })
     };
     Ok(events.into_iter().filter_map(talk).collect())
 }

@@ -10,8 +10,8 @@ use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
 use super::clients::{ClientResults, ClientThreads, PublicEndpoints};
-use super::fault::Dice;
-use super::phases::{Phase, Talk};
+use super::fault::Rng;
+use super::phases::{ConversationTimeline, Phase};
 use crate::drill::observe::owners::shard;
 use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scene::clock::{micros, unix};
@@ -56,11 +56,11 @@ fn run_clients(
     endpoints: &PublicEndpoints,
     is_over: &AtomicBool,
 ) -> ClientResults {
-    let mut dice = Dice(seed);
+    let mut rng = Rng(seed);
     while !is_over.load(Ordering::Relaxed) {
         if let Some(due) = sleepers.iter_mut().find(|sleeper| sleeper.next <= unix()) {
             due.send(endpoints);
-            due.next = unix() + dice.between(PAUSE_MS) * 1_000;
+            due.next = unix() + rng.between(PAUSE_MS) * 1_000;
         }
         pause(Duration::from_millis(20));
     }
@@ -118,7 +118,7 @@ impl Sleeper {
     }
 
     /// The periods in which the conversation was dormant or waking.
-    fn talk(&self) -> Option<Talk> {
+    fn talk(&self) -> Option<ConversationTimeline> {
         let mut phases = Vec::new();
         for pair in self.messages.windows(2) {
             let (asleep, (sent, acked, _)) = (pair[0].1 + micros(DORMANT_AFTER), pair[1]);
@@ -127,7 +127,7 @@ impl Sleeper {
                 phases.push((Phase::Waking, Span { from: sent, to: acked }));
             }
         }
-        Some(Talk { shard: shard(&self.guest.session)?, phases })
+        Some(ConversationTimeline { shard: shard(&self.guest.session)?, phases })
     }
 }
 

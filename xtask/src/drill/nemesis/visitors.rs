@@ -10,8 +10,8 @@ use holdfast_testkit::wait::pause;
 use serde_json::{Value, json};
 
 use super::clients::{ClientResults, ClientThreads, PublicEndpoints};
-use super::fault::Dice;
-use super::phases::{Phase, Talk};
+use super::fault::Rng;
+use super::phases::{ConversationTimeline, Phase};
 use crate::drill::observe::owners::shard;
 use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scene::clock::{micros, unix};
@@ -56,20 +56,20 @@ fn run_client(
 ) -> ClientResults {
     let mut outcome = ClientResults::default();
     let mut gone = VecDeque::new();
-    let mut dice = Dice(seed ^ (number << 32));
+    let mut rng = Rng(seed ^ (number << 32));
     for visit in 0_u64.. {
         if is_over.load(Ordering::Relaxed) {
             break;
         }
         let key = format!("visitor-{seed:016}-{number:02}-{visit:06}");
-        match make_visit(key, endpoints, &mut dice, &mut outcome) {
+        match make_visit(key, endpoints, &mut rng, &mut outcome) {
             Ok(visit) => gone.push_back(visit),
             Err(finding) => outcome.findings.push(finding),
         }
         if let Some(old) = gone.pop_front_if(|old: &mut Visit| old.left + micros(CHECK_AFTER) < unix()) {
             old.compare(endpoints, &mut outcome);
         }
-        pause(Duration::from_millis(dice.between(STAY_MS)));
+        pause(Duration::from_millis(rng.between(STAY_MS)));
     }
     gone.iter().for_each(|visit| visit.compare(endpoints, &mut outcome));
     outcome
@@ -79,14 +79,14 @@ fn run_client(
 fn make_visit(
     key: String,
     endpoints: &PublicEndpoints,
-    dice: &mut Dice,
+    rng: &mut Rng,
     outcome: &mut ClientResults,
 ) -> Result<Visit, String> {
     let comes = unix();
     let (session, token) =
         create(&key, endpoints).ok_or_else(|| format!("no node created the session for {key}"))?;
     let is_in = unix();
-    pause(Duration::from_millis(dice.between(STAY_MS)));
+    pause(Duration::from_millis(rng.between(STAY_MS)));
     let goes = unix();
     let path = format!("/v1/sessions/{session}/close");
     let bearer = format!("Bearer {token}");
@@ -100,7 +100,7 @@ fn make_visit(
         span(Phase::Queued, is_in, goes),
         span(Phase::Closed, goes, left),
     ];
-    outcome.talks.extend(shard(&session).map(|shard| Talk { shard, phases }));
+    outcome.talks.extend(shard(&session).map(|shard| ConversationTimeline { shard, phases }));
     Ok(Visit { key, session, token, left })
 }
 

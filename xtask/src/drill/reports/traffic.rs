@@ -24,7 +24,7 @@ const CUSTOMERS: u32 = 25;
 /// The longest wait for an offer.
 const OFFER_WITHIN: Duration = Duration::from_secs(120);
 /// The word that every conversation contains.
-pub const WORD: &str = "parcel";
+pub const SEARCH_TERM: &str = "parcel";
 /// The metrics that the script determines.
 pub const METRICS: [&str; 11] = [
     "started",
@@ -257,7 +257,7 @@ impl<'a> Lane<'a> {
 
     fn create(&mut self, number: u32) -> anyhow::Result<Chat> {
         let email = email(number);
-        let question = format!("Where is {WORD} {number}?");
+        let question = format!("Where is {SEARCH_TERM} {number}?");
         let body =
             json!({"service": self.name, "nick": "Customer", "contact": {"email": email}, "text": question});
         let created = post_numbered(&self.traffic.public, "/v1/sessions", number, &body)?;

@@ -14,7 +14,7 @@ use super::round::Round;
 use crate::bench::center::desks::{self, Desks};
 use crate::drill::observe::logs::parse_timestamp;
 use crate::drill::observe::window::UnixMicros;
-use crate::drill::silent::people::{self, ALERT_MS, Desk, WORD};
+use crate::drill::silent::people::{self, ALERT_MS, Desk, LAST_MESSAGE_ID};
 use crate::report::Bound;
 
 /// Conversations without a connected client, whose idle alerts are due just after the fault.
@@ -54,10 +54,11 @@ impl Probes {
         for session in &self.sessions {
             let events = self.agent.events(session)?;
             let time = |key: &str, value: &str| {
-                let mut since = events.iter().skip_while(|event| event["id"] != WORD);
+                let mut since = events.iter().skip_while(|event| event["id"] != LAST_MESSAGE_ID);
                 parse_timestamp(since.find(|event| event[key] == value)?["at"].as_str()?)
             };
-            let due = time("id", WORD).context("an acknowledged message is missing")? + ALERT_MS * 1_000;
+            let due =
+                time("id", LAST_MESSAGE_ID).context("an acknowledged message is missing")? + ALERT_MS * 1_000;
             let fired = time("type", "idle_alert");
             latest = latest.max(fired.map_or(f64::INFINITY, |at| at.saturating_sub(due) as f64 / 1e3));
         }

@@ -65,7 +65,7 @@ impl Scene {
         self.cluster().node(victim)?.stop()?;
         self.watch(round)?;
         self.play.wait(STOPPED.saturating_sub(began.elapsed()))?;
-        self.cluster().node(victim)?.go_on()?;
+        self.cluster().node(victim)?.resume()?;
         if let Some(acks_after_resume) = self.acks_after_resume(victim, &before)? {
             round.fact(
                 "acknowledgements by a resumed node before it saw its eviction",

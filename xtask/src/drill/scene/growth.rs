@@ -12,7 +12,7 @@ use super::clock::{micros, unix};
 use super::round::Round;
 use super::snapshots;
 use crate::drill::observe::window::Span;
-use crate::drill::play::{People, Play};
+use crate::drill::play::{LoadProcess, People};
 use crate::drill::scenario::Scenario;
 use crate::report::Bound;
 
@@ -79,7 +79,7 @@ pub fn round(
     let at = unix();
     let mut round = Round::new((Scenario::FullLoad, number), Vec::new(), (Span { from, to: at }, at));
     add_facts(&mut round, "0", &before, &Snapshot::of(cluster), window.as_secs_f64());
-    let mut play = Play::start(cluster, (people, None), history)?;
+    let mut play = LoadProcess::start(cluster, (people, None), history)?;
     play.acknowledges(cluster, f64::from(people.sessions))?;
     play.wait(SETTLING)?;
     // Measure two intervals, because real growth shows in both, whereas a one-time cost shows in only one.

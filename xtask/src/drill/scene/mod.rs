@@ -26,11 +26,11 @@ use holdfast_testkit::cluster::ready::{self, SHARDS};
 use holdfast_testkit::cluster::snapshot::Snapshot;
 use holdfast_testkit::wait::pause;
 
-use super::address::Address;
+use super::address::Haproxy;
 use super::cut::Cuts;
 use super::observe::owners::Owners;
 use super::observe::window::Span;
-use super::play::Play;
+use super::play::LoadProcess;
 use super::scenario::Scenario;
 use clock::{micros, unix};
 use round::Round;
@@ -42,11 +42,11 @@ const SCRAPE_EVERY: Duration = Duration::from_millis(20);
 /// A cluster under load.
 pub struct Scene {
     /// The load run.
-    pub play: Play,
+    pub play: LoadProcess,
     /// Owns the cluster's processes.
     pub guard: Guard,
     /// The load balancer, if the scenarios use one.
-    pub address: Option<Address>,
+    pub address: Option<Haproxy>,
     /// The partition rules, if the scenarios need them.
     pub cuts: Option<Cuts>,
     /// The Cassandra servers, if the drill started them and so may kill them.
@@ -98,7 +98,7 @@ impl Scene {
     /// Injects the fault, and waits until the cluster has settled.
     fn inject(&mut self, scenario: Scenario, number: u32) -> anyhow::Result<Round> {
         let mut probes = (scenario == Scenario::Crowd).then(|| self.start_probes()).transpose()?;
-        self.play.call_home()?;
+        self.play.rebalance_clients()?;
         let quiet_from = (probes.is_some() || self.is_quiet(number)).then(unix);
         if quiet_from.is_some() {
             self.play.wait(probes.as_ref().map_or(self.window, crowd::Probes::lead))?;

@@ -39,7 +39,7 @@ impl Scene {
         let waited = seen.and_then(|()| self.wait_remaining(began.elapsed()));
         // Resume both even after an error.
         self.servers()?.resume(server)?;
-        self.cluster().node(victim)?.go_on()?;
+        self.cluster().node(victim)?.resume()?;
         waited?;
         self.caught_up()
     }

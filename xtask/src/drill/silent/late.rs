@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use anyhow::Context as _;
 use serde_json::Value;
 
-use super::people::{ALERT_MS, OFFER_MS, WORD};
+use super::people::{ALERT_MS, LAST_MESSAGE_ID, OFFER_MS};
 use crate::drill::observe::logs::parse_timestamp;
 use crate::drill::observe::window::{Span, UnixMicros};
 
@@ -41,7 +41,7 @@ impl Late {
         for event in events {
             let at = time(&event["at"])?;
             match event["type"].as_str().unwrap_or_default() {
-                "message" if event["id"] == WORD => {
+                "message" if event["id"] == LAST_MESSAGE_ID => {
                     due.insert("idle alert", at + ALERT_MS * 1_000);
                 }
                 "idle_alert" => {
@@ -122,7 +122,7 @@ mod tests {
         let mut late = Late::new(Span { from: 0, to: 40_000_000 });
         let alert = 1 + ALERT_MS / 1_000;
         let events = [
-            json!({ "type": "message", "id": WORD, "at": at(1, 0) }),
+            json!({ "type": "message", "id": LAST_MESSAGE_ID, "at": at(1, 0) }),
             json!({ "type": "idle_alert", "at": at(alert, 20), "closes_at": at(alert + 4, 0) }),
             json!({ "type": "closed", "at": at(alert + 4, 700) }),
         ];

@@ -16,7 +16,7 @@ use crate::load::center::{PASSWORD, hash};
 /// The agent who accepts every offer.
 pub const TALKER: &str = "talker";
 /// The id of the last message in a conversation.
-pub const WORD: &str = "word";
+pub const LAST_MESSAGE_ID: &str = "word";
 /// The offer timeout in milliseconds.
 pub const OFFER_MS: u64 = 3_000;
 /// The idle time before the alert, in milliseconds.
@@ -172,7 +172,7 @@ impl Desk {
     /// Sends the last message of each conversation.
     pub fn words(&self, sessions: &[String]) -> anyhow::Result<()> {
         for session in sessions {
-            let message = json!({ "id": WORD, "text": "One moment." });
+            let message = json!({ "id": LAST_MESSAGE_ID, "text": "One moment." });
             let path = format!("/v1/sessions/{session}/messages");
             self.request(&self.staff, "POST", &path, Some(&self.talker), Some(message))?;
             pause(STAGGER);

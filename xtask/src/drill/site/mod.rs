@@ -18,7 +18,7 @@ use super::observe::cpu_pressure::Sampler;
 use super::observe::history::History;
 use super::observe::timeline::Timeline;
 use super::observe::window::{Percentiles, fault_pauses};
-use super::play::{self, Play};
+use super::play::{self, LoadProcess};
 use super::scene::side::Side;
 use super::testbed;
 use crate::cluster::Program;
@@ -160,14 +160,14 @@ fn start_nodes(
     testbed::settle(plan, &file)
 }
 
-fn start_load(cluster: &Cluster, history: &Path) -> anyhow::Result<Play> {
+fn start_load(cluster: &Cluster, history: &Path) -> anyhow::Result<LoadProcess> {
     let mut load = play::load(cluster, None);
     for (flag, value) in [("--sessions", SESSIONS), ("--agents-count", AGENTS), ("--rate", SENDS_PER_SECOND)]
     {
         load.args([flag, &value.to_string()]);
     }
     load.arg("--synthetic");
-    let mut play = Play::of(load, cluster.numbers(), history)?;
+    let mut play = LoadProcess::of(load, cluster.numbers(), history)?;
     play.acknowledges(cluster, f64::from(SESSIONS) * 4.0)?;
     play.wait(Duration::from_secs(5))?;
     Ok(play)

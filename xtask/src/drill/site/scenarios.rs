@@ -18,7 +18,7 @@ use super::network::{Network, SITES, others};
 use crate::drill::channels::items;
 use crate::drill::observe::owners::Owners;
 use crate::drill::observe::window::Span;
-use crate::drill::play::Play;
+use crate::drill::play::LoadProcess;
 use crate::drill::scene::clock::unix;
 use crate::drill::scene::side::Side;
 use crate::drill::scene::{phases, snapshots};
@@ -61,7 +61,7 @@ pub struct Drill<'a> {
     /// An admin's API key.
     pub key: String,
     pub side: &'a Side,
-    pub play: Play,
+    pub play: LoadProcess,
     pub report: Report,
     pub rounds: Vec<Round>,
 }
@@ -101,7 +101,7 @@ impl Drill<'_> {
         eprintln!("--- {name}");
         let owners = Owners::fetch(cluster.plan.slot(1)?.ops(), &self.key)?;
         let ((), facts) = side.during(&cluster.plan, &owners, || {
-            self.play.call_home()?;
+            self.play.rebalance_clients()?;
             let term = self.term();
             let from = unix();
             let outcome = fault(self).with_context(|| name.to_owned());

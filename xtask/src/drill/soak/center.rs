@@ -70,7 +70,7 @@ pub fn preload(mut plan: Plan, schedule: &Schedule) -> anyhow::Result<Guard> {
     guard.0.start_founder(1)?;
     let first = guard.0.node(1)?;
     BULK.poll("the preload", || {
-        ensure!(first.state() != State::Gone, "node 1 exited: {}", first.last_words());
+        ensure!(first.state() != State::Gone, "node 1 exited: {}", first.log_excerpt());
         Ok(first.snapshot().and_then(|metrics| {
             let rows = metrics.count("holdfast_cassandra_rows_total");
             metrics.is_ready.then_some(()).ok_or_else(|| anyhow!("{rows} rows written"))

@@ -13,7 +13,7 @@ use super::desks::Desks;
 use super::scripts::{BOUNCE, Kind, MIX, Scripts, Sequel, TO_ERASE};
 use super::{STEP, Soak, center, checks, clock, costs, faults, lock, measures, plot, privacy};
 use crate::drill::channels::text;
-use crate::drill::play::{self, Play};
+use crate::drill::play::{self, LoadProcess};
 use crate::report::Report;
 
 /// The most scripts that run at once.
@@ -114,7 +114,7 @@ fn shift(soak: &Soak, day: u32) -> anyhow::Result<()> {
     load.args(["--sessions", &sessions.to_string(), "--agents-count", &agents.to_string()]);
     let folder = soak.home.join(format!("load/{day}"));
     std::fs::create_dir_all(&folder)?;
-    let load = Play::of(load, Vec::new(), &folder.join("history.jsonl"))?;
+    let load = LoadProcess::of(load, Vec::new(), &folder.join("history.jsonl"))?;
     let length = schedule.day.mul_f64(SHIFT);
     let disturb = || {
         pause(length / 4);

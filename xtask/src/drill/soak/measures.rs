@@ -42,7 +42,7 @@ pub fn record(soak: &Soak, day: u32, measure: Measure, value: f64) {
 pub fn scrape(soak: &Soak) -> anyhow::Result<Vec<Snapshot>> {
     let mut all = Vec::new();
     for node in soak.cluster.0.nodes() {
-        let (pid, _) = node.about().with_context(|| format!("a node has exited: {}", node.last_words()))?;
+        let (pid, _) = node.about().with_context(|| format!("a node has exited: {}", node.log_excerpt()))?;
         let (metrics, mut measures) = (STEP.retry("metrics", || node.snapshot())?, lock(&soak.measures));
         measures.peak_memory = measures.peak_memory.max(machine::peak_memory(pid)?);
         if measures.metrics.insert(pid, metrics.clone()).is_none() {

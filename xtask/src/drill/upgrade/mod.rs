@@ -21,7 +21,7 @@ use super::observe::history::History;
 use super::observe::logs;
 use super::observe::timeline::Timeline;
 use super::observe::window::Span;
-use super::play::{People, Play};
+use super::play::{LoadProcess, People};
 use super::reports::figures::Figures;
 use super::reports::traffic::{self, Record, Tally, Traffic};
 use super::reports::{expect_none, search};
@@ -104,7 +104,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let load_history = home.join("history.jsonl");
     let mut drill = Drill {
         operator: Operator::new(cluster, [previous, current]),
-        play: Play::start(cluster, (&args.people(), None), &load_history)?,
+        play: LoadProcess::start(cluster, (&args.people(), None), &load_history)?,
         records: Records::new(&cluster.plan, &key),
         backlog: Backlog::new(&cluster.plan),
         report: Report::new("upgrade"),
@@ -168,7 +168,7 @@ fn write_center(binary: &Path, file: &Path, sessions: u32) -> anyhow::Result<Str
 /// The part of the drill that runs under load.
 struct Drill {
     operator: Operator,
-    play: Play,
+    play: LoadProcess,
     records: Records,
     backlog: Backlog,
     report: Report,
@@ -232,7 +232,7 @@ impl Drill {
         let name = format!("restart {} (n{number})", self.restarts.len() + 1);
         self.restarts.push((name, Span { from, to: unix() }, term(&self.operator).saturating_sub(before)));
         // Otherwise the next node to stop would have more than its share of the clients, and this one none.
-        self.play.call_home()
+        self.play.rebalance_clients()
     }
 
     /// Two nodes must run `release`. The survivors then differ, and need each other's vote.
@@ -256,7 +256,7 @@ impl Drill {
             .note(format!("killed the leader {node} of the {release:?} release: {new_terms} new Raft terms"));
         self.restarts.push((format!("kill ({node})"), span, new_terms));
         self.kills.push(Kill { node, span });
-        self.play.call_home()
+        self.play.rebalance_clients()
     }
 
     /// Adds to the backlog, and checks all conversations that have ended, while all nodes run `release`.
@@ -269,7 +269,12 @@ impl Drill {
     }
 }
 
-fn check_load(play: Play, history: &Path, kills: &[Kill], report: &mut Report) -> anyhow::Result<History> {
+fn check_load(
+    play: LoadProcess,
+    history: &Path,
+    kills: &[Kill],
+    report: &mut Report,
+) -> anyhow::Result<History> {
     let (is_ok, verdict) = play.end()?;
     report.note(verdict);
     report.bounded("load verdict is ok", f64::from(u8::from(is_ok)), "", Bound::Least(1.0));

@@ -180,7 +180,7 @@ impl Operator {
             pause(Duration::from_millis(100));
         }
         let has_exited = node.state() == State::Gone;
-        let output = node.last_words();
+        let output = node.log_excerpt();
         node.kill()?;
         self.cluster.plan.binary = self.current.clone();
         self.cluster.start(NODES)?;

@@ -230,7 +230,7 @@ pub fn load(archive: &Path) -> anyhow::Result<()> {
 }
 
 /// A command that runs in the cluster's network, but not on a node. It is killed when this process exits.
-pub fn beside(program: &Path) -> anyhow::Result<Command> {
+pub fn command_in_network(program: &Path) -> anyhow::Result<Command> {
     let outside = Machine("outside".to_owned());
     ensure!(outside.runs(), "there is no cluster: `cargo xtask k8s up`");
     let mut run = Command::new("setpriv");
@@ -243,5 +243,5 @@ pub fn beside(program: &Path) -> anyhow::Result<Command> {
 /// Replaces this process with a command in the cluster's network.
 pub fn outside(command: &[String]) -> anyhow::Result<()> {
     let (program, arguments) = command.split_first().context("a program")?;
-    Err(beside(Path::new(program))?.args(arguments).exec()).context("setpriv cannot be run")
+    Err(command_in_network(Path::new(program))?.args(arguments).exec()).context("setpriv cannot be run")
 }

@@ -58,12 +58,12 @@ pub fn make(nodes: u8) -> anyhow::Result<()> {
 }
 
 /// Sets a node's link up or down.
-pub fn cable(node: u8, is_in: bool) -> anyhow::Result<()> {
-    ip(&format!("-n {} link set {} {}", namespace("control"), name(node), if is_in { "up" } else { "down" }))
+pub fn set_link(node: u8, is_up: bool) -> anyhow::Result<()> {
+    ip(&format!("-n {} link set {} {}", namespace("control"), name(node), if is_up { "up" } else { "down" }))
 }
 
 /// Whether a node's link is up.
-pub fn is_in(node: u8) -> bool {
+pub fn is_up(node: u8) -> bool {
     let mut ip = Command::new("ip");
     let output =
         ip.args(["-n", &namespace("control"), "-o", "link", "show", "up", "dev", &name(node)]).output();

@@ -91,12 +91,12 @@ impl Node {
 
     /// Disconnects the node from the network.
     pub fn cut(self) -> anyhow::Result<()> {
-        network::cable(self.0, false)
+        network::set_link(self.0, false)
     }
 
     /// Reconnects the node to the network.
     pub fn heal(self) -> anyhow::Result<()> {
-        network::cable(self.0, true)
+        network::set_link(self.0, true)
     }
 
     /// Whether the node is running and not frozen.
@@ -117,7 +117,7 @@ impl Node {
             (true, true) => "is frozen",
             (true, false) => "runs",
         };
-        let cable = if network::is_in(self.0) { "" } else { ", disconnected from the network" };
+        let cable = if network::is_up(self.0) { "" } else { ", disconnected from the network" };
         format!("node {} {state}{cable}", self.0)
     }
 }

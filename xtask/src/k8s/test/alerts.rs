@@ -71,7 +71,7 @@ impl Watch {
         std::fs::write(&config, settings(GUIDE)?)?;
         eprintln!("--- start Prometheus; its log is {}", log.display());
         let log = File::create(log)?;
-        let mut run = cluster::beside(&program)?;
+        let mut run = cluster::command_in_network(&program)?;
         run.arg(format!("--config.file={}", config.display()));
         run.arg(format!("--storage.tsdb.path={}", data.display()));
         run.arg(format!("--web.listen-address={ADDRESS}"));
@@ -95,7 +95,7 @@ impl Watch {
     }
 
     fn run_query(&self, query: &str, at: Option<u64>) -> anyhow::Result<Value> {
-        let mut curl = cluster::beside(Path::new("curl"))?;
+        let mut curl = cluster::command_in_network(Path::new("curl"))?;
         curl.args(["--silent", "--max-time", "10", "--get", &format!("http://{ADDRESS}/api/v1/query")]);
         curl.args(["--data-urlencode", &format!("query={query}")]);
         curl.args(at.iter().flat_map(|at| ["--data-urlencode".to_owned(), format!("time={at}")]));

@@ -8,7 +8,7 @@ use holdfast_testkit::step;
 
 use super::pods::{self, Pod};
 use super::step::{NODES, delete};
-use crate::drill::play::Play;
+use crate::drill::play::LoadProcess;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
 
@@ -43,7 +43,7 @@ impl Victim {
     /// If the victim's edge has too few customers, moves more customers to it by gracefully deleting the
     /// other edges. Earlier steps may have left this edge without customers, because clients that have
     /// reconnected to another edge stay there.
-    fn attract_customers(&self, play: &mut Play) -> anyhow::Result<()> {
+    fn attract_customers(&self, play: &mut LoadProcess) -> anyhow::Result<()> {
         let Some(edge) = self.edge.as_ref().filter(|edge| edge.customers() < CUSTOMERS) else {
             return Ok(());
         };
@@ -56,7 +56,7 @@ impl Victim {
 }
 
 /// Makes a machine unavailable for a while, and restores it.
-pub fn outage(play: &mut Play, fail: Act, restore: Act) -> anyhow::Result<()> {
+pub fn outage(play: &mut LoadProcess, fail: Act, restore: Act) -> anyhow::Result<()> {
     let victim = Victim::choose()?;
     let also = victim.edge.as_ref().map_or_else(String::new, |edge| format!(" and {}", edge.name));
     eprintln!("--- machine {}, with {}{also}", victim.machine.0, victim.node.name);

@@ -21,7 +21,7 @@ use holdfast_testkit::wait::now;
 use super::cluster;
 use super::image::{Image, program};
 use crate::drill::observe::window::Span;
-use crate::drill::play::Play;
+use crate::drill::play::LoadProcess;
 use crate::drill::scene::clock::unix;
 use crate::load::center;
 use crate::machine;
@@ -181,7 +181,7 @@ fn record(report: &mut Report, what: &str, result: anyhow::Result<()>) {
 /// Returns the command for a load run through the Services of one or more releases. The name of each Service
 /// ends with one of `prefixes` and then the listener's name.
 fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
-    let mut load = cluster::beside(binary)?;
+    let mut load = cluster::command_in_network(binary)?;
     load.arg("load");
     for prefix in prefixes {
         load.args(["--url", &release::address(&format!("{prefix}public"))?]);
@@ -215,7 +215,7 @@ fn run_steps(
     // Alerts are not checked with a debug build, which is slow enough to fire them without any fault.
     let pods = pods::nodes()?.len() + pods::edges()?.len();
     let watch = (!args.debug).then(|| Watch::start(folder, pods)).transpose()?.flatten();
-    let mut play = Play::of(load, Vec::new(), &folder.join("history.jsonl"))?;
+    let mut play = LoadProcess::of(load, Vec::new(), &folder.join("history.jsonl"))?;
     play.wait(Duration::from_secs(10))?;
     let mut done = Vec::new();
     for step in args.steps() {

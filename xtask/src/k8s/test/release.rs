@@ -126,7 +126,7 @@ impl Release {
 
     /// Fails if the nodes behind this Service report that the cluster was bootstrapped more than once.
     pub fn has_first_generation(&self, ops: &str) -> anyhow::Result<()> {
-        let mut command = cluster::beside(&self.binary)?;
+        let mut command = cluster::command_in_network(&self.binary)?;
         command
             .args(["cluster", "status", "--ops", &address(ops)?])
             .arg("--key-file")
@@ -142,7 +142,7 @@ impl Release {
     /// conversations in which the earlier load runs sent messages.
     pub fn check_product(&self, conversations: u32) -> anyhow::Result<Duration> {
         // `/proc/PID/exe` refers to the running xtask binary even after a rebuild has replaced the file.
-        let mut check = cluster::beside(Path::new(&format!("/proc/{}/exe", std::process::id())))?;
+        let mut check = cluster::command_in_network(Path::new(&format!("/proc/{}/exe", std::process::id())))?;
         check.args(["k8s", "check-product", "--public", &service("public")?, "--staff", &service("staff")?]);
         check.args(["--provider", &provider()?.to_string(), "--conversations", &conversations.to_string()]);
         step::run("check the features", check.arg("--key-file").arg(self.folder.join("product-key")))

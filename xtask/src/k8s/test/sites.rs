@@ -13,7 +13,7 @@ use super::release::{self, NAME, NAMESPACE, Release};
 use super::{Args, load_command, record};
 use crate::drill::observe::history::History;
 use crate::drill::observe::window::{Percentiles, Span, fault_pauses};
-use crate::drill::play::Play;
+use crate::drill::play::LoadProcess;
 use crate::drill::scene::clock::unix;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::place;
@@ -40,7 +40,7 @@ pub fn test(
     let mut load = load_command(binary, &SITES.map(|(site, _)| format!("{site}-")))?;
     args.add_load(&mut load, agents);
     let history = folder.join("history.jsonl");
-    let mut play = Play::of(load, Vec::new(), &history)?;
+    let mut play = LoadProcess::of(load, Vec::new(), &history)?;
     play.wait(STEADY)?;
     let from = unix();
     record(report, "the loss and return of a site", lose_site(&mut play));
@@ -75,7 +75,7 @@ fn nodes() -> anyhow::Result<Vec<Pod>> {
     pods::all("app.kubernetes.io/component=node")
 }
 
-fn lose_site(play: &mut Play) -> anyhow::Result<()> {
+fn lose_site(play: &mut LoadProcess) -> anyhow::Result<()> {
     let store: Vec<_> = pods::all("app=cassandra")?.into_iter().filter_map(|pod| pod.node).collect();
     let (site, machine) = SITES
         .into_iter()

@@ -10,7 +10,7 @@ use holdfast_testkit::step;
 use super::machines::{drain, outage};
 use super::pods::{self, Pod};
 use super::release::{NAME, NAMESPACE, REPORTS, Release};
-use crate::drill::play::Play;
+use crate::drill::play::LoadProcess;
 use crate::k8s::cluster::node::Node;
 use crate::k8s::cluster::ready::kubectl;
 
@@ -84,7 +84,7 @@ impl Step {
     }
 
     /// Runs the step, and waits for full recovery.
-    pub fn run(self, release: &Release, play: &mut Play) -> anyhow::Result<()> {
+    pub fn run(self, release: &Release, play: &mut LoadProcess) -> anyhow::Result<()> {
         let scaled = |count: usize| release.upgrade(&[format!("nodes.replicas={count}")]);
         let mut nodes = NODES;
         match self {
@@ -134,7 +134,7 @@ fn check_later_events() -> anyhow::Result<()> {
 
 /// Starts the chart's drill and backup manually. Both Jobs must succeed, and the drill's report must still
 /// exist after its pod has exited.
-fn drills(play: &mut Play) -> anyhow::Result<()> {
+fn drills(play: &mut LoadProcess) -> anyhow::Result<()> {
     let in_namespace = |arguments: &[&str]| kubectl(&[&["--namespace", NAMESPACE], arguments].concat());
     let from = format!("--from=cronjob/{NAME}-drill");
     let job = "job/drill-1";
@@ -193,7 +193,7 @@ fn signal(pod: &Pod, signal: &str) -> anyhow::Result<()> {
     step::run(&format!("SIG{signal} for the process of {}", pod.name), &mut ctr).map(drop)
 }
 
-fn hang_store(play: &mut Play) -> anyhow::Result<()> {
+fn hang_store(play: &mut LoadProcess) -> anyhow::Result<()> {
     let servers = pods::all("app=cassandra")?;
     let each = |name| servers.iter().try_for_each(|server| signal(server, name));
     let result = each("STOP").and_then(|()| play.wait(HANG_TIME));

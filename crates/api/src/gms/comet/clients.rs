@@ -126,7 +126,7 @@ impl Clients {
         }
         *swept = now;
         let silent: Vec<Arc<Client>> =
-            self.all.lock().values().filter(|client| client.left(now) == Some(0)).cloned().collect();
+            self.all.lock().values().filter(|client| client.expires_in(now) == Some(0)).cloned().collect();
         silent.iter().for_each(|client| self.forget(client));
     }
 }
@@ -313,7 +313,7 @@ impl Client {
     }
 
     /// Nanoseconds until the client expires; `None` while a poll or socket is open.
-    fn left(&self, now: u64) -> Option<u64> {
+    fn expires_in(&self, now: u64) -> Option<u64> {
         let waiting = self.waiting.lock();
         if waiting.has_ended {
             return Some(0);
@@ -324,7 +324,7 @@ impl Client {
     /// Completes when the client expires.
     pub async fn falls_silent(&self, shared: &ApiState) {
         loop {
-            match self.left(shared.runtime.monotonic()) {
+            match self.expires_in(shared.runtime.monotonic()) {
                 Some(0) => return,
                 left => {
                     shared

@@ -198,7 +198,7 @@ impl DecisionBuilder<'_> {
         if state.deferral().is_none() && (!is_here || state.line.place.is_some() || state.was_handed_over()) {
             self.defer_slow();
         }
-        self.go_on(Move::HandOver(place));
+        self.perform_move(Move::HandOver(place));
     }
 
     /// Makes a new conversation wait for its absent customer, and emails them the messages that follow.

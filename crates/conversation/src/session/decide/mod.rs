@@ -266,7 +266,7 @@ impl Session {
     ) -> Result<Decision, Refusal> {
         if let Some(decided) = self.decide_directly(caller, &request.act, rules, now) {
             #[cfg(feature = "next")]
-            let decided = decided.map(next::beside);
+            let decided = decided.map(next::append_unknown_event);
             return Ok(self.with_consequences(decided?, request, rules, now));
         }
         let mut builder = DecisionBuilder { unreached, ..DecisionBuilder::new(self, rules, now) };

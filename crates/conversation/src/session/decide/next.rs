@@ -5,7 +5,7 @@ use crate::session::event::{EventKind, UnknownEvent};
 use crate::session::{Decision, Draft, Hidden};
 
 /// Appends an unknown event to a decision that has events.
-pub(super) fn beside(mut decision: Decision) -> Decision {
+pub(super) fn append_unknown_event(mut decision: Decision) -> Decision {
     if let Some(first) = decision.drafts.first() {
         let what = EventKind::Unknown(UnknownEvent(Vec::new()));
         let later = Draft {

@@ -44,7 +44,7 @@ pub(super) enum Next<'a> {
     Watched(bool),
     Flow(Command<'a>),
     /// A move of a custom flow.
-    Own(custom_flow::Move),
+    CustomFlow(custom_flow::Move),
     Wake(WakeMove),
     Inbox(InboxMove),
     CancelCompletion,
@@ -159,10 +159,13 @@ impl Session {
                 let is_queued = self.phase == Phase::Online && self.line.waiting && !self.served_but(None);
                 is_queued.then(|| flow::at_closing(self.facts(rules), &self.world(rules))).flatten()
             };
-            return self.custom_move(position, rules).map(Next::Own).or_else(|| closing().map(Next::Flow));
+            return self
+                .custom_move(position, rules)
+                .map(Next::CustomFlow)
+                .or_else(|| closing().map(Next::Flow));
         }
         if self.starts_after_chat(rules) {
-            return Some(Next::Own(custom_flow::Move::On));
+            return Some(Next::CustomFlow(custom_flow::Move::On));
         }
         let at = self.flow.as_ref().map(|at| match at.own {
             None => flow::At { step: &at.step, begun: at.begun, said: at.said },
@@ -220,7 +223,7 @@ impl DecisionBuilder<'_> {
                 Next::Move { queue, priority } => self.wait_in(queue, priority),
                 Next::Watched(is_watched) => self.record_monitoring(is_watched),
                 Next::Flow(command) => self.perform(command),
-                Next::Own(next) => self.go_on(next),
+                Next::CustomFlow(next) => self.perform_move(next),
                 Next::Wake(next) => self.perform_wake(next),
                 Next::Inbox(next) => self.move_inbox(next),
                 Next::CancelCompletion => self.cancel_completion(Actor::System),

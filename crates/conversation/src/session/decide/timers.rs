@@ -328,7 +328,7 @@ impl DecisionBuilder<'_> {
             Due::IdleAlert => {
                 // People ignore automatic email, and still expect an answer.
                 if let Some(place) = self.state.ignored_email_step(self.rules) {
-                    return self.go_on(Move::HandOver(place));
+                    return self.perform_move(Move::HandOver(place));
                 }
                 let timers = &self.rules.service.timers;
                 let second = timers.idle_alert2_after.filter(|_| self.state.idle_closes.is_none());

@@ -23,7 +23,7 @@ use crate::tests::harness::{Clock, Node, SHARDS, accepted, center, customer, liv
 use crate::tests::list::listed;
 
 const HOUR: u64 = 3_600_000;
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 /// Each conversation is touched every second day. So it is due while no node runs, while one runs, or never.
 const PARKED_FOR: [u64; 3] = [30 * HOUR, 42 * HOUR, 240 * HOUR];
 
@@ -232,7 +232,7 @@ fn conversations_survive_three_weeks_with_a_takeover_each_day() {
     let disk = Disk::new();
     let mut story = Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 };
     let sessions = (0..6).map(session).collect();
-    live(async { timeout(PATIENCE, begin(&disk, &mut story, sessions)).await.map(drop).unwrap() });
+    live(async { timeout(TIMEOUT, begin(&disk, &mut story, sessions)).await.map(drop).unwrap() });
     for day in 1..=21 {
         disk.kill();
         story.clock.advance(12 * HOUR);
@@ -243,7 +243,7 @@ fn conversations_survive_three_weeks_with_a_takeover_each_day() {
                 story.day(&node, day).await;
                 story.rest(&node).await;
             };
-            if timeout(PATIENCE, life).await.is_err() {
+            if timeout(TIMEOUT, life).await.is_err() {
                 panic!("day {day} does not end\n{}", story.describe(&node).await);
             }
         });
@@ -268,5 +268,5 @@ fn a_reader_hides_rows_that_disagree_with_the_head_and_deletes_outdated_ones() {
         assert_eq!(workbin(&node).await, [session(1)]);
         assert_eq!(rows(&node).await, 2, "the head of the later row may still arrive");
     };
-    live(async { timeout(PATIENCE, test).await.unwrap() });
+    live(async { timeout(TIMEOUT, test).await.unwrap() });
 }

@@ -181,7 +181,7 @@ impl Server {
     }
 
     /// The last errors in the server's log, or the last lines of the log if it has no errors.
-    pub fn last_words(self) -> String {
+    pub fn log_excerpt(self) -> String {
         let text = std::fs::read(self.log()).unwrap_or_default();
         let text = String::from_utf8_lossy(&text);
         let last = |lines: Vec<&str>| lines[lines.len().saturating_sub(8)..].join("\n");

@@ -46,7 +46,7 @@ fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
 /// Returns the nodes that have no known supervisor to restart them. The result is empty unless the scenario
 /// ends processes.
 #[must_use]
-pub fn left_alone(scenario: Scenario, drill_statuses: &[DrillStatus]) -> Vec<&str> {
+pub fn skipped_nodes(scenario: Scenario, drill_statuses: &[DrillStatus]) -> Vec<&str> {
     let alone = drill_statuses.iter().filter(|drill_status| drill_status.restarted_by.is_none());
     if scenario.ends_processes() {
         alone.map(|drill_status| drill_status.name.as_str()).collect()
@@ -115,8 +115,8 @@ mod tests {
         assert_eq!(refusals(Scenario::Noop, &status, &[]).len(), 3);
         let drill_statuses = [drill_status(false, None), drill_status(true, Some("ann"))];
         assert_eq!(refusals(Scenario::Noop, &cluster(3), &drill_statuses).len(), 2);
-        assert_eq!(left_alone(Scenario::Kill, &drill_statuses), ["n1", "n1"]);
-        assert!(left_alone(Scenario::Freeze, &drill_statuses).is_empty());
+        assert_eq!(skipped_nodes(Scenario::Kill, &drill_statuses), ["n1", "n1"]);
+        assert!(skipped_nodes(Scenario::Freeze, &drill_statuses).is_empty());
     }
 
     #[test]

@@ -90,7 +90,7 @@ impl Session {
             let uses_contact = |step| step_uses_contact(step, rules);
             let greets = position.place.is_none() && (rules.features().with_flow || rules.service.answer_bot);
             let mut greetings = rules.service.greeting.iter().flat_map(|label| label.0.values());
-            return matches!(next, Next::Own(Move::On))
+            return matches!(next, Next::CustomFlow(Move::On))
                 && (position.flow.steps.iter().any(uses_contact)
                     || greets && greetings.any(|text| is_template(text) && mentions_contact(text)));
         }

@@ -30,7 +30,7 @@ pub(super) enum Move {
     /// Advance from the current step.
     On,
     /// Agents have the conversation, so wait in this step.
-    Rest(usize),
+    Wait(usize),
     /// The agent has left, so queue again.
     Again,
     /// The chat has ended and is wrapped up, so queue its follow-up work.
@@ -83,7 +83,7 @@ impl Session {
         let Some(place) = place else {
             // An agent took part in the chat before the flow started.
             if self.phase == Phase::Online && self.served_but(None) {
-                return flow.rest(0).map(Move::Rest);
+                return flow.rest(0).map(Move::Wait);
             }
             return (self.phase == Phase::Offline || self.has_customer()).then_some(Move::On);
         };
@@ -114,7 +114,7 @@ impl Session {
         let is_queue = begun && matches!(step.verb, StepAction::Queue(_));
         match (self.is_with_agents(), is_queue) {
             (true, false) if position.name == answers::NAME => Some(Move::On),
-            (true, false) => flow.rest(place).map(Move::Rest),
+            (true, false) => flow.rest(place).map(Move::Wait),
             (true, true) if self.served_but(None) && self.flow_bot().is_some() => Some(Move::Relieve),
             (true, true) => self.is_queue_removed(rules).then_some(Move::Done("timeout")),
             (false, true) if self.needs_message() && self.line.place.is_none() => None,
@@ -211,7 +211,7 @@ impl Session {
 
 impl<'a> DecisionBuilder<'a> {
     /// Performs a move of the custom flow.
-    pub(super) fn go_on(&mut self, next: Move) {
+    pub(super) fn perform_move(&mut self, next: Move) {
         match next {
             Move::Done(result) => self.end_step(result),
             Move::On => self.advance(),
@@ -223,7 +223,7 @@ impl<'a> DecisionBuilder<'a> {
                     self.hand_over(position, place);
                 }
             }
-            Move::Rest(place) => {
+            Move::Wait(place) => {
                 self.remove_bot();
                 if let Some(position) = self.state.flow_position(self.rules) {
                     self.push_entered(position, place, Entered::default());
