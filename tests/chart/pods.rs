@@ -80,7 +80,8 @@ fn the_grace_period_exceeds_the_shutdown_time() {
     });
 }
 
-/// A restart does not help if Cassandra is unavailable or the quorum is lost.
+/// The liveness probe must not depend on Cassandra or the Raft quorum, because restarting the pod restores
+/// neither.
 #[test]
 fn liveness_depends_only_on_the_process_responding() {
     for_each_pod(|pod| {

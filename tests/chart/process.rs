@@ -36,7 +36,7 @@ fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
             Some(value) => value.replace("$(HOLDFAST_NODE__NAME)", "chat-holdfast-0"),
             None if from["fieldRef"]["fieldPath"] == "metadata.name" => "chat-holdfast-0".to_owned(),
             None if from["fieldRef"]["fieldPath"] == "status.podIP" => "10.244.1.7".to_owned(),
-            // The remaining field reference is the zone label. Simulate a Kubernetes node that has none.
+            // Any other `fieldRef` refers to the zone label. Simulate a Kubernetes node without that label.
             None if !from["fieldRef"].is_null() => String::new(),
             None => "somebody".to_owned(),
         };
@@ -86,7 +86,7 @@ fn the_binary_accepts_the_settings_that_the_chart_renders() {
     assert!(checked > 10, "{checked} pods were checked");
 }
 
-/// A path without a mount would otherwise be noticed only when the pod starts.
+/// Without this test, a missing volume mount would be noticed only when the pod starts.
 #[test]
 fn every_referenced_file_is_mounted() {
     let Some(tools) = tools() else { return };

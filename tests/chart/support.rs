@@ -116,7 +116,7 @@ impl Objects {
 
 /// A pod, or the pod template of a workload.
 pub struct Pod<'a> {
-    /// The kind and name of the object that defines it.
+    /// The kind and name of the Kubernetes object that defines this pod, such as `Job/NAME`.
     pub of: String,
     pub labels: &'a Value,
     pub annotations: &'a Value,
@@ -141,17 +141,17 @@ impl<'a> Pod<'a> {
         })
     }
 
-    /// Whether it is a Holdfast pod.
+    /// Whether this is a Holdfast pod.
     pub fn is_ours(&self) -> bool {
         self.labels["app.kubernetes.io/name"] == "holdfast"
     }
 
-    /// Its only container.
+    /// The pod's only container.
     pub fn container(&self) -> &'a Value {
         &self.spec["containers"][0]
     }
 
-    /// Whether it has all the labels of a selector.
+    /// Whether the pod has all the labels of a selector.
     pub fn matches(&self, labels: &Value) -> bool {
         labels.as_object().is_some_and(|wanted| wanted.iter().all(|(key, value)| self.labels[key] == *value))
     }

@@ -31,7 +31,7 @@ fn every_service_leads_to_an_open_port() {
                 let open = list(&pod.container()["ports"]);
                 let leads =
                     open.iter().any(|open| open["name"] == *target || open["containerPort"] == *target);
-                // With the embedded store, the peer port is not open.
+                // The peer port (7083) is exempt, because a pod with the embedded store does not open it.
                 assert!(
                     leads || *target == 7083,
                     "{shape}: {name} targets port {target}, which {} does not open",

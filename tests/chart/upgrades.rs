@@ -75,7 +75,8 @@ fn a_new_version_of_the_chart_alone_restarts_nothing() {
     assert_eq!(templates(&before), templates(&after));
 }
 
-/// The API server rejects changes to these fields of a StatefulSet.
+/// The Kubernetes API server rejects an upgrade that changes a StatefulSet's selector, service name, pod
+/// management policy or volume claim templates.
 #[test]
 fn immutable_fields_do_not_depend_on_the_values() {
     let Some(tools) = tools() else { return };

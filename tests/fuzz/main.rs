@@ -59,8 +59,8 @@ fn damaged_rows_cause_no_panic() {
     } else {
         VARIANTS / 4
     };
-    // Skip the fuzz targets that have text seeds, because they would reject every binary row at its first
-    // byte.
+    // Skip the fuzz targets that parse text, which are those that have sample inputs in `mutations::seeds`.
+    // They would reject every binary row at its first byte.
     for (name, read) in readers::all().filter(|(name, _)| mutations::seeds(name).is_empty()) {
         for (row, times) in golden.iter().flat_map(|row| (0..rounds).map(move |time| (row, time))) {
             let mut damaged = row.clone();

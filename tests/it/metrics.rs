@@ -8,7 +8,7 @@ use super::support::node::{Plan, center};
 use super::support::wait::{until, until_within};
 use super::support::{Agent, Customer, Node};
 
-/// Longer than the interval at which the service level is updated.
+/// The timeout for the service level metrics. It is longer than the interval at which the node updates them.
 const PATIENCE: std::time::Duration = std::time::Duration::from_secs(120);
 
 /// The value of a series, given by its name and labels. NaN if it is missing.
@@ -155,7 +155,7 @@ async fn collect(collector: tokio::net::TcpListener) -> Vec<u8> {
     let (mut stream, _) = collector.accept().await.expect("the exporter connects");
     let mut bytes = Vec::new();
     // The exporter keeps the connection open until it has a response, so use the content length to find the
-    // end.
+    // end of the request.
     loop {
         let text = String::from_utf8_lossy(&bytes).to_lowercase();
         let length =

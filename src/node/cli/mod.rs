@@ -138,13 +138,13 @@ pub enum Command {
     Hold {
         /// Process id of the node.
         node: i32,
-        /// Milliseconds.
+        /// How long to freeze the node, in milliseconds.
         for_ms: u64,
     },
     /// Repair a drill's fault after a timeout or when the drill exits. Internal: started by a drill.
     #[command(hide = true)]
     Mend {
-        /// Milliseconds.
+        /// How long to wait before the repair, in milliseconds.
         within_ms: u64,
         /// The repair command.
         command: String,
@@ -303,8 +303,8 @@ pub struct Export {
     pub node: Remote,
 }
 
-/// A running node, reached through its ops listener. The API key or admin token comes from `HOLDFAST_KEY` or a file, never
-/// from the command line, where every user of the machine could read it.
+/// The options for calling a running node's ops listener. The API key or admin token comes from
+/// `HOLDFAST_KEY` or a file, never from the command line, where every user of the machine could read it.
 #[derive(Clone, Debug, Args)]
 pub struct Remote {
     /// URL of the node's ops listener
@@ -367,7 +367,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Initial) -> Box<dyn Build>
     done.map_or_else(|error| end(&error), ExitCode::from)
 }
 
-/// Prints the configuration that drills need.
+/// Prints the contact center configuration that a drill's simulated customers and agents need.
 fn canaries(options: &DrillArgs) -> anyhow::Result<Exit> {
     let password = options.password().map_err(|error| Wrong(error.to_string()))?;
     print!("{}", drill::canaries::center(&secrets::hash(&password)?));

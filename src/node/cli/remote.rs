@@ -33,7 +33,7 @@ pub struct ErrorResponse {
     message: String,
 }
 
-/// The fields of an error response that are printed.
+/// The fields of an error response's body that the commands use.
 #[derive(Debug, Default, Deserialize)]
 struct Problem {
     #[serde(default)]

@@ -102,8 +102,9 @@ fn read_local(file: &Path) -> anyhow::Result<Local> {
     let mut files = BTreeSet::new();
     let find = |path: &str, stored: Option<LibraryId>| {
         let path = PathBuf::from(path.replace('\\', "/"));
-        // Supervisors can edit the responses too, so an attachment's path must not reach arbitrary files on
-        // the admin's machine.
+        // The file may come from `responses show` and contain paths that a supervisor entered. Reject a path
+        // outside the file's directory, so that a supervisor cannot make this command upload arbitrary files
+        // from the admin's machine.
         if !path.components().all(|part| matches!(part, Component::Normal(_) | Component::CurDir)) {
             return Err(format!("must be in the directory of {name} or below it"));
         }

@@ -33,7 +33,7 @@ pub enum Schema {
         /// Replication for a new keyspace, for example dc1:3. An existing keyspace is never altered
         #[arg(long, value_name = "DATACENTRE:N,...")]
         replication: Option<Replication>,
-        /// The cluster.
+        /// The options that select the Cassandra cluster.
         #[command(flatten)]
         at: At,
     },
@@ -47,7 +47,7 @@ pub enum Schema {
         /// The keyspace's current replication, for example dc1:5
         #[arg(long, value_name = "DATACENTRE:N,...")]
         replication: Replication,
-        /// The cluster.
+        /// The options that select the Cassandra cluster.
         #[command(flatten)]
         at: At,
     },
@@ -230,7 +230,8 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
     Ok(Exit::Stopped)
 }
 
-/// Abandons a lost generation, so that the nodes may bootstrap a new cluster.
+/// Marks the cluster generation `lost` as abandoned in the store, so that the nodes may bootstrap a new
+/// cluster. Each bootstrap on a store starts a new generation.
 pub(super) async fn refound(settings: Settings, lost: u32) -> anyhow::Result<Exit> {
     // Connect first to fail with a reason if Cassandra is unreachable, because `store` would wait forever.
     session(&settings).await?;

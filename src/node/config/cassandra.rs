@@ -19,7 +19,8 @@ pub struct Cassandra {
     pub keyspace: String,
     /// The only datacenter that receives requests.
     pub datacenter: Option<String>,
-    /// The rack whose servers coordinate this node's requests; defaults to its site.
+    /// The rack whose servers coordinate this node's requests. If the cluster spans sites, the default is
+    /// `node.zone`.
     pub rack: Option<String>,
     /// The role to authenticate as. Without one, the node does not authenticate.
     pub username: Option<String>,
@@ -29,7 +30,7 @@ pub struct Cassandra {
     pub tls_ca: Option<PathBuf>,
     /// This node's client certificate.
     pub tls_certificate: Option<PathBuf>,
-    /// Private key of that certificate.
+    /// The private key of `tls_certificate`.
     pub tls_key: Option<PathBuf>,
     /// Whether a server's certificate must name the address that was connected to.
     pub tls_verify_host: bool,

@@ -152,8 +152,8 @@ pub(super) fn coerce(path: &str, text: &str) -> Value {
     }
 }
 
-/// Applies [`coerce`] to every string of a table, recursively. Also removes each empty table that counts as
-/// absent.
+/// Applies [`coerce`] to every string of a table, recursively. Also removes each empty table for which
+/// [`may_be_empty`] is true.
 pub(super) fn coerce_all(path: &str, values: Dict) -> Dict {
     let convert = |(name, value): (String, Value)| {
         let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };

@@ -16,7 +16,7 @@ pub enum Origin {
     File {
         /// The path as it was given.
         file: String,
-        /// Counted from 1.
+        /// The line number, counted from 1.
         line: usize,
     },
     /// An environment variable.

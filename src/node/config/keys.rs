@@ -12,7 +12,7 @@ pub struct Key {
     pub default: &'static str,
     /// A description of the allowed values.
     pub allowed: &'static str,
-    /// A description of its purpose.
+    /// A description of the setting's purpose.
     pub help: &'static str,
 }
 
@@ -464,7 +464,7 @@ impl Key {
         (words.len() > 1 && words.iter().all(plain)).then_some(words)
     }
 
-    /// The environment variable that sets it.
+    /// The environment variable for this setting.
     #[must_use]
     pub fn variable(&self) -> String {
         format!("HOLDFAST_{}", self.path.replace('.', "__").to_ascii_uppercase())

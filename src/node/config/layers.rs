@@ -25,7 +25,7 @@ pub const DEFAULT_FILE: &str = "holdfast.toml";
 /// The variable that holds the cluster's secret.
 const SECRET_VARIABLE: &str = "HOLDFAST_CLUSTER__SECRET";
 
-/// The variable that holds the secret of edges.
+/// The variable that holds the secret that authenticates edges.
 const EDGE_SECRET_VARIABLE: &str = "HOLDFAST_CLUSTER__EDGE_SECRET";
 
 /// The variable that holds the password for Cassandra.
@@ -318,7 +318,8 @@ impl Reading {
             Err(error) => error,
         };
         for error in error {
-            // `error.path` ends with the section's path, so move that part to the front to get the full key.
+            // `error.path` lists the keys inside the section first and the section's own path last. Swap the
+            // two parts to get the full dotted key.
             let own = error.path.len().saturating_sub(path.split('.').count());
             let inner = error.path.iter().take(own).cloned();
             let key: Vec<String> = std::iter::once(path.to_owned()).chain(inner).collect();
@@ -394,7 +395,7 @@ impl Reading {
             return Some(SecretString::from(secret.trim().to_owned()));
         }
         let path = file?;
-        // Decode it as text, because an editor may have added a byte order mark.
+        // Decode the file with `encoding::text`, because an editor may have added a byte order mark.
         let read = std::fs::read(path).map_err(|error| error.to_string());
         match read.and_then(|bytes| encoding::text(&bytes).map_err(|why| why.to_string())) {
             Ok(secret) => Some(SecretString::from(secret.trim().to_owned())),

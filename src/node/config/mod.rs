@@ -95,11 +95,12 @@ pub struct Settings {
     /// The cluster's secret, from `cluster.secret_file` or `HOLDFAST_CLUSTER__SECRET`. Never printed.
     #[serde(skip)]
     pub secret: Option<SecretString>,
-    /// The secret of edges, from `cluster.edge_secret_file` or `HOLDFAST_CLUSTER__EDGE_SECRET`. Never printed.
+    /// The secret that authenticates edges, from `cluster.edge_secret_file` or
+    /// `HOLDFAST_CLUSTER__EDGE_SECRET`. Never printed.
     #[serde(skip)]
     pub edge_secret: Option<SecretString>,
-    /// The password for Cassandra, from `store.cassandra.password_file` or `HOLDFAST_STORE__CASSANDRA__PASSWORD`. Never
-    /// printed.
+    /// The password for Cassandra, from `store.cassandra.password_file` or
+    /// `HOLDFAST_STORE__CASSANDRA__PASSWORD`. Never printed.
     #[serde(skip)]
     pub cassandra_password: Option<SecretString>,
 }
@@ -150,10 +151,10 @@ pub struct Node {
     pub role: Role,
     /// The number of async worker threads; 0 means one per core.
     pub threads: usize,
-    /// Its failure domain.
+    /// The node's failure domain, such as a rack.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub zone: String,
-    /// Whether admins may inject faults into it with a drill.
+    /// Whether admins may inject faults into this node with `holdfast drill`.
     #[serde(default = "yes")]
     pub drills: bool,
 }
@@ -210,7 +211,8 @@ pub struct Listen {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(expecting = "struct Door")] // The released text of the error for a value that is not a table.
 pub struct ListenerConfig {
-    /// Address and port; port 0 lets the system choose, see `addresses.json`.
+    /// The address and port. With port 0 the system chooses a port, which the node writes to
+    /// `addresses.json`.
     pub address: SocketAddr,
     /// The maximum number of open connections. Further ones get a `503` and are closed.
     pub connections: usize,
@@ -234,7 +236,7 @@ pub struct ListenerConfig {
 pub struct PeerTls {
     /// This node's certificate chain, for both inbound and outbound connections.
     pub certificate: PathBuf,
-    /// Its private key.
+    /// The private key of `certificate`.
     pub key: PathBuf,
     /// The trusted CA certificates.
     pub ca: PathBuf,

@@ -1,5 +1,5 @@
-//! A process's role, and the settings that an edge must not have. An edge never needs a node's credentials,
-//! and they would be exposed if the edge were compromised.
+//! A process's role, and the settings that an edge must not have. An edge must not hold a node's credentials,
+//! because an attacker who compromised the edge would obtain them.
 
 use std::net::IpAddr;
 
@@ -24,7 +24,7 @@ pub enum Role {
 /// The error for a setting that an edge must not have; `None` if it is allowed.
 pub(super) fn forbidden(key: &str) -> Option<&'static str> {
     match key {
-        // An edge stores only `addresses.json` in this directory.
+        // An edge may set `store.directory`, because it writes `addresses.json` there.
         "store.directory" => None,
         "cluster.secret_file" => {
             Some("is not allowed on an edge, which could then act as a node; set cluster.edge_secret_file")

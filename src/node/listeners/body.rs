@@ -1,5 +1,5 @@
-//! Wraps every request body with timeouts, so that a stalled or very slow one fails. If a handler rejects a
-//! request without reading its body, the body is drained briefly so that the client can read the response.
+//! Wraps every request body with timeouts, so that a stalled or very slow upload fails. If a handler rejects
+//! a request without reading its body, the body is drained briefly so that the client can read the response.
 
 use std::future::poll_fn;
 use std::io;

@@ -77,14 +77,15 @@ enum Stream {
     Tls(Box<TlsStream<TcpStream>>),
 }
 
-/// An accepted connection before its first byte.
+/// An accepted connection from which nothing has been read yet.
 pub(super) struct Connection {
     pub name: &'static str,
     pub stream: TcpStream,
     pub peer: SocketAddr,
     pub tls: Option<TlsAcceptor>,
     pub counted: Counted,
-    /// If the listener has fewer free slots than this, the connection uses the shorter idle timeout.
+    /// If the listener has fewer free slots than this, the connection's idle timeout drops from
+    /// `KEEP_ALIVE_MS` to `REQUEST_HEAD_MS`.
     pub min_free_slots: usize,
     pub closing: Closing,
 }

@@ -20,9 +20,9 @@ pub use traces::{TraceError, Traces};
 /// Default levels for libraries, which `log.level` can override by naming the same target.
 ///
 /// Three modules of openraft log every failed heartbeat, replication and vote request, many times a second
-/// while a peer is down. These modules stay off even with `openraft=warn`. Nothing is lost, because the
-/// failure detector logs the outage once, and the cluster crate logs any fatal Raft error. rlibphonenumber is
-/// off because it would log phone numbers.
+/// while a peer is down. These modules stay off even with `openraft=warn`. Their lines are not needed,
+/// because the failure detector logs the outage once, and the cluster crate logs any fatal Raft error.
+/// rlibphonenumber is off because it would log phone numbers.
 const QUIET: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=warn,scylla=warn,openraft=error,\
                      openraft::core::heartbeat=off,openraft::core::raft_core=off,openraft::replication=off,\
                      rlibphonenumber=off";
@@ -45,8 +45,9 @@ pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
     Ok(traces)
 }
 
-/// Builds the filter for log lines by combining two filters. Each of the two must provide a maximum level
-/// hint. Otherwise every `trace` call in every library would be evaluated just to be rejected.
+/// Builds the filter for log lines from `level` and [`is_safe_to_log`]. Both parts must report their maximum
+/// level to `tracing`. Otherwise `tracing` would run the filter for every `trace!` call in every library,
+/// instead of skipping those calls.
 fn log_filter<S>(level: &str) -> impl Filter<S> + use<S> {
     let filter = EnvFilter::new(format!("{QUIET},{}", targets::expand(level)));
     filter.and(filter_fn(is_safe_to_log).with_max_level_hint(LevelFilter::TRACE))

@@ -1,5 +1,5 @@
 //! The routes of the ops listener: metrics, probes, and the admin routes for the configuration and the
-//! cluster. It serves no route of customers or agents.
+//! cluster. This listener serves no routes for customers or agents.
 
 mod admin;
 mod body;

@@ -24,7 +24,7 @@ pub fn all() -> impl Iterator<Item = (&'static str, Reader)> {
     ours.chain(&knowledge::READERS).chain(&holdfast_cluster::fuzzed::READERS).copied()
 }
 
-/// Asserts that a decoded value survives encoding and decoding.
+/// If `read` can decode `bytes`, asserts that the value is unchanged after it is encoded and decoded again.
 fn same<T: PartialEq, E>(bytes: &[u8], read: impl Fn(&[u8]) -> Result<T, E>, write: impl Fn(&T) -> Vec<u8>) {
     if let Ok(value) = read(bytes) {
         let again = read(&write(&value));

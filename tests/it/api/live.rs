@@ -1,5 +1,5 @@
-//! Delivery: pages, long polls, SSE and WebSockets return the same events in the same order, from any seq,
-//! and preserve every text.
+//! Paged reads, long polls, SSE and WebSockets return the same events in the same order, starting from any
+//! seq, and preserve the text of every message.
 
 use serde_json::{Value, json};
 
@@ -34,7 +34,7 @@ async fn every_transport_shows_the_same_events_in_the_same_order() {
     let transcript = customer.events().await;
     let mine: Vec<String> =
         texts(&transcript).into_iter().filter(|text| !text.is_ascii() || text.len() < 30).collect();
-    // Other line breaks are normalized to line feeds.
+    // The server converts CRLF and U+2028 to line feeds.
     let normalized = |text: &&str| text.replace("\r\n", "\n").replace('\u{2028}', "\n");
     assert!(all.iter().all(|text| mine.contains(&normalized(text)) || text.is_ascii()), "{mine:?}");
 

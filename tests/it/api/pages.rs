@@ -1,4 +1,5 @@
-//! The routes from which the web pages get their choices, boards and histories.
+//! Tests the routes from which the web pages load their selection lists (`/v1/choices`), supervisor boards
+//! and conversation histories.
 
 use serde_json::{Value, json};
 
@@ -6,7 +7,8 @@ use crate::support::http::ask;
 use crate::support::node::{self, Plan};
 use crate::support::{Agent, Customer, Node};
 
-/// The demo configuration, with the settings that pages display, and a second unit that has no members.
+/// The demo configuration, plus the settings that the web pages display and a second unit that has no
+/// members.
 fn center() -> String {
     node::center()
         .replacen("title = \"Demo\"", "title = \"Demo\"\nreasons = [\"lunch\", \"break\"]", 1)
@@ -55,7 +57,8 @@ async fn a_widget_gets_the_form_and_hours_of_a_service() {
     assert_eq!(show("nothing").await.code(), "no_service");
 }
 
-/// An export omits new keys that are not set, so that the previous release can read the export.
+/// An export omits the keys that a release added unless they are set, so that the previous release can read
+/// the export.
 #[tokio::test]
 async fn a_configuration_without_new_keys_is_stored_and_exported_without_them() {
     let node = Node::start().await;
@@ -157,8 +160,8 @@ async fn an_agent_reads_only_the_current_customers_earlier_conversations() {
     }
     for customer in [&before, &other] {
         customer.ask("POST", "/close").json(&json!({"id": "end"})).send().await.good();
-        // Dismiss the follow-up, because every agent of the unit may read a conversation that still needs
-        // one.
+        // Dismiss the conversation's follow-up. While a follow-up is open, every agent of the unit may read
+        // the conversation, so the requests below would not be denied.
         let dismissed = ben.ask("POST", &format!("/v1/follow-ups/{}/dismiss", customer.session)).send().await;
         assert!(dismissed.status < 300, "{}", dismissed.text);
     }

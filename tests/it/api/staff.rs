@@ -80,7 +80,8 @@ async fn records_are_listed_by_filter_and_page() {
         async move { ask("GET", &url).bearer(KEY).send().await.good() }
     };
     let count = |page: &Value| page["records"].as_array().expect("records").len();
-    // Record heads are written after the events are published, so the last one may be late.
+    // A record's summary (its head) is written after its events are published, so the last record may not be
+    // listed yet.
     until("all records", || async { (count(&list("limit=500".into()).await) == 6).then_some(()) }).await;
     let mut all = Vec::new();
     let mut cursor = None::<String>;
@@ -125,8 +126,8 @@ async fn an_agent_sees_only_what_they_took_part_in() {
     assert_eq!(ben.ask("POST", &path).json(&silent).send().await.code(), "not_allowed");
 }
 
-/// After a reconnect, a conversation that the agent watches resumes after the given seq. The agent's other
-/// conversations start from their beginning.
+/// After a reconnect, a conversation for which the agent sends a `watch` frame resumes after the seq in that
+/// frame. The agent's other conversations are replayed from their first event.
 #[tokio::test]
 async fn a_reconnected_agent_receives_the_missed_events() {
     let node = Node::start().await;
@@ -140,8 +141,8 @@ async fn a_reconnected_agent_receives_the_missed_events() {
     drop(desk);
 
     let mut desk = ann.reconnect(1).await.expect("a socket");
-    // If the server wrongly replayed the conversation before the `watch` frame, this request would give it
-    // time to do so.
+    // The server must wait for the `watch` frame before it replays this conversation. If the server wrongly
+    // replayed it at once, this request would give it time to do so, and the test would fail.
     known.send("c1", "Are you there?").await.good();
     assert!(desk.send(&json!({"op": "watch", "session": known.session, "from": seq})).await);
     // The two conversations' events arrive in any order.
@@ -162,7 +163,8 @@ async fn an_agent_who_sends_fewer_watches_than_announced_gets_offers() {
     let mut desk = ann.reconnect(3).await.expect("a socket");
     assert!(desk.send(&json!({"op": "state", "state": "ready"})).await);
     let customer = Customer::create(&node, "support").await;
-    // The timeout is short, so that the offer must arrive before the server's next heartbeat.
+    // The offer must not wait for the server's next heartbeat, so use a timeout that ends before that
+    // heartbeat.
     let accepted = tokio::time::timeout(PATIENCE / 2, ann.accept(&mut desk, &customer.session)).await;
     accepted.expect("an offer");
 }

@@ -9,7 +9,7 @@ use crate::support::{Agent, Node};
 
 const FULL: &str = "{\"service\":\"support\",\"nick\":\"Zoë\",\"text\":\"hi\",\"contact\":{\"phone\":\"1\"},\"data\":{\"customer.a\":\"1\"}}";
 
-/// The full body with one field changed. `null` removes the field.
+/// Returns the request body `FULL` with `field` set to `value`. A `null` value removes the field.
 fn full_except(field: &str, value: Value) -> Value {
     let mut body: Value = serde_json::from_str(FULL).expect("JSON");
     let fields = body.as_object_mut().expect("an object");

@@ -111,7 +111,7 @@ fn burst(number: usize) -> String {
     format!("burst {number} {}", "y".repeat(30 * 1024))
 }
 
-/// Starts more sends than the disk may have space for, without waiting for the responses.
+/// Starts `IN_FLIGHT` large sends, which may not all fit on the disk, without waiting for the responses.
 async fn begin_burst(customer: &Customer) -> Socket {
     let mut page = customer.socket(0).await.expect("a socket");
     for number in 0..IN_FLIGHT {
@@ -121,7 +121,7 @@ async fn begin_burst(customer: &Customer) -> Socket {
     page
 }
 
-/// Reads the burst's responses, and returns the texts that were acknowledged.
+/// Reads the responses to the sends of `begin_burst`, and returns the texts that were acknowledged.
 async fn end_burst(page: &mut Socket) -> Vec<String> {
     let mut acknowledged = Vec::new();
     for _ in 0..IN_FLIGHT {

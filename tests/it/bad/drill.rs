@@ -1,5 +1,5 @@
-//! The faults that a node injects into itself for a drill. Each has a real effect, and ends without the
-//! drill's help.
+//! Tests the faults that a node injects into itself for a drill. Each fault has a real effect, and ends even
+//! if the drill never clears it.
 
 use std::future::ready;
 

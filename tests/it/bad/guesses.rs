@@ -18,7 +18,8 @@ async fn sign_in(node: &Node, agent: &str, password: &str, from: &str, device: O
     ask("POST", &url).header("x-forwarded-for", from).json(&body).send().await
 }
 
-/// Makes 100 concurrent guesses, and returns how many were checked instead of throttled.
+/// Sends 100 concurrent sign-ins with wrong passwords. Returns how many got 401 (password checked) instead of
+/// 429 (throttled).
 async fn guess(node: &Node, from: impl Fn(usize) -> String) -> usize {
     let all = (0..100).map(|n| {
         let from = from(n);

@@ -8,11 +8,11 @@ use crate::support::node::{Plan, center};
 use crate::support::socket::Next;
 use crate::support::{Customer, Socket};
 
-/// The number of messages to send: more than fit into a connection's buffers and its mailbox of 1,024
-/// entries.
+/// The number of messages to send. It must exceed what fits into the socket's buffers plus the server's queue
+/// of 1,024 events for that connection.
 const MESSAGES: usize = 1_400;
-/// The number of large messages, which fill the connection's buffers. The remaining messages are small,
-/// because the mailbox must overflow before the blocked write times out.
+/// The number of large messages, which fill the socket's buffers and block the server's write. The remaining
+/// messages are small, so that they overflow the server's queue before that write times out.
 const LARGE: usize = 300;
 /// The number of sends that the fast client has in flight.
 const IN_FLIGHT: usize = 48;

@@ -22,12 +22,12 @@ const KILLS: usize = 20;
 const HITS: usize = 15;
 /// The next kill comes within this many milliseconds after sends have resumed.
 const SPAN: u64 = 1_000;
-/// Sends count as resumed once the restarted node has acknowledged this many of them.
+/// After a restart, the clients count as sending again once the node has acknowledged this many sends.
 const FLOWING: u64 = 30;
 /// The duration of a load run. On an idle machine, twenty kills take two thirds of it.
 const RUN_TIME: Duration = Duration::from_secs(45);
-/// The length of the final part of a load run, in which no kill starts. After a kill that late, sends might
-/// not resume before the run ends.
+/// No kill starts during this final part of a load run, because the run might end before the clients resume
+/// sending.
 const SPARED: Duration = Duration::from_secs(6);
 const SESSIONS: usize = 24;
 

@@ -23,7 +23,8 @@ async fn a_conversation_with_a_later_releases_event_continues() {
     node.kill();
     let id = JournalId::Session(SessionId::parse(&customer.session).expect("an id"));
     let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store opens");
-    // A node's first start is generation 1, and its workers have the first epoch of that generation.
+    // Write the event in the epoch that the killed node used. Its first start was generation 1, and its
+    // shards had epoch 1 of that generation.
     let row = claim::put_event(&id, Epoch::new(1, 1), Seq(last + 1), &Stored::new(Seq(last), 0, &EVENT));
     store.write(Batch { mutations: vec![row] }).await.expect("the write should succeed");
     drop(store);

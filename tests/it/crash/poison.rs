@@ -97,7 +97,8 @@ async fn check_isolation(poison: Poison, unsure: usize) {
 /// Writes the corrupt row after event `last`, while the node is stopped.
 async fn put(node: &Node, session: &str, poison: Poison, last: u64) {
     let id = JournalId::Session(SessionId::parse(session).expect("an id"));
-    // A node's first start is generation 1, and its workers have the first epoch of that generation.
+    // Write the row in the epoch that the killed node used. Its first start was generation 1, and its shards
+    // had epoch 1 of that generation.
     let epoch = Epoch::new(1, 1);
     let next = Seq(last + 1);
     let store: Arc<dyn Rows> = embedded::open(Options::new(node.data())).expect("the store opens");

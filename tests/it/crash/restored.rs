@@ -36,7 +36,7 @@ async fn a_conversation_continues_after_an_older_backup_is_restored() {
     let refused = created_after_backup.ask("GET", "/events?from=1").send().await;
     assert_eq!((refused.status, refused.code().as_str()), (404, "no_session"), "{}", refused.text);
 
-    // Read from the beginning, as the error advises.
+    // Read the conversation from the beginning, as a client must after the `rewound` error.
     let mut socket = customer.socket(0).await.expect("a socket");
     socket.message("before the backup").await;
     assert_eq!(customer.ask("POST", "/messages").json(&next(0)).send().await.good()["repeated"], false);

@@ -81,7 +81,7 @@ async fn streams_and_polls_get_resume_before_the_listener_closes() {
 async fn a_keep_alive_connection_gets_its_response_with_connection_close() {
     let mut node = Node::start().await;
     let customer = Customer::create(&node, "support").await;
-    // An open socket delays the shutdown.
+    // Keep a WebSocket open, so that the node is still shutting down when the second request arrives.
     let mut socket = customer.socket(0).await.expect("a socket");
     let mut connection = KeepAlive::open(&node.public()).await;
     assert!(!connection.head("/openapi.json").await.contains("connection: close"));
@@ -92,7 +92,8 @@ async fn a_keep_alive_connection_gets_its_response_with_connection_close() {
     assert_eq!(node.ended().await.code(), Some(0));
 }
 
-/// The test's runtime has one thread, so the socket's task cannot start between the response and the shutdown.
+/// The test's runtime has one thread, so the WebSocket's task cannot start between the 101 response and the
+/// call to `api.close()`.
 #[tokio::test]
 async fn a_shutdown_waits_for_a_socket_whose_task_has_not_started() {
     let inner = InProcess::start().await;

@@ -60,7 +60,7 @@ async fn exchange_files(node: &Node) {
     assert_eq!(headers["x-content-type-options"], "nosniff");
     let part = ask("GET", &url).header("range", "bytes=1048570-1048590").raw().await;
     assert!(part.0 == 206 && part.2 == sent[1_048_570..=1_048_590]);
-    // The link also works on the other listener, but not after it has been altered.
+    // The download link also works on the public listener. An altered link is rejected.
     assert_eq!(ask("GET", &url.replace(&node.staff(), &node.public())).raw().await.0, 200);
     assert_eq!(ask("GET", &format!("{url}x")).send().await.code(), "link_over");
 

@@ -54,7 +54,8 @@ impl Widget {
         for message in response["messages"].as_array().into_iter().flatten() {
             let index = message["index"].as_u64().expect("an index");
             assert!(index >= self.chat.next, "{index} was shown before {}", self.chat.next);
-            // Ignore messages from the flow. Integrations also send as `External`, but with participant id 0.
+            // Ignore the flow's messages. They have the sender type `External`, as do the replies that this
+            // test sends with an API key, but only those replies have participant id 0.
             let is_flow = message["from"]["type"] == "External" && message["from"]["participantId"] != 0;
             if message["type"] == "Message" && !is_flow {
                 let text = message["text"].as_str().unwrap_or_default().to_owned();

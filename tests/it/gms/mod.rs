@@ -27,7 +27,8 @@ async fn node() -> Node {
     Plan::new().center(&format!("{}\n{gms}", center())).start().await
 }
 
-/// The event types that clients know. Some clients reject a whole response if it has any other type.
+/// The event types that GMS clients know. Some clients reject a whole response if it contains an event of any
+/// other type.
 const TYPES: [&str; 13] = [
     "ParticipantJoined",
     "ParticipantLeft",

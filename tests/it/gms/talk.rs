@@ -53,8 +53,8 @@ async fn choices(ann: &Agent, chat: &mut Chat) {
     );
 }
 
-/// Checks how retries are detected. GMS clients send no message ids, so a message counts as a duplicate if it
-/// repeats both the text and the transcript position. This must work even after a restart.
+/// Checks how retries are detected. GMS clients send no message ids, so a message counts as a duplicate if
+/// its text and transcript position equal those of an earlier send. This must work even after a restart.
 async fn check_retries(node: &Node, chat: &mut Chat, mut before: Chat) {
     assert_eq!(texts_of(&before.clone().does("send", &[("message", "Thank you")]).await), ["Thank you"]);
     assert_eq!(

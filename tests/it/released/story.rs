@@ -41,7 +41,7 @@ pub fn read(folder: &Path, file: &str) -> String {
     std::fs::read_to_string(folder.join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
 }
 
-/// The names that every story starts with.
+/// The saved values that every story starts with. The only one is the API key.
 pub fn names() -> Names {
     Names::from([("key".to_owned(), KEY.into())])
 }
@@ -52,7 +52,8 @@ pub fn kept(folder: &Path) -> Names {
     kept.into_iter().chain(names()).collect()
 }
 
-/// Saves only the ids and the values whose name begins with `saved_`. The rest, such as tokens, may expire.
+/// Writes to `file` only the ids (strings of 36 characters) and the values whose name begins with `saved_`.
+/// Other values, such as tokens, may expire before a later test reads the file.
 pub fn save_names(file: &Path, mut names: Names) {
     names.retain(|name, value| {
         name.starts_with("saved_") || value.as_str().is_some_and(|text| text.len() == 36)
@@ -127,7 +128,7 @@ async fn embeddings(body: String) -> String {
     serde_json::json!({"data": data}).to_string()
 }
 
-/// Starts a server, and returns its URL.
+/// Starts an HTTP server with these routes, and returns its URL.
 #[expect(clippy::disallowed_methods, reason = "it ends with the test's runtime")]
 pub fn start_receiver(routes: axum::Router) -> String {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
@@ -162,7 +163,8 @@ pub struct Line {
     /// The values to save from the response: a name and a JSON path for each.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub keep: BTreeMap<String, String>,
-    /// If not empty, only these fields are recorded, because the others vary.
+    /// If this list is not empty, only the response fields that it names are recorded, because the other
+    /// fields vary between runs.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub only: Vec<String>,
     /// The request is skipped from this date on, because conversations that were left open expire.
@@ -176,9 +178,10 @@ pub struct Line {
 }
 
 impl Line {
-    /// Whether the response may be stale at first. Records, record lists and the state `stopped` are updated
-    /// asynchronously after a conversation ends. Workbins and histories show stored heads, which a new owner
-    /// updates only after it has begun to serve.
+    /// Whether the response may be stale at first, so that the request must be repeated until it matches.
+    /// Records, record lists and the state `stopped` are updated asynchronously after a conversation ends.
+    /// Workbins and histories show each conversation's stored summary (its head), which a shard's new owner
+    /// updates only after it has begun to serve requests.
     fn may_lag(&self) -> bool {
         let has_heads = self.ask.starts_with("GET /v1/workbins/") || self.ask.ends_with("/history");
         let is_list = (self.ask.starts_with("GET /v1/records?") && self.answer["records"].is_array())
@@ -187,9 +190,9 @@ impl Line {
         is_list || is_archived || (self.ask.starts_with("GET ") && self.answer["state"] == "stopped")
     }
 
-    /// Returns a GET request that waits for the session to stop, if this request was recorded on a stopped
-    /// session. A session stops only after the agent's journal confirms that it released the session. Until
-    /// then, every Holdfast version responds as it does for a closed chat.
+    /// If this request's recorded response is `session_stopped`, returns a GET request that waits for the
+    /// session to stop. A closed session stops only after the agent's journal confirms that it released the
+    /// session. A request that arrived sooner would get the response for a closed session instead.
     fn precondition(&self) -> Option<Self> {
         let (session, _) = self.ask.strip_prefix("POST ")?.rsplit_once('/')?;
         (self.answer["code"] == "session_stopped").then(|| Self {
@@ -325,8 +328,9 @@ impl Responses {
         assert!(wrong.is_empty(), "responses differ from the released ones:\n{}", wrong.join("\n"));
     }
 
-    /// Returns each request with the parts of its response that are the same in both runs. Concurrent events
-    /// get their seqs in any order, so seqs are recorded only for reads, and only if `stored` is true.
+    /// Returns each request with the parts of its response that are the same in `self` and `other`.
+    /// Concurrent events get their seqs in any order, so a seq is normally recorded as `~number`. Exact seqs
+    /// are kept only for reads of an archived store, which the caller indicates with `stored`.
     pub fn both(&self, other: &Self, stored: bool) -> Vec<Line> {
         let alike = self.0.iter().zip(&other.0).map(|((line, status, one), (_, _, two))| {
             let mut answer = alike(&stable_part(line, *status, one), &stable_part(line, *status, two));
@@ -340,12 +344,13 @@ impl Responses {
 }
 
 /// Waits until the queues are marked as staffed, which happens just after the sign-in response. A customer
-/// who arrives sooner is told that no agent is signed in, and the flow that sends this notice uses up a party
-/// number.
+/// who arrives sooner is told that no agent is signed in. The flow that sends this notice joins as a party,
+/// so later parties would get other numbers than the recorded ones.
 ///
-/// No route exposes the staffed flag, so this sends reads along the same path as the sign-in announcement:
-/// one through the agent's journal, then two through the matchmaker, which publishes at the end of a turn.
-/// `session` is any existing conversation.
+/// No route exposes the staffed flag, so this function sends reads that queue up behind the sign-in. The
+/// first read goes through the agent's journal, and the other two go through the matchmaker. The matchmaker
+/// publishes the flag only after it has handled a batch of requests, so it may answer the first of those two
+/// before publishing. `session` is any existing conversation.
 async fn wait_until_staffed(node: &Addresses, token: &str, session: &str) {
     let routing = format!("/v1/sessions/{session}/routing");
     for (path, token) in [("/v1/agents/me", token), (&routing, KEY), (&routing, KEY)] {
@@ -420,7 +425,7 @@ fn mask_varying_fields(answer: &mut Value) {
     match answer {
         Value::Object(fields) => fields.iter_mut().for_each(|(name, value)| match name.as_str() {
             "seq" | "next" | "idle_s" if value.is_number() => *value = "~number".into(),
-            // These strings are derived from the numbers above, so they vary too.
+            // These strings are derived from values such as `seq`, so they also vary between runs.
             "contact_stamp" | "reservation" if value.is_string() => *value = "~string".into(),
             _ => mask_varying_fields(value),
         }),
@@ -440,14 +445,16 @@ const fn kind(value: &Value) -> &'static str {
     }
 }
 
-/// Checks that `is` has everything in `was`. It may have more fields and list items, and longer strings.
+/// Checks that the current response `is` contains everything in the recorded response `was`. `is` may have
+/// more fields and list items, and longer strings.
 fn check_compatible(was: &Value, is: &Value) -> Result<(), String> {
     let other = || Err(format!("{is} instead of {was}"));
     match (was, is) {
         (Value::Null, _) => Ok(()),
         (Value::Object(was), Value::Object(now)) => was.iter().try_for_each(|(name, was)| {
             let now = now.get(name).ok_or_else(|| format!("no {name} in {is}"))?;
-            // Timers add events, such as `away`, to an open conversation. These timestamps sort as text.
+            // Timers add events, such as `away`, to an open conversation, so its `last_activity` may be later
+            // than recorded. RFC 3339 timestamps can be compared as strings.
             if name == "last_activity" && is["state"] != "closed" && now.as_str() > was.as_str() {
                 return Ok(());
             }

@@ -18,13 +18,13 @@ use serde_json::{Value, json};
 
 /// Holdfast's client id and secret at this provider.
 pub const CLIENT: (&str, &str) = ("holdfast", "a secret & more");
-/// The only redirect URI that it accepts.
+/// The only redirect URI that the provider accepts.
 pub const REDIRECT: &str = "https://desk.example.com/";
 
 /// A running provider.
 #[derive(Clone)]
 pub struct Provider {
-    /// Its issuer URL.
+    /// The provider's issuer URL.
     pub url: String,
     inner: Arc<Inner>,
 }

@@ -55,7 +55,7 @@ pub struct Doctor {
     /// Store type: embedded, cassandra [store.kind]
     #[arg(long, value_name = "KIND")]
     pub store: Option<String>,
-    /// The cluster.
+    /// The options that select the Cassandra cluster.
     #[command(flatten)]
     pub at: At,
 }

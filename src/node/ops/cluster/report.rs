@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 pub struct Report {
     /// The name of the reporting node.
     pub node: String,
-    /// Its release.
+    /// The reporting node's release.
     pub release: String,
-    /// Its current time, in Unix milliseconds.
+    /// The reporting node's current time, in Unix milliseconds.
     pub at: u64,
     /// The cluster's generation, which changes with each bootstrap.
     pub generation: u32,
@@ -57,11 +57,11 @@ pub struct Raft {
     pub changing: bool,
     /// The index of the last entry in the node's log.
     pub last_log: u64,
-    /// The index of the last entry that it knows to be committed.
+    /// The index of the last entry that the node knows to be committed.
     pub committed: u64,
-    /// The index of the last entry that was applied to its ownership map.
+    /// The index of the last entry that the node has applied to its ownership map.
     pub applied: u64,
-    /// The index of the last entry in its snapshot.
+    /// The index of the last entry in the node's snapshot.
     pub snapshot: u64,
     /// Milliseconds since a quorum last responded. It is set only if the reporting node is the leader.
     pub quorum_silent_ms: Option<u64>,
@@ -73,11 +73,12 @@ pub struct Raft {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Node {
     pub name: String,
-    /// Its latest incarnation; 0 for a Raft member that is not in the ownership map yet.
+    /// The node's latest incarnation, which is the index of the Raft entry with which it last joined. It is 0
+    /// for a Raft member that is not in the ownership map yet.
     pub incarnation: u64,
     /// `up`, `draining`, `deposed`, `gone`, or `joining`.
     pub state: String,
-    /// Why that incarnation ended.
+    /// Why the node's latest incarnation ended, if it has ended.
     pub ended: Option<String>,
     /// Its failure domain.
     pub zone: String,
@@ -120,13 +121,13 @@ pub struct Takeover {
     pub what: String,
     /// The node that lost the shards.
     pub node: String,
-    /// The incarnation that lost them.
+    /// The incarnation of `node` that lost the shards.
     pub incarnation: u64,
-    /// Why that incarnation ended.
+    /// Why `incarnation` ended.
     pub why: Option<String>,
     /// Whether the reporting node detected the failure itself.
     pub found_here: bool,
-    /// When it began, in Unix milliseconds.
+    /// When the takeover or handover began, in Unix milliseconds.
     pub at: u64,
     /// The number of shards that changed their owner.
     pub shards: usize,

@@ -1,6 +1,7 @@
 //! Freezes this process temporarily, to simulate a hung machine. A helper process of the same binary stops
 //! all threads with ptrace. The kernel resumes them when the helper exits for any reason, so a drill cannot
-//! leave a node frozen. SIGSTOP would need someone to send SIGCONT, and PID 1 of a container ignores it.
+//! leave a node frozen. SIGSTOP is not used, because the node would stay frozen if the sender died before
+//! sending SIGCONT, and because PID 1 of a container ignores SIGSTOP.
 
 use std::collections::BTreeSet;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -84,7 +85,7 @@ pub fn hold(node: i32, within: Duration) -> Result<(), Errno> {
     let began = Instant::now();
     ptrace::interrupt(node)?;
     held.insert(node.as_raw());
-    // Threads that are still running may spawn new ones.
+    // Repeat until no new thread appears, because a thread may spawn another before it is stopped.
     while hold_more(node, &mut held) {}
     std::thread::sleep(within.saturating_sub(began.elapsed()));
     Ok(())

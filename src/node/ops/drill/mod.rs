@@ -57,7 +57,8 @@ struct Holder {
 pub(super) struct Held(Arc<Mutex<Option<Holder>>>);
 
 impl Held {
-    /// Acquires or extends the lock. If another drill holds the lock, the error is that holder.
+    /// Acquires or extends the lock. If another drill holds the lock, returns that drill's `Holder` as the
+    /// error.
     fn take(&self, now: u64, new: Holder) -> Result<(), Holder> {
         let mut held = self.0.lock();
         match held.as_mut().filter(|other| now < other.until) {
@@ -89,9 +90,9 @@ struct DrillStatus {
     allowed: bool,
     /// The running drill, if any.
     drill: Option<String>,
-    /// The admin who started it.
+    /// The admin who started the running drill.
     by: Option<String>,
-    /// The supervisor that would restart this process, if one is detected.
+    /// The process supervisor (Kubernetes or systemd) that would restart this process, if one is detected.
     restarted_by: Option<&'static str>,
 }
 

@@ -26,7 +26,7 @@ pub enum Trouble {
 
 /// The latest fault. It is global, because a process has only one store.
 static FAULT: Mutex<Trouble> = Mutex::new(Trouble::Silent);
-/// When that fault expires, in monotonic nanoseconds.
+/// When `FAULT` expires, in monotonic nanoseconds.
 static FAULT_EXPIRES: AtomicU64 = AtomicU64::new(0);
 
 /// The error of a request that timed out.
