@@ -223,7 +223,7 @@ impl TemplateBuilder<'_> {
     }
 }
 
-/// The scope of a sender's message ids, as the shard worker computes it.
+/// The sender's name, which the shard worker hashes together with a message id to detect duplicates.
 fn sender(by: &Actor) -> String {
     match by {
         Actor::Party(PartyId(1)) => "p1".into(),

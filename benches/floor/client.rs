@@ -14,7 +14,7 @@ use tokio_tungstenite::{WebSocketStream, client_async};
 
 use crate::spread::Spread;
 
-/// Latencies are not recorded during this time.
+/// How long messages are sent before latencies start to be recorded.
 const WARM_UP: Duration = Duration::from_secs(2);
 
 #[derive(Deserialize)]

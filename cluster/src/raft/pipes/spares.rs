@@ -52,7 +52,7 @@ impl Spares {
         slot.spare.clone()
     }
 
-    /// Closes the spares that are no longer requested.
+    /// Closes the spares that have not been requested for `SPARE_IDLE`.
     pub fn close_idle(&self) {
         self.0.lock().retain(|_, slot| slot.requested_at.elapsed() < SPARE_IDLE);
     }

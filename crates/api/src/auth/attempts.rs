@@ -50,11 +50,11 @@ pub struct Attempts {
 #[derive(Debug)]
 pub struct Attempt<'a> {
     attempts: &'a Attempts,
-    /// The key that is charged before the password is verified, so that concurrent guesses have the same
-    /// limit as sequential ones.
+    /// The key under which a failure is counted in advance, before the password is verified. Otherwise
+    /// concurrent guesses could exceed the limit.
     counted: Scope,
-    /// The keys that are charged only after a failure, so that many concurrent valid sign-ins do not block
-    /// each other.
+    /// The keys under which a failure is counted only once the password proves wrong, so that many concurrent
+    /// valid sign-ins do not block each other.
     later: Vec<Scope>,
 }
 
@@ -105,7 +105,7 @@ impl Attempts {
 }
 
 impl Attempt<'_> {
-    /// Records a correct password: refunds the attempt and remembers the device.
+    /// Records a correct password: removes the failure that was counted in advance, and remembers the device.
     pub fn good(self, who: Who<'_>, now: u64) {
         if let Some(device) = who.device {
             let mut devices = self.attempts.devices.lock();
@@ -121,7 +121,7 @@ impl Attempt<'_> {
         self.later.iter().for_each(|of| add(&mut restored_at, of, now));
     }
 
-    /// Refunds an attempt whose password was not verified.
+    /// Removes the failure that `Attempts::begin` counted in advance, because the password was not verified.
     pub fn untried(self) {
         if let Some(until) = self.attempts.restored_at.lock().get_mut(&self.counted) {
             *until = until.saturating_sub(self.counted.allowance().each_ms * 1_000_000);

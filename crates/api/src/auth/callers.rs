@@ -29,7 +29,7 @@ use crate::staff::admin;
 /// is still valid.
 const PROVIDER_TOKEN: u64 = 3_600_000;
 
-/// The only paths that a sign-in with a temporary password may use.
+/// The only paths that an agent may request after signing in with a temporary password.
 const WITH_TEMPORARY_PASSWORD: [&str; 2] = ["/v1/agents/me/password", "/v1/sign-out"];
 
 /// An authenticated customer of the session that the request path names.
@@ -53,8 +53,8 @@ impl Customer {
         Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() }
     }
 
-    /// The customer's identity for following the session. The query parameter `background=true` marks the
-    /// customer as following in the background.
+    /// The customer's identity for subscribing to the session's events. With the query parameter
+    /// `background=true`, the identity also records that the customer's client is in the background.
     pub(crate) fn follower(&self, params: &Params) -> Result<Principal, Problem> {
         let is_background = params.choice("background", &[("true", true), ("false", false)])?;
         Ok(if is_background == Some(true) { Principal::in_background(self.party) } else { self.who() })
@@ -149,7 +149,7 @@ pub struct Staff {
     pub device: Option<String>,
     /// When the token expires; API keys do not expire.
     pub expires: Option<Time>,
-    /// What is needed to issue the next token; `None` for integrations.
+    /// The sign-in details that are needed to renew the token; `None` for integrations.
     pub renewal: Option<Renewal>,
     /// The caller's rights at the time of authentication, kept to check later that the caller still has them.
     pub grant: Grant,
@@ -323,8 +323,8 @@ pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Cod
     let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
     let verify = if WITH_TEMPORARY_PASSWORD.contains(&parts.uri.path()) { identify } else { by_token };
     let mut found = verify(token, shared);
-    // This node may not yet know about a first single sign-on or a password change on another node, so reload
-    // the configuration and retry.
+    // A valid token looks expired if this node's configuration is stale: another node may just have created
+    // the account at its first single sign-on, or changed its password. Reload the configuration and retry.
     if found.as_ref().err() == Some(&Code::TokenExpired)
         && may_be_behind(token, shared)
         && let Some(router) = parts.extensions.get::<Backend>()

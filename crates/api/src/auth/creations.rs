@@ -15,7 +15,8 @@ use crate::http::address::network;
 /// Session creations per minute; 0 means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bounds {
-    /// The limit for one address. Loopback is exempt, because it is a local proxy or tool.
+    /// The limit for one address. Loopback addresses are exempt, because such a client is a local proxy or
+    /// tool.
     pub per_address: u32,
     /// The limit for this node.
     pub per_node: u32,

@@ -79,7 +79,8 @@ impl Default for Passwords {
 }
 
 impl Passwords {
-    /// Whether the password matches the hash. `None` stands for an unknown agent, and never matches.
+    /// Whether the password matches the hash. Pass `None` as `hash` for an unknown agent; the result is then
+    /// `false`.
     pub async fn verify(&self, hash: Option<String>, password: String) -> Result<bool, Problem> {
         self.run(move || {
             let is_match = hash.as_deref().is_some_and(|hash| matches(hash, &password));

@@ -60,9 +60,10 @@ struct Admission {
     /// Whether this is a retry of an upload that the conversation already has. A retry does not count against
     /// the quota.
     repeats: bool,
-    /// Whether the upload must be rejected if a colleague has replied since the event `after`.
+    /// Whether the upload must be rejected if a colleague has replied since the event that `NewFile::after`
+    /// names.
     is_guarded: bool,
-    /// Whether the file arrived on a channel, possibly from a sender who is not a party.
+    /// Whether the file arrived on a channel such as email, possibly from a sender who is not a party.
     is_from_channel: bool,
 }
 

@@ -99,8 +99,8 @@ async fn is_deleted(
 }
 
 /// Creates a download link for a caller who may see the event that shared the file. A staff member's link
-/// works only while `grant` is valid. If `through` is set, the staff member must also still hold that
-/// conversation.
+/// works only while `grant` is valid. `through` names another conversation that gives the staff member access
+/// to this one. If it is set, the link also stops working when they no longer handle that conversation.
 pub async fn link(
     shared: &Arc<ApiState>,
     who: Principal,
@@ -137,7 +137,7 @@ pub async fn link(
     })
 }
 
-/// Shortens a name to fit in a link. It removes the middle, so that the extension remains.
+/// Truncates a file name to fit in a download link, but keeps its extension.
 pub(super) fn short(name: &str) -> String {
     const MOST: usize = 400;
     if name.len() <= MOST {
@@ -203,7 +203,8 @@ pub async fn download(
 }
 
 /// Streams a byte range of a text file with the customer's private links removed. Each block is read with a
-/// margin on both sides, so that a caller cannot reassemble a link by requesting small ranges.
+/// margin on both sides, so that a link that crosses the block's boundary is found too. Otherwise a caller
+/// could reassemble a link by requesting small ranges.
 pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
     const BLOCK_BYTES: usize = 1 << 20;
     const MARGIN_BYTES: u64 = 4096;
@@ -229,7 +230,8 @@ fn open_link(shared: &ApiState, token: &str) -> Option<SharedFile> {
     file.grant.as_ref().is_none_or(|grant| grant.check(shared).is_ok()).then_some(file)
 }
 
-/// Rejects a link that was requested with `through` if the agent no longer holds that conversation.
+/// Rejects a link if the agent no longer handles `file.through`, the conversation that gave them access to
+/// the file.
 async fn check_through(shared: &ApiState, file: &SharedFile) -> Result<(), Problem> {
     let (Some(grant), Some(through)) = (&file.grant, file.through) else { return Ok(()) };
     let who = grant.holder.who(shared).ok_or(Code::LinkExpired)?;
@@ -295,7 +297,8 @@ pub async fn remove(
     let files = store(shared)?;
     let file = find(shared, &who, session, seq).await?;
     let copy = FileCopy { session, key: file.id.key };
-    // If this process stops midway, a sweep deletes the content.
+    // Record the file in the ledger first, so that a background sweep deletes it if this process stops
+    // midway.
     let noted = files.note(copy).await?;
     let ask = ActRequest { by: who.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
     match shared.sessions().ask(who.clone(), session, ask).await {

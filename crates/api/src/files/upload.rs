@@ -55,7 +55,7 @@ pub(super) struct Received {
     pub(super) mime: &'static str,
     pub(super) sha256: [u8; 32],
     pub(super) scanned: bool,
-    /// Its first bytes.
+    /// The file's first bytes.
     pub(super) start: Vec<u8>,
 }
 
@@ -82,7 +82,8 @@ pub async fn upload_at_least(
     run(shared, file, at_least, false, body).await
 }
 
-/// Like [`upload`], but also applies the query parameter `unless_answered`.
+/// Like [`upload`], but with the query parameter `unless_answered=true`, the upload is rejected if a
+/// colleague has replied since the event `file.after`.
 pub(crate) async fn upload_as_asked(
     shared: &Arc<ApiState>,
     file: NewFile,
@@ -224,7 +225,8 @@ async fn take(
     share_upload(shared, file, admission, upload, received).await
 }
 
-/// Submits the file notice, then keeps or discards the copy according to the result.
+/// Submits the notice that shares the file. Then keeps the uploaded copy if the conversation refers to it,
+/// and discards the copy if the notice was rejected or refers to an earlier upload.
 async fn share_upload(
     shared: &Arc<ApiState>,
     file: &NewFile,
@@ -250,10 +252,11 @@ async fn share_upload(
     let ask = ActRequest { by, id: file.id.clone(), after, act };
     let submitted = submit_notice(shared, file, ask).await;
     match &submitted {
-        // The response does not wait for the ledger update.
+        // Mark the copy as kept in the background, so that the response need not wait.
         Ok(receipt) if !receipt.repeated => shared.runtime.spawn(Box::pin(upload.keep(admission.rules.keep))),
-        // A duplicate receipt may still refer to this copy, if the notice was first submitted to an owner
-        // that then failed.
+        // A duplicate usually means that an earlier upload shared its own copy. But this request's notice
+        // also counts as a duplicate if it was stored and then resubmitted after a failover, so check which
+        // copy the event names.
         Ok(receipt) => match is_named(shared, file, receipt.seq, id).await {
             Some(true) => upload.keep(admission.rules.keep).await,
             Some(false) => upload.discard().await,
@@ -299,7 +302,7 @@ pub(super) async fn receive(
     let mut sha256 = [0; 32];
     sha256.copy_from_slice(hash.finish().as_ref());
     let received = Received { bytes, mime, sha256, scanned, start: head.start };
-    // Staff are exempt, so that they can forward files that they received elsewhere.
+    // Staff uploads skip the content check, so that staff can forward files that they received elsewhere.
     if admission.is_from_channel || matches!(file.who.by, Actor::Party(_)) {
         contents::check(shared, upload.copy, &file.name, &received, &admission.rules).await?;
     }

@@ -53,7 +53,8 @@ impl Answer {
         Self { chat_ended: answer.chat_ended || never_started, ..answer }
     }
 
-    /// An error response for a chat that exists, even if the request did not identify it.
+    /// An error response for an existing chat. Unlike `refused`, it does not treat an empty `chat_id` as a
+    /// chat that failed to start.
     pub fn refused_in_chat(self, problem: &Problem) -> Self {
         let code = code(problem);
         let status_code = if is_temporary(problem) { 1 } else { 2 };

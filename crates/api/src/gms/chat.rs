@@ -19,8 +19,8 @@ use crate::ApiState;
 use crate::auth::token::Claim;
 use crate::live::paging;
 
-/// The lifetime of a key, in milliseconds. It is 30 days, because some clients keep their first key for the
-/// whole chat.
+/// The lifetime of a `secureKey`, in milliseconds. It is 30 days, because some clients keep their first key
+/// for the whole chat.
 const KEY: u64 = 30 * 24 * 3_600_000;
 /// The age in milliseconds at which a key is replaced.
 const RENEWED_AFTER: u64 = 24 * 3_600_000;

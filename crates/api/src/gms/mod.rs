@@ -1,6 +1,6 @@
 //! The Genesys Mobile Services (GMS) chat API, version 2, so that existing clients work unchanged. Every GMS
-//! operation maps to a public API operation, and nothing is kept here that another node would need. This
-//! module never sends an event type that GMS clients do not know.
+//! operation maps to a public API operation, and a node keeps no state that another node would need to
+//! continue a chat. This module never sends an event type that GMS clients do not know.
 
 mod answer;
 mod attributes;

@@ -36,7 +36,7 @@ pub enum Route {
     Chat { service: String, chat: String, operation: String },
     /// The file operations of CometD clients.
     Files,
-    /// Another API, which the upstream server may offer.
+    /// A GMS API that Holdfast does not implement. It is forwarded to the upstream GMS server, if any.
     Other,
 }
 
@@ -120,7 +120,8 @@ pub async fn answer(
         Err(problem) if problem.code == Code::MediaType => return problem.into_response(),
         Err(problem) => return rejected(&route, &Form::default(), &problem),
     };
-    // An edge rejects an invalid key itself, instead of sending a node the whole file first.
+    // An edge relays file requests to a node, but only with a valid `secureKey`. It rejects other file
+    // requests itself, which avoids transferring the file.
     let is_relayed = shared.file_relay.get().is_some()
         && route.is_of_files()
         && Chat::open(shared, form.get("secureKey")).is_ok();
@@ -231,8 +232,8 @@ async fn dispatch(
     in_time(shared, operations::perform(shared, chat, operation, form, key)).await.map(Answer::into_response)
 }
 
-/// Applies the response deadline. After a timeout the outcome is unknown; the client retries, and a duplicate
-/// is detected.
+/// Applies the response deadline. After a timeout the outcome is unknown; the client retries, and the server
+/// detects the retry if it is a duplicate.
 pub async fn in_time<T>(
     shared: &ApiState,
     answer: impl Future<Output = Result<T, Problem>>,

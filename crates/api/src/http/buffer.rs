@@ -9,8 +9,8 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::meter;
 
-/// The first bytes of each body are exempt from the budgets, up to this size, so that ordinary requests still
-/// work while the budgets are exhausted.
+/// The number of bytes at the start of each body that do not count against any memory budget, so that
+/// ordinary requests still work while the budgets are exhausted.
 pub const UNMETERED_BYTES: usize = 16 * 1024;
 
 /// Bytes that all buffered request bodies may take together.
@@ -29,7 +29,7 @@ pub async fn read(body: Body, limit: usize) -> Result<Bytes, Problem> {
 pub struct Reader {
     declared: Option<usize>,
     buffer: Buffer,
-    /// Bytes that were received beyond the requested length.
+    /// Bytes that were received beyond the `size` that was passed to `fill`.
     unread: Bytes,
     rest: BodyDataStream,
 }

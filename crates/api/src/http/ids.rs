@@ -1,5 +1,6 @@
 //! Request ids and session ids. A request id comes from the body or the `Idempotency-Key` header, or is
-//! generated. A session id is derived from a creation key, or generated.
+//! generated. A session id is derived from the `Idempotency-Key` of the request that creates the session, or
+//! is generated.
 
 use std::sync::Arc;
 
@@ -77,8 +78,8 @@ impl Key {
     }
 }
 
-/// The caller who creates a session. A session id is derived from the caller as well as from the creation
-/// key.
+/// The caller who creates a session. A session id is derived from the caller as well as from the
+/// `Idempotency-Key`.
 #[derive(Clone, Copy, Debug)]
 pub enum Caller<'a> {
     /// An unauthenticated client.

@@ -32,7 +32,7 @@ impl Sent {
         }
     }
 
-    /// Records the write in separate metrics if its id shows that a drill (a fault-injection exercise) sent
+    /// Selects separate metrics for the write if `id` shows that a drill (a fault-injection exercise) sent
     /// it.
     pub(crate) fn with_id(mut self, id: &MessageId) -> Self {
         self.is_canary = id.0.ends_with(MessageId::CANARY_SUFFIX);

@@ -34,7 +34,8 @@ pub struct Claims {
 /// A user, as the provider describes them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Identity {
-    /// The `sub` claim. It is mandatory, but release 0.2.0 accepted tokens without it.
+    /// The `sub` claim. OpenID Connect requires it, but it is optional here because release 0.2.0 accepted
+    /// tokens without it.
     pub subject: Option<String>,
     /// The sign-in name.
     pub agent: AgentId,
@@ -48,7 +49,7 @@ pub struct Identity {
 pub enum Groups {
     /// The complete list of the user's groups.
     Listed(Vec<String>),
-    /// The provider sent no such claim.
+    /// The provider sent no groups claim.
     Absent,
     /// Entra ID omitted the groups, because the user has too many.
     Overage,

@@ -100,8 +100,9 @@ async fn in_chat(shared: &Arc<ApiState>, line: &Line, chat: Chat, operation: &st
     match perform(shared, &chat, operation, &form, &key).await {
         Ok(answer) if reads => line.send(&answer),
         Ok(answer) if operation == Operation::Disconnect => {
-            // A conversation in which the customer left a message stays open. No event will tell the client
-            // that the chat has ended, so send the response directly.
+            // If the customer left a message for an agent to answer later, the conversation stays open after
+            // the disconnect. No event will then tell the client that the chat has ended, so send the
+            // response directly.
             if !chat.standing(shared).await.is_ok_and(|now| now.chat_ended) {
                 line.client.cancel_chat(chat.session);
                 line.send(&answer);

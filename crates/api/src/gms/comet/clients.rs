@@ -118,7 +118,8 @@ impl Clients {
         client.end();
     }
 
-    /// Removes expired clients. A client with a subscription is also removed by the subscription's task.
+    /// Removes expired clients. A client with a subscription does not depend on this scan, because the
+    /// subscription's task removes it when it expires.
     pub(super) fn sweep(&self, now: u64) {
         let mut swept = self.swept.lock();
         if now.saturating_sub(*swept) < EXPIRY_NANOS {
@@ -171,8 +172,9 @@ impl Waiting {
 }
 
 impl Client {
-    /// Creates the client's account for unread output. If the account is evicted, the session ends and the
-    /// client resumes from its last position.
+    /// Creates the `Account` that counts the client's queued messages against the memory budget for unread
+    /// output. If the account is evicted to free memory, the Bayeux session ends, and the client resumes from
+    /// its last position in a new session.
     fn account(client: Weak<Self>) -> Account {
         Account::with_callback(move || {
             if let Some(client) = client.upgrade() {
@@ -240,9 +242,10 @@ impl Client {
         self.waiting.lock().acknowledges
     }
 
-    /// Records a poll, and returns whether the client may have lost messages. A long-polling client asks for
-    /// an immediate response only after a failed poll. Without acknowledgements, the messages of that poll
-    /// cannot be resent.
+    /// Records a poll, and returns whether the client may have lost messages. Once a client has started long
+    /// polling, it asks for an immediate response (`at_once`) only after a failed poll. Unless it uses
+    /// acknowledgements, the messages in the failed poll's response are no longer queued and cannot be
+    /// resent.
     pub fn may_have_missed(&self, at_once: bool) -> bool {
         let mut waiting = self.waiting.lock();
         waiting.has_waited |= !at_once;

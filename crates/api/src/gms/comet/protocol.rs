@@ -151,7 +151,8 @@ pub async fn dispatch(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_
 fn reply_to(channel: &str, id: &Value) -> Map<String, Value> {
     let mut answer = Map::new();
     answer.insert("channel".into(), channel.into());
-    // A poll keeps its ID in memory while it waits, so only strings and numbers are accepted.
+    // Echo the id only if it is a string or a number. A waiting poll keeps its id in memory, and a parsed
+    // array or object could be large.
     if id.is_string() || id.is_number() {
         answer.insert("id".into(), id.clone());
     }

@@ -48,7 +48,8 @@ pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<I
             },
             () = state.news() => {}
             () = sleep_until(&shared, by) => {}
-            // An anonymous socket must not be held forever without a session.
+            // Close a socket that has sent no poll in time, so that an anonymous client cannot hold it
+            // forever.
             () = sleep_until(&shared, unused_by) => break End::Protocol,
             () = shared.streams.ended() => break End::Resume,
             () = shared.streams.sockets.turn(&*shared.runtime, jitter) => break End::Resume,
