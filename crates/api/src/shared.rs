@@ -198,7 +198,7 @@ impl ApiState {
         (self.signer.seal(&Claim::Customer { session, party }, expires), expires)
     }
 
-    /// An invitation, and when it expires.
+    /// Issues a token that invites its holder to join the session, and returns it with its expiry.
     #[must_use]
     pub fn invitation(&self, session: SessionId, nick: Option<String>) -> (String, Time) {
         let expires = self.runtime.now().plus(INVITATION);
@@ -222,7 +222,8 @@ pub struct Streams {
 
 impl ApiState {
     /// Tells SSE and long-poll clients to resume elsewhere. Call it while the listeners still accept
-    /// connections, because these clients send their requests over separate connections.
+    /// connections, because these clients may need a new connection for requests that they send in the
+    /// meantime.
     pub async fn part(&self) {
         let requests = &self.streams.requests;
         let some = requests.count() > 0;
@@ -256,8 +257,8 @@ impl ApiState {
         }));
     }
 
-    /// How long a subscription waits until it resumes after a failover. `moved` is the monotonic time of its
-    /// last event, or 0 if it had none. Active conversations do not wait.
+    /// How long a subscription waits before it resumes after a failover. `moved` is the monotonic time of the
+    /// subscription's last event, or 0 if it had none. Active conversations do not wait.
     pub fn resubscribe_delay(&self, moved: u64) -> Duration {
         let now = self.runtime.monotonic();
         if moved > 0 && now.saturating_sub(moved) < QUIET_AFTER * 1_000_000 {

@@ -54,7 +54,8 @@ impl Customer {
     }
 
     /// The customer's identity for subscribing to the session's events. With the query parameter
-    /// `background=true`, the identity also records that the customer's client is in the background.
+    /// `background=true`, the identity also records that the client is not showing the conversation, as with
+    /// a closed widget.
     pub(crate) fn follower(&self, params: &Params) -> Result<Principal, Problem> {
         let is_background = params.choice("background", &[("true", true), ("false", false)])?;
         Ok(if is_background == Some(true) { Principal::in_background(self.party) } else { self.who() })

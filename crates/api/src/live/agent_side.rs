@@ -29,7 +29,7 @@ pub struct AgentSide {
     early: Vec<Arc<AgentEvent>>,
     /// Sessions that stopped while the summary was pending. The summary may still list them.
     stopped: BTreeSet<SessionId>,
-    /// The alerts that were shown, by the time at which they end.
+    /// The alerts that were sent to the client, ordered by the time at which they end.
     alerts: BTreeSet<(Time, SessionId, Seq)>,
 }
 
@@ -119,8 +119,8 @@ impl AgentSide {
         apply(view, event, &self.device)
     }
 
-    /// The frame for an alert, or `None` if the alert was already shown. A session resends its alert until
-    /// the alert ends.
+    /// The frame for an alert, or `None` if the alert was already shown. Duplicates are normal, because a
+    /// session resends its alert until the alert ends.
     pub fn alert<'a>(&mut self, woken: &'a WorkbinAlert) -> Option<WorkbinAlertJson<'a>> {
         let WorkbinAlert { session, alert, nick } = woken;
         if self.alerts.iter().any(|(_, known, seq)| (*known, *seq) == (*session, alert.seq)) {
@@ -331,7 +331,8 @@ impl About {
     }
 }
 
-/// An offer as clients see it. Without `about`, it has only what the agent's own journal knows.
+/// An offer as clients see it. If `about` is `None`, the offer has only the fields from the agent's journal,
+/// and no details of the session.
 #[must_use]
 pub fn offer<'a>(reservation: ReservationId, held: &'a Held, about: Option<&About>) -> OfferDetails<'a> {
     let invitation = about.and_then(|about| about.invitation.as_ref());

@@ -63,12 +63,12 @@ pub struct AtWork {
     /// The router for the agent's journal.
     pub router: Arc<dyn StaffRouter>,
     /// The number of watches (subscriptions to conversations) that the client has announced but not yet
-    /// started. The agent's feed starts only after these watches, because the feed would stream every
-    /// unwatched conversation from its first event.
+    /// started. The agent's feed is delayed until they have started. Otherwise the feed would subscribe to
+    /// those conversations itself, and resend them from their first event.
     pub watches: usize,
     /// The client's subscriptions other than conversations.
     pub follows: Follows,
-    /// What is needed to issue the next token.
+    /// The sign-in details that are needed to renew the token.
     pub renewal: Option<Renewal>,
 }
 
@@ -87,8 +87,8 @@ pub struct Asked {
     pub id: MessageId,
     /// Whether accepting an offer subscribes the socket to its session.
     pub watch: bool,
-    /// Set if the server joined the session because the client follows this agent. The client then gets no
-    /// response.
+    /// The followed agent, if this is a join request that the server made because the client (a supervisor)
+    /// follows that agent. The client gets no response to such a request.
     pub follows: Option<AgentId>,
     /// A copy of the request, kept in case the session responds that the agent's capacity must be reserved
     /// first.
@@ -107,7 +107,8 @@ pub struct Connection {
     pub(super) next_tag: u64,
     pub(super) watches: Subscriptions,
     pub(super) jobs: Jobs,
-    /// Frames that wait until their sessions have caught up, so that no response overtakes an older event.
+    /// Frames from the client that are held until their sessions' stored events have been sent, so that no
+    /// response overtakes an older event.
     pub(super) held: VecDeque<Utf8Bytes>,
     pub(super) out: Out,
     pub(super) malformed: u32,
@@ -160,8 +161,8 @@ impl RareTurns<'_> {
     }
 }
 
-/// Serves a socket until either side closes it. `first` is where a customer's stream begins. Large arguments
-/// are boxed, because a future reserves space for its arguments for its whole lifetime.
+/// Serves a socket until either side closes it. A customer's stream begins after the event `first`. Large
+/// arguments are boxed, because a future reserves space for its arguments for its whole lifetime.
 pub fn serve(
     mut socket: Box<WebSocket>,
     shared: Arc<ApiState>,
@@ -206,7 +207,7 @@ impl Connection {
         }
     }
 
-    /// Records that the client has started this many of its announced watches.
+    /// Subtracts `watches` from `AtWork::watches`, and starts the agent's feed once that count reaches zero.
     pub(super) fn began(&mut self, watches: usize) {
         let Some(at) = self.peer.agent.as_mut().filter(|at| at.watches > 0) else { return };
         at.watches = at.watches.saturating_sub(watches);
@@ -242,8 +243,8 @@ impl Connection {
                 turn = std::future::poll_fn(|cx| seldom.poll(cx, |cx| rare.poll(cx, was))) => turn,
             };
             if matches!(turn, Turn::Delivery(_)) && self.watches.are_several() && inbox.is_empty() {
-                // Yield so that the other shards in the same commit can publish, and all their events go out
-                // in one socket write.
+                // One store commit may hold events of several shards. Yield so that the other shards can
+                // publish theirs, and all the events go out in one socket write.
                 tokio::task::yield_now().await;
             }
             if matches!(turn, Turn::Frame(_)) || !reading {
@@ -401,7 +402,7 @@ impl Connection {
     pub(super) fn watch(&mut self, session: SessionId, from: Seq) {
         if self.watches.begin(session, from, 0) {
             if self.is_staff() {
-                // The session's owner checks access later.
+                // Audit the read as requested, not as done, because the session's owner checks access later.
                 let event = Event::new(actor_name(&self.peer.who.by), EVENTS_READ).object(session);
                 self.shared.audit_hourly(&event, Outcome::Requested);
             }

@@ -154,7 +154,7 @@ impl Connection {
         }
     }
 
-    /// Attaches a watch whose delay is over.
+    /// Subscribes to the session again once the delay that `resume` imposed has elapsed.
     pub(super) fn rested(&mut self, session: SessionId) {
         if self.watches.ends_delay(session)
             && let Some(watch) = self.watches.get(session)
@@ -216,7 +216,8 @@ impl Connection {
                 watch.ending = true;
                 jobs::page(&self.jobs, &self.shared, self.peer.who.clone(), session, last);
             }
-            // The owner may have been evicted without knowing it yet.
+            // The owner has fewer events than the client. It may have been evicted without knowing it, so
+            // retry.
             Err(RequestError::Refused(Refusal::Stale { .. })) if watch.tries < MAX_ATTACH_FAILURES => {
                 return self.retry_attach(session);
             }

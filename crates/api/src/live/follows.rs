@@ -42,7 +42,7 @@ pub struct Follows {
 struct Board {
     number: u64,
     parts: Option<BTreeSet<BoardPart>>,
-    /// The hash of the last frame.
+    /// The hash of the last board frame that was sent, so that an unchanged board is not resent.
     shown: Option<u64>,
 }
 
@@ -53,7 +53,7 @@ struct Followed {
     sessions: BTreeMap<SessionId, Joined>,
 }
 
-/// The follower's membership in a conversation of a followed agent.
+/// How the follower (the supervisor) takes part in a conversation of a followed agent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Joined {
     /// The join request is pending.

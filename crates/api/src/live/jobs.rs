@@ -1,5 +1,5 @@
-//! The asynchronous work of a connection: attaching, and fetching pages and summaries. Each job is a boxed
-//! future, so an idle connection holds none.
+//! The asynchronous work of a connection: attaching (subscribing) to journals, and fetching pages and
+//! summaries. Each job is a boxed future, so an idle connection holds none.
 
 use std::future::Future;
 use std::pin::Pin;
@@ -47,13 +47,13 @@ pub enum Done {
     AgentDue,
     /// The request of [`prioritize`] has finished. Its result is not needed.
     Hurried,
-    /// The result of the request with this tag, which needed an agent's capacity.
+    /// The result of [`meet_demand`], with the tag of the request that it completed.
     Completed(u64, Result<Receipt, RequestError>),
     /// The details of an offer.
     Offer(ReservationId, Option<Box<About>>),
     /// The board subscription with this number may have an update.
     Board(u64, watch::Receiver<Seen>),
-    /// The state of the followed agent with this subscription number.
+    /// A followed agent's subscription number, id and state. The state is `None` if it could not be read.
     Followed((u64, AgentId), Option<AgentSummary>),
     /// The agent's own journal is attached, with this summary.
     Agent(Result<AgentSummary, RequestError>),
@@ -216,8 +216,8 @@ pub fn ask_agent(jobs: &Jobs, at: &AtWork, id: MessageId, act: AgentAct) {
     jobs.push(Box::pin(async move { Done::AgentAsked(id, wait.await) }));
 }
 
-/// Attaches to the agent's own journal. A device that was signed out for absence is signed in again, because
-/// its token is still valid.
+/// Attaches to the agent's own journal. A device that was signed out for inactivity is signed in again,
+/// because its token is still valid.
 pub fn attach_agent(jobs: &Jobs, shared: &Arc<ApiState>, at: &AtWork, mailbox: Mailbox) {
     let shared = Arc::clone(shared);
     let router = Arc::clone(&at.router);

@@ -43,8 +43,9 @@ impl End {
 
 /// Accepts a WebSocket with buffers that keep an idle socket small, and runs `serve` on it.
 ///
-/// The socket counts as open before the response is sent. Its task starts later, and a shutdown in between
-/// must still wait until the client has been told to resume elsewhere.
+/// The socket is counted as open before the upgrade response is sent, although its task starts only
+/// afterwards. A shutdown that begins in between therefore still waits until the client has been told to
+/// resume elsewhere.
 pub fn accept<F: Future<Output = ()> + Send + 'static>(
     upgrade: WebSocketUpgrade,
     shared: Arc<ApiState>,

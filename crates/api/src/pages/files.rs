@@ -100,8 +100,8 @@ impl File {
         }
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.kind));
         headers.insert(header::VARY, HeaderValue::from_static("accept-encoding"));
-        // Browsers must revalidate. File names have no hashes, so that every node can serve them during a
-        // rolling upgrade.
+        // Browsers must revalidate, because a file keeps its name when its content changes. Names have no
+        // content hash so that, during a rolling upgrade, old and new nodes serve the same URLs.
         headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-cache"));
         headers.insert(header::ETAG, self.tag.clone());
         response

@@ -35,7 +35,8 @@ pub fn public() -> Router<Arc<ApiState>> {
     routes("public", |_| HeaderValue::from_static(PUBLIC_POLICY))
 }
 
-/// The pages of the staff listener. Only the desk can be framed, and only by these origins.
+/// The pages of the staff listener. Only the agent's desk page may be embedded in a frame, and only by the
+/// origins in `frame_ancestors`.
 pub fn staff(frame_ancestors: &[String]) -> Router<Arc<ApiState>> {
     routes("staff", |address| {
         let can_be_framed = matches!(address, "/" | "/desk") && !frame_ancestors.is_empty();

@@ -122,14 +122,16 @@ pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId)
 }
 
 /// Whether the conversation was routed to the agent. The agent must hold it, have an offer for it, or be its
-/// assignee. A conversation does not count if the agent chose its customer by starting the thread.
+/// assignee. Returns `false` if the agent started the conversation's thread and the customer has not written
+/// in it, because an agent could otherwise read any customer's history by writing to that customer.
 async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
     let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
     let status = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
-    // The agent's journal learns of a transfer a moment after the session does.
+    // Check the session's parties too, because the agent's journal learns of a transfer a moment later.
     let is_present = summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
     let holds = status.held.values().filter(|held| held.session == session).any(|held| match held.stage {
-        // A pull reserves capacity before the session has agreed to it.
+        // When an agent pulls a conversation, their capacity is reserved before the session has accepted the
+        // pull, so the reservation alone grants no access.
         Stage::Reserved if held.terms.purpose == Purpose::Pull => is_present,
         Stage::Reserved | Stage::Offered => true,
         Stage::Engaged => is_present || summary.head.state == RecordState::Offline,

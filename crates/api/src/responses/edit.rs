@@ -1,4 +1,5 @@
-//! Edits responses in their TOML document. Comments, order, `content` and `file` are preserved.
+//! Edits responses in their TOML document. Edits preserve comments, the order of entries, and each response's
+//! `content` and `file` keys.
 
 use std::collections::BTreeMap;
 

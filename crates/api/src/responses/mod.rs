@@ -54,7 +54,8 @@ impl Response {
         self.units.is_empty() || self.units.iter().any(|unit| units.contains(unit))
     }
 
-    /// Whether the response belongs only to these units, in which case their supervisor may change it.
+    /// Whether the response is restricted to some or all of `units`. If so, a supervisor of those units may
+    /// change it.
     #[must_use]
     pub fn is_within(&self, units: &[String]) -> bool {
         !self.units.is_empty() && self.units.iter().all(|unit| units.contains(unit))

@@ -113,7 +113,8 @@ fn read_with(
         });
         match checked {
             Ok(response) => drop(responses.insert(key, response)),
-            // Computing a line number scans the text, so it is done only for errors, whose number is bounded.
+            // `line_of` scans the text, so call it only for errors, of which there are at most
+            // `PROBLEMS_MAX`.
             Err(why) => findings.push(format!("{name}:{}: response.{key}: {why}", line_of(text, start))),
         }
         if findings.len() >= limits::PROBLEMS_MAX {

@@ -42,7 +42,7 @@ pub struct Scene {
     pub number: usize,
     /// The lines after `begin`.
     pub lines: Vec<Line>,
-    /// The comments above it, verbatim.
+    /// The comment lines above the scene's title, verbatim.
     comments: Vec<String>,
 }
 
@@ -55,8 +55,7 @@ impl Scene {
 
 /// Parses all scenes of a file.
 ///
-/// # Errors
-/// A line is invalid. The error has its number and the expected form.
+/// # Errors A line is invalid. The error message gives the line number and the expected syntax.
 pub fn read(text: &str) -> Result<Vec<Scene>, String> {
     let mut scenes: Vec<Scene> = Vec::new();
     let mut comments: Vec<String> = Vec::new();

@@ -32,7 +32,7 @@ use super::http::unread::{self, Charge};
 use super::live::paging;
 use super::policy::client_page;
 
-/// How often fetching a page is retried after the response has begun, and the pause before each retry.
+/// How many times fetching a page is retried after the response has begun, and the pause before each retry.
 const PAGE_RETRIES: usize = 5;
 const RETRY_PAUSE: Duration = Duration::from_millis(500);
 
@@ -70,8 +70,8 @@ pub async fn answer(shared: Arc<ApiState>, reader: Reader, format: Format) -> Re
     Ok(([(header::CONTENT_TYPE, kind)], Body::from_stream(stream::try_unfold(pages, step))).into_response())
 }
 
-/// Reads through a channel conversation in advance to collect its edited and unsent messages. Web chats have
-/// no such messages.
+/// Reads a whole channel conversation in advance, to find the messages that were later edited or retracted.
+/// Web chats are skipped, because their messages cannot be changed.
 async fn amendments(
     shared: &ApiState,
     reader: &Reader,

@@ -1,7 +1,7 @@
 //! Limits of the Cassandra store.
 
 /// TCP connections to each Cassandra server. A single connection lets the server read and write in larger
-/// chunks. With two connections, each message cost a busy store 10% more.
+/// chunks. In a benchmark, two connections raised a busy store's cost per message by 10%.
 pub const CASSANDRA_CONNECTIONS_PER_NODE: usize = 1;
 /// Request timeout in milliseconds. After it, a read has failed and the outcome of a write is unknown.
 pub const CASSANDRA_REQUEST_MS: u64 = 2_000;
@@ -14,8 +14,8 @@ pub const CASSANDRA_KEEPALIVE_MS: u64 = 1_010;
 /// Minimum delay in milliseconds before speculative execution, which sends a slow request to a second server.
 pub const CASSANDRA_SPECULATE_MS: u64 = 60;
 /// The delay before speculative execution, as a multiple of the median latency. Under full load the p99 is
-/// ten times the median, and each speculative request repeats the work of three replicas. With a factor of 8,
-/// the extra load caused ever more speculation.
+/// ten times the median, and each speculative request repeats the work of three replicas. A factor of 8
+/// proved too low: speculative requests added load, which caused even more speculation.
 pub const CASSANDRA_SPECULATE_MEDIANS: u32 = 16;
 /// Maximum delay before speculative execution, in milliseconds.
 pub const CASSANDRA_SPECULATE_MAX_MS: u64 = 500;
@@ -23,9 +23,9 @@ pub const CASSANDRA_SPECULATE_MAX_MS: u64 = 500;
 pub const CASSANDRA_PREPARES_AT_ONCE: usize = 16;
 /// Write requests in flight per partition. Further writes wait, and are then sent as one request.
 pub const CASSANDRA_LANE_REQUESTS: usize = 2;
-/// The total number of write requests in flight, not counting requests that are full or slow. Further writes
-/// wait and are batched. With 100 senders on a saturated store, batching gives a third more throughput than
-/// one request per row.
+/// The maximum number of write requests in flight, not counting full batches or slow requests (see
+/// [`CASSANDRA_LATE_MEDIANS`]). Further writes wait and are batched. With 100 senders on a saturated store,
+/// batching gives a third more throughput than one request per row.
 pub const CASSANDRA_WRITE_REQUESTS: usize = 4;
 /// The maximum number of partitions that are tracked after a failed write. Such a partition is not batched
 /// with others until a write to it succeeds.
@@ -33,7 +33,7 @@ pub const CASSANDRA_APART: usize = 4_096;
 /// A write request counts as slow after this multiple of the median latency. Other partitions then stop
 /// waiting for it.
 pub const CASSANDRA_LATE_MEDIANS: u32 = 3;
-/// Minimum latency of a slow write request, in milliseconds.
+/// A write request never counts as slow before this many milliseconds have passed.
 pub const CASSANDRA_LATE_MS: u64 = 5;
 /// Rows per write request.
 pub const CASSANDRA_BATCH_ROWS: usize = 500;
@@ -51,7 +51,7 @@ pub const CASSANDRA_TOGETHER_BYTES: usize = 4 << 10;
 pub const CASSANDRA_HELD_BATCHES: i64 = 16_384;
 /// Total bytes of the batches that are queued or in flight.
 pub const CASSANDRA_HELD_BYTES: i64 = 64 << 20;
-/// Concurrent slice reads.
+/// Maximum concurrent reads of slices. A slice is a range of rows in one partition.
 pub const CASSANDRA_READS: usize = 1_024;
 /// Read requests in flight for opening journals. Further reads wait, and are then combined into one request.
 pub const CASSANDRA_OPENING_REQUESTS: usize = 4;

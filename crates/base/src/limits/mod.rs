@@ -55,7 +55,8 @@ pub const WRITE_WITHIN: u64 = 10_000;
 pub const CLOSE_WITHIN: u64 = 2_000;
 /// Milliseconds for which a WebSocket is still served after its client was asked to resume on another node.
 pub const GOODBYE_WITHIN: u64 = 2_000;
-/// Microseconds between the resume notices to two clients, so that the clients do not all reconnect at once.
+/// Microseconds between telling one client and the next to resume on another node, so that the clients do not
+/// all reconnect at once.
 pub const GOODBYE_APART: u64 = 5_000;
 /// Milliseconds within which all clients get their resume notice, regardless of their number.
 pub const GOODBYE_SPREAD_MAX: u64 = 4_000;
@@ -102,7 +103,8 @@ pub const PASSWORDS_AT_ONCE: usize = 2;
 pub const PASSWORDS_WAITING: usize = 2_000;
 /// Maximum bytes of a staff device name.
 pub const DEVICE_BYTES: usize = 64;
-/// Minimum length of an anonymous customer's creation key, in characters. This is 128 bits in base64.
+/// Minimum length of an anonymous customer's creation key (the `Idempotency-Key` of a request that creates a
+/// session), in characters. This is 128 bits in base64.
 pub const CREATION_KEY_MIN: usize = 22;
 /// Maximum length of a creation key, in characters.
 pub const CREATION_KEY_MAX: usize = 128;
@@ -166,7 +168,8 @@ pub const RESUME_ALLOWANCE_MAX: u32 = 100;
 pub const OFFER_TIMEOUT_MAX: u64 = 3_600_000;
 
 // The matchmaker.
-/// Milliseconds that an unanswered proposal counts against an agent's capacity.
+/// Milliseconds for which an unanswered proposal (the matchmaker's request to reserve an agent) counts
+/// against an agent's capacity.
 pub const PROPOSAL_MAX: u64 = 5_000;
 /// Milliseconds before a session may be offered again to an agent who just declined it. Other agents may get
 /// the offer meanwhile.
@@ -218,15 +221,15 @@ pub const RECENT_EVENTS: usize = 64;
 pub const RECENT_BYTES: usize = 64 * 1024;
 /// Maximum number of subscribers to one session.
 pub const SESSION_FOLLOWERS: usize = 256;
-/// Events between two checkpoints. An open session therefore keeps the buffers of at most this many rows.
+/// Events between two checkpoints. This also limits how many rows' buffers an open session keeps in memory.
 pub const CHECKPOINT_EVENTS: u64 = 128;
 /// Maximum bytes of a stored event. The largest events are a creation with full userdata and contact data,
 /// and a change of all userdata. A segment of such events fits in a partition of 100 MB.
 pub const EVENT_BYTES: usize = 95 * 1024;
 /// Maximum tombstones in a shard's active list, which a takeover must scan. The effective limit is this
 /// number or twice the number of live rows, whichever is larger. Beyond that, the oldest journals are
-/// relisted so that the list's mark (where reads start) can advance. Scanning this many takes a few
-/// milliseconds; Cassandra warns at 1,000.
+/// relisted (moved to the end of the list), so that the list's mark (where reads start) can advance past the
+/// tombstones. Scanning 700 tombstones takes a few milliseconds; Cassandra warns at 1,000.
 pub const LIST_TOMBSTONES: usize = 700;
 /// A new mark of the active list is written only if it skips at least this many tombstones.
 pub const LIST_MARK_EVERY: usize = 200;
@@ -241,12 +244,13 @@ pub const WAKEUPS_MARK_EVERY: usize = 200;
 pub const CLOSING_TOLD: u64 = 2_000;
 /// Milliseconds by which two clocks may differ and still count as equal.
 pub const CLOCK_NEAR: u64 = 100;
-/// Milliseconds for which a step of the system clock must persist before it is adopted.
+/// Milliseconds for which a jump of the system clock must persist before the node adopts the new time.
 pub const CLOCK_BELIEVED: u64 = 5_000;
-/// Milliseconds for which token expiry ignores a forward step of the clock.
+/// Milliseconds for which token expiry ignores a forward jump of the system clock.
 pub const CLOCK_PATIENCE: u64 = 7 * 86_400_000;
 /// A journal with a pending deadline does not become dormant if its clock differs from the wall clock by more
-/// than this many milliseconds. Wake-ups fire by the wall clock.
+/// than this many milliseconds. A dormant journal is woken by the wall clock, so it would wake at the wrong
+/// time.
 pub const CLOCK_ASLEEP: u64 = 10_000;
 /// Idle milliseconds after which a session becomes dormant, which unloads it from memory.
 pub const DORMANT_AFTER: u64 = 30_000;
@@ -292,7 +296,8 @@ pub const EDGE_BEAT: u64 = 250;
 pub const EDGE_SILENT: u64 = 800;
 /// Ticks of [`EDGE_BEAT`] without a heartbeat after which an edge's pod is marked as not ready.
 pub const EDGE_GONE: u32 = 6;
-/// Ticks after which a silent edge is no longer tracked. By then, Kubernetes has noticed the failure itself.
+/// Ticks of [`EDGE_BEAT`] after which a silent edge is no longer tracked. By then, Kubernetes has noticed the
+/// failure itself.
 pub const EDGE_FORGOTTEN: u32 = 240;
 /// Milliseconds before an edge retries its seed addresses, or reconnects to a node whose feed ended
 /// immediately.
@@ -309,7 +314,7 @@ pub const REST: u64 = 250;
 pub const REST_MAX: u64 = 10_000;
 /// Timeout of a request to the Kubernetes API server, in milliseconds.
 pub const KUBERNETES_WITHIN: u64 = 2_000;
-/// Milliseconds before a proposal to join, or to end an incarnation, is retried.
+/// Milliseconds before a Raft proposal to join the cluster, or to end an incarnation, is retried.
 pub const JOIN_AGAIN: u64 = 200;
 /// Milliseconds after a change of owners until pending messages are sent once more, to reach workers that
 /// have started meanwhile.
@@ -351,7 +356,7 @@ pub const DRILL_GUARD_LEAST: f64 = 50.0;
 pub const HAND_OVER: u64 = 1_000;
 /// Milliseconds that a node without shards waits for each step of leaving the cluster.
 pub const FAREWELL: u64 = 2_000;
-/// Timeout of a proposal in milliseconds. Its outcome is then unknown, and it is retried.
+/// Timeout of a Raft proposal in milliseconds. Its outcome is then unknown, and it is retried.
 pub const PROPOSE_WITHIN: u64 = 5_000;
 /// Milliseconds before a Raft connection to an unreachable node is retried.
 pub const PIPE_AGAIN: u64 = 40;
@@ -365,7 +370,8 @@ pub const FOUND_WITHIN: u64 = 30_000;
 pub const CHRONICLE: usize = 64;
 /// Shards that move within this many milliseconds of each other are reported as one handover.
 pub const CHRONICLE_QUIET: u64 = 2_000;
-/// Milliseconds after which a takeover is logged even without an acknowledgement, as on an idle cluster.
+/// Milliseconds after which a takeover is logged even if the new owner has acknowledged no write yet, as
+/// happens on an idle cluster.
 pub const CHRONICLE_WAIT: u64 = 10_000;
 /// Timeout of an operator's change to the cluster, in milliseconds. Its outcome is then reported as unknown.
 pub const OPERATE_WITHIN: u64 = 15_000;
@@ -443,7 +449,8 @@ pub const STOP_GRACE: u64 = 60_000;
 /// Maximum events of one decision. More would mean that the state machine is looping.
 pub const DECISION_EVENTS: usize = 256;
 // Schema migrations and Cassandra.
-/// Seconds after which a schema runner's lease expires unless it is renewed. It outlasts any one statement.
+/// Seconds after which a schema runner's lease expires unless it is renewed. A schema runner is a process
+/// that applies migrations. Its lease must be longer than [`SCHEMA_STATEMENT`].
 pub const SCHEMA_LEASE_SECONDS: u32 = 90;
 /// How long a schema runner waits for another runner's lease.
 pub const SCHEMA_PATIENCE: std::time::Duration = std::time::Duration::from_secs(300);

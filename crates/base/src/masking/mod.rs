@@ -112,7 +112,7 @@ enum Cover {
     Stars { visible_digits: usize },
     /// This text replaces the whole match.
     Word(String),
-    /// The match is an exception that stays unchanged, even if other rules match too.
+    /// The rule defines an exception: the matched text stays unchanged, even if other rules match it too.
     Keep,
 }
 
@@ -356,7 +356,8 @@ fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
     merged
 }
 
-/// Whether the text has enough digits for any rule. An ASCII text needs no decoding.
+/// Whether the text has enough digits for any rule. Digits of other scripts are counted only if the text is
+/// not ASCII.
 fn may_hold_a_number(text: &str) -> bool {
     let digits = text.bytes().filter(u8::is_ascii_digit).count();
     digits >= FEWEST_DIGITS

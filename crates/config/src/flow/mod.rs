@@ -1,8 +1,8 @@
 //! The built-in flow, as a pure function from the current step and some facts to the next command.
 //!
 //! The session turns each command into events. Those events also record the flow's position, so a new owner
-//! continues at the same step. There is one command at a time, and if its events are lost, the same command
-//! is returned again.
+//! continues at the same step. [`next`] returns one command at a time. If that command's events are lost in a
+//! failover, it returns the same command again.
 //!
 //! The session runs custom flows ([`crate::center::flow`]) itself, because their conditions and templates
 //! read the conversation.
@@ -90,7 +90,7 @@ pub enum Command<'a> {
     Close,
     /// Send this text, and end the chat.
     LetGo(ServiceText),
-    /// End the interaction.
+    /// Stop the conversation for good, after the chat and its post-processing have ended.
     Stop,
 }
 
@@ -138,7 +138,7 @@ pub fn at_closing(facts: Facts, world: &World<'_>) -> Option<Command<'static>> {
         return should_notify(ServiceText::Closed).then_some(Command::PromiseReply);
     }
     match world.service.at_closing {
-        // An open offer may still be accepted.
+        // Do not end the chat while an offer is open, because the agent may still accept it.
         AtClosing::Close => {
             (!facts.offered && (facts.queued || facts.resumed)).then_some(Command::LetGo(ServiceText::Closed))
         }
@@ -171,7 +171,8 @@ fn greet<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Command<'a> {
     if !world.open && !facts.served && !facts.deferred {
         let notice = say_once(at, ServiceText::Closed, world);
         return match (world.takes_messages, world.service.asynchronous.enabled) {
-            // The closed notice is sent later, when the conversation is deferred.
+            // Send nothing yet. The customer learns that the service is closed when they are told that the
+            // reply comes later.
             (true, _) => Command::Done("greeted"),
             (false, true) => notice.map_or(Command::Done("greeted"), |_| Command::PromiseReply),
             (false, false) => notice.unwrap_or(Command::Close),

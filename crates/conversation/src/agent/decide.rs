@@ -1,4 +1,5 @@
-//! Decides the events that an input causes in an agent's day. It never changes the state.
+//! Decides which events an input causes in an `AgentDay` (the state of one agent's working day), without
+//! changing that state.
 
 use holdfast_base::limits;
 use holdfast_base::types::{Alert, MessageId, ReservationId, Seq, Time};
@@ -24,7 +25,7 @@ pub struct AgentDecision {
 /// An event that has no seq or time yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AgentDraft {
-    /// The input's id, on its first event only.
+    /// The request's id. It is set only on the first event that the request causes.
     pub id: Option<MessageId>,
     pub what: AgentEventKind,
 }
@@ -50,8 +51,8 @@ impl AgentDay {
         AgentEventKind::Opened { agent: self.all.agent.clone(), held, work }
     }
 
-    /// The first events of the next day, once this one has ended: its opening, the devices that are still
-    /// signed in, and the agent's state.
+    /// The events that start the next day after this one has ended: `Opened`, a `SignedIn` for each device
+    /// that is still signed in, and the agent's `State`.
     #[must_use]
     pub fn next_day(&self) -> Vec<AgentEventKind> {
         let mut what = vec![self.open_event(self.carried_over())];
@@ -60,7 +61,8 @@ impl AgentDay {
             capacity: with.capacity,
             queues: with.queues.clone(),
         };
-        // The latest sign-in determines the capacity and queues, so the order must be preserved.
+        // The latest sign-in determines the capacity and queues, so repeat the sign-ins in their original
+        // order.
         let mut devices: Vec<_> = self.all.devices.iter().collect();
         devices.sort_by_key(|(_, with)| with.since);
         what.extend(devices.into_iter().map(again));
@@ -278,8 +280,8 @@ impl AgentDay {
         signed_out.chain(self.expire_busy(now)).collect()
     }
 
-    /// Ends the day when no device is signed in and nothing is held, or after 24 hours at the latest. A day
-    /// that was opened for a sign-in that never arrived ends after a timeout.
+    /// Ends the day when no device is signed in and the agent has no reservations or external work, or after
+    /// 24 hours at the latest. A day that was opened for a sign-in that never arrived ends after a timeout.
     fn end_if_over(&self, what: &mut Vec<AgentEventKind>, now: Time) {
         if !self.is_open() {
             return;
@@ -305,7 +307,7 @@ impl AgentDay {
         }
     }
 
-    /// Whether no device is signed in and nothing takes capacity.
+    /// Whether no device is signed in and the agent has no reservations or external work.
     pub(super) fn is_empty(&self) -> bool {
         self.all.devices.is_empty() && self.all.held.is_empty() && self.all.work.is_empty()
     }

@@ -1,5 +1,5 @@
-//! Runs a scene against the real conversation state machine and configuration, on a simulated clock. The
-//! scene supplies the behavior of agents and queues. Performs no I/O.
+//! Runs a scene (a scripted test conversation) against the real conversation state machine and configuration,
+//! on a simulated clock. The scene supplies the behavior of agents and queues. Performs no I/O.
 
 mod agents;
 mod contact;
@@ -70,8 +70,7 @@ struct Play<'a> {
 
 /// Runs a scene to its last line.
 ///
-/// # Errors
-/// A line cannot be performed. The error starts with its number.
+/// # Errors A line cannot be performed. The error message starts with the line number.
 pub fn play(center: &Center, scene: &Scene) -> Result<Played, String> {
     let at_line = |number: usize| move |why: String| format!("{number}: {why}");
     let mut play = Play::begin(center, scene).map_err(at_line(scene.number))?;

@@ -35,8 +35,8 @@ pub async fn resolve(
     let groups = known_groups(provider, &identity.groups);
     let person = Person { nick: identity.nick, way: name.to_owned(), groups };
     if !is_configured && person.groups.is_empty() {
-        // Store the empty group list, so that the user's other devices lose access too. Keycloak omits the
-        // claim for a user without groups.
+        // Store the empty group list, so that the user's other devices lose access too. An absent groups
+        // claim counts as an empty list, because Keycloak omits the claim for a user without groups.
         if is_own && matches!(identity.groups, Groups::Listed(_) | Groups::Absent) {
             roster.put_person(agent.clone(), person).await?;
         }

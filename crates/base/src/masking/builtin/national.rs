@@ -64,7 +64,8 @@ fn spain(characters: &[u8], _: &[Piece]) -> bool {
     digits.iter().all(u8::is_ascii_digit) && number(&digits).map(letter) == Some(characters[8])
 }
 
-/// Numéro de sécurité sociale: two check digits. The departments of Corsica contain a letter.
+/// Numéro de sécurité sociale: two check digits. Corsica's department codes, `2A` and `2B`, count as 19 and
+/// 18 in the checksum.
 fn france(characters: &[u8], _: &[Piece]) -> bool {
     let mut digits = characters.to_vec();
     match &characters[5..7] {

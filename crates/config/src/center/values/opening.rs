@@ -1,4 +1,4 @@
-//! Parses opening hours such as `mon-fri 09:00-17:30`, in this and other common spellings. A time is rejected
+//! Parses opening hours such as `mon-fri 09:00-17:30`, and common variants of that syntax. A time is rejected
 //! if it could mean either the morning or the afternoon.
 
 /// The names of the days. Day numbers start at 1 for Monday.
@@ -232,7 +232,8 @@ fn between(from: Time, to: Time) -> Result<(u16, u16), String> {
     let end = if to.minute == 0 || to.minute == DAY - 1 { DAY } else { to.minute };
     let begin = from.minute % DAY;
     let is_ambiguous = |time: Time| !time.has_am_pm && time.minute < noon;
-    // `9-5` probably ends at 17:00, and `1-5pm` probably starts at 13:00.
+    // Reject ranges that probably do not mean what they say: `9-5` probably ends at 17:00 rather than 05:00,
+    // and `1-5pm` probably starts at 13:00 rather than 01:00.
     let afternoon =
         is_ambiguous(to) && end <= begin && begin < noon && !(from.has_two_digits && to.has_two_digits);
     let later = is_ambiguous(from) && to.has_am_pm && end > begin + noon;
