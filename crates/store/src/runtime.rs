@@ -24,8 +24,8 @@ pub trait Runtime: Send + Sync + 'static {
     /// so use [`Steady`] for timeouts and durations.
     fn now(&self) -> Time;
 
-    /// The wall-clock time without its recent forward steps. Token expiry is checked against this time, so
-    /// that a clock step does not expire valid tokens.
+    /// Like [`Self::now`], minus any recent forward jumps of the system clock. Token expiry is checked
+    /// against this time, so that such a jump does not expire valid tokens.
     fn patient(&self) -> Time {
         self.now()
     }
@@ -43,8 +43,7 @@ pub trait Runtime: Send + Sync + 'static {
     fn beside(&self, work: Box<dyn FnOnce() + Send + 'static>);
 
     /// Terminates this node because it has lost state that it needs to continue safely (see F7 in
-    /// `docs/protocol.md`). After a restart, the node starts a new generation and depends on nothing that was
-    /// in memory.
+    /// `docs/protocol.md`). Restarting the node is safe, because startup depends only on stored data.
     fn give_up(&self, why: &str);
 
     /// The number of CPUs that the process may use; 2 in a simulation.
@@ -97,7 +96,8 @@ impl TimeOfDay {
         Time(millis).moved(self.ahead)
     }
 
-    /// Like [`Self::read`], but without the forward steps of the last [`limits::CLOCK_PATIENCE`].
+    /// Like [`Self::read`], but subtracts the forward steps that were adopted within the last
+    /// [`limits::CLOCK_PATIENCE`] milliseconds.
     pub fn patient(&mut self, system: Time, ticks: u64) -> Time {
         let now = self.read(system, ticks);
         if self.stepped_recently(ticks / NANOS) { now.moved(-self.forward.0) } else { now }

@@ -134,9 +134,8 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
         };
         warn_of_retention(&node, &center, &text).await;
         let is_interactive = std::io::stdin().is_terminal() && std::io::stderr().is_terminal();
-        // Ask for confirmation only if the change is based on the active version. The node rejects a change
-        // with any other base. It also rejects the change if another version becomes active while the prompt
-        // is open.
+        // Prompt only if `base` is the active version, because the node rejects the change otherwise. If
+        // another version becomes active while the prompt is open, the node rejects the change too.
         if is_interactive && !options.yes && base == current {
             confirm_overwrite(&node, current, &text).await?;
         }

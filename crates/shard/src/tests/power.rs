@@ -18,7 +18,7 @@ const SESSIONS: u64 = 6;
 const CUTS: u64 = 10;
 const SEEDS: u64 = 22;
 
-/// What clients have observed, across all restarts.
+/// The events and acknowledgments that clients have received, across all restarts.
 #[derive(Default)]
 struct Known {
     /// The events that were delivered to a client, in a page or through a subscription.

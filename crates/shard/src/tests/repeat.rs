@@ -133,8 +133,9 @@ fn two_late_retries_store_one_message_and_keep_the_order() {
     });
 }
 
-/// The first release used a single id for both an invitation and the client that redeemed it. Later releases
-/// use two separate ids.
+/// In the first release, a join by invitation had only one id, its message id. Later releases send the
+/// invitation's id as the message id and the client's id as `holder`. A retry in the new form must still
+/// match a join that was stored in the old form.
 #[test]
 fn an_invitation_used_before_an_upgrade_can_be_retried_after_it() {
     let disk = Disk::new();

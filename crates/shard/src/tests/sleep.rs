@@ -11,7 +11,7 @@ use holdfast_store::store::rows::embedded::disk::Disk;
 
 use super::harness::{Clock, Node, SHARDS, accepted, auditor, center, customer, live, session, staff};
 
-/// Waits until the session is dormant, which removes its active-list row.
+/// Waits until the session is dormant, which removes it from its shard's list of active journals.
 async fn until_dormant(node: &Node, clock: &Clock, id: SessionId) {
     let store: &dyn Rows = &*node.store;
     // Advance far enough for the session to become dormant, but not so far that an absent party is removed.
@@ -64,7 +64,8 @@ async fn abandoned(clock: &std::sync::Arc<Clock>, id: SessionId, timers: &str) -
     node.router.apply_center(1, text).await.unwrap();
     accepted(&node.create(id).await);
     node.serve("ann", id).await;
-    // The agent's confirmation counts as use of the session, so it must arrive before the clock moves.
+    // Wait until the agent's journal has confirmed the assignment. The confirmation counts as use of the
+    // session, so it would delay dormancy if it arrived after the clock moves.
     while node.agent("ann").await.held.iter().any(|(_, held)| held.stage != Stage::Engaged) {}
     accepted(&node.say(&staff("ann"), id, ("a1", None, "Hello")).await);
     until_dormant(&node, clock, id).await;
@@ -73,8 +74,8 @@ async fn abandoned(clock: &std::sync::Arc<Clock>, id: SessionId, timers: &str) -
 
 /// Counts the events that marked a party as away, and those that removed a party for being absent.
 async fn absences(node: &Node, id: SessionId) -> (usize, usize) {
-    // The owner rejects this message only after it has published the events that loading the session
-    // produced, so the read below includes them.
+    // Loading the session can produce absence events. The owner rejects this message from a non-participant
+    // only after it has published those events, so the read below includes them.
     node.say(&staff("ben"), id, ("not-joined", None, "Hello")).await.unwrap_err();
     let events = node.all(id).await.unwrap();
     let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.what)).count();

@@ -83,7 +83,7 @@ impl Cassandra {
         }
     }
 
-    /// Raises the request counter of one kind and outcome to the total `now`.
+    /// Sets the request counter of one kind and outcome to `now`, the store's own running total.
     pub fn requests(&self, kind: &'static str, outcome: &'static str, now: u64) {
         super::catch_up(&self.requests.with_label_values(&[kind, outcome]), now);
     }

@@ -32,7 +32,7 @@ pub struct Shard {
     pub sessions_quarantined: IntGauge,
     /// Sessions loaded into memory.
     pub opened_total: IntCounter,
-    /// Events that were read but had been written by a newer release.
+    /// Events from a newer release that this node has read.
     pub events_later: IntCounter,
     /// Journals that wait to be opened after a change of owner.
     pub recovering: IntGauge,
@@ -48,7 +48,7 @@ pub struct Shard {
     pub looks_failed: IntCounter,
     /// The latency of fence checks that found no fence, in seconds.
     pub look_seconds: Histogram,
-    /// Publications that were released by a fence check that found no fence.
+    /// Publications of stored events that waited for a fence check and were allowed by it.
     pub looks_shared: IntCounter,
     /// Timers that fired.
     pub timers_fired_total: IntCounter,
@@ -77,7 +77,7 @@ pub struct Shard {
     pub template_failures: IntCounterVec,
     /// Shards whose workers run here.
     pub shards_owned: IntGauge,
-    /// Incarnations that ended, by reason.
+    /// This node's incarnations (periods of cluster membership) that ended, by reason.
     pub lives_ended: IntCounterVec,
 }
 
@@ -292,7 +292,7 @@ impl Store {
         }
     }
 
-    /// Raises a counter to a total that the store keeps itself.
+    /// Increases `counter` until it equals `total`, the store's own running total.
     pub fn catch_up(counter: &IntCounter, total: u64) {
         counter.inc_by(total.saturating_sub(counter.get()));
     }

@@ -212,7 +212,7 @@ pub fn restore() -> &'static Restore {
     &ALL.restore
 }
 
-/// The metrics of articles and models.
+/// The metrics of knowledge articles and language models.
 #[must_use]
 pub fn knowledge() -> &'static Knowledge {
     &ALL.knowledge
@@ -236,7 +236,7 @@ pub fn before_scrape(copy: impl Fn() + Send + 'static) {
     COPIERS.lock().push(Box::new(copy));
 }
 
-/// Raises a counter to a total that is kept elsewhere.
+/// Increases `counter` until it equals `now`, a running total that the caller keeps.
 pub fn catch_up(counter: &prometheus::IntCounter, now: u64) {
     counter.inc_by(now.saturating_sub(counter.get()));
 }

@@ -27,12 +27,13 @@ pub struct Metric {
     pub help: &'static str,
 }
 
-/// The bucket bounds of latency histograms, in seconds. The bounds cover the service level objectives.
+/// The bucket bounds of latency histograms, in seconds. Their range includes the latency targets of the
+/// service level objectives.
 pub const SECONDS: [f64; 14] =
     [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0];
 
-/// The bucket bounds of the histograms of customers' waits, in seconds. The bounds cover the usual service
-/// level targets.
+/// The bucket bounds of the histograms of customers' waits, in seconds. They include common targets for
+/// answering a customer, such as 20 or 30 seconds.
 pub const PATIENCE: [f64; 11] = [1.0, 5.0, 10.0, 20.0, 30.0, 60.0, 120.0, 300.0, 600.0, 1200.0, 1800.0];
 
 macro_rules! metrics {

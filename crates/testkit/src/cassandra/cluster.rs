@@ -88,8 +88,8 @@ impl Cluster {
         self.restart(&nodes).map(|_| ())
     }
 
-    /// Erases the previous cluster's data if it is incompatible or `fresh` is set. If the previous cluster is
-    /// still running and cannot be reused, this fails instead.
+    /// Erases a stopped cluster's data if `fresh` is set or the data does not fit the new settings. Never
+    /// erases a running cluster: fails if its settings differ or `fresh` is set.
     fn prepare_folder(&self, fresh: bool) -> anyhow::Result<()> {
         let Some(previous) = Self::stored(self.layout)? else { return Ok(()) };
         let is_running = previous.nodes().any(|node| previous.server(node).state() != State::Gone);
@@ -107,18 +107,18 @@ impl Cluster {
         Ok(())
     }
 
-    /// The numbers of its nodes.
+    /// The numbers of the cluster's nodes, starting at 1.
     pub fn nodes(&self) -> std::ops::RangeInclusive<u8> {
         1..=self.settings.nodes
     }
 
-    /// One of its servers.
+    /// The server with the number `node`.
     pub fn server(&self, node: u8) -> Server {
         Server { layout: self.layout, node }
     }
 
-    /// The environment variables with which tests and Holdfast nodes use this cluster. The contact points
-    /// come last.
+    /// The environment variables with which tests and Holdfast nodes use this cluster. The last variable
+    /// holds the contact points.
     pub fn variables(&self) -> anyhow::Result<Vec<(&'static str, String)>> {
         let mut variables = vec![
             ("HOLDFAST_CASSANDRA_XTASK", std::env::current_exe()?.display().to_string()),
@@ -161,14 +161,14 @@ impl Cluster {
         nodes.iter().try_for_each(|node| self.server(*node).start(&self.settings, self.ours))
     }
 
-    /// Whether all nodes currently serve requests and reach each other. Call this only after the cluster has
-    /// been ready at least once.
+    /// Whether all nodes currently serve requests and reach each other. The cluster must have been ready once
+    /// before, because the first readiness check creates the table that this check writes to.
     pub fn is_whole(&self) -> bool {
         ready::is_whole(self)
     }
 
-    /// Waits until all hints have been delivered to a node that was down. Until then, hinted handoff and read
-    /// repair slow the cluster down.
+    /// Waits until the servers have delivered all hints (the writes that a node missed while it was down).
+    /// Until then, hinted handoff and read repair slow the cluster down.
     pub fn caught_up(&self) -> anyhow::Result<Duration> {
         ready::caught_up(self)
     }
@@ -203,7 +203,7 @@ impl Cluster {
         self.server(node).resume()
     }
 
-    /// Cuts the network links of a node that `cut` selects.
+    /// Cuts network links of `node`. `cut` selects which links.
     pub fn cut(&self, node: u8, cut: &Cut) -> anyhow::Result<()> {
         cut.make(self.layout, node, self.settings.nodes)
     }

@@ -47,7 +47,7 @@ enum Stream {
 impl Drop for Client {
     fn drop(&mut self) {
         if let Stream::Tls(child) = &mut self.stream {
-            // It may have exited already.
+            // Ignore errors, because the process may have exited already.
             let _ = child.kill();
             let _ = child.wait();
         }

@@ -22,8 +22,8 @@ const HINTS_FLUSHED_WITHIN: Duration = Duration::from_secs(2);
 /// The keyspace of the test writes.
 const KEYSPACE: &str = "holdfast_probe";
 
-/// Waits until the given nodes serve requests. If all nodes are running and no link is cut, each node must
-/// reach all replicas; otherwise a quorum is enough.
+/// Waits until a test write through each of the given nodes succeeds. If all nodes are running and no link is
+/// cut, the write must reach all replicas; otherwise a quorum is enough.
 pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
     let began = now();
     let mut last_progress = began;

@@ -52,9 +52,9 @@ pub enum Switch {
 /// When a server syncs its commit log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum CommitLog {
-    /// Sync periodically: a process crash loses nothing, a power failure up to ten seconds.
+    /// Sync periodically: a crash loses nothing, but a power failure loses up to ten seconds of writes.
     Periodic,
-    /// Wait for the next sync, at most 10 ms later.
+    /// Acknowledge a write only after the next sync, at most 10 ms later.
     Group,
 }
 
@@ -98,7 +98,7 @@ pub struct Settings {
     /// Commit log sync mode
     #[arg(long, value_enum, default_value = "periodic")]
     pub commitlog: CommitLog,
-    /// Tombstones at which a read fails; a hundredth of them causes a warning
+    /// Number of tombstones at which a read fails; Cassandra warns at 1% of this number
     #[arg(long, default_value_t = 100_000, value_name = "N")]
     pub tombstones: u32,
     /// Require a password: user cassandra, password cassandra
@@ -109,7 +109,7 @@ pub struct Settings {
     pub tls: bool,
 }
 
-/// The stored form of [`Settings`], which is that of the command line.
+/// Parses saved [`Settings`], which are stored as command-line flags.
 #[derive(Debug, Parser)]
 struct Stored {
     #[command(flatten)]
@@ -129,7 +129,7 @@ impl Settings {
         Ok(Stored::try_parse_from(std::iter::once("up").chain(flags))?.settings)
     }
 
-    /// The flags that give these settings.
+    /// Formats these settings as command-line flags.
     pub fn flags(&self) -> String {
         let name = |value: Option<clap::builder::PossibleValue>| {
             value.map_or(String::new(), |value| value.get_name().to_owned())

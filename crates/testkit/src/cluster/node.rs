@@ -191,7 +191,7 @@ impl Node<'_> {
         }
     }
 
-    /// Freezes it with SIGSTOP.
+    /// Freezes the process with SIGSTOP.
     pub fn stop(self) -> anyhow::Result<()> {
         self.process()
             .with_context(|| format!("node {} is not running", self.slot.number))?
@@ -199,7 +199,7 @@ impl Node<'_> {
         self.wait_for_state(State::Paused, SIGNAL_TIMEOUT)
     }
 
-    /// Resumes it with SIGCONT.
+    /// Resumes the process with SIGCONT.
     pub fn resume(self) -> anyhow::Result<()> {
         self.process()
             .with_context(|| format!("node {} is not running", self.slot.number))?

@@ -14,19 +14,20 @@ use crate::{sites, step};
 const FIRST_PORT: u16 = 18_000;
 /// The distance between the first ports of two nodes.
 const STRIDE: u16 = 10;
-/// The number of ports in one cluster's block.
+/// The size of a block, which is the range of consecutive ports that one cluster uses.
 const BLOCK: u16 = 200;
-/// How many blocks are tried.
+/// How many blocks of ports are tried in the search for a free one.
 const BLOCKS: u16 = 20;
 /// The base of the nodes' Unix group ids. It is above the ids that users and the Cassandra servers have.
 const GROUP: u32 = 1_000_000;
-/// A cluster with at least this many nodes has this many Raft voters. Smaller clusters use three voters.
+/// The number of Raft voters in a cluster of five or more nodes. Smaller clusters use three voters.
 const MAX_VOTERS: usize = 5;
 
 /// The maximum number of nodes.
 pub const NODES_MAX: u8 = 9;
 
-/// The maximum number of edges. Their port slots come after the load balancer's slot.
+/// The maximum number of edges. In a cluster's block of ports, the nodes come first, then the load balancer,
+/// then the edges.
 pub const EDGES_MAX: u8 = 4;
 
 /// The role of a process.
@@ -72,7 +73,8 @@ impl NodeSlot {
         self.at(3)
     }
 
-    /// The group id by which firewall rules identify its process. It is unique on this machine.
+    /// The Unix group id by which firewall rules identify the node's process. The id is unique on this
+    /// machine.
     pub fn group(self) -> u32 {
         GROUP + u32::from(self.port)
     }
@@ -93,7 +95,7 @@ impl NodeSlot {
 /// The description of a local cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Plan {
-    /// The folder with all of its files.
+    /// The folder with all of the cluster's files.
     pub folder: PathBuf,
     /// The `holdfast` binary.
     pub binary: PathBuf,

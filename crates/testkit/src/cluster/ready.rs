@@ -79,7 +79,7 @@ fn alive(cluster: &Cluster) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Checks once whether the cluster has settled. The error says what is missing.
+/// Checks once whether the cluster has settled. The error names the condition that is not met yet.
 pub fn settled(cluster: &Cluster) -> anyhow::Result<()> {
     let snapshots = snapshots(cluster)?;
     let share = SHARDS / snapshots.len();
@@ -92,7 +92,7 @@ pub fn settled(cluster: &Cluster) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A snapshot of each node, if the cluster is serving. The error says what is missing.
+/// A snapshot of each node, if the cluster is serving. The error names the condition that is not met yet.
 fn snapshots(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Snapshot)>> {
     let mut snapshots = Vec::new();
     for number in cluster.numbers() {
@@ -124,7 +124,7 @@ fn linked(snapshots: &[(u8, Snapshot)]) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// The number of voters that a cluster of this size must have. The number is always odd.
+/// The number of Raft voters to wait for: the largest odd number that exceeds neither `wanted` nor `nodes`.
 fn least_votes(wanted: usize, nodes: usize) -> usize {
     let most = wanted.min(nodes);
     if most.is_multiple_of(2) { most.saturating_sub(1) } else { most }

@@ -64,7 +64,7 @@ impl Store {
     /// Applies the schema. With `fresh`, it first drops the keyspace.
     pub fn prepare(&self, binary: &Path, fresh: bool) -> anyhow::Result<()> {
         if let Some(first) = self.started {
-            // The servers may have been stopped since they were started.
+            // Restart any server that an earlier command stopped, and clear any other injected fault.
             Cluster::find(ClusterLayout { first })?.clear_faults()?;
         }
         if fresh {
@@ -79,7 +79,7 @@ impl Store {
         Ok(())
     }
 
-    /// A connection to the first of its servers.
+    /// Connects to the first contact point.
     pub fn connect(&self) -> anyhow::Result<Client> {
         let point = self.points.split(',').next().unwrap_or_default();
         let address: SocketAddr = point.to_socket_addrs()?.next().context("no address")?;

@@ -15,7 +15,7 @@ pub struct Files {
     pub certificate: PathBuf,
     /// The key of the certificate.
     pub key: PathBuf,
-    /// The certificate of the CA that it trusts.
+    /// The certificate of the CA that the process trusts.
     pub ca: PathBuf,
 }
 

@@ -30,8 +30,8 @@ fn timestamp<'de, D: Deserializer<'de>>(input: D) -> Result<jiff::Timestamp, D::
 }
 
 /// Converts the data set. The first sender in a conversation is treated as the customer, and empty texts are
-/// dropped. Conversations in which both sides write come first, so that a run that reads only part of the
-/// corpus uses those. Within each of the two groups, conversations are sorted by id.
+/// dropped. Conversations in which both sides write come first, so that a run that reads only the start of
+/// the corpus gets real dialogues. One-sided conversations follow. Both groups are sorted by id.
 ///
 /// # Errors
 /// The input is not this data set.

@@ -114,7 +114,7 @@ fn millis(text: &str) -> Result<u64> {
     Ok(number as u64)
 }
 
-/// Parses a side, ignoring case.
+/// Parses the sender of a message, `customer` or `agent`, ignoring case.
 pub(super) fn side<'de, D: Deserializer<'de>>(input: D) -> Result<Side, D::Error> {
     side_of(&Cow::<str>::deserialize(input)?).map_err(de::Error::custom)
 }

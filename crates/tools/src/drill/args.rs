@@ -12,9 +12,10 @@ use super::scenario::Scenario;
 
 /// Injects faults into a running cluster, and measures their effect on conversations.
 ///
-/// Runs canary conversations beside the real ones, and reports lost, duplicated or reordered messages, the
-/// pauses, and the duration of each recovery phase. Every fault ends by itself, even if this command is
-/// killed. Killed nodes must be restarted manually or by a supervisor such as Kubernetes or systemd.
+/// Runs test conversations (canaries) alongside the real ones. Reports lost, duplicated or reordered
+/// messages, how long conversations paused, and the duration of each recovery phase. Every fault ends by
+/// itself, even if this command is killed. Killed nodes must be restarted manually or by a supervisor such as
+/// Kubernetes or systemd.
 #[derive(Args, Clone, Debug)]
 #[command(
     arg_required_else_help = true,
@@ -62,22 +63,22 @@ pub struct DrillArgs {
     /// Length in seconds of the measurement windows before and after a fault
     #[arg(long, default_value_t = 10, value_name = "SECONDS", value_parser = clap::value_parser!(u32).range(3..=300))]
     pub window: u32,
-    /// Seconds allowed for full recovery; Kubernetes backs off longer with each pod restart
+    /// Seconds allowed for full recovery; allow more if Kubernetes delays repeated pod restarts
     #[arg(long, default_value_t = 180, value_name = "SECONDS")]
     pub patience: u32,
-    /// Pause limit in milliseconds above the baseline [default: depends on the scenario]
+    /// Milliseconds by which pauses may exceed those before the fault [default: depends on the scenario]
     #[arg(long, value_name = "MS")]
     pub most: Option<f64>,
-    /// Abort and repair when more than this percentage of sends fail within ten seconds
+    /// Abort the drill and end its faults when more than this percentage of sends fail within ten seconds
     #[arg(long, default_value_t = 20.0, value_name = "PERCENT")]
     pub abort_above: f64,
     /// Directory for report.html, report.json and the history
     #[arg(long, default_value = "drill-report", value_name = "FOLDER")]
     pub report: PathBuf,
-    /// Write to a dated subdirectory of --report, and delete all but the newest N of these
+    /// Write to a dated subdirectory of --report, and keep only the newest N such subdirectories
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     pub keep: Option<u16>,
-    /// Who runs the drill, for the report, which also names the key
+    /// Name of the person who runs the drill; the report also names the authenticated admin or key
     #[arg(long, value_name = "NAME")]
     pub operator: Option<String>,
     /// URL of any node's ops listener; the other nodes are discovered from it
@@ -99,7 +100,8 @@ pub struct DrillArgs {
     /// For the custom scenario: the shell command that injects the fault
     #[arg(long = "break", value_name = "COMMAND", requires = "mends")]
     pub breaks: Option<String>,
-    /// The shell command that repairs it; runs after ten seconds, or as soon as the drill exits
+    /// The shell command that repairs the --break fault; runs after ten seconds, or as soon as the drill
+    /// exits
     #[arg(long = "mend", value_name = "COMMAND", requires = "breaks")]
     pub mends: Option<String>,
 }
@@ -122,7 +124,7 @@ impl DrillArgs {
     /// The password of the canary agents.
     ///
     /// # Errors
-    /// Neither `--password-file` nor the environment variable provides it.
+    /// Neither `--password-file` nor the environment variable provides the password.
     pub fn password(&self) -> Result<String> {
         let what = "the canary agents' password; see holdfast drill --help";
         secret(self.password_file.as_deref(), "HOLDFAST_DRILL_PASSWORD", what)

@@ -16,7 +16,7 @@ use crate::clock::Clock;
 pub struct Commands {
     /// Injects the fault.
     pub breaks: String,
-    /// Repairs it.
+    /// Repairs the fault.
     pub mends: String,
 }
 

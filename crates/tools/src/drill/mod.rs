@@ -1,6 +1,6 @@
 //! `holdfast drill`: injects faults into a running cluster and measures their effect on canary conversations.
-//! Each node injects its own fault and ends it by its own timer, so nothing stays broken. The drill needs
-//! only an admin's key, and no access to the machines or to Kubernetes.
+//! The drill asks a node to inject a fault into itself. The node ends the fault by its own timer, even if the
+//! drill is killed. The drill needs only an admin's key, and no access to the machines or to Kubernetes.
 //!
 //! Reading order: `scenario` (the faults), `nodes` (the cluster and the safety checks), `round`, `report`.
 //! The crate `holdfast-pauses` evaluates the rounds.
@@ -41,8 +41,8 @@ use scenario::Scenario;
 
 /// The exit code of a drill that did not start.
 const NOT_STARTED: u8 = 3;
-/// How long the drill may spend verifying the messages after it receives a signal. Kubernetes kills a pod 30
-/// seconds after SIGTERM.
+/// How long the drill may spend verifying the canaries' messages after SIGTERM or Ctrl-C. Kubernetes kills a
+/// pod 30 seconds after SIGTERM.
 const SIGNAL_GRACE: Duration = Duration::from_secs(20);
 
 /// A running drill.

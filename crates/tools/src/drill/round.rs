@@ -22,7 +22,7 @@ pub struct Round {
     pub number: u32,
     /// The target nodes.
     pub victims: Vec<String>,
-    /// The latest baseline window, which had no fault.
+    /// The baseline window, which was measured without a fault before the scenario's first round.
     pub quiet: Span,
     /// The measurement window that starts with the fault.
     pub fault: Span,
@@ -124,8 +124,8 @@ impl Drill<'_> {
         Ok(())
     }
 
-    /// Waits until a stopping node no longer responds. Until then, a healthy status could mean that the stop
-    /// has not begun.
+    /// Waits until a stopping node no longer responds. Without this wait, the cluster could look recovered
+    /// only because the node has not begun to stop.
     async fn gone(&self, victim: &str) -> Result<()> {
         let clock = Clock::start();
         while Duration::from_micros(clock.micros()) < Duration::from_millis(DRILL_MS) {
@@ -195,8 +195,8 @@ fn suspected(metrics: &[(String, String)]) -> f64 {
     values.fold(0.0, f64::max)
 }
 
-/// Returns the phases of the takeover of the victims' shards. Each phase has the time at which the slowest
-/// node completed it, in milliseconds after `from`.
+/// Returns the phases of the takeover of the target nodes' shards. Each phase has the time at which the
+/// slowest node completed it, in milliseconds after `from`.
 async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(String, f64)> {
     let mut steps: Vec<(String, f64)> = Vec::new();
     let mut done = |name: &str, ms: f64| match steps.iter_mut().find(|(step, _)| step == name) {
@@ -205,11 +205,12 @@ async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(Stri
     };
     let survivors = nodes.statuses().await.into_iter().filter(|status| !victims.contains(&status.node));
     for status in survivors {
-        // Each node reports times by its own clock, so correct for its offset.
+        // Each node reports times by its own clock, so subtract that clock's offset from the drill's clock.
         let ahead = status.at as f64 - now() as f64 / 1e3;
         for takeover in status.takeovers.iter().filter(|one| one.what == "takeover") {
             let at = takeover.at as f64 - ahead - from as f64 / 1e3;
-            // The offset is only accurate to within the response time, so allow some tolerance.
+            // Skip takeovers that began before the fault. Allow 50 ms, because the clock offset is only
+            // accurate to within the response time.
             if at < -50.0 || !victims.contains(&takeover.node) {
                 continue;
             }

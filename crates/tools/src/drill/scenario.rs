@@ -76,7 +76,7 @@ impl Scenario {
         value.and_then(|value| value.get_help().map(ToString::to_string)).unwrap_or_default()
     }
 
-    /// Which nodes it targets.
+    /// The nodes that the scenario targets.
     #[must_use]
     pub fn whom(self) -> Whom {
         match self {
@@ -138,13 +138,13 @@ impl Scenario {
         }
     }
 
-    /// Whether it ends processes, which must then be restarted.
+    /// Whether the scenario ends processes, which must then be restarted.
     #[must_use]
     pub fn ends_processes(self) -> bool {
         matches!(self, Self::Kill | Self::KillLeader | Self::KillTwo | Self::Rolling)
     }
 
-    /// Whether sends are expected to fail during the fault, so that their failures must not abort the drill.
+    /// Whether sends are expected to fail during the fault. If so, failed sends do not abort the drill.
     #[must_use]
     pub fn refuses(self) -> bool {
         self == Self::FullStore

@@ -86,7 +86,8 @@ settings to omit for this role.
 
 {{/*
 The cluster settings of a node. The pods that can be Raft voters are listed whether or not they exist, so that
-scaling changes no variable. One of those pods bootstraps the cluster, and does so only once.
+scaling changes no environment variable and therefore restarts no pod. One of those pods bootstraps the
+cluster, and does so only once.
 */}}
 {{- define "holdfast.env.member" -}}
 {{- $peers := include "holdfast.peers" . -}}

@@ -19,8 +19,8 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end }}
 
 {{/*
-The labels of every object except pods. They include the chart's version, so on a pod they would cause a
-restart with each new chart version.
+The labels of every object except pods. The labels include the chart's version, so a pod with these labels
+would restart with each new chart version.
 */}}
 {{- define "holdfast.labels" -}}
 {{- include "holdfast.labelsWith" (list . dict) -}}
@@ -50,8 +50,8 @@ root context, then the object's own annotations.
 {{- end }}
 
 {{/*
-Renders a map as YAML, without its null and "" entries. An empty string also removes an entry, because Helm
-and Argo CD do not always pass null through.
+Renders a map as YAML, without its null and "" entries. Users can therefore remove a default by setting it to
+"", which they need because Helm and Argo CD do not always pass null through.
 */}}
 {{- define "holdfast.compact" -}}
 {{- $kept := dict -}}

@@ -1,8 +1,8 @@
 {{/* The parts that all pods share. They meet the Pod Security standard "restricted". */}}
 
 {{/*
-A copy of the defaults in values.yaml. `helm upgrade --reuse-values` from 0.4.0 or earlier does not read the
-new values.yaml, so the template must supply them.
+A copy of the podSecurityContext defaults in values.yaml. `helm upgrade --reuse-values` from 0.4.0 or earlier
+does not read the new values.yaml, so this template must supply the defaults.
 */}}
 {{- define "holdfast.podSecurity.default" -}}
 runAsNonRoot: true
@@ -53,8 +53,8 @@ securityContext: {{- include "holdfast.compact" $context | nindent 2 }}
 {{- end }}
 
 {{/*
-A pod's labels and annotations. The most specific value wins. The optional arguments `labels` and
-`annotations` add further entries.
+A pod's labels and annotations. The values of the pod's pool (nodes, edges or jobs) override the values for
+all pods. The optional arguments `labels` and `annotations` add further entries.
 */}}
 {{- define "holdfast.podMetadata" -}}
 {{- $all := .root.Values -}}
@@ -77,8 +77,8 @@ values for all pods.
 {{- $all := .root.Values -}}
 {{- $pool := index $all .pool | default dict -}}
 {{- /*
-Jobs inherit only the tolerations of the `nodes` pool. Its selector or affinity could leave no machine on
-which a job can run.
+Jobs inherit only the tolerations of the `nodes` pool. Inheriting that pool's selector or affinity could leave
+no machine on which a job can run.
 */ -}}
 {{- $defaults := pick $all.nodes "tolerations" -}}
 {{- if ne .pool "jobs" }}{{ $defaults = include "holdfast.spread" . | fromYaml }}{{ end -}}
@@ -104,8 +104,8 @@ topologySpreadConstraints:
 
 {{/*
 The startup and liveness probes pass whenever the process responds, even while it waits for its store or for
-other nodes. The readiness probe passes when it can serve customers. A running node's probes do not depend on
-Cassandra, because a restart would not fix an outage.
+other nodes. The readiness probe passes when the process can serve customers. A running node's probes do not
+depend on Cassandra, because restarting the node would not fix a Cassandra outage.
 */}}
 {{- define "holdfast.probes" -}}
 {{- $scheme := empty (include "holdfast.doorSecret" (dict "root" . "door" "ops")) | ternary "HTTP" "HTTPS" -}}
@@ -150,7 +150,7 @@ to the `audience` of a service account token.
 {{ end -}}
 {{- end }}
 
-{{/* The Secret folders of a process with these listeners, as YAML. */}}
+{{/* The Secrets to mount for a process with the listeners `doors`, as a YAML map from folder to Secret. */}}
 {{- define "holdfast.folders" -}}
 {{- $root := .root -}}
 {{- range $door, $port := .doors -}}
@@ -177,7 +177,7 @@ edge: {{ $root.Values.edges.secretName }}
 {{- end -}}
 {{- end }}
 
-{{/* The Secret folders of a process that connects to Cassandra. */}}
+{{/* The Secrets to mount for connecting to Cassandra, as a YAML map from folder to Secret. */}}
 {{- define "holdfast.folders.cassandra" -}}
 {{- with .secretName }}
 cassandra: {{ . }}

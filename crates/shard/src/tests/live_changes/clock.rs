@@ -61,7 +61,7 @@ async fn jump_clock(by: i64) {
     node.router.ask_agent(AgentId("ann".into()), MessageId("busy".into()), busy).await.unwrap();
     accepted(&node.create(waits).await);
     clock.set(by);
-    // This is too short for a party to count as away.
+    // Ten seconds is too short for a party to count as away.
     clock.advance(10_000);
     accepted(&node.say(&staff("ann"), talks, ("a", None, "here I am")).await);
     accepted(&node.say(&customer(), talks, ("c", None, "so am I")).await);
@@ -159,8 +159,8 @@ fn a_conversation_adopts_the_corrected_time_with_its_next_message() {
     });
 }
 
-/// The conversation must not jump to the corrected time here, because the agent's first reply would then be
-/// an hour overdue.
+/// A clock that was an hour slow is corrected before the agent's first reply. The conversation must not adopt
+/// the corrected time yet, because that reply would then be an hour overdue.
 #[test]
 fn a_corrected_clock_does_not_remove_an_agent_who_has_yet_to_reply() {
     live(async {

@@ -8,7 +8,8 @@ use super::{Acked, even, fleet, node, play, talk_everywhere};
 
 const SESSIONS: u64 = 12;
 
-/// Milliseconds until a node has detected that the store does not respond, and has asked the other nodes.
+/// Milliseconds until a node has detected that the store does not respond, and has asked the other nodes
+/// whether it responds to them.
 const fn detection_time() -> u64 {
     limits::IDLE_LOOK_MS + limits::STORE_SILENT + limits::STORE_ASKED
 }

@@ -261,7 +261,7 @@ impl Peers for Network {
     }
 }
 
-/// A node of the fleet.
+/// A node of the test cluster.
 pub struct Member {
     pub name: String,
     pub router: Arc<dyn StaffRouter>,
@@ -273,7 +273,7 @@ pub struct Member {
     isolated: Isolated,
 }
 
-/// An edge in front of the fleet.
+/// An edge that is connected to the test cluster.
 pub struct Edge {
     pub router: Arc<dyn SessionRouter>,
     /// The edge's view of the cluster.

@@ -199,7 +199,8 @@ async fn claims(store: &Arc<Embedded>, id: SessionId) -> usize {
     rows.iter().filter(|row| !row.clustering.is_empty()).count()
 }
 
-/// Most subscribers of a failed node's sessions send nothing, so resuming must not cost a write.
+/// After a node fails, most subscribers of its sessions reconnect but send nothing. The new owner must resume
+/// their subscriptions without writing to the store.
 #[test]
 fn an_up_to_date_subscriber_resumes_without_a_write() {
     play(async {
@@ -255,8 +256,8 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
     });
 }
 
-/// A reader that starts at seq 0 does not reveal how much it has seen. It may already have seen every event,
-/// so a new owner must not return fewer.
+/// A client that reads from seq 0 may already have seen every event at the previous owner. The new owner
+/// cannot know, so it must return all of those events.
 #[test]
 fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
     play(async {
@@ -286,8 +287,8 @@ fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
     });
 }
 
-/// If a client has seen more events than the owner has, the owner may have been evicted without knowing it. A
-/// fence check settles that question long before the request would time out.
+/// If a client has seen more events than the owner has, the owner may have been evicted without knowing it.
+/// The owner runs a fence check to find out, and then rejects the request without waiting for a timeout.
 #[test]
 fn a_client_ahead_of_the_journal_is_rejected_quickly() {
     play(async {

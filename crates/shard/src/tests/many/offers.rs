@@ -26,7 +26,7 @@ fn apart<'s>(fleet: &Fleet, members: &'s [Member]) -> (&'s Member, &'s Member, S
     (matchmaker, other, agent)
 }
 
-/// A session whose journal the matchmaker's node owns.
+/// Returns the first session, numbered `from` or higher, whose journal the given node owns.
 fn beside(fleet: &Fleet, matchmaker: &Member, from: u64) -> SessionId {
     (from..).map(session).find(|id| fleet.has(&matchmaker.name, *id)).expect("the node owns a session")
 }
@@ -60,14 +60,15 @@ fn a_lost_announcement_of_an_idle_agent_is_resent() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b"]).await;
         let (matchmaker, other, agent) = apart(&fleet, &members);
-        // A node that has just gained a shard sends its announcements twice, so wait until that is over.
+        // A node that has just gained a shard announces its agents to the matchmaker twice. Wait until the
+        // second time has passed, so that it cannot replace the announcement that this test drops.
         other.pass(2 * limits::MOVED_AGAIN).await;
         matchmaker.cut(true);
         ready(&node(other, &store), &agent).await;
         // An attached device keeps the idle journal in memory.
         let (mailbox, _inbox) = Mailbox::open(64);
         other.router.attach_agent(AgentId(agent.clone()), "d".into(), mailbox).await.unwrap();
-        // Once the agent's journal responds to this request, it has sent its announcement.
+        // Once the agent's journal responds to this request, it has already tried to announce the agent.
         node(other, &store).agent(&agent).await;
         matchmaker.cut(false);
         let id = beside(&fleet, matchmaker, 0);

@@ -147,7 +147,7 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
     };
     let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
     ask_until_accepted(node, id, "create", create).await;
-    // The bot joins once the call has been answered.
+    // The bot joins once the flow's call to the `crm` webhook has been answered.
     while !node.all(id).await.is_ok_and(|events| events.iter().any(|event| is_bot(event))) {
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
@@ -198,7 +198,8 @@ async fn ends(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
     }
 }
 
-/// Checks one conversation.
+/// Asserts that the bot answered each message once and in order until any handover, and that exactly one
+/// webhook response was recorded.
 fn verify(events: &[Arc<Event>]) {
     let message = |is: fn(&str) -> bool| -> Vec<String> {
         let text = events.iter().filter_map(|event| match &event.what {

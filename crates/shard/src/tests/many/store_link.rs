@@ -115,7 +115,7 @@ impl StoreLink {
         };
         tokio::time::timeout(Duration::from_secs(30), held)
             .await
-            .expect("the opening starts without waiting for the others");
+            .expect("the opening starts without waiting for other openings");
     }
 
     /// Whether the opening of this session is held.

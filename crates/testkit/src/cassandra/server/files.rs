@@ -57,9 +57,9 @@ fn arguments(
     format!("{MODULES}{filled}")
 }
 
-/// Generates the files for a server that runs in a container, as number `node` of `nodes` servers. Returns
-/// pairs of a path relative to `folder` and the file's content. Hosts are named `cassandra-0` and so on, like
-/// the pods of a StatefulSet, and each server listens on its host's address.
+/// Generates the files for server number `node` in a cluster of `nodes` containers. Returns each file's path,
+/// relative to `folder`, and its content. Hosts are named `cassandra-0` and so on, like the pods of a
+/// StatefulSet, and each server listens on its host's address.
 pub fn packed(folder: &Path, jars: &[PathBuf], heap: &str, (node, nodes): (u8, u8)) -> [(String, String); 3] {
     let own = format!("cassandra-{}", node - 1);
     // The server's own name is the first seed, because it resolves immediately. The other hosts' names

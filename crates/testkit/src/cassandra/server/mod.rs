@@ -27,7 +27,7 @@ const SIGNAL_TIMEOUT: Duration = Duration::from_secs(30);
 pub struct Server {
     /// The layout of its cluster.
     pub layout: ClusterLayout,
-    /// Its number, from 1.
+    /// The server's number in its cluster, starting at 1.
     pub node: u8,
 }
 
@@ -148,12 +148,12 @@ impl Server {
         self.kill()
     }
 
-    /// Freezes it with SIGSTOP.
+    /// Freezes the server with SIGSTOP.
     pub fn pause(self) -> anyhow::Result<()> {
         self.signal("STOP", State::Paused)
     }
 
-    /// Resumes it with SIGCONT.
+    /// Resumes the server with SIGCONT.
     pub fn resume(self) -> anyhow::Result<()> {
         self.signal("CONT", State::Running)
     }

@@ -39,7 +39,7 @@ impl Nodes {
     /// Discovers the cluster's nodes from the one at `first`.
     ///
     /// # Errors
-    /// That node does not respond, or is not part of a cluster.
+    /// The node at `first` does not respond, or is not part of a cluster.
     pub async fn find(first: &str, key: SecretString, drill: String) -> Result<(Self, Status)> {
         // This call fails if a crypto provider is already installed, which is harmless.
         let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
@@ -77,7 +77,7 @@ impl Nodes {
         Status::read(&text)
     }
 
-    /// Reads the first node's status, including the store's replication settings.
+    /// Reads the cluster status from the node at `--ops`, including the store's replication settings.
     pub async fn probe(&self) -> Result<Value> {
         let text = self.send(self.http.get(format!("{}/cluster.json?probe=true", self.first))).await?;
         Ok(serde_json::from_str(&text)?)

@@ -11,10 +11,10 @@ use serde_json::Value;
 pub struct Status {
     /// The node that reported this status.
     pub node: String,
-    /// Its release.
+    /// The reporting node's release.
     #[serde(default)]
     pub release: String,
-    /// Its clock, in Unix milliseconds.
+    /// The reporting node's clock, in Unix milliseconds.
     pub at: u64,
     pub raft: Raft,
     /// All nodes.
@@ -64,7 +64,7 @@ pub struct Takeover {
     pub what: String,
     /// The node that lost the shards.
     pub node: String,
-    /// Its start, in Unix milliseconds.
+    /// When the takeover started, in Unix milliseconds.
     pub at: u64,
     /// The completed phases.
     pub phases: Vec<Phase>,
@@ -97,11 +97,11 @@ pub struct NodeEndpoints {
 pub struct DrillStatus {
     /// The node.
     pub name: String,
-    /// Whether it allows drills.
+    /// Whether the node allows drills.
     pub allowed: bool,
-    /// Who is running a drill on it, if anyone.
+    /// Who is running a drill on the node, if anyone.
     pub by: Option<String>,
-    /// The supervisor that restarts it, if one was detected.
+    /// The supervisor that restarts the node, such as systemd, if one was detected.
     pub restarted_by: Option<String>,
 }
 

@@ -45,14 +45,15 @@ impl Measured {
         };
         let mut impact = Impact::of(fault, history);
         if impact.baseline.is_empty() {
-            // No message completed within the baseline window, so use the pending messages to measure how
-            // slow the cluster was.
+            // No message was acknowledged in the baseline window before the fault. Measure the baseline from
+            // the messages that were still waiting during that window.
             impact.baseline = fault_pauses(&history.messages, round.quiet).into_values().collect();
         }
         Self { round, impact }
     }
 
-    /// The pause percentiles for the baseline, the affected conversations and the unaffected conversations.
+    /// The pause percentiles of three groups: all conversations before the fault (the baseline), the
+    /// conversations that the fault affected, and the others.
     fn pauses(&self) -> [Percentiles; 3] {
         let Self { impact, .. } = self;
         let baseline = Percentiles::of(impact.baseline.iter().copied());
@@ -111,9 +112,11 @@ pub struct Report {
 
 /// The exit code of an aborted drill.
 pub const BROKEN_OFF: u8 = 4;
-/// The exit code of a drill whose baseline was unhealthy.
+/// The exit code of a drill whose baseline was unhealthy, which means that the cluster was already slow
+/// before the fault.
 const INCONCLUSIVE: u8 = 5;
-/// The highest p99 pause that counts as a healthy baseline, in milliseconds. It equals the latency objective.
+/// The highest p99 pause that counts as a healthy baseline, in milliseconds. The value is the service level
+/// objective for send latency.
 const HEALTHY_BASELINE: f64 = 500.0;
 
 /// The result of a drill.
@@ -198,7 +201,7 @@ impl Report {
         self.outcome() == Outcome::Passed
     }
 
-    /// The exit code, as the help lists it.
+    /// The exit code, as listed in `holdfast drill --help`.
     #[must_use]
     pub fn exit_code(&self) -> ExitCode {
         ExitCode::from(match self.outcome() {

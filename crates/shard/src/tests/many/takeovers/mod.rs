@@ -121,8 +121,8 @@ fn a_join_and_a_drain_lose_no_message() {
     });
 }
 
-/// When a process joins, it evicts the other process that has the same name. Both processes must back off
-/// after two short incarnations, or they would evict each other forever.
+/// A joining process evicts any process with the same node name, and the evicted process then rejoins. Each
+/// must delay rejoining after two short incarnations, or the two would evict each other in a tight loop.
 #[test]
 fn two_processes_with_the_same_name_back_off() {
     play(async {
