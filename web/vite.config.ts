@@ -6,10 +6,10 @@
  *   client   /client.js, the client library                        → dist/public
  *   staff    desk, watch, history, reports, responses, admin, wall → dist/staff
  *   docs     the API reference, on both listeners                  → dist/docs
- *   markdown the Markdown parser, loaded on demand by both        → dist/docs
+ *   markdown the Markdown parser, which pages load on demand      → dist/docs
  *
- * File names have no hashes, so that every node has them during a rolling upgrade. Bundles keep line breaks, so
- * that git can store their differences.
+ * File names have no content hashes, so that old and new nodes serve the same names during a rolling upgrade.
+ * Bundles keep line breaks, so that git diffs stay small.
  */
 
 import { fileURLToPath } from "node:url";
@@ -58,8 +58,8 @@ const output = {
 
 /**
  * The chunks for code that several pages use. Every staff page loads `shared`, but only pages that show a
- * conversation load `talk`. A group also includes the imports of its modules, unless an earlier group already
- * contains them.
+ * conversation load `talk`. Each group's chunk also contains the modules that its matching modules import,
+ * except those that are already in an earlier group's chunk.
  */
 const codeSplitting = {
   groups: [
@@ -70,8 +70,8 @@ const codeSplitting = {
     },
     { name: "talk", test: /src\/(conversation|staff)\//, minShareCount: 2 },
     { name: "board", test: /src\/watch\/(board|i18n)/, minShareCount: 2 },
-    // Without these groups, each module that a lazily loaded component also imports would become a separate
-    // file.
+    // Some modules are imported both by a page and by a component that loads on demand. Without these groups,
+    // each such module would become a separate file.
     ...Object.entries({
       channels: /src\/channels\//,
       labels: /src\/contacts\/(labels|i18n)/,

@@ -14,7 +14,8 @@ const PURE: [&str; 7] = [
     "crates/store/src/store/journal/",
 ];
 
-/// Names that indicate I/O, a clock, randomness or an unordered map.
+/// Names that the `PURE` modules must not use, because they indicate I/O, a clock, randomness or a collection
+/// with a random iteration order.
 const IMPURE: [&str; 13] = [
     "HashMap",
     "HashSet",

@@ -16,7 +16,7 @@ fn is_crate_root(path: &str) -> bool {
             .any(is_directly_in)
 }
 
-/// The files that may declare this one as a module, and the module's name.
+/// Returns the files that could contain the `mod` declaration for the file at `path`, and the module's name.
 fn parents(path: &str) -> (Vec<String>, String) {
     let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
     let stem = file.strip_suffix(".rs").unwrap_or(file);

@@ -3,7 +3,8 @@
 
 use super::tree::{File, Tree, expect_none};
 
-/// The banned phrases with their messages. They are assembled from parts, so that this file passes the check.
+/// The banned phrases with their messages. Each phrase is assembled from parts, so that the check does not
+/// find it in this file.
 fn phrases() -> [(String, &'static str); 5] {
     let allow = "allow(";
     [

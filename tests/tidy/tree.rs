@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 pub struct File {
     /// Relative to the repository's root, with `/` as the separator.
     pub path: String,
-    /// Its content; empty if it is not UTF-8.
+    /// The file's content, or an empty string if the file is not UTF-8.
     pub text: String,
 }
 
@@ -93,7 +93,7 @@ impl Tree {
 }
 
 impl File {
-    /// Whether it contains only tests.
+    /// Whether the file's path marks it as test code.
     pub fn is_test(&self) -> bool {
         let name = self.path.rsplit('/').next().unwrap_or_default();
         self.path.starts_with("tests/") || self.path.contains("/tests/") || name.ends_with("tests.rs")

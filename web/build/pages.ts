@@ -9,15 +9,15 @@ import type { Plugin } from "vite";
 const read = (name: string): string => readFileSync(new URL(name, import.meta.url), "utf8");
 
 /**
- * The scripts that each page of the first release requests. They are replaced by a stub that reloads the
- * page.
+ * The names of the scripts that each page of the first release loads. A browser may still request them after
+ * an upgrade, so the build emits a stub under each name. The stub, `older.js`, reloads the page.
  */
 const OLDER: Record<string, string[]> = {
   chat: ["customer", "poll", "link", "view"],
   desk: ["agent", "conversation", "link", "view"],
 };
 
-/** Pages whose path is nested under another page's. */
+/** Maps a page's name to its URL path, for pages that are not served at the top level. */
 const BELOW: Record<string, string> = { wall: "watch/wall" };
 
 export function pages(names: readonly string[]): Plugin {
@@ -44,8 +44,8 @@ export function pages(names: readonly string[]): Plugin {
           .replaceAll(" crossorigin ", " ")
           .replace('<script type="module"', `<script src="${assets}again.js"></script>\n    <script type="module"`);
       }
-      // The build of the API reference emits no `again.js`. That page loads the copy that is built with the
-      // other pages of its listener.
+      // The API reference (`docs`) is built separately and needs no `again.js` of its own. It loads the copy
+      // that the build of the other pages emits.
       if (!names.includes("docs")) {
         this.emitFile({ type: "asset", fileName: "assets/again.js", source: read("./again.js") });
       }

@@ -14,7 +14,7 @@ use holdfast_testkit::step;
 use crate::binaries::{self, Profile};
 use crate::providers;
 
-/// The names of the keyspace and the directory are derived from this.
+/// The local cluster's name, from which the names of its Cassandra keyspace and its directory are derived.
 const NAME: &str = "cluster";
 
 /// Manage a Holdfast cluster on this machine, and inject faults.
@@ -109,8 +109,8 @@ impl Program {
         binaries::build("holdfast", self.profile(), &[])
     }
 
-    /// Returns the provider simulator in the directory of `--binary`. Without that option, builds the
-    /// simulator.
+    /// Returns the path of the provider simulator. With `--binary`, the simulator must be in the same
+    /// directory as that file. Otherwise, this function builds it.
     pub fn simulator(&self) -> anyhow::Result<PathBuf> {
         match &self.binary {
             Some(binary) => Ok(std::path::absolute(binary)?.with_file_name(providers::BINARY)),

@@ -1,5 +1,5 @@
-//! Every text is returned character for character by every API and format, during the chat and from its
-//! record.
+//! Every API and format returns the texts of `table.rs` unchanged, except for line breaks. The tests read
+//! them both during the chat and after the conversation has closed.
 
 mod surfaces;
 mod table;

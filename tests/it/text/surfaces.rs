@@ -21,7 +21,7 @@ pub fn same(surface: &str, expected: &NamedTexts, got: &[String]) {
     assert_eq!(got.len(), expected.len(), "{surface}");
 }
 
-/// The texts of an object with `events`.
+/// The message texts in the `events` array of a JSON response.
 pub fn of_page(page: &Value) -> Vec<String> {
     page["events"].as_array().expect("events").iter().filter_map(spoken).collect()
 }
@@ -73,7 +73,7 @@ pub fn notices_of_xml(xml: &str) -> Vec<String> {
     document.descendants().filter(custom).map(|node| node.text().unwrap_or_default().to_owned()).collect()
 }
 
-/// The nickname and userdata of the first party of a kind.
+/// The nickname and userdata of the first party in an XML transcript whose `userType` is `kind`.
 pub fn party_of_xml(xml: &str, kind: &str) -> (String, Vec<(String, Value)>) {
     let document = parsed(xml);
     let info = document.descendants().find(|node| node.attribute("userType") == Some(kind)).expect("a party");

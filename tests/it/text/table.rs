@@ -1,6 +1,6 @@
 //! Texts in many scripts and directions, and texts that are hard to escape. The server must return them
-//! unchanged, except for line breaks. They therefore contain no control characters other than tab, line feed
-//! and carriage return.
+//! unchanged, except for line breaks. The only control characters in the texts are tab, line feed and
+//! carriage return, because the server does not preserve the others.
 
 /// Pairs of a descriptive name and a text.
 pub const TEXTS: [(&str, &str); 31] = [

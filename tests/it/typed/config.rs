@@ -1,4 +1,5 @@
-//! `holdfast config check` reports the file, line, key and allowed values, for both kinds of configuration.
+//! `holdfast config check` reports each error with its file, line, key and allowed values. It checks both the
+//! process settings and the contact center configuration.
 
 use crate::support::node::{center, holdfast, run};
 

@@ -1,6 +1,7 @@
-//! `docs/openapi` is up to date, and nothing that the first release offered is gone or has changed its meaning.
+//! `docs/openapi` is up to date, and nothing that the first release offered has been removed from the API or
+//! has changed its meaning.
 //!
-//! `HOLDFAST_BLESS=1 cargo test --test tidy` updates the files. The first release's documents, in
+//! `HOLDFAST_BLESS=1 cargo test --test tidy` updates `docs/openapi`. The first release's documents, in
 //! `tests/golden`, never change.
 
 use holdfast::edge::http::layers::Surface;
@@ -30,7 +31,7 @@ impl Comparison<'_> {
     }
 
     /// Compares an old value with a new one. `in_request` is true if the values describe what a client sends.
-    /// In a request, nothing new may become required.
+    /// In a request, it is a breaking change to require a field that was optional or absent.
     fn value(&mut self, old: &Value, new: &Value, at: &str, in_request: bool) {
         let old = resolve(self.old, old);
         let new = resolve(self.new, new);
@@ -79,7 +80,8 @@ impl Comparison<'_> {
                     }
                 }
             }
-            // A parameter or body that was required may become optional.
+            // A required parameter or body may become optional. For the `required` key of a request, the
+            // recursive call above swaps `old` and `new`, so that change appears here as false to true.
             (Value::Bool(false), Value::Bool(true)) if in_request && at.ends_with(" required") => {}
             // A response may become stricter: a nullable field may stop being nullable.
             (Value::Array(olds), _) if !in_request && at.ends_with(" type") && olds.contains(new) => {}

@@ -1,4 +1,5 @@
-//! Every rule and trace that the code or the documentation cites exists in `docs/protocol.md`.
+//! `docs/protocol.md` has numbered rules and traces (example sequences of events). Checks that every rule or
+//! trace that the code or the documentation cites exists there.
 
 use std::collections::BTreeSet;
 

@@ -31,7 +31,7 @@ pub fn examples<P: Parser>(program: &[&str], command: &Command) -> Vec<String> {
     own.into_iter().chain(command.get_subcommands().flat_map(|below| examples::<P>(program, below))).collect()
 }
 
-/// Each call of a program, split into words as a shell would do it.
+/// Returns each command in `text` that starts with `program`, split into words as a shell would split it.
 fn calls(text: &str, program: &[&str]) -> Vec<Vec<String>> {
     text.replace("\\\n", " ").lines().flat_map(|line| in_line(line, program)).collect()
 }

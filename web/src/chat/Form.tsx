@@ -1,4 +1,4 @@
-/** The pre-chat form: the customer's question, followed by the service's fields. */
+/** The pre-chat form: the customer's question, followed by the fields that the service configures. */
 
 import { useSignal } from "@preact/signals";
 import type { TargetedSubmitEvent } from "preact";

@@ -36,8 +36,8 @@ dark.addEventListener("change", paint);
 effect(paint);
 
 const page = document.getElementById("page");
-// The page renders at once with the default form. It stays hidden for up to 500 ms, until its language and
-// the service's form have loaded.
+// The page renders at once with the default form. The `early` class hides the page until its translations and
+// the service's form have loaded, but for at most 500 ms.
 const spoken = setLanguage(wantedLanguages, CUSTOMER_LANGUAGES);
 const show = (found: ServiceShown | null) => {
   service.value = found;
@@ -49,7 +49,8 @@ root.classList.add("early");
 void Promise.race([Promise.all([spoken, described]), new Promise((done) => setTimeout(done, 500))]).then(() =>
   root.classList.remove("early"),
 );
-// Browsers do not reload the page for a link that differs only in its fragment.
+// Reload when the URL fragment changes, because the page reads it only at startup and browsers do not reload
+// by themselves.
 window.addEventListener("hashchange", () => location.reload());
 // Focuses the message box when the page gets the focus. Touch screens are excluded, because the on-screen
 // keyboard would cover half of the page.

@@ -1,6 +1,6 @@
 /**
- * The service's public description, with its form and opening hours. Nodes of an earlier release do not
- * provide it.
+ * The service's public description, with its form and opening hours. A node that runs an earlier release may
+ * not serve this description.
  */
 
 import type { ServiceShown } from "../api/index.ts";
@@ -12,8 +12,8 @@ export const takesMessage = (service: ServiceShown | null): boolean =>
   service?.open === false && !!(service.leave_message || service.async);
 
 /**
- * Runs the page as the admin console's preview. The page shows the unapplied service settings that the
- * console sends, and its forms cannot be submitted.
+ * Turns the page into a preview for the admin console. The console sends service settings that are not yet
+ * applied, and the page shows them. The page's forms cannot be submitted.
  */
 export function followPreview(show: (service: ServiceShown) => void): void {
   addEventListener(

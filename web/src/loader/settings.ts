@@ -18,8 +18,8 @@ export interface Settings {
 }
 
 /**
- * The stored button style of each service, keyed by the hash of the service's name. The server replaces this
- * expression with the data when it serves the script.
+ * The configured button style of each service, keyed by the `fnv1a` hash of the service's name. When the
+ * server serves the script, it replaces `window.holdfastButtonStyles` with the actual styles.
  */
 const STYLES = (window as { holdfastButtonStyles?: Record<number, [accent: string, side: string]> }).holdfastButtonStyles;
 

@@ -15,7 +15,7 @@ import "./frame.css";
 
 export type StaffPage = "inbox" | "contacts" | "watch" | "reports" | "responses" | "admin";
 
-/** Whether the page is a view of the desk. Offers keep arriving while the agent is in either view. */
+/** Whether the page is one of the desk's two views, inbox and contacts. The agent receives offers in both. */
 const isOnDesk = (page: StaffPage): boolean => page === "inbox" || page === "contacts";
 
 export const servesCustomers = () => isSupervisor.value || !!me.value?.roles?.includes("agent");
@@ -50,8 +50,8 @@ function isBesideDesk(): boolean {
 
 /**
  * Returns the attributes of a link between staff pages. A desk that is serving customers must stay open, so
- * its links open a second tab. Links in the second tab lead back to the desk's tab. They change only the
- * URL's fragment, so the desk does not reload.
+ * its links open a second tab. Links in the second tab lead back to the desk's tab. Such a link changes only
+ * the fragment of the desk's URL, so the desk does not reload.
  */
 export function way(from: StaffPage, to: StaffPage, isServing = true) {
   if (!isOnDesk(to)) return { href: pageAddress(to), target: isOnDesk(from) && isServing ? BESIDE : undefined };

@@ -104,7 +104,7 @@ export function colleague(agent: string): AgentChoice | undefined {
   return known;
 }
 
-/** Reloads `choices`. Returns whether the server provides them at all. */
+/** Reloads `choices`. Returns whether they are available; a server of an earlier release provides none. */
 export async function learnChoices(): Promise<boolean> {
   try {
     const known = choices.peek();
@@ -122,7 +122,7 @@ export async function learnChoices(): Promise<boolean> {
       choices.value = { ...next, agents };
     });
   } catch (problem) {
-    // After any other error, the previous choices stay.
+    // A 404 means that the server does not provide choices. After any other error, keep the previous ones.
     if (problem instanceof Problem && problem.status === 404) choices.value = null;
   }
   return choices.value !== null;
@@ -142,12 +142,13 @@ export const resultName = (code: string): string => displayTitle(code);
 export const serviceOf = (service: string): ServiceChoice | undefined =>
   choices.value?.services.find((one) => one.service === service);
 
-// A node of the previous release omits the fields that the functions below read.
+// The functions below treat their fields of `choices` as optional, because a node of the previous release
+// omits them.
 
 /** Whether the server uses storage level 3 or higher. Contacts, consults, pulls and tags require it. */
 export const hasLevel3 = (): boolean => choices.value?.contacts === true;
 
-/** Whether the server can redact more than messages and notes. */
+/** Whether the server can redact other fields of a conversation, in addition to messages and notes. */
 export const canRedactFields = (): boolean => choices.value?.redact_fields === true;
 
 /**
@@ -193,8 +194,8 @@ export function workbinTitle(workbin: string): string {
 }
 
 /**
- * Whether a service has conversations that can be parked. Asynchronous conversations can be parked, and so
- * can messages that customers leave.
+ * Whether agents can park a service's conversations. They can if the service is asynchronous, or if it lets
+ * customers leave a message.
  */
 export const mayPark = (service: ServiceChoice): boolean => service.async || service.leave_message;
 

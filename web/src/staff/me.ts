@@ -19,8 +19,9 @@ import {
 export { browserStore, type Me, staffStore } from "./storage.ts";
 
 /**
- * Whether this tab is in the middle of a sign-in, for example after an account link or a redirect from an
- * identity provider. The tab must finish that sign-in even if another user is already signed in.
+ * Whether this tab is in the middle of a sign-in, for example because the user opened a link for setting a
+ * password or returned from an identity provider. The tab must finish that sign-in even if another user is
+ * already signed in.
  */
 const isSigningIn = () => signInStep.peek() !== null || isReturning();
 
@@ -39,7 +40,10 @@ const send = (route: string, options: RequestOptions) => request(route, { token:
 
 /** Calls a route of the staff listener as the signed-in user. */
 export const callStaff = send as Call<"staff">;
-/** Like `callStaff`, but retries until success or a permanent error. A write needs an `id`. */
+/**
+ * Like `callStaff`, but retries until success or a permanent error. A write needs an `id` in its body, so
+ * that the server can recognize a retry.
+ */
 export const retryStaff = ((route: string, options: RequestOptions) => withRetry(() => send(route, options))) as Call<"staff">;
 
 export function device(): string {
@@ -75,8 +79,9 @@ export function cancelSignIn(): void {
 }
 
 /**
- * Counts token replacements, and holds the one in progress. Changing the password or the second factor
- * revokes the old token, so the server may close the socket before the new token arrives.
+ * `done` counts the token replacements, and `pending` is the replacement in progress. Changing the password
+ * or the second factor revokes the old token, so the server may close the socket before the new token
+ * arrives. The socket uses these fields to distinguish that case from a sign-out.
  */
 export const tokenChanges = { done: 0, pending: null as Promise<unknown> | null };
 
@@ -128,7 +133,8 @@ const SIGN_OUT_ATTEMPTS = 6;
 
 const signOuts = new SignOuts("staff", (agent) => {
   const prefixes = [`desk.${agent}.session.`, `admin.${agent}.`, `articles.${agent}.`, `responses.${agent}.`];
-  // These keys do not include a user name, so keep them if a different user is now signed in to this tab.
+  // The two prefixes below include no user name. If a different user is now signed in to this tab, their keys
+  // belong to that user and must be kept.
   if ((me.peek()?.agent ?? agent) === agent) prefixes.push("watch.session.", "unanswered.");
   const tab = new Store("sessionStorage", "holdfast.");
   for (const prefix of prefixes) {

@@ -9,8 +9,8 @@ import { Store } from "../transport/index.ts";
 import { callStaff, me } from "./me.ts";
 
 /**
- * Fetches all events of a record. `through` is the id of another conversation that gives the user access to
- * this record.
+ * Fetches all events of a record. `through` is the id of the conversation from which the user opened the
+ * record. An agent who serves that conversation may read its customer's earlier records.
  */
 export async function readEvents(session: string, through = ""): Promise<Event[]> {
   const options = { path: { session }, query: { through }, timeoutMs: 60_000 };

@@ -49,7 +49,9 @@ export function waitTime(seconds: number): string {
   return tStaff(`wait.${unit}`, { count: Math.max(0, Math.floor(seconds / size)) });
 }
 
-/** Formats a wait with two units from an hour on: "12 min", "5 h 10 min" or "2 d 17 h". */
+/**
+ * Like `waitTime`, but adds a second unit to waits of an hour or more: "12 min", "5 h 10 min" or "2 d 17 h".
+ */
 export function waitAge(seconds: number): string {
   const at = WAIT_UNITS.findIndex(([, size]) => seconds >= size);
   const [large, small] = [WAIT_UNITS[at], WAIT_UNITS[at + 1]];

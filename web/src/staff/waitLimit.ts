@@ -1,6 +1,6 @@
 /**
- * The longest time that a customer should have to wait. The supervisor's choice is stored in the browser. The
- * `limit` parameter of the URL overrides that choice.
+ * The wait limit: the time after which the page highlights a customer's wait as too long. The supervisor
+ * chooses the limit, and the browser stores it. The URL's `limit` parameter overrides the stored value.
  */
 
 import { computed, signal } from "@preact/signals";

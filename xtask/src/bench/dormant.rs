@@ -13,8 +13,8 @@ use super::{fill, folder, ids, machine};
 use crate::machine::{anonymous_memory, settled_memory};
 use crate::report::{Bound, Report};
 
-/// The indexer and the statistics reread the newest conversations two minutes after they start. This wait is
-/// long enough to include that work.
+/// How long the node first runs on a newly filled store. Two minutes after startup, the indexer and the
+/// statistics reread the newest conversations. Waiting for that keeps it out of the measurements.
 const RECHECKS_AFTER: Duration = Duration::from_secs(130);
 
 /// Measure restart time and memory with many dormant sessions.
@@ -28,7 +28,7 @@ pub struct Args {
     again: bool,
 }
 
-/// A node's start time in seconds, and its memory in bytes.
+/// The seconds that a node took to start, and its memory usage in bytes.
 struct Usage {
     start: f64,
     memory: f64,
@@ -98,7 +98,7 @@ fn measure_restart(data: &std::path::Path, center: &Center) -> anyhow::Result<Us
     Ok(usage)
 }
 
-/// Checks that a dormant session opens with its events.
+/// Checks that the API returns a dormant session and its events.
 fn verify_session(server: &Server, center: &Center, id: &str) -> anyhow::Result<()> {
     let key = Some(center.key.as_str());
     let shown: Value =

@@ -19,8 +19,8 @@ use crate::report::{Bound, Report, median};
 
 /// How long the baseline server may take to become ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
-/// The fraction of the baseline's rate that the node must reach, and the minimum session count at which this
-/// limit applies.
+/// With at least `SHARE.1` concurrent sessions, the node's send rate must be at least `SHARE.0` times the
+/// baseline's.
 const SHARE: (f64, u64) = (1.0, 100);
 /// Configuration that effectively disables the session timers. Each round leaves its sessions open. With the
 /// default timers, the node would later mark them as absent and close them, and those writes would slow
@@ -31,7 +31,7 @@ const NO_TIMERS: &str = "\n[service.default.timers]\nabsent_after = \"2000h\"\nl
 /// Compare the cost of sends on Cassandra with that of a minimal program that makes the same requests.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Rounds per configuration; the medians are checked
+    /// Rounds for each value of --sessions; the limits apply to the medians of the rounds
     #[arg(long, default_value_t = 5)]
     rounds: usize,
     /// Seconds per round
@@ -59,8 +59,7 @@ struct Round {
     p99: f64,
     /// Microseconds of server CPU per send.
     micros: f64,
-    /// Microseconds of CPU per send in the Cassandra servers. `whole` is the corresponding figure for the
-    /// whole machine.
+    /// Microseconds of CPU per send: `stores` for the Cassandra servers, and `whole` for the whole machine.
     stores: f64,
     whole: f64,
     fence_checks: f64,
@@ -88,7 +87,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let program = args.baseline.as_deref().map_or_else(|| built("floor"), existing_file)?;
     machine::note_load(&mut report)?;
     let setup = Setup::prepare(program, args.nodes)?;
-    // Warm up Cassandra's JIT compiler with the statements of both sides.
+    // Warm up Cassandra's JIT compiler with the statements of both the node and the baseline.
     setup.sends(&setup.node.url(), (100, 10, args.size))?;
     setup.sends(&setup.floor.url, (100, 10, args.size))?;
     for sessions in &args.sessions {
@@ -103,7 +102,7 @@ fn level(args: &Args, sessions: u64, setup: &Setup, report: &mut Report) -> anyh
     let mut bare = Vec::new();
     for number in 1..=args.rounds {
         let what = (sessions, args.seconds, args.size);
-        // Cassandra speeds up as its JIT compiles, so alternate which side runs first.
+        // Cassandra speeds up as its JIT compiles, so alternate whether the node or the baseline runs first.
         if number % 2 == 1 {
             ours.push(setup.node_round(what)?);
             floors.push(setup.floor_round(what)?);

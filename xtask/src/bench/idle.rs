@@ -18,7 +18,7 @@ pub struct Idle {
 }
 
 impl Idle {
-    /// Opens the socket of a session.
+    /// Opens a WebSocket at `path`.
     pub fn open(address: SocketAddr, path: &str, token: &str) -> anyhow::Result<Self> {
         let mut stream = TcpStream::connect_timeout(&address, http::Timeouts::DEFAULT.connect)?;
         stream.set_read_timeout(Some(http::Timeouts::DEFAULT.response))?;

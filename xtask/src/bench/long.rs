@@ -33,7 +33,8 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let events = args.events.to_string();
     let known = fill(&["long", &count, &events], &data, &center.file)?;
     machine::note_load(&mut report)?;
-    // Run the backfill in a separate process, because its leftover memory would hide the sessions' usage.
+    // Build the statistics and the search index in a separate node process. The measured node would otherwise
+    // reuse the memory from that work, which would hide how much the sessions need.
     Server::backfill(&data, &center)?;
     let server = Server::start_with(&data, &center, (false, &EXACT_MEMORY))?;
     server.wait_until_idle(&center)?;

@@ -1,6 +1,6 @@
 //! `cargo xtask bench`: measures the real binary's throughput, latency and resource usage. The node and the
 //! client are separate processes, and the node's memory and CPU time are read from the kernel. A figure from
-//! `holdfast load` is used only if that run's verdict is ok, which means that it found no violation.
+//! `holdfast load` is used only if that run found no correctness violation, such as a lost message.
 
 mod beside;
 mod calls;

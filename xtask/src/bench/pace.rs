@@ -1,4 +1,5 @@
-//! `bench pace`: many concurrent conversations, replayed at their recorded pace.
+//! `bench pace`: measures latency while replaying many recorded conversations concurrently, with the original
+//! pauses between their messages.
 
 use std::process::Stdio;
 use std::time::Duration;
@@ -42,7 +43,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     load.args(["--sessions", &args.sessions.to_string(), "--duration", &seconds.to_string()]);
     load.args(["--conversations", "1000000", "--ramp", &(seconds / 10.0).to_string()]);
     let mut client = load.stdout(Stdio::piped()).spawn().context("holdfast load cannot be run")?;
-    // Skip the ramp-up, which takes the first tenth of the run, and the sign-ins.
+    // Start measuring after the agents' sign-ins and the ramp-up, which takes the first tenth of the run.
     pause(Duration::from_secs_f64(seconds * 0.15));
     let began = now();
     let used = cpu(server.pid())?;

@@ -178,9 +178,9 @@ impl Server {
         Ok(machine::cpu(self.pid)? - before < began.elapsed().as_secs_f64() / 10.0)
     }
 
-    /// Whether the statistics still lack older conversations.
+    /// Whether the node is still computing statistics for the conversations that were already in the store.
     pub fn is_backfilling(&self, token: &str) -> anyhow::Result<bool> {
-        // A report over one day costs the node next to nothing.
+        // Request a report over a single day, so that this check adds almost no load to the node.
         let path = "/v1/statistics?from=2024-01-01&to=2024-01-01&metrics=closed";
         let report: Value = serde_json::from_str(&http::get(self.staff, path, Some(token))?.body)?;
         report["backfilling"].as_bool().context("the report has no `backfilling` field")

@@ -1,4 +1,7 @@
-/** The form that saves, discards or deletes one standard response. The input is kept after any error. */
+/**
+ * The form that saves, discards or deletes one standard response. After an error, the form keeps what the
+ * user typed.
+ */
 
 import { type Signal, useSignal } from "@preact/signals";
 import type { Wording } from "../../api/index.ts";

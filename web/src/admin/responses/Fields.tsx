@@ -1,6 +1,6 @@
 /**
- * The fields of a standard response: texts by language, shortcut, category and units. The editor holds their
- * state.
+ * The fields of a standard response: texts by language, shortcut, category and units. The `Editor` component
+ * holds their values.
  */
 
 import { useId } from "preact/hooks";
@@ -12,7 +12,10 @@ import { Button, Field, PlusIcon } from "../../ui/index.tsx";
 import { tResponses as t } from "./i18n.ts";
 import { placeholderName, toPlaceholders, toTemplate, unknownPlaceholders, VARIABLES } from "./placeholders.ts";
 
-/** The widget's languages. A configuration file may use others too. */
+/**
+ * The languages that a user can add here: those of the chat widget. A response from a configuration file may
+ * also have texts in other languages.
+ */
 const LANGUAGES = ["ar", "de", "en", "es", "fr", "it", "ja", "nl", "pl", "pt", "tr", "zh"];
 
 interface FieldsProps {

@@ -50,7 +50,7 @@ export class Library {
 
   async load(): Promise<void> {
     const read = await callStaff("GET /v1/responses/entries", {});
-    // Ignore an older version, which a node that lags behind may still return.
+    // A node that lags behind may return an older version than the one already loaded. Ignore that version.
     if (read.version >= (this.entries.value?.version ?? 0)) this.entries.value = read;
   }
 

@@ -1,6 +1,7 @@
 /**
- * The messages between this page and the site or app that hosts it. The host receives counts and states,
- * and may identify its visitor. Only an app that saves transcripts receives chat text.
+ * The messages between this page and the site or app that hosts it. The page sends the host status updates,
+ * such as the unread count. The host may send the page its visitor's identity. Only an app that saves
+ * transcripts receives chat text.
  */
 
 import { signal } from "@preact/signals";
@@ -32,7 +33,7 @@ type FromSite =
 const PAGE_LENGTH_MAX = 512;
 const RENEW_WITHIN_MS = 5000;
 
-/** Whether the site shows the frame. It is always true for a page in its own tab. */
+/** Whether the host site currently shows this page's iframe. It is always true for a page in its own tab. */
 export const isShown = signal(!isHosted);
 /** The app's push token. */
 export const appDevice = signal<PushRegistration | null>(null);
@@ -42,7 +43,10 @@ export const appDevice = signal<PushRegistration | null>(null);
 export const appSaves = signal(false);
 export const known = signal<Known>({});
 export const data = signal<Record<string, string>>({});
-/** The origin and path of the site's current page. The site sends them only after it has received `track`. */
+/**
+ * The origin and path of the site's current page. The site sends them only after this page has sent it a
+ * `track` message.
+ */
 export const sitePage = signal("");
 
 /**

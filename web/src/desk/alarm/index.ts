@@ -22,7 +22,7 @@ export { isMute } from "./bell.ts";
 const PAUSE = 10_000;
 
 const settings = new Store("localStorage", "holdfast.desk.");
-/** The volume levels. The agent's choice is stored in this browser. */
+/** The volume levels that the agent can choose from. The chosen level is kept in `localStorage`. */
 export const LOUDNESS = { off: 0, low: 0.06, full: 0.25 } as const;
 export type Loudness = keyof typeof LOUDNESS;
 export const loudness = signal<Loudness>(settings.get<Loudness>("loudness") ?? "full");

@@ -1,4 +1,6 @@
-/** The tab's title and icon, which show the desk's state while it is in the background. */
+/**
+ * The tab's title and icon, which show offers and unread messages even while the tab is in the background.
+ */
 
 import { LOGO_PATH } from "../../ui/logo.ts";
 

@@ -43,7 +43,7 @@ export interface Command {
   run: () => void;
 }
 
-/** The actions that change the page's own state. */
+/** Callbacks with which a command opens a dialog or panel of the page. */
 export interface Page {
   showCommands: () => void;
   showKeys: () => void;
@@ -205,7 +205,7 @@ function finish(): void {
   else toggleMenu(FINISH_MENU);
 }
 
-/** Runs the command of a shortcut. Returns false if it is not available now. */
+/** Runs the command that a shortcut is assigned to. Returns false if the command is not available now. */
 export function press({ name, nth }: { name: KeyName; nth?: number }, desk: Desk, page: Page): boolean {
   const always: Partial<Record<KeyName, () => void>> = { commands: page.showCommands, write: writeOn, part: nextPart };
   if (always[name]) {

@@ -22,8 +22,8 @@ export const KEYS = {
   finish: "Ctrl E",
   part: "F6",
   write: "Esc",
-  // These shortcuts are listed last because the first match wins. If a user has already assigned one of these
-  // keys to another command, the key keeps running that command.
+  // Keep the shortcuts below at the end. A user may have assigned one of their keys to a command above before
+  // they existed. `commandOf` returns the first match, so the user's assignment still applies.
   invite: "Alt I",
   tag: "Alt G",
   park: "Alt L",
@@ -57,9 +57,10 @@ const NAMES: Record<string, string> = { ArrowDown: "↓", ArrowUp: "↑", Escape
 type Press = Pick<KeyboardEvent, "key" | "code" | "altKey" | "ctrlKey" | "metaKey" | "shiftKey">;
 
 /**
- * Converts a key press to the notation of `KEYS`. A plain letter or digit is identified by the typed
- * character. Other Alt combinations are identified by the physical key, because Option+A types "å" on a Mac.
- * Cmd counts as Ctrl. Returns null for AltGr, which types characters and is never a shortcut.
+ * Converts a key press to the notation of `KEYS`. The result normally names the typed character. If Alt is
+ * held and that character is not an ASCII letter or digit, the result names the physical key instead, because
+ * Option+A types "å" on a Mac. Cmd counts as Ctrl. Returns null for AltGr, which types characters and is
+ * never a shortcut.
  */
 export function pressed({ key, code, altKey, ctrlKey, metaKey, shiftKey }: Press): string | null {
   if (altKey && ctrlKey) return null;
@@ -71,7 +72,8 @@ export function pressed({ key, code, altKey, ctrlKey, metaKey, shiftKey }: Press
 }
 
 /**
- * Returns the command for a key press, or null if there is none. For `nth`, the result includes the digit.
+ * Returns the command for a key press, or null if there is none. For Alt+1 to Alt+9, `nth` in the result is
+ * the digit.
  */
 export function commandOf(press: Press): { name: KeyName; nth?: number } | null {
   const key = pressed(press);

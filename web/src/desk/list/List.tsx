@@ -1,4 +1,7 @@
-/** Lists the conversations of any view except All. The agent's live chats are shown above this list. */
+/**
+ * Lists the conversations of the selected inbox view, unless that view is All or Contacts. The agent's live
+ * chats are shown above this list.
+ */
 
 import { useComputed, useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
@@ -25,7 +28,10 @@ const Review = deferred(async () => (await import("../../channels/review/Review.
 
 type ListView = Exclude<View, "all" | "contacts">;
 
-/** The number of board rows that are shown at first, and that each click on the "more" button adds. */
+/**
+ * For a supervisor, the Open view also lists the live chats from `desk.board`. It shows this many of them at
+ * first, and each click on the "more" button adds as many again.
+ */
 const BOARD_ROWS = 50;
 
 function queriesOf(view: ListView, { agent = "", queue = "" }: Asked): Query[] {
@@ -42,8 +48,8 @@ function queriesOf(view: ListView, { agent = "", queue = "" }: Asked): Query[] {
 }
 
 /**
- * Returns the listing of a view. The desk always keeps the agent's own listing current. Any other listing
- * loads only while it is shown.
+ * Returns the `Listing` that loads a view's rows. For the agent's own conversations (`isOwn`), that is
+ * `desk.lists.mine`, which the desk always keeps up to date. Any other listing loads only while it is shown.
  */
 function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
   const queries = queriesOf(view, asked.value);
@@ -56,8 +62,8 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
     return isOwn ? undefined : () => listing.cancel();
   }, [listing, isOwn || desk.lists.revision.value]);
   useEffect(() => {
-    // The team's count changes all day. An idle page therefore reloads only when the list becomes empty or
-    // stops being empty, or when it shows follow-ups.
+    // Reload when the view's conversation count changes. In a busy view that happens constantly, so while the
+    // user is inactive, reload only in the follow-up view, or if the list was or has become empty.
     const isRare = view === "follow_up" || !count || listing.entries.peek().length === 0;
     if (listing.data.peek() && (isInUse() || (isRare && !document.hidden))) reload();
   }, [count]);
@@ -66,8 +72,9 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
 }
 
 /**
- * Returns the agent's assigned conversations. The server removes a mention from its list once the agent has
- * read it, so this hook keeps the mention's row while its conversation is open.
+ * Returns the agent's assigned conversations. The list includes conversations in which a colleague mentioned
+ * the agent. The server drops such a conversation once the agent has read the mention, so this hook keeps its
+ * row for as long as the agent has it open.
  */
 function useAssigned(desk: Desk): InboxEntry[] {
   const mention = useRef<InboxEntry>(undefined);
@@ -77,8 +84,8 @@ function useAssigned(desk: Desk): InboxEntry[] {
 }
 
 /**
- * Returns the loaded rows, plus any selected row that a reload has dropped. Keeping that row lets the user
- * see the action on it, and the reason if the action failed.
+ * Returns the loaded rows, plus any selected row that a reload has dropped. The row stays so that it can show
+ * the progress of a bulk action, or the reason why the action failed.
  */
 function useKeptSelection(desk: Desk, loaded: InboxEntry[]): InboxEntry[] {
   const shown = useRef(loaded);

@@ -1,4 +1,7 @@
-/** The start of the status bar: the agent's load, the queues with waiting customers, and unsent messages. */
+/**
+ * The first items in the status bar: the agent's load, the queues with waiting customers, and unsent
+ * messages.
+ */
 
 import { isolate } from "../../i18n/index.ts";
 import { queueTitle } from "../../staff/choices.ts";

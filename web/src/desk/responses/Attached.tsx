@@ -4,7 +4,7 @@ import type { Signal } from "@preact/signals";
 import { Button, CloseIcon, FileIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 
-/** Parses the attachment that a draft stores. */
+/** Parses a draft's attachment, which is stored as a JSON pair of the response's name and the file's name. */
 export const attached = (draft: string): [response: string, name: string] => JSON.parse(draft);
 
 export function FileName({ name }: { name: string }) {

@@ -1,11 +1,15 @@
 /**
- * Pure functions that build a message's structured content from the agent's choices or a standard response.
+ * Pure functions that build a message's structured content from a standard response, or from the answer
+ * options that the agent typed for the customer.
  */
 
 import type { Content } from "../../api/index.ts";
 import { introText, numbered } from "../../conversation/index.ts";
 
-/** The limits of quick replies. More choices, or longer ones, become a list. */
+/**
+ * The maximum number of quick replies, and of characters in each. Choices that exceed either limit are sent
+ * as a list instead.
+ */
 const FEW = { choices: 5, letters: 24 };
 
 /**

@@ -32,8 +32,8 @@ export function useSearch(
     /** Replaces the search text with the highlighted response. */
     const take = async () => {
       isTaking = true;
-      // Search for the current text first, because the page may not have rendered the last typed character
-      // yet.
+      // Search for the current text first. The effect above starts a search only after a render, so it may
+      // not have seen the last typed character yet.
       finder.look(typedIn(text.peek()));
       const response = await finder.take();
       if (response) {

@@ -32,8 +32,9 @@ async function get(path: string): Promise<Response> {
 }
 
 /**
- * Requests a CSV page with a byte order mark. If the server rejects `bom`, repeats the request without it,
- * because a node of release 0.2.0 may respond during a rolling upgrade.
+ * Requests a CSV page with a byte order mark. If the server rejects the request, retries without the `bom`
+ * parameter. Release 0.2.0 does not know that parameter, and may still serve requests during a rolling
+ * upgrade.
  */
 const getWithBom = (path: string): Promise<Response> =>
   get(`${path}&bom=true`).catch((problem) =>

@@ -2,7 +2,10 @@
 
 import type { Asked } from "../../staff/address.ts";
 
-/** What the page lists: conversations, other interactions, or the conversations behind a report's figure. */
+/**
+ * What the page lists: `conversations`, other interactions (`items`), or the conversations that one number in
+ * a report counts (`figure`).
+ */
 export type View = keyof typeof FILTERS;
 
 const DIMENSIONS = ["agent", "queue", "service", "channel", "tag", "missed_deadline"] as const;
@@ -21,7 +24,7 @@ export const WEB = "web";
 
 export const viewOf = ({ metric, tab }: Asked): View => (metric ? "figure" : tab === "items" ? "items" : "conversations");
 
-/** The report's time zone, if the page lists the conversations behind a report's figure; otherwise empty. */
+/** The report's time zone in the `figure` view, or an empty string in other views. */
 export const reportZone = (asked: Asked): string => (viewOf(asked) === "figure" && asked["zone"]) || "";
 
 /** The distinct tags in the `tag` filter, which is a comma-separated list. */
@@ -103,7 +106,7 @@ export function contactOf(text: string): [key: string, value: string] {
 
 /**
  * Builds the query string of the API request for the current view. Days are interpreted in the user's time
- * zone, except for a report's figure, where the `zone` filter sets the time zone.
+ * zone. The exception is the `figure` view, whose `zone` filter sets the time zone.
  */
 export function query(asked: Asked): URLSearchParams {
   const out = new URLSearchParams();

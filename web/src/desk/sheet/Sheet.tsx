@@ -126,7 +126,7 @@ export function Sheet({ desk, one, onPerson }: SheetProps) {
       <Notices desk={desk} one={one} />
       {phase !== "open" && <Done desk={desk} one={one} />}
       {(phase === "open" || (wasMentioned && !isClosed)) && <WriteWhenReady desk={desk} one={one} channel={channel} />}
-      {/* It is hidden. Scripts written for release 0.4 expect the form to stay in the page. */}
+      {/* Keep the hidden `Finish` form in the page, because scripts written for release 0.4 expect it. */}
       {phase === "done" && one.isHeld && <Finish one={one} />}
       {serves && one.dialog.value === "invite" && <InviteDialog one={one} onClose={closeDialog} />}
       {serves && one.dialog.value === "park" && <ParkDialog one={one} onClose={closeDialog} />}
@@ -161,8 +161,8 @@ function useQuestionInView(one: Conversation): void {
       const roll = message?.closest(".roll");
       if (!message || !roll || one.pinned.peek() || message.clientHeight < roll.clientHeight / 2) return;
       if (message.getBoundingClientRect().top >= roll.getBoundingClientRect().top) return;
-      // The browser fires its own scroll event a frame later, and a render before then would scroll the
-      // timeline back to the bottom. Firing the event here prevents that.
+      // The timeline sticks to the bottom until it receives a scroll event. The browser fires that event only
+      // a frame later, so fire it here. Otherwise a render in between would scroll back to the bottom.
       roll.dispatchEvent(new Event("scroll"));
       message.scrollIntoView();
       roll.dispatchEvent(new Event("scroll"));
@@ -174,7 +174,8 @@ function useQuestionInView(one: Conversation): void {
 function ConversationTags({ desk, one }: { desk: Desk; one: Conversation }) {
   const { tags, unit, phase, isClosed, completing } = one.facts.value;
   const canEdit = phase === "open" || phase === "wrap-up" || !!completing;
-  // An archived conversation cannot be changed through the socket, so this uses the HTTP API.
+  // `amend` changes the tags of a closed conversation. It uses the HTTP API, because an archived conversation
+  // cannot be changed through the socket.
   const amend = (change: { add?: string[]; remove?: string[] }) =>
     retryStaff("POST /v1/sessions/{session}/tags", { path: { session: one.session }, body: { id: uid(), ...change } })
       .then(() => one.readLateEvents())

@@ -26,7 +26,7 @@ import { Visits } from "./visits.ts";
 
 /** The number of completed conversations that stay in the list. */
 const FINISHED = 10;
-/** How long old events keep arriving after a connect, in milliseconds. Old messages play no sound. */
+/** For this many milliseconds after a connect, events count as replayed and play no sound. */
 const SETTLE = 3000;
 
 export class Desk {
@@ -120,16 +120,16 @@ export class Desk {
     return own?.state !== "not_ready" || own.busy > 0 || this.wanted.value === "ready";
   }
 
-  /** What had the focus when the user chose the conversation; false if the composer must not get focus. */
+  /** The element that had the focus when the conversation was chosen. False keeps the composer unfocused. */
   private chosenFrom: EventTarget | null | false = false;
 
-  /** Whether the composer should take the focus. It must not if the user has since moved the focus. */
+  /** Whether to focus the composer. False if the user moved the focus after choosing the conversation. */
   get wantsToWrite(): boolean {
     return this.chosenFrom !== false && (this.chosenFrom === focusedElement || document.activeElement === document.body);
   }
 
   choose(session: string | null, byHand = true): void {
-    // On a phone, the keyboard would cover the question.
+    // Do not focus the composer on a phone, where the keyboard would cover the customer's message.
     this.chosenFrom = byHand && !isNarrow() && focusedElement;
     const before = this.current.peek();
     batch(() => {
@@ -174,7 +174,7 @@ export class Desk {
     this.lists.refresh();
   }
 
-  /** Shows a live chat if nothing is shown. Other work never opens by itself, as that marks it read. */
+  /** Shows a live chat if nothing is shown. Never picks other conversations, as that would mark them read. */
   private chooseLiveChat(session = PARTS.flatMap((part) => this.order.value[part])[0]): void {
     if (session && !this.chosen.value && view.value === "mine" && !isNarrow()) this.choose(session, false);
   }
@@ -183,7 +183,7 @@ export class Desk {
     this.offered.end(reservation);
     const { model } = this.open(session, "assigned");
     this.choose(session);
-    // The id derives from the reservation, so that a retry after a reload is the same request.
+    // Derive the request id from the reservation, so that the server recognizes a retry after a reload.
     model.thread.post({ op: "accept", reservation, id: `accept-${reservation}` });
   }
 
@@ -224,7 +224,7 @@ export class Desk {
     if (this.chosen.peek() === session) this.visits.load();
   }
 
-  /** Closes a parked conversation, which stays listed in its workbin, unless it has unsent text. */
+  /** Removes a parked conversation from the desk, unless it has unsent text. Its workbin still lists it. */
   private closeIfParked({ session, facts, unsent, model }: Conversation): void {
     const { phase, parked } = facts.peek();
     const isIdle = !unsent && model.thread.outbox.length === 0 && !this.pulling.peek().has(session);
@@ -267,7 +267,7 @@ export class Desk {
     setTimeout(() => this.settle(before), SETTLE);
   }
 
-  /** Closes the conversations in `before` that have received no events: the agent no longer has them. */
+  /** Closes each conversation in `before` that got no events, which means that the agent no longer has it. */
   private settle(before: ReadonlySet<string>): void {
     if (this.socket.state.value !== "connected") return;
     for (const { session, model } of this.held.value) {
@@ -277,7 +277,7 @@ export class Desk {
   }
 
   private receive(frame: Frame): void {
-    // The agent's load changes when a conversation is parked, resumed, or offered after waking up.
+    // Reload the lists on an alert, or if `busy` changed, as when a conversation is parked or resumed.
     if (frame.alert || (frame.agent && frame.agent.busy !== this.own.value?.busy)) this.lists.refresh();
     if (frame.offer) this.offered.add(frame.offer);
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);

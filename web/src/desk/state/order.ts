@@ -4,8 +4,8 @@ import { computed, type ReadonlySignal } from "@preact/signals";
 import type { Facts } from "./facts.ts";
 
 /**
- * The sections of the list, from top to bottom. `filing` holds the chats in wrap-up, which have ended but
- * which the agent has not completed.
+ * The sections of the list, from top to bottom. `filing` holds the chats in wrap-up: the chat has ended, but
+ * the agent has not completed it yet.
  */
 export const PARTS = ["waiting", "answered", "filing", "finished"] as const;
 export type Part = (typeof PARTS)[number];

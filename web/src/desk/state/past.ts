@@ -13,8 +13,9 @@ export const isSame = (
   Object.entries(contact).some(([key, value]) => value !== "" && past.contact[key] === value);
 
 /**
- * Fetches the customer's earlier conversations, newest first. A server of an earlier release ignores
- * `through` and returns all records, so this function filters them too.
+ * Fetches the customer's earlier conversations, newest first. The `through` parameter asks the server for the
+ * records of this conversation's customer. A server of an earlier release ignores it and returns all records,
+ * so this function also filters the result.
  */
 export async function findPast(session: string, facts: Pick<Facts, "contact" | "identity">): Promise<RecordHead[]> {
   const { records } = await callStaff("GET /v1/records", { query: { through: session, limit: 50 } });

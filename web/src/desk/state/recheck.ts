@@ -1,6 +1,6 @@
 /**
- * Rereads completed conversations to find out whether they were redacted or erased. The server sends no more
- * events for a conversation that has stopped.
+ * Rereads completed conversations to find out whether they were redacted or erased. The desk has to poll for
+ * this, because the server sends no more events for a completed conversation.
  */
 
 import type { ConversationModel } from "../../conversation/index.ts";

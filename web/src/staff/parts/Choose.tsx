@@ -1,6 +1,7 @@
 /**
  * A combobox that selects one item of a long list, such as a queue, a colleague or a disposition. Typing an
- * item's whole name selects it too. The list is a popover, so that no column clips it.
+ * item's whole name selects it too. The list is a popover, so that a scrolling parent element does not clip
+ * it.
  */
 
 import { useSignal } from "@preact/signals";
@@ -72,8 +73,8 @@ export function Choose({ name, label, choices, text, onText, hint, trouble, onCh
   const matches = find(choices, isChosen ? "" : text);
   const found = matches.slice(0, SHOWN);
   /**
-   * Returns the choice that Enter selects. If the list has not been rendered for the latest text yet, this is
-   * the first match for that text.
+   * Returns the choice that Enter selects, which is normally the highlighted row. If the user has typed more
+   * since the last render, returns the first match for the new text instead.
    */
   const pointed = (row: number) => {
     const typed = field.current?.value ?? text;

@@ -16,16 +16,16 @@ export function worstFirst(queues: readonly QueueRow[]): QueueRow[] {
 }
 
 /**
- * Whether a conversation is still work for the team. A closed conversation without an agent is not, because
- * it only waits for the customer to answer a survey.
+ * Whether a conversation is still work for the team. Returns false for a closed conversation without an
+ * agent, which only waits for the customer to answer a survey.
  */
 export const isActive = ({ state, agent }: OpenRow): boolean => state === "online" || !!agent;
 
 export type Group = "look" | "room" | "full" | "away";
 
 /**
- * Groups agents by availability. The `look` group holds agents who are signed out but still have
- * conversations, so nobody is answering their customers. Other signed-out agents are omitted.
+ * Groups agents by availability. The `look` group needs a supervisor's attention: its agents are signed out
+ * but still have conversations, which nobody is answering. Other signed-out agents are omitted.
  */
 export function groups(agents: readonly AgentRow[]): Map<Group, AgentRow[]> {
   const out = new Map<Group, AgentRow[]>([

@@ -1,6 +1,6 @@
 /**
- * The number of waiting customers in each queue, for each minute of the last hour in which this page was
- * open.
+ * Records the number of waiting customers in each queue, per minute, for the last hour. The page collects the
+ * samples itself, so there are none for the minutes in which it was closed.
  */
 
 import { signal } from "@preact/signals";

@@ -1,6 +1,6 @@
 /**
- * The wallboard: the key figures and the queues, readable across a room. It runs unattended: it reconnects,
- * renews its sign-in, and reloads every night to get the current release.
+ * The wallboard: the key figures and the queues, readable across a room. It runs unattended, so it reconnects
+ * and renews its sign-in by itself. It also reloads every night to get the current release.
  */
 
 import { useSignal } from "@preact/signals";

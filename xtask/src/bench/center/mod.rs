@@ -25,24 +25,27 @@ use crate::report::{Bound, Report};
 
 /// One in this many agents starts with an open chat and a parked conversation.
 const FILLED_EVERY: usize = 5;
-/// Each round starts one chat per this many agents. For 10,000 agents, that is 864,000 chats a day.
+/// The busy phase starts one chat per this many agents in each `ROUND`. For 10,000 agents, that is 864,000
+/// chats a day.
 const AGENTS_PER_CHAT: usize = 200;
 const ROUND: Duration = Duration::from_secs(5);
 
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// The sizes to measure, smallest first
+    /// The numbers of agents to measure with, smallest first
     #[arg(long, value_delimiter = ',', default_value = "1000,10000")]
     agents: Vec<usize>,
-    /// Seconds of each phase: quiet, with one change a second, and busy, with chats and inbox work
+    /// Seconds per phase. The quiet phase has one agent status change a second; the busy phase has chats and
+    /// inbox work
     #[arg(long, default_value_t = 20)]
     seconds: u64,
-    /// Also measure this binary, with the requests of its own pages
+    /// Also measure this binary for comparison. Its simulated desks send the requests that the pages of its
+    /// release send
     #[arg(long, value_name = "FILE")]
     baseline: Option<PathBuf>,
 }
 
-/// The figures of one binary at one size.
+/// Measures one binary with one number of agents.
 struct Run<'a> {
     report: &'a mut Report,
     agents: usize,
@@ -108,7 +111,8 @@ fn cores(server: &Server, time: Duration) -> anyhow::Result<f64> {
     Ok((machine::cpu(server.pid())? - before) / began.elapsed().as_secs_f64())
 }
 
-/// Calls `step` with 0, 1 and so on at a fixed pace, and returns how often it succeeded.
+/// Calls `step` with 0, 1 and so on, once per `every` from `due` until `end`. Returns the number of calls
+/// that succeeded.
 fn repeat(
     desks: &Desks,
     (mut due, every, end): (Instant, Duration, Instant),

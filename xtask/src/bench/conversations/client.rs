@@ -1,4 +1,5 @@
-//! An agent with a queue of their own, and the customers who talk to that agent one after another.
+//! The client of `bench conversations`. It simulates one agent with a dedicated queue, and the customers who
+//! talk to that agent one after another.
 
 use std::fmt::Write as _;
 use std::time::Duration;

@@ -1,6 +1,6 @@
 //! The dashboards, one per file. Each file lists its rows from top to bottom, and each row's panels from left
-//! to right. A panel has a title with a unit, a description, and queries with their legends. The labels that
-//! select a cluster are added when the JSON is generated.
+//! to right. A panel has a title with a unit, a description, and queries with their legends. The queries here
+//! omit the label filters that select a cluster, because the JSON generator adds them.
 
 mod cassandra;
 mod messaging;

@@ -163,7 +163,8 @@ interface SelectProps {
 
 function Select({ name, held, any, all }: SelectProps) {
   const value = held[name] ?? "";
-  // Keep the choice in a signal, because a search for colleagues re-renders the form and would reset it.
+  // Keep the selected value in a signal. Otherwise it would be reset when a search for colleagues re-renders
+  // the form.
   const chosen = useSignal(value);
   const label = tHistory(`filter.${name}`);
   if (!all) return <Field label={label} name={name} defaultValue={value} />;
