@@ -6,8 +6,8 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | `article`, `passages` | An article, its limits and its parts |
-//! | [`catalog`] | One version of all articles, and the changes that lead to the next |
-//! | [`html`], `hidden`, [`import`], `tables` | Read files |
+//! | [`catalog`] | One version of all articles, and the changes that produce the next version |
+//! | [`html`], `hidden`, [`import`], `tables` | Read articles from imported files |
 //! | `audience`, `markup` | Decide who may read an article, and remove HTML and the markup of site generators |
 //! | [`index`], `keywords`, `question`, `terms`, [`vectors`] | Rank articles by keywords and embeddings |
 //! | [`answer`], [`placeholders`] | Check what a chat model wrote |

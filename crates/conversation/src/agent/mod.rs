@@ -1,17 +1,20 @@
 //! The state machine of an agent's working day: sign-ins, states and capacity reservations. Each agent has
-//! their own journal, separate from those of sessions (promise P9). The state machine is deterministic: it
-//! uses no I/O, clock, randomness or unordered maps.
+//! their own journal, separate from those of sessions (promise P9 in `docs/promises.md`). The state machine
+//! is deterministic: it uses no I/O, clock, randomness or unordered maps.
 //!
 //! [`AgentDay`] is the state. [`AgentDay::decide`] turns an input into events, [`AgentDay::apply`] applies
 //! them, and [`AgentDay::effects`] lists the messages to send. [`DevicePresence`] is kept only in memory.
 //!
-//! The agent's journal and a session agree on a reservation despite lost, duplicated and late messages:
+//! A reservation sets aside some of the agent's capacity for one session. The table shows how the agent's
+//! journal handles each message from that session, so that both agree despite lost, duplicated and late
+//! messages. The session sends the command *engage* when the agent accepts, and *release* when it no longer
+//! needs the capacity.
 //!
 //! | Message from the session | State of the reservation | Event | Response |
 //! |---|---|---|---|
 //! | `Held` | reserved | `Offered` | |
 //! | `Denied` | reserved, offered | `Released{Denied}` | |
-//! | `NotHeld` | reserved, offered, engaged | `Released{Denied}`; final, because the session is asked only after the deadline or about an engagement | |
+//! | `NotHeld` | reserved, offered, engaged | `Released{Denied}`, which is final: the journal asks only if the deadline has passed or the agent is engaged | |
 //! | `Denied`, `Held` | engaged | none: the reply is outdated | |
 //! | any reply | ended | none: the reply is outdated | |
 //! | engage | reserved, offered | `Engaged` | `Done` |
@@ -22,13 +25,14 @@
 //! | release | released or unknown | none: it is already free | `Done` |
 //!
 //! A command to engage a released reservation has two possible causes: the command is outdated, or the
-//! session received a duplicate of the reservation and offered it again. `GaveUp` is the correct response in
-//! both cases. A session that does not hold the reservation ignores `GaveUp`. A session that does hold it
+//! session received a duplicate `Reserved` message and made the offer again. `GaveUp` is the correct response
+//! in both cases. A session that does not hold the reservation ignores `GaveUp`. A session that does hold it
 //! requeues its customer at the original position.
 //!
-//! When an agent pulls a conversation, the agent's journal does not notify the session of the reservation.
-//! Instead, the node that handles the pull includes the reservation in its act to the session. If that act
-//! never arrives, the check after the deadline frees the capacity.
+//! When an agent picks a waiting conversation themselves (a pull), the agent's journal does not notify the
+//! session of the reservation. Instead, the node that handles the pull includes the reservation in its act to
+//! the session. If that act never arrives, the agent's journal asks the session after the reservation's
+//! deadline, receives `NotHeld`, and frees the capacity.
 
 mod day;
 mod decide;

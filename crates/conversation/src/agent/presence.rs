@@ -8,7 +8,8 @@ use holdfast_base::types::Time;
 
 use super::day::AgentDay;
 
-/// The presence of an agent's devices. After a takeover, each device gets the full grace period again.
+/// The presence of an agent's devices. After a takeover, each device again has the full `AGENT_ABSENT_AFTER`
+/// to reconnect.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DevicePresence {
     devices: BTreeMap<String, Seen>,
@@ -23,7 +24,8 @@ struct Seen {
 }
 
 impl DevicePresence {
-    /// The presence of a newly opened or taken-over day, in which every signed-in device counts as seen now.
+    /// Creates the presence for a `day` that was just started or loaded. Every signed-in device counts as
+    /// last seen at `now`.
     #[must_use]
     pub fn opened(now: Time, day: &AgentDay) -> Self {
         let seen = Seen { streams: 0, last: now };

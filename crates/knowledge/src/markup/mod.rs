@@ -16,8 +16,8 @@ use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
 use crate::Concern;
 
-/// The searches for closing delimiters may scan at most this many times the length of the text. The limit
-/// keeps the running time linear.
+/// All searches for closing delimiters together may scan at most this multiple of the source's length. The
+/// limit keeps the running time linear.
 const SEARCHES_MAX: usize = 32;
 
 /// The kind of source text. Each variant treats more syntax as markup than the one before it. For example,
@@ -66,15 +66,15 @@ struct Scanner<'a> {
     open_blocks: usize,
     indented_code: Vec<Range<usize>>,
     searched: Cell<usize>,
-    /// The indentation to strip from a component's content, which Markdown would otherwise treat as code. If
-    /// it is `None`, the next non-blank line sets it.
+    /// The indentation to strip from a component's content, which Markdown would otherwise treat as code.
+    /// `None` means that the indentation of the next non-blank line will be used.
     margin: Option<usize>,
     /// Set while the scanner is inside a fenced block whose content is not code. The value is the number of
     /// source bytes that remain after the block.
     fence_end: Option<usize>,
     /// Whether the scanner is inside a Liquid `raw` block.
     is_raw: bool,
-    /// The target of the open `<a>`.
+    /// The link target of the `<a>` element that the scanner is inside, if any.
     link: Option<String>,
 }
 

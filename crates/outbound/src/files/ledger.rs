@@ -1,6 +1,6 @@
-//! Lists the stored files that need later cleanup: uploads whose outcome is not known yet, and files with a
-//! retention period. The lists are kept by day in the conversation store, so that a sweep never has to list a
-//! bucket. They contain no file names.
+//! The ledger lists the stored files that may need to be deleted later: uploads whose outcome is not known
+//! yet, and files with a retention period. The lists are kept by day in the conversation store, so that a
+//! sweep never has to list a bucket. They contain no file names.
 
 use bytes::Bytes;
 use holdfast_base::limits;
@@ -50,8 +50,8 @@ impl Ledger {
         self.put(&noted).await.map(|()| noted)
     }
 
-    /// Records that an event references the file. `keep` is its retention period in milliseconds, if it has
-    /// one.
+    /// Removes the entry `noted`, now that an event is known to reference the file. If the file has a
+    /// retention period (`keep`, in milliseconds), first adds an entry for its deletion.
     pub(super) async fn settle(&self, noted: &Noted, keep: Option<u64>) -> Result<(), FilesError> {
         if let Some(keep) = keep {
             self.put(&Noted { at: noted.at.plus(keep), why: Why::Until, ..*noted }).await?;
@@ -68,7 +68,8 @@ impl Ledger {
     }
 
     async fn delete_row(&self, (partition, clustering): (Bytes, Bytes)) -> Result<(), FilesError> {
-        // Each row is written once and deleted once.
+        // Every row is written with the timestamp `CONSTANT`, so a delete with the next timestamp always
+        // wins.
         let timestamp = CONSTANT + 1;
         self.rows
             .write(Mutation::Delete { table: Table::RecordIndex, partition, clustering, timestamp })

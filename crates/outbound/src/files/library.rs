@@ -1,6 +1,7 @@
-//! The files of standard responses, which belong to no conversation. Each is stored under the hash of its
-//! content and is never deleted, because any version of the responses can be restored. They are not served
-//! directly: a conversation gets a copy.
+//! The library holds the attachments of standard (canned) responses, which belong to no conversation. Each
+//! file is stored under the hash of its content and is never deleted, because any version of the responses
+//! can be restored. Library files are not served to customers directly: the file is copied into each
+//! conversation that uses it.
 
 use std::fmt;
 
@@ -13,9 +14,9 @@ use super::{FileCopy, Files, FilesError};
 /// Identifies a library file by its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LibraryId {
-    /// The first 128 bits of its SHA-256.
+    /// The first 128 bits of the content's SHA-256.
     hash: u128,
-    /// Its size.
+    /// The file's size.
     pub bytes: u64,
 }
 
@@ -34,7 +35,7 @@ impl LibraryId {
         Some(Self { hash: u128::from_str_radix(hash, 16).ok()?, bytes: bytes.parse().ok()? })
     }
 
-    /// Its location in the file store, under a session id that no conversation has.
+    /// The file's location in the file store, under a session id that no conversation has.
     #[must_use]
     pub const fn copy(self) -> FileCopy {
         FileCopy { session: SessionId([0; 16]), key: self.hash }

@@ -6,8 +6,8 @@
 //! |---|---|
 //! | [`backend`] | the storage that `files.url` selects |
 //! | `encrypted` | encryption in a directory or bucket |
-//! | `parts` | files in the store of conversations |
-//! | [`retrying_store`] | retries writes to that store until the outcome is known |
+//! | `parts` | files in the conversation store |
+//! | [`retrying_store`] | retries writes to the conversation store until the outcome is known |
 //! | [`ledger`] | the copies that a sweep must check |
 //! | [`sweep`] | deletes unreferenced and expired copies |
 //! | [`library`] | files of standard responses |
@@ -51,9 +51,9 @@ const HELD_RETRY_AFTER: u64 = 86_400_000;
 /// One copy of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct FileCopy {
-    /// The conversation that it belongs to.
+    /// The conversation that the copy belongs to.
     pub session: SessionId,
-    /// The random key that identifies it.
+    /// The random key that identifies the copy.
     pub key: u128,
 }
 
@@ -101,7 +101,7 @@ impl Files {
     /// Starts a new copy. It is recorded in the ledger first, so that a sweep finds it after a crash.
     ///
     /// # Errors
-    /// The store or the file store does not confirm the write.
+    /// The conversation store or the file store does not confirm the write.
     pub async fn begin(&self, session: SessionId) -> Result<Upload, FilesError> {
         self.begin_copy(FileCopy { session, key: self.runtime.random() }).await
     }
@@ -109,7 +109,7 @@ impl Files {
     /// Starts a new copy under a given key, for an imported event that already refers to that key.
     ///
     /// # Errors
-    /// The store or the file store does not respond.
+    /// The conversation store or the file store does not respond.
     pub async fn begin_copy(&self, copy: FileCopy) -> Result<Upload, FilesError> {
         let noted = self.note(copy).await?;
         Ok(Upload { writer: self.writer(copy), copy, noted, files: self.clone() })
@@ -118,7 +118,7 @@ impl Files {
     /// Records a copy in the ledger, so that a sweep checks it even if this process crashes.
     ///
     /// # Errors
-    /// The store does not confirm the write.
+    /// The conversation store does not confirm the write.
     pub async fn note(&self, copy: FileCopy) -> Result<ledger::Noted, FilesError> {
         self.within(self.ledger.begin(copy, self.runtime.now())).await
     }
@@ -132,8 +132,8 @@ impl Files {
         self.reader(copy, from..to)
     }
 
-    /// Overwrites the customer's private links, such as resume links, in a part of a file. The work runs on
-    /// another thread, so that it does not delay chats.
+    /// Overwrites the customer's private links, such as a link that resumes their conversation, in `content`,
+    /// which is a part of a file. The work runs on another thread, so that it does not delay chats.
     ///
     /// # Errors
     /// The thread that does the work has failed.
@@ -157,18 +157,19 @@ impl Files {
     /// Whether a copy may be served: it exists, and is not kept only for a legal hold.
     ///
     /// # Errors
-    /// The store or the file store does not respond.
+    /// The conversation store or the file store does not respond.
     pub async fn is_available(&self, copy: FileCopy) -> Result<bool, FilesError> {
         let (is_there, is_hidden) =
             tokio::try_join!(self.has(copy), self.within(self.ledger.is_hidden(copy)))?;
         Ok(is_there && !is_hidden)
     }
 
-    /// Deletes a copy that has expired, was removed, or that no event refers to. Under a legal hold the copy
-    /// is hidden instead, and a sweep retries the deletion a day after `now`.
+    /// Deletes a copy that has expired, was removed from its conversation, or is not referenced by any event.
+    /// Under a legal hold the copy is hidden instead, and a sweep retries the deletion a day after `now`.
     ///
     /// # Errors
-    /// The holds cannot be read, or a store does not respond. The ledger then still has the copy.
+    /// The holds cannot be read, or a store does not respond. The copy then stays in the ledger, so a later
+    /// sweep retries.
     pub async fn retire(&self, noted: &ledger::Noted, now: Time) -> Result<(), FilesError> {
         let is_held = self.holds.is_held(noted.copy.session).await;
         if is_held.map_err(|error| FilesError::Away(format!("the legal holds cannot be read: {error}")))? {
@@ -178,7 +179,7 @@ impl Files {
         self.ledger.forget(noted).await
     }
 
-    /// Deletes a copy, even if it is hidden. The caller has checked the legal holds.
+    /// Deletes a copy, even if it is hidden. The caller must first check that no legal hold applies.
     ///
     /// # Errors
     /// A store does not respond, so the copy may still be there.
@@ -227,8 +228,8 @@ impl Upload {
         self.files.within(self.writer.finish()).await
     }
 
-    /// Keeps a copy that an event refers to, for the service's retention period. If the ledger update fails,
-    /// the next sweep retries it.
+    /// Keeps the copy, now that an event refers to it. `keep` is the service's retention period in
+    /// milliseconds, if there is one. If the ledger update fails, the next sweep retries it.
     pub async fn keep(self, keep: Option<u64>) {
         let _ = self.files.ledger.settle(&self.noted, keep).await;
     }

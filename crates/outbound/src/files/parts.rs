@@ -1,6 +1,6 @@
-//! Stores files in the conversation store, in parts of 1 MiB. This backend needs no setup. The parts are
-//! written once, to the records table under separate keys. A file's event is stored only after all of its
-//! parts.
+//! Stores files in the conversation store, in parts of 1 MiB. This backend needs no setup. Each part is a row
+//! of the records table, and is written once. The event that refers to a file is stored only after all parts
+//! of the file.
 
 use std::ops::Range;
 

@@ -1,5 +1,5 @@
-//! Scans uploads for malware with clamd. Each part is streamed to the daemon (`INSTREAM`) while it is stored.
-//! A missing response is an error, and never counts as a clean result.
+//! Scans uploads for malware with clamd. Each part of an upload is streamed to clamd (`INSTREAM`) while that
+//! part is being stored. A missing response is an error, and never counts as a clean result.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -38,10 +38,10 @@ pub struct Scanner {
 pub enum Verdict {
     /// Nothing was found.
     Clean,
-    /// Malware was found. The signature's name is for the log.
+    /// Malware was found. The value is the name of the matching signature, which is only logged.
     Harmful(String),
-    /// The file exceeds the clamd limit with this name. clamd reports this only with `AlertExceedsMax yes`,
-    /// and otherwise responds with `OK`.
+    /// The file was not fully scanned, because it exceeds a limit of clamd. The value names the limit. clamd
+    /// reports this only with `AlertExceedsMax yes`, and otherwise responds with `OK`.
     Skipped(String),
 }
 
@@ -102,7 +102,7 @@ impl Scan {
         within(&self.runtime, limits::FILES_WITHIN, sending).await
     }
 
-    /// Ends the file, and waits for the result.
+    /// Tells clamd that the file is complete, and waits for the result.
     ///
     /// # Errors
     /// The daemon does not respond with a verdict.

@@ -1,5 +1,6 @@
-//! Deletes orphaned and expired files. An upload whose outcome was unknown may still be referenced by an
-//! event, so the sweep waits a day and then checks the session's events. Every step is idempotent.
+//! Deletes orphaned and expired files. A file is orphaned if no event refers to it. After an interrupted
+//! upload, such an event may or may not have been stored, so the sweep waits a day and then checks the
+//! session's events. Every step is idempotent.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,9 +29,9 @@ pub struct Sweeper {
 
 /// Whether a session references a file.
 enum Reference {
-    /// This event shares the file.
+    /// The event with this seq refers to the file.
     By(Seq),
-    /// No event shares the file, or it was deleted.
+    /// No event refers to the file, or a later event records the file's deletion.
     Nowhere,
 }
 
@@ -62,7 +63,8 @@ impl Sweeper {
     pub async fn sweep(&self, now: Time) -> Result<(), FilesError> {
         for (why, last) in [(Why::Begun, now.0.saturating_sub(limits::FILE_ORPHANED)), (Why::Until, now.0)] {
             for back in 0..limits::SWEEP_DAYS.min(last / DAY + 1) {
-                // Earlier days are swept to their end.
+                // On the latest day, only the entries up to `last` are due. On earlier days, all entries are
+                // due.
                 let end = if back == 0 { last } else { (last / DAY - back + 1) * DAY - 1 };
                 self.sweep_day(why, Time(end), now).await?;
             }
@@ -95,7 +97,7 @@ impl Sweeper {
         self.files.retire(noted, now).await
     }
 
-    /// Finds the event that shares a file. Proving that no such event exists requires reading all events.
+    /// Finds the event that refers to a file. Proving that no such event exists requires reading all events.
     async fn find_reference(&self, copy: FileCopy) -> Result<Reference, RequestError> {
         let mut from = Seq(0);
         let mut found = Reference::Nowhere;

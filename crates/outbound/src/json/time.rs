@@ -1,5 +1,5 @@
 //! Timestamps in the API: RFC 3339 in UTC, with milliseconds. Formatting is handwritten for speed, because
-//! every event and response has one.
+//! every event and response contains a timestamp.
 
 use holdfast_base::types::Time;
 use jiff::tz::TimeZone;

@@ -72,7 +72,8 @@ impl Userdata {
         for (key, value) in items {
             let key = line(&key);
             let value = lines(&value).into_owned();
-            // Customers can read keys that start with `customer.`, so imported keys get another prefix.
+            // Customers can read keys that start with `customer.`, so prefix such a key with `ucs.` to keep
+            // it private.
             let key = if key.starts_with("customer.") { format!("ucs.{key}") } else { key.into_owned() };
             let old = self.values.get(&key);
             let bytes = self.bytes + key.len() + value.len() - old.map_or(0, |old| key.len() + old.len());

@@ -1,4 +1,4 @@
-//! Turns a transcript into the events of a finished conversation.
+//! Turns a Genesys chat transcript into the events of a finished conversation.
 
 use std::collections::BTreeMap;
 
@@ -28,8 +28,8 @@ struct Builder<'a> {
     close: CloseWhy,
 }
 
-/// Converts one transcript. `columns` are the contact columns of a CSV row. They override the customer's
-/// userdata items that have the same keys.
+/// Converts one transcript. `columns` are the contact columns of a CSV row. A column overrides the customer's
+/// userdata item with the same key.
 pub(super) fn conversation(
     transcript: Transcript,
     columns: Items,

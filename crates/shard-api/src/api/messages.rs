@@ -159,14 +159,16 @@ pub enum Msg {
     Estimates(Vec<(SessionId, Estimate)>),
     /// Shards have changed owners, so pending messages to other journals may be lost and must be sent again.
     OwnersChanged,
-    /// Requests a reply once the worker has read all journals on the shard's active list.
+    /// Requests a reply once the worker has read all journals that the shard lists as active.
     Recovered(oneshot::Sender<()>),
     Published(PublishedQuery),
     Import(Box<super::background::import::ToImporter>),
     Erase(Box<ErasureOrder>),
-    /// The maintenance jobs have used up their timestamps, so the shard needs a new epoch.
+    /// Maintenance jobs have used up the write timestamps that the current epoch allows them, so the shard
+    /// needs a new epoch.
     RenewEpoch,
-    /// Stops accepting input, and ends the worker when nothing is in flight or the timeout has passed.
+    /// Tells the worker to stop accepting input, and to exit when nothing is in flight or the timeout has
+    /// passed.
     Stop(oneshot::Sender<()>, Duration),
 }
 

@@ -94,8 +94,8 @@ pub struct Principal {
     /// Empty for customers.
     #[peer(5)]
     pub roles: Vec<StaffRole>,
-    /// The units that a staff member or an integration may see. For a customer, this field only holds the
-    /// marker that [`Self::in_background`] sets.
+    /// The units that a staff member or an integration may see. A customer has no units, so for a customer
+    /// this field is reused to carry the marker that [`Self::in_background`] sets.
     #[peer(6, put = principal::put_units, get = principal::get_units)]
     pub units: Vec<String>,
 }
@@ -126,8 +126,8 @@ pub enum Delivery {
     Ended { session: SessionId, resume: bool },
     /// A published event of the agent's own journal.
     Agent(#[show] Arc<AgentEvent>),
-    /// A parked conversation in the agent's workbin has woken. This delivery is repeated for as long as the
-    /// alert lasts.
+    /// A parked conversation in the agent's workbin (their list of conversations to return to) has woken.
+    /// This delivery is repeated for as long as the alert lasts.
     Alert(Box<WorkbinAlert>),
     /// The stream of the agent's journal ended because its owner stopped. The caller must attach again.
     AgentEnded,
@@ -193,17 +193,17 @@ pub struct Summary {
     pub wait_s: Option<u32>,
     /// The userdata, which only staff receive. Nodes of the first release do not send it.
     pub data: BTreeMap<String, String>,
-    /// The totals of the files that customers have sent.
+    /// The number and total size of the files that customers have sent.
     #[show]
     pub files: FilesSent,
-    /// Whether the flow is waiting for the customer's answer. Earlier releases never set it.
+    /// Whether the flow is waiting for the customer's answer. Nodes of earlier releases always send `false`.
     pub asks: bool,
-    /// How the customer will get a reply. It is set only while the chat is open. Nodes of earlier releases do
-    /// not send it.
+    /// How the customer will get a reply. This field is set only while the chat is open. Nodes of earlier
+    /// releases do not send it.
     #[show]
     pub reply: Option<holdfast_conversation::session::ReplyOutlook>,
-    /// What the next conversation of the thread needs to know about the customer. Only staff receive it, and
-    /// only once the chat has closed. Nodes of earlier releases do not send it.
+    /// The customer's details that a later conversation needs in order to continue this one. Only staff
+    /// receive this field, and only once the chat has closed. Nodes of earlier releases do not send it.
     #[show]
     pub recipient: Option<holdfast_conversation::session::Recipient>,
     /// The [`holdfast_conversation::session::address_hash`] of the customer's email address. Nodes of earlier
@@ -245,10 +245,10 @@ pub struct RecordQuery {
     pub disposition: Option<String>,
     /// The states to match. An empty list matches any state.
     pub states: Vec<RecordState>,
-    /// Contact attributes and their values.
+    /// The contact attributes to match, as pairs of name and value.
     pub contact: Vec<(String, String)>,
-    /// Additional matches for each entry of `contact`, as pairs of start time and session id. These
-    /// conversations do not have the attribute themselves, but their linked contact does.
+    /// For each entry of `contact`, the conversations that match only because they are linked to a contact
+    /// with that attribute. Each conversation is given by its start time and session id.
     pub linked: BTreeMap<(String, String), BTreeSet<(Time, SessionId)>>,
     /// A channel or webhook to which a delivery has failed.
     pub undelivered: Option<String>,
@@ -298,8 +298,8 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
-    /// Reserves an agent's capacity so that the agent can pull a conversation. Returns the reservation and
-    /// its wall-clock deadline. A retry returns the same two values.
+    /// Reserves an agent's capacity so that the agent can pull a conversation, that is, take it without an
+    /// offer. Returns the reservation and its wall-clock deadline. A retry returns the same two values.
     fn reserve_pull(&self, agent: AgentId, pull: Pull) -> Wait<Result<(ReservationId, Time), RequestError>> {
         let reservation = pull.reservation(&agent);
         let id = MessageId(reservation.to_string());
@@ -308,8 +308,8 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move { Ok((reservation, sent.await?.into_receipt()?.at)) })
     }
 
-    /// Performs an act without waiting. The result is delivered to the mailbox in `reply`, with the tag in
-    /// `reply`. The results for one session arrive in the order of the requests.
+    /// Performs an act without waiting. `reply` is the mailbox that receives the result, and the tag that
+    /// identifies the result there. The results for one session arrive in the order of the requests.
     fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, reply: (Mailbox, u64));
 
     /// Streams the published events after `from` to the mailbox until the connection closes. While attached,
@@ -326,7 +326,7 @@ pub trait SessionRouter: Send + Sync + 'static {
         to: Mailbox,
     ) -> Wait<Result<Seq, RequestError>>;
 
-    /// Reverses [`SessionRouter::attach`].
+    /// Ends a subscription that [`SessionRouter::attach`] started.
     fn detach(&self, session: SessionId, to: &Mailbox);
 
     /// Frees the resources of a stream that ended without a detach.
@@ -373,8 +373,8 @@ pub trait StaffRouter:
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
-    /// Reads the stored events that changed an agent's availability, from all of the agent's days that
-    /// overlap `period`.
+    /// Reads the stored events that changed an agent's availability, from all of the agent's daily journals
+    /// that overlap `period`.
     fn agent_availability(
         &self,
         agent: AgentId,
@@ -385,7 +385,7 @@ pub trait StaffRouter:
     /// [`StaffRouter::agent`] after attaching. While attached, the device counts as connected.
     fn attach_agent(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>>;
 
-    /// Reverses [`StaffRouter::attach_agent`].
+    /// Ends a subscription that [`StaffRouter::attach_agent`] started.
     fn detach_agent(&self, agent: &AgentId, to: &Mailbox);
 
     /// The state of an agent.
@@ -418,7 +418,7 @@ pub trait StaffRouter:
     /// already have passed the general validation.
     fn check_center(&self, center: Center) -> Wait<Vec<String>>;
 
-    /// Up to `limit` configuration versions below `below`, newest first.
+    /// Up to `limit` configuration versions whose number is less than `below`, newest first.
     fn center_history(&self, below: u64, limit: usize) -> Wait<Result<Vec<VersionInfo>, RequestError>>;
 
     /// The text of a configuration version; `None` selects the active one.

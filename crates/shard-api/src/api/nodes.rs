@@ -21,7 +21,7 @@ pub enum Owner {
     Nobody,
 }
 
-/// This node's view of shard ownership. It may be stale, but never reverts to an older state.
+/// This node's view of shard ownership. The view may be stale, but never reverts to an older state.
 pub trait Owners: Send + Sync + 'static {
     /// The current owner of a shard.
     fn owner(&self, shard: u16) -> Owner;
@@ -105,7 +105,8 @@ pub enum Timeout {
 }
 
 impl Timeout {
-    /// The timeout's duration, given the round-trip time of `peers`.
+    /// The timeout's duration: its fixed minimum or a multiple of the round-trip time of `peers`, whichever
+    /// is longer.
     #[doc(hidden)]
     pub fn on(self, peers: &dyn Peers) -> Duration {
         let (millis, round_trips) = match self {

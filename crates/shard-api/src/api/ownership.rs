@@ -22,8 +22,8 @@ pub trait OwnershipLog: Send + Sync + 'static {
     /// Subscribes to a counter that grows with every change of the map.
     fn changed(&self) -> watch::Receiver<u64>;
 
-    /// Proposes a change. A rejected command is not an error: it returns an `Answer` and leaves the map
-    /// unchanged.
+    /// Proposes a change. If the command is rejected, the map stays unchanged, and the rejection is returned
+    /// as an `Answer`, not as an error.
     fn propose(&self, command: Command) -> Wait<Result<Answer, ProposalUnknown>>;
 
     /// Whether this node has lost contact with the Raft quorum, so that its proposals cannot commit. Defaults

@@ -30,13 +30,14 @@ pub struct Centers {
     pub(super) reading_former: futures_util::lock::Mutex<()>,
     /// Held while a newer version is parsed and activated.
     pub(super) activating: futures_util::lock::Mutex<()>,
-    /// A cache of the versions that background consumers asked for, latest first. A version that cannot be
-    /// read is cached as `None`.
+    /// A cache of the versions that background jobs asked for, latest first. A version that cannot be read is
+    /// cached as `None`.
     pub(super) cached_versions: futures_util::lock::Mutex<VecDeque<(u64, Option<Arc<Center>>)>>,
     secret_directory: SecretDirectory,
     /// The active standard responses.
     responses: ArcSwap<Document>,
-    /// Publishes the number of the active version, also when an absence changes.
+    /// Holds the number of the active version. Subscribers are notified when that number changes, and also
+    /// when an agent's absence changes.
     renewed: watch::Sender<u64>,
     /// The latest check of each service's opening hours.
     hours: Mutex<BTreeMap<String, HoursCheck>>,
@@ -59,15 +60,15 @@ struct Known {
     mask_history: Arc<MaskHistory>,
     former: Arc<Former>,
     people: Arc<BTreeMap<AgentId, Person>>,
-    /// The number of the last row that `people` includes.
+    /// Changes to single sign-on users are stored as numbered rows. This is the last row applied to `people`.
     people_seen: u64,
     passwords: Arc<Overrides>,
-    /// The number of the last row that `passwords` includes.
+    /// Password changes are stored as numbered rows. This is the last row applied to `passwords`.
     passwords_seen: u64,
 }
 
-/// A service's masking rules: `all` applies before text is stored, and `bots` applies in addition to text
-/// that is sent to bots.
+/// A service's masking rules: `all` is applied before any text is stored. Text that is sent to bots is also
+/// masked with `bots`.
 #[derive(Debug, Default)]
 pub(super) struct ServiceMasks {
     all: Masks,
@@ -130,8 +131,8 @@ struct HoursCheck {
     closed_at: Time,
 }
 
-/// The configuration that applies to a session: its service, with that service's queue, masks and opening
-/// state.
+/// The configuration that applies to a session: its service, that service's queue and masks, and whether the
+/// service is open.
 #[derive(Debug)]
 pub struct Place {
     of: Arc<Center>,
@@ -230,8 +231,8 @@ impl Centers {
         self.known.load().mask_history.of(service)
     }
 
-    /// Earlier configuration versions are read on demand, newest first. If a version that is still unread may
-    /// contain `wanted`, returns the number below which the caller should continue reading.
+    /// Earlier configuration versions are read on demand, newest first. If an unread version may contain
+    /// `wanted`, returns `Some(n)`, and the caller should read the versions before version `n`.
     #[must_use]
     pub fn unread_for(&self, wanted: &Wanted) -> Option<u64> {
         let known = self.known.load();
@@ -289,8 +290,8 @@ impl Centers {
         });
     }
 
-    /// Applies changes to the single sign-on users. `seen` is the number of the last row that `changed`
-    /// includes.
+    /// Applies changes to the single sign-on users. `seen` is the number of the last stored row from which
+    /// `changed` was read.
     pub fn add_people(&self, seen: u64, changed: Vec<(AgentId, Person)>) {
         self.change(|known| {
             Arc::make_mut(&mut known.people).extend(changed);
@@ -305,7 +306,8 @@ impl Centers {
         self.known.load().people_seen
     }
 
-    /// Applies the passwords and absences up to row `seen`, unless a concurrent read has already done so.
+    /// Applies the password and absence changes that were read from the stored rows up to number `seen`,
+    /// unless a concurrent read has already done so.
     pub(super) fn add_passwords(&self, seen: u64, changed: Overrides) {
         self.change(|known| {
             if seen > known.passwords_seen {
@@ -355,7 +357,8 @@ impl Centers {
         }
     }
 
-    /// Completes when the version or an absence has changed since `known` was current, or sooner.
+    /// Completes when the active version or an agent's absence differs from that in `known`. It may also
+    /// complete when neither has changed.
     pub fn changed(&self, known: &Arc<Center>) -> impl Future<Output = ()> + Send + use<> {
         let mut changes = self.renewed.subscribe();
         let is_current = Arc::ptr_eq(known, &self.current());
@@ -392,8 +395,8 @@ impl Centers {
 
     /// Returns a service as the active version defines it. If the service was removed, its open sessions
     /// still need rules in order to end, so they get the service's last definition. `begins` is true for a
-    /// session that is being created, which cannot use a removed service. Returns `None` in that case, or if
-    /// none of the versions read so far has the service.
+    /// session that is being created. Returns `None` if such a session asks for a removed service, or if none
+    /// of the versions read so far has the service.
     #[must_use]
     pub fn place(&self, service: &str, begins: bool, now: Time) -> Option<Place> {
         let known = self.known.load();

@@ -1,6 +1,6 @@
 //! Raises the cluster's storage level, which determines the data formats that nodes may write. The level can
-//! be raised only when all nodes support it, and afterward no node of an older release can join. It is
-//! therefore raised only when a configuration needs it, so that an upgrade can be rolled back until then.
+//! be raised only when all nodes support it, and afterward no node of an older release can join. To keep a
+//! rollback possible after an upgrade, the level is raised only when a configuration needs the higher level.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,7 +11,7 @@ use holdfast_store::runtime::Runtime;
 
 use crate::api::ownership::OwnershipLog;
 
-/// Raises the level of a cluster.
+/// Raises the storage level of a cluster.
 #[derive(Clone)]
 pub struct Levels {
     runtime: Arc<dyn Runtime>,
@@ -57,8 +57,8 @@ impl Levels {
     /// Raises the level, so that no older release can join any more.
     ///
     /// # Errors
-    /// A node does not support the level, or the proposal times out. Nodes that are down count too, because
-    /// they may return with the same release.
+    /// A node does not support the level, or the proposal times out. Nodes that are down must support the
+    /// level too, because they may come back without having been upgraded.
     pub async fn raise(&self, level: u32) -> Result<(), TooEarly> {
         let Some(map) = &self.map else { return Ok(()) };
         let raised = Box::pin(raise(&**map, level));

@@ -1,6 +1,6 @@
-//! Single sign-on users who have no `[agent.NAME]` table. Each change is a numbered row that is written by
-//! compare-and-set, so a node reads only the rows after the last one that it knows. A row holds the user's
-//! groups; the configuration defines what those groups may do.
+//! Stores the single sign-on users who have no `[agent.NAME]` table. Each change is a numbered row that is
+//! written by compare-and-set, so a node reads only the rows after the last one that it knows. A row holds
+//! the user's groups; the configuration defines what those groups may do.
 
 use bytes::Bytes;
 use holdfast_base::types::AgentId;
@@ -13,7 +13,7 @@ use holdfast_store::store::rows::{ReadError, Rows, Table, WriteError};
 use crate::api::RequestError;
 use crate::config::centers::Centers;
 
-/// The partition of these rows in the table `config`.
+/// The partition key of the users' rows in the table `config`.
 pub const KIND: &[u8] = b"people";
 /// The maximum number of compare-and-set attempts when other nodes are writing at the same time.
 const TRIES: usize = 20;
@@ -50,7 +50,8 @@ pub async fn put(
         }
         let at = (Bytes::from_static(KIND), key(centers.people_seen() + 1));
         match rows.compare_and_set(Table::Config, at, None, encode_person(agent, person).into()).await {
-            // Whether this write or another node's won, the next round reads the result.
+            // Either this write or another node's write took the row. The next iteration reads the row, and
+            // retries if the user is still not stored.
             Ok(_) => {}
             Err(WriteError::Unknown(_)) => return Err(RequestError::Unknown),
             Err(WriteError::Refused(_)) => return Err(RequestError::Full),

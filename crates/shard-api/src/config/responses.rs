@@ -1,8 +1,8 @@
-//! Stores and loads the standard responses: one text, versioned separately from the configuration, with one
-//! row per version. The caller validates the text.
+//! Stores and loads the standard (canned) responses. All responses form one text, which is versioned
+//! separately from the configuration, with one row per version. The caller validates the text.
 //!
-//! From storage level 3 on, each text is stored in a separate partition, and the version's row holds that
-//! partition's key.
+//! From storage level 3 on, each version's text is stored in a separate partition, and the version's row
+//! holds that partition's key.
 
 use holdfast_store::store::rows::{ReadError, Rows};
 
@@ -31,7 +31,7 @@ pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<(), ReadError> {
 /// Stores `text` as the version after `base`, unless another version was stored after `base` first.
 ///
 /// # Errors
-/// Another version is active, or the outcome is unknown.
+/// A version other than `base` is active, or the outcome is unknown.
 pub async fn apply(rows: &dyn Rows, centers: &Centers, base: u64, text: String) -> Result<u64, ApplyError> {
     load(rows, centers).await.map_err(|_| RequestError::Unknown)?;
     let current = centers.responses().version;

@@ -1,6 +1,6 @@
-//! Reads journals and records as decoded events, in order to open a journal, return a page, or find a message
-//! id. It returns only events on the owner's chain, which is the part of a journal's stored rows that the
-//! owner has adopted as valid. The caller decides which events may be disclosed.
+//! Reads journals and records (archived journals) as decoded events, in order to open a journal, return a
+//! page, or find a message id. It returns only events on the owner's chain, which is the part of a journal's
+//! stored rows that the owner has adopted as valid. The caller decides which events may be disclosed.
 
 use std::sync::Arc;
 
@@ -44,8 +44,9 @@ pub type HeldBefore = holdfast_conversation::agent::CarriedOver;
 
 /// The result of reading a journal.
 pub enum Opened {
-    /// The journal is not archived. Holds its events and epoch starts, which may be empty. For an agent's
-    /// journal, it also holds what was carried over from the previous day.
+    /// The journal is not archived. Holds its events and the rows that mark the start of each epoch. There
+    /// may be none of either. For an agent's journal, it also holds what was carried over from the previous
+    /// day.
     Journal(JournalId, Read, HeldBefore),
     /// The journal is archived. The flag is true if the journal's rows have not been deleted yet.
     Record(JournalId, RecordHead, bool),
@@ -72,8 +73,8 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
                 held = day.carried_over();
                 run += 1;
             }
-            // The newest archived day is never erased, so the day after an erased one also has a record or an
-            // erasure marker.
+            // An erased day can be skipped. The newest archived day is never erased, so the search will reach
+            // a later archived day and take the carried-over state from there.
             Opened::Erased(..) => run += 1,
             // The day's number was stored, but its first event was lost in a failover. Step back one day,
             // because the initial state must come from the previous day's record.
@@ -84,12 +85,14 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
     }
 }
 
-/// Whether the journal has no epoch start, in which case none of its events can have been published.
+/// Whether no owner has ever stored the start of an epoch in the journal, in which case none of its events
+/// can have been published.
 pub fn never_began(read: &Read) -> bool {
     read.cuts.is_empty() && read.damage.is_none()
 }
 
-/// Reads a journal first and its record last, as rule 5 of `docs/protocol.md` requires.
+/// Reads a journal's rows, and only then checks whether the journal has been archived, as rule 5 of
+/// `docs/protocol.md` requires.
 ///
 /// # Errors
 /// The store does not respond.

@@ -20,7 +20,7 @@ use crate::services::NodeServices;
 /// The source from which a router gets the configuration: a node's [`NodeServices`], or an edge's view of the
 /// cluster.
 pub trait CenterSource: Send + Sync + 'static {
-    /// The active configuration, as far as this process may see it.
+    /// The part of the active configuration that this process may see.
     fn center(&self) -> Arc<Center>;
 
     /// The node's services; `None` on an edge.
@@ -96,7 +96,7 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
     }
 
     fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, (mailbox, tag): (Mailbox, u64)) {
-        // Typing indicators bypass the ordered stream, because they are only useful immediately.
+        // Typing indicators bypass the ordered stream, because a delayed or resent indicator is useless.
         if matches!(ask.act, Act::Typing { .. }) {
             let typed = self.ask(who, session, ask);
             let sent = async move { mailbox.put(Delivery::Answer { tag, result: typed.await }) };

@@ -1,6 +1,7 @@
-//! Makes calls to this node's workers. A call returns the worker's response, or reports that the shard has no
-//! worker on this node. In the second case, a worker may still have processed the request before it ended.
-//! The caller is responsible for retries and for contacting other nodes.
+//! Makes calls to this node's workers. A call returns the worker's response, or `Missed::NotOwner` if the
+//! shard has no worker on this node. `NotOwner` is also returned if the worker ended during the call, so the
+//! request may still have been processed. The caller is responsible for retries and for contacting other
+//! nodes.
 
 use std::sync::Arc;
 
@@ -106,8 +107,8 @@ impl LocalCalls {
         }
     }
 
-    /// Submits a change. `to` later receives either the result or a report that the request was lost, in both
-    /// cases with `tag`.
+    /// Submits an act without waiting. Later, `to` is called with `tag`: either with the act's result, or to
+    /// report that the worker ended without responding.
     ///
     /// # Errors
     /// The request was not enqueued. Nothing is then delivered to `to`.
@@ -137,8 +138,8 @@ impl LocalCalls {
         self.session(session, |seq| seq, |reply| ToSession::Query(who, Query::Attach { from, to, reply }))
     }
 
-    /// Ends a subscription. If the worker's queue is full, the worker notices later that the mailbox is
-    /// closed.
+    /// Ends a subscription. If the worker's queue is full, this message is dropped, and the worker ends the
+    /// subscription when it finds the mailbox closed.
     pub fn detach(&self, session: SessionId, to: &Mailbox) {
         let _ = self.local_shards.session(session, ToSession::Detach(to.clone()));
     }
@@ -170,7 +171,7 @@ impl LocalCalls {
         })
     }
 
-    /// Completes when the shard's worker has read all journals on the shard's active list.
+    /// Completes when the shard's worker has read all journals that the shard lists as active.
     fn recovered(&self, shard: u16) -> Called<Response> {
         let asked = self.local_shards.recovered(shard).map_err(|unsent| match unsent {
             Unsent::Full(()) => Missed::Refused(busy()),

@@ -4,7 +4,7 @@
 //! | Module | Purpose |
 //! |---|---|
 //! | `cluster`, [`single_node`] | The routers of a process in a cluster, and of a node that owns every shard |
-//! | `staff` | The operations that a node serves without a shard's owner |
+//! | `staff` | The staff operations that any node can serve without asking a shard's owner |
 //! | `background` | Reads whole journals for background consumers, and erases them |
 //! | `inbound` | Delivers a messaging provider's event to its conversation |
 //! | `overviews` | Collects the open conversations of the other nodes |
@@ -12,7 +12,7 @@
 //! | [`local_calls`] | Calls this node's workers |
 //! | `stream`, `streams` | A connection's ordered stream to one session, which resends pending requests |
 //! | `server`, `frames` | Serves the calls and streams of other nodes |
-//! | `remote` | Sends notes between the workers of different nodes |
+//! | `remote` | Sends one-way messages between the workers of different nodes |
 //! | [`edge`] | What nodes send to edges, and what edges may request |
 
 mod absent_assignees;

@@ -130,7 +130,7 @@ impl PeerServer {
     async fn answer(&self, request: Request) -> Answer {
         let shard = request.shard(self.search.local_shards.count());
         match &request {
-            // Any node can respond to these.
+            // Any node can serve the requests in the first three arms, so these wait for no worker.
             Request::StoreAnswers => return self.store().await,
             Request::PurgeSearch => return self.purge_search().await,
             closed @ (Request::Reopen { .. } | Request::Continue { .. }) => {
@@ -152,8 +152,8 @@ impl PeerServer {
         })
     }
 
-    /// Checks whether the store responds. The content of the response does not matter, so this reads a fence
-    /// that cannot exist.
+    /// Checks whether the store responds. Any read would do, so this checks a fence key that no node uses,
+    /// and ignores the fence's state.
     async fn store(&self) -> Answer {
         let services = &self.services;
         let late = services.runtime.sleep(Timeout::StoreAsked.on(&*self.search.peers));
@@ -346,7 +346,7 @@ async fn next_from_worker(attaching: &mut Attaching, inbox: &mut mpsc::Receiver<
     }
 }
 
-/// Detaches from the worker however the stream ends, including when the connection is lost.
+/// Detaches from the worker whenever the stream ends, even if it ends because the connection was lost.
 impl Drop for StreamServer<'_> {
     fn drop(&mut self) {
         match &self.open {

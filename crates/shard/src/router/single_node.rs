@@ -33,7 +33,7 @@ impl SingleNodeRouter {
         Self { services, local }
     }
 
-    /// Waits for a response. Fails with an unknown outcome if the deadline passes first.
+    /// Waits for a response. Fails with `RequestError::Unknown` if the deadline passes first.
     fn answer<T: Send + 'static>(&self, called: Called<T>) -> Wait<Result<T, RequestError>> {
         answer(&self.services.runtime, called)
     }

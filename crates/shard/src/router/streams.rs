@@ -48,7 +48,7 @@ impl Streams {
         stream.into_iter().for_each(|stream| stream.detach());
     }
 
-    /// Removes a stream if it has nothing left to do.
+    /// Removes a stream if it has no pending request and no subscription.
     pub(super) fn forget(&self, of: &Target, to: &Mailbox) {
         let mut streams = self.streams.lock();
         let key = (to.number(), of.clone());

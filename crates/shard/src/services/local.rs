@@ -119,12 +119,12 @@ impl LocalShards {
         from
     }
 
-    /// Unregisters the shard's worker, and returns its sender so that the caller can stop it.
+    /// Unregisters the shard's worker, and returns its sender so that the caller can stop the worker.
     pub fn leave(&self, shard: u16) -> Option<mpsc::Sender<Msg>> {
         self.shards[usize::from(shard)].write().take()
     }
 
-    /// Asks a local worker to report when it has read all journals on the shard's active list.
+    /// Asks a local worker to report when it has read all journals that the shard lists as active.
     ///
     /// # Errors
     /// The worker's queue is full, or the worker is not on this node.
@@ -244,7 +244,8 @@ impl LocalShards {
         })
     }
 
-    /// Sends a system act to a session on any node, in a single attempt. The caller retries after an error.
+    /// Sends a server-generated act to a session on any node, in a single attempt. The caller retries after
+    /// an error.
     pub fn ask_session(&self, session: SessionId, ask: ActRequest) -> Wait<Result<Receipt, RequestError>> {
         let who = Principal { by: ask.by.clone(), roles: Vec::new(), units: Vec::new() };
         let (reply, receipt) = oneshot::channel();
@@ -280,7 +281,8 @@ impl LocalShards {
         let _ = self.send(shard, Msg::Estimates(estimates));
     }
 
-    /// Sends a message to an agent's journal on any node; `false` if it was certainly not delivered.
+    /// Sends a message to an agent's journal on any node. Returns false if the message was definitely not
+    /// delivered. A result of true does not guarantee delivery.
     pub fn tell_agent(&self, id: &AgentId, what: ToAgent) -> bool {
         match self.agent(id, what) {
             Ok(()) => true,
@@ -292,7 +294,8 @@ impl LocalShards {
         }
     }
 
-    /// Sends a message to the matchmaker on any node; `false` if it was certainly not delivered.
+    /// Sends a message to the matchmaker on any node. Returns false if the message was definitely not
+    /// delivered. A result of true does not guarantee delivery.
     #[must_use]
     pub fn tell_matchmaker(&self, what: ToMatchmaker) -> bool {
         match self.matchmaker(what) {

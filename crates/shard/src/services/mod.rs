@@ -52,11 +52,11 @@ pub struct NodeServices {
     pub centers: Arc<Centers>,
     /// Revoked staff tokens.
     pub access: Arc<Access>,
-    /// Announcements of changed configuration rows; `None` on a single node.
+    /// Lets the nodes tell each other that configuration rows have changed; `None` on a single node.
     pub(crate) revisions: Option<Revisions>,
     /// The signing keys and the state of the last restore.
     pub status: StatusCell,
-    /// The storage levels that all nodes support.
+    /// Checks which storage levels all nodes support, and raises the cluster's level.
     pub levels: Levels,
     /// The queue statistics that the matchmaker publishes.
     pub queue_stats: Arc<QueueStats>,
@@ -70,11 +70,11 @@ pub struct NodeServices {
     pub outside: Arc<dyn OutboundPort>,
     /// The cluster's secret, from which the token keys are derived.
     pub secret: [u8; 32],
-    /// Keyed hashes, with a key that is derived from the secret.
+    /// Computes keyed hashes, with a key that is derived from `secret`.
     pub hasher: Hasher,
-    /// Chooses the partitions for new entries of monthly lists, from level 3 on.
+    /// Chooses the partitions for new entries of monthly lists, from storage level 3 on.
     pub list_writer: Arc<ListWriter>,
-    /// The first month of the record lists.
+    /// The earliest month for which the record lists have entries.
     pub first_month: Arc<FirstMonth>,
     /// The node's search index, if it has one.
     pub record_filter: Arc<OnceLock<Arc<dyn RecordFilter>>>,
@@ -83,12 +83,12 @@ pub struct NodeServices {
     pub shared_lists: Arc<SharedLists>,
     /// The maintenance jobs, which run on the node that has the contact directory.
     pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
-    /// Gives erasure access to the node's files and search index. It is set soon after the node starts.
+    /// The node's files and search index, for erasing data from them. It is set soon after the node starts.
     pub erasure_ports: Arc<OnceLock<ErasurePorts>>,
 }
 
 impl NodeServices {
-    /// Lists records. They are read from the store, so any node can serve this.
+    /// Lists records. Any node can do this, because the records are read from the store.
     pub fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
         let lists = self.record_lists(&query);
         Box::pin(async move { lists?.page(&who, &query).await.map_err(|_| RequestError::Unknown) })

@@ -1,5 +1,5 @@
-//! Tests of a shard's active list with real workers. Reads of the list must skip the tombstones of deleted
-//! rows, and the list must contain exactly the open sessions.
+//! Tests of a shard's active list (the stored list of its active journals), with real workers. Reads of the
+//! list must skip the tombstones of deleted rows, and the list must contain exactly the open sessions.
 
 use std::collections::BTreeSet;
 

@@ -66,7 +66,7 @@ enum Use {
     Over,
 }
 
-/// The session's side of the protocol.
+/// The session's side of the reservation protocol.
 pub(super) trait Side {
     fn new(index: u8, forgets: bool) -> Self;
     fn seek(&mut self, seeks: bool);
@@ -84,7 +84,8 @@ pub(super) trait Side {
     fn is_strict(&self) -> bool;
 }
 
-/// A minimal implementation of the session's side. It can be set to forget as much as the protocol allows.
+/// A minimal implementation of the session's side. With `forgets` set, it keeps no record of denied or
+/// finished reservations.
 #[derive(Default)]
 struct Stub {
     uses: BTreeMap<u128, Use>,
@@ -169,7 +170,7 @@ impl Side for Stub {
                 ReservationReply::Held
             }
             (FromAgent::GaveUp { .. }, None) => self.deny(id),
-            // The engagement is confirmed, so this message is outdated.
+            // The agent's journal has already confirmed `Engage`, so this `GaveUp` is outdated.
             (FromAgent::GaveUp { .. }, Some(Use::Assigned))
                 if !self.outbox.contains(&(id, ReservationCommand::Engage)) =>
             {

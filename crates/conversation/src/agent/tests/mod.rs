@@ -1,4 +1,5 @@
-//! Tests of an agent's day: the events, responses and effects that each input causes.
+//! Tests of `AgentDay`, the state of an agent's working day: the events, responses and effects that each
+//! input causes.
 
 mod agreement;
 mod capacity;
@@ -18,7 +19,8 @@ use super::{AgentDay, AgentEffect, AgentReceipt, DevicePresence};
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
 
-/// A minimal worker for one agent. It assigns seq and time, publishes immediately and records the events.
+/// A minimal worker for one agent. It gives each event a seq and a time, applies it immediately, and records
+/// it.
 struct Play {
     day: AgentDay,
     presence: DevicePresence,
@@ -46,8 +48,7 @@ impl Play {
         play
     }
 
-    /// Creates a day in which the agent is ready, and is signed in on the device `desk` with this capacity
-    /// for queue `q`.
+    /// Creates a day in which the agent is signed in to queue `q` on the device `desk`, and is ready.
     fn ready(capacity: u32) -> Self {
         let mut play = Self::opened();
         play.sign_in("desk", capacity);

@@ -1,6 +1,7 @@
-//! Extends a decision with its consequences: applies the invariants and the flow's commands until nothing
-//! changes. The rules depend only on the state, not on the last event, so they also finish a decision that
-//! was only partly stored because of a torn write or a takeover.
+//! Extends a decision with its consequences: repeatedly adds the next change that the session's state or its
+//! flow requires, until none is left. These changes depend only on the state, not on the last event, so they
+//! also finish a decision that was only partly stored because of a torn write (one that stored only some of
+//! the events) or a takeover.
 
 use std::collections::BTreeMap;
 
@@ -49,14 +50,15 @@ pub(super) enum Next<'a> {
     Inbox(InboxMove),
     CancelCompletion,
     Defer(Deferral),
-    /// Too many messages are waiting for the channel, so the newest one fails.
+    /// Too many outgoing messages are waiting for delivery on the channel, so the newest one is recorded as
+    /// failed.
     Undeliverable(Box<DeliveryRecorded>),
     Email(EmailMove),
 }
 
 impl Session {
-    /// The next required change; `None` if the state is settled. After a torn write, a session may need
-    /// changes even without new input.
+    /// The next change that the state requires, if any. If a decision was only partly stored, a session may
+    /// need changes even without new input.
     pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         let rule = match self.phase {
             Phase::Unborn | Phase::Stopped => return None,
@@ -95,9 +97,10 @@ impl Session {
         lost.map(|work| Next::Lose(work.clone())).or_else(|| self.requeue_for_configuration(rules))
     }
 
-    /// Moves a waiting customer when the configuration changes. The customer belongs in the service's queue,
-    /// unless they were transferred to another queue that still exists. In both cases they get that queue's
-    /// priority. An open offer is allowed to finish first.
+    /// Moves a waiting customer to another queue or priority when the configuration changes. The customer
+    /// belongs in the service's queue, unless they were transferred to another queue that still exists. In
+    /// both cases they get that queue's priority. The customer is not moved while an offer to an agent is
+    /// open.
     fn requeue_for_configuration<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         if self.flow_position(rules).is_some() {
             return None;
@@ -131,12 +134,12 @@ impl Session {
         if self.line.offer.is_some() && !self.follows_up(rules) {
             return Some(Next::Withdraw);
         }
-        // A bot has nothing to wrap up, and its capacity is free at once.
+        // A bot account has nothing to wrap up, so end its assignment at once to free its capacity.
         let is_bots = |work: &&Work| rules.is_bot(&work.agent) && !self.follows_up(rules);
         if let Some(work) = self.line.work.as_ref().filter(is_bots) {
             return Some(Next::Lose(work.clone()));
         }
-        // A custom flow stays in the chat, because it may still send messages.
+        // Every party leaves, except that of a custom flow, which may still send messages.
         let goes_on = self.flow_position(rules).is_some_and(|position| position.place.is_some())
             || self.starts_after_chat(rules);
         let leaves = |here: &&Present| !goes_on || here.party.role != Role::Flow;
@@ -177,8 +180,8 @@ impl Session {
     }
 
     /// The state of the service and of the queue that the conversation is heading for. With a custom flow,
-    /// the opening hours apply only if `with_flow` is enabled and the flow does not check them itself.
-    /// Otherwise the service always counts as open.
+    /// the opening hours apply only if `with_flow` is enabled and the flow does not check the hours itself.
+    /// Where the hours do not apply, the service counts as open.
     pub(super) fn world<'a>(&self, rules: &DecisionContext<'a>) -> flow::World<'a> {
         let features = rules.features();
         let ignores_hours = |position: custom_flow::FlowPosition<'_>| {
@@ -234,8 +237,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Records monitoring as userdata, because participants who join later can see userdata, and every
-    /// release understands it.
+    /// Records monitoring as userdata, because participants who join later can see userdata, and older
+    /// releases can read a userdata event.
     fn record_monitoring(&mut self, is_watched: bool) {
         let key = MONITORED.to_owned();
         let what = if is_watched {
@@ -261,8 +264,8 @@ impl DecisionBuilder<'_> {
                 self.at_step(step, StepState::Done(result.to_owned()));
             }
             Command::Say(text) => {
-                // A greeting may render as an empty text. End the step, or the greeting would be retried
-                // forever.
+                // If the greeting renders as an empty text, nothing is sent. End the step in that case,
+                // because the flow would otherwise retry the greeting forever.
                 if !self.say_service_text(text) && text == ServiceText::Greeting {
                     self.perform(Command::Done("greeted"));
                 }
@@ -315,7 +318,8 @@ impl DecisionBuilder<'_> {
         self.push(Actor::Party(party), audience, what);
     }
 
-    /// Enters the queue. A customer who has waited before returns to their previous queue and priority.
+    /// Puts the customer in `queue`. A customer who has waited before gets their previous queue and priority
+    /// instead.
     fn queue(&mut self, queue: &str, priority: i32) {
         let (queue, priority) = match &self.state.line.place {
             Some(place) => (place.queue.clone(), place.priority),
@@ -324,8 +328,8 @@ impl DecisionBuilder<'_> {
         self.wait_in(queue, priority);
     }
 
-    /// Enters this queue. The customer keeps the time at which their wait started, even if they waited in
-    /// another queue.
+    /// Puts the customer in `queue`. The customer keeps the time at which their wait started, even if they
+    /// waited in another queue.
     pub(super) fn wait_in(&mut self, queue: String, priority: i32) {
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
         let prefer = self.state.return_preference().or_else(|| self.state.returning_preference(self.rules));

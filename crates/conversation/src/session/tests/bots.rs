@@ -1,4 +1,4 @@
-//! Tests of a flow's bots and calls, including duplicate, late and missing responses.
+//! Tests of a flow's bot steps and webhook calls, including duplicate, late and missing responses.
 
 use holdfast_base::types::{PartyId, Seq};
 

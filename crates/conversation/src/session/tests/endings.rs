@@ -92,7 +92,7 @@ fn agent_signs_out() {
     );
 }
 
-/// An agent who signs out after the close can still wrap up.
+/// An agent who signs out after the chat has closed can still wrap up.
 #[test]
 fn agent_signs_out_after_the_chat() {
     check(
@@ -393,7 +393,7 @@ fn post_max() {
     );
 }
 
-/// After a takeover or the loss of an edge, every party gets the full `absent_after` again.
+/// After a takeover or the loss of an edge, every party again has the full `absent_after` to reconnect.
 #[test]
 fn a_takeover_does_not_count_as_absence() {
     let mut play = Play::at(Start::Served);
@@ -405,7 +405,7 @@ fn a_takeover_does_not_count_as_absence() {
     play.script("5:59 clock").assert("0:44 - away 1\n 0:44 - away 2");
 }
 
-/// Deadlines are part of the state, so they do not depend on the owning process.
+/// Deadlines are derived from the journal, so a new owner computes the same ones.
 #[test]
 fn deadlines_survive_a_restart() {
     let mut play = Play::at(Start::Waiting);

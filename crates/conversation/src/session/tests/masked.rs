@@ -31,7 +31,7 @@ fn data(key: &str) -> BTreeMap<String, String> {
     [(key.to_owned(), sentence(CARD)), (format!("{key}2"), sentence(IBAN))].into()
 }
 
-/// Acts with free text, each containing a value that must be masked.
+/// Acts with free text, each containing a value that must be masked. Each act is paired with its sender.
 fn acts() -> Vec<(&'static str, Act)> {
     let audience = Audience::All;
     let notice = |notice| Act::Notice { notice, audience };

@@ -11,7 +11,8 @@ use super::play::replay;
 use crate::session::event::{Actor, EventKind};
 use crate::session::{Phase, Presence};
 
-/// The actions of a script. Those that are invalid in the current state are rejected, which must be harmless.
+/// The actions from which random scripts are built. Actions that are invalid in the current state are
+/// rejected, which must be harmless.
 const ACTS: [&str; 58] = [
     "customer creates hi",
     "crm creates",

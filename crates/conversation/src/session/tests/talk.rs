@@ -115,7 +115,8 @@ fn a_service_can_set_a_custom_rate_limit() {
     }
 }
 
-/// The fast byte-level check rejects the same characters as `char::is_control`, except whitespace.
+/// Text validation scans bytes for speed. It must reject exactly the characters for which `char::is_control`
+/// is true, apart from newline, tab and carriage return.
 #[test]
 fn exactly_the_control_characters_are_rejected() {
     let play = Play::at(Start::Served);

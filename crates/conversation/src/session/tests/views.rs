@@ -1,4 +1,4 @@
-//! Tests of what each participant sees (promise P7).
+//! Tests of what each participant sees (promise P7 in `docs/promises.md`).
 
 use holdfast_base::types::{Audience, PartyId, Seq};
 
@@ -102,7 +102,7 @@ fn a_late_joiner_reads_from_the_start() {
          0:12 customer says two
          0:13 crm invites",
     );
-    // `customer` is the customer who joined last.
+    // `crm invites` added a second customer, and the name `customer` now refers to that one.
     sees(&play, "customer", "0:12 1 : two\n 0:13 crm joined 3 Customer Ann");
 }
 
@@ -153,7 +153,8 @@ fn only_staff_see_previews_and_only_others_see_typing() {
     assert!(!customer.may_preview() && eve.may_preview());
 }
 
-/// A customer who left or was removed can read only up to that event, live or later.
+/// A customer who left or was removed can read only up to their `Left` event, both in a live stream and in a
+/// later read.
 #[test]
 fn a_customer_who_left_reads_no_further() {
     let mut play = Play::at(Start::Served);

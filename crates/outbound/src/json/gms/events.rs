@@ -1,5 +1,5 @@
-//! Converts events to GMS transcript entries. Some clients discard a whole response that contains an unknown
-//! type, so events without a GMS type are omitted.
+//! Converts events to GMS transcript entries. Some clients discard a whole response that contains an entry of
+//! an unknown type, so events without a GMS type are omitted.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -167,7 +167,7 @@ impl Cast {
     }
 
     /// Builds the entry that reports the start or end of typing. The server does not record who stopped
-    /// typing, so the entry names the agent or supervisor who joined last.
+    /// typing, so an entry for the end of typing names the agent or supervisor who joined last.
     pub fn typing(&self, reader: PartyId, (index, began): (u64, bool), at: Time) -> Message {
         let serves =
             |voice: &&PartyInfo| voice.is_here && matches!(voice.role, Role::Agent | Role::Supervisor);

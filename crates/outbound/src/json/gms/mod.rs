@@ -8,7 +8,8 @@ pub mod position;
 use holdfast_base::types::{PartyId, SessionId};
 use holdfast_shard_api::api::place;
 
-/// The default number of shards. [`alias`] always uses this number.
+/// The default number of shards. [`alias`] uses this number even if the cluster has a different number of
+/// shards.
 const SHARDS: u16 = 256;
 
 /// The `alias` field: digits that a client sends back without interpreting them.

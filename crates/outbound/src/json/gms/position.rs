@@ -9,7 +9,7 @@ pub const fn index(seq: Seq) -> u64 {
     seq.0 * 3
 }
 
-/// The next position of a client that has seen everything up to this event.
+/// The position that a client asks for next, once it has seen all events up to `seq`.
 pub const fn after(seq: Seq) -> u64 {
     index(seq) + 1
 }

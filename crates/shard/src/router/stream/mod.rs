@@ -62,7 +62,7 @@ struct State {
 struct Unanswered {
     tag: u64,
     ask: ActRequest,
-    /// The monotonic time at which the request fails with an unknown outcome.
+    /// The monotonic time at which the request fails with `RequestError::Unknown`.
     until: u64,
 }
 
@@ -110,7 +110,8 @@ impl ReplySink for StreamReplies {
     }
 
     fn lost(&self, _tag: u64) {
-        // The caller may be in the middle of a send on this stream and hold its lock, so use a new task.
+        // This method can be called during a send, while the stream's lock is held. Handle the loss in a new
+        // task, to avoid a deadlock.
         let stream = self.stream.clone();
         let route_number = self.route_number;
         self.stream.search.runtime.spawn(Box::pin(async move { stream.lost(route_number).await }));
@@ -138,7 +139,7 @@ impl SessionStream {
         state.unanswered.is_empty() && state.attaching.is_none() && !state.attached
     }
 
-    /// Sends a change. Its result is delivered to the mailbox.
+    /// Sends an act. Its result is delivered to the mailbox.
     pub(super) fn submit(self: &Arc<Self>, ask: ActRequest, tag: u64) {
         let now = self.search.runtime.monotonic();
         let until = now.saturating_add(limits::REQUEST_WAIT * 1_000_000);
@@ -147,7 +148,7 @@ impl SessionStream {
         self.send_on(&mut state, |stream, state| stream.send_last(state));
     }
 
-    /// Subscribes to the events after `from`, and returns the published seq.
+    /// Subscribes to the events after `from`, and returns the seq of the last published event.
     pub(super) fn attach(self: &Arc<Self>, from: Seq) -> Wait<Result<Seq, RequestError>> {
         let (reply, answer) = oneshot::channel();
         {
@@ -236,7 +237,7 @@ impl SessionStream {
         self.send_one(state, last)
     }
 
-    /// Sends one pending request; `false` if the route has failed.
+    /// Sends the pending request at index `at`. Returns false if the route has failed.
     fn send_one(self: &Arc<Self>, state: &mut State, at: usize) -> bool {
         let Some(next) = state.unanswered.get(at) else { return true };
         let tag = next.tag;
@@ -306,7 +307,7 @@ impl SessionStream {
         }
     }
 
-    /// Sends one numbered frame to the remote owner. If it is lost, the route is closed.
+    /// Sends one numbered frame to the remote owner. If the frame is lost, the route is closed.
     fn send_up(self: &Arc<Self>, state: &mut State, up: &wire::Up) {
         let Route::There(way) = &mut state.route else { return };
         let frame = StreamFrame { token: way.token, number: way.next, up: up.encode() };
@@ -363,13 +364,14 @@ impl SessionStream {
             let mut state = self.state.lock();
             let Some(attaching) = state.attaching.take() else { return };
             state.attached = result.is_ok();
-            // If the connection has closed, the owner detects that through its mailbox.
+            // A failed send means that the connection has closed. No cleanup is needed here, because the
+            // owner finds the connection's mailbox closed.
             let _ = attaching.reply.send(result);
         }
         self.finish();
     }
 
-    /// Releases the stream if it has nothing left to do.
+    /// Closes the route and unregisters the stream, if the stream has no pending request and no subscription.
     fn finish(&self) {
         if !self.is_done() {
             return;

@@ -87,7 +87,7 @@ impl SessionStream {
         wanted
     }
 
-    /// Fails the requests whose deadline has passed, with an unknown outcome.
+    /// Responds with `RequestError::Unknown` to each request whose deadline has passed.
     fn fail_expired(&self) {
         let now = self.search.runtime.monotonic();
         let mut state = self.state.lock();

@@ -1,5 +1,5 @@
 //! Tests of an agent's days across a takeover. An agent has one journal per day. A day that has ended must be
-//! removed completely, and its reservations must carry over to the next day.
+//! removed from the shard's list of active journals, and its reservations must carry over to the next day.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -157,7 +157,7 @@ fn reservations_carry_over_if_only_the_next_days_list_row_was_stored() {
     let disk = Disk::new();
     let [nobody] = sessions(shard());
     left_behind(&clock, &disk, vec![ended_in_a_chat(), row(shard(), &day(2))]);
-    // The agent's request arrives while the listed day is being read.
+    // The agent's request arrives while the new owner is reading day 2, which it found on the active list.
     let order =
         vec![(reads(Table::Records, &day(2), 1), reads(Table::Heads, &JournalId::Session(nobody), 1))];
     live(async {

@@ -1,5 +1,6 @@
-//! Tests with a store whose operations are delayed, reordered or fail once. Ended journals must leave the
-//! active list, dormant ones must wake on time, and no reservation may be lost.
+//! Tests with a store whose operations are delayed, reordered or fail once. Ended journals must be removed
+//! from the shard's list of active journals (the active list), dormant ones must wake on time, and no
+//! reservation may be lost.
 
 mod days;
 mod feed;
@@ -30,8 +31,8 @@ fn sessions<const N: usize>(shard: u16) -> [SessionId; N] {
     [(); N].map(|()| ids.next().unwrap())
 }
 
-/// Builds an active-list row for a journal, as an owner of the first generation would write it, at a position
-/// after all real rows.
+/// Builds an active-list row for a journal, as if the first node that ran on this disk had written it. The
+/// row sorts after all rows that this node really wrote.
 fn row(shard: u16, id: &JournalId) -> Mutation {
     let place = ListPosition { epoch: Epoch::new(1, 1), k: 9_000 };
     list(shard, id, (place, stamp(place.epoch, place.k)))
@@ -106,7 +107,8 @@ fn a_journal_that_is_removed_during_recovery_is_unlisted() {
     let ids = one_lives_one_ended(&clock, &disk, |id| vec![row(0, id), claim::birth(id, Epoch::new(1, 1))]);
     let ended = JournalId::Session(ids[1]);
     let order = vec![
-        // The removal starts before the list is read, and ends while the listed journal is being opened.
+        // The node starts to remove the ended session's journal before it reads the active list. It finishes
+        // while recovery, which found the session on that list, is opening the journal.
         (reads_list(0), wrote(Table::Records, &ended, 1)),
         (wrote(Table::Heads, &ended, 1), reads(Table::Heads, &ended, 2)),
         (reads(Table::Records, &ended, 2), wrote(Table::Heads, &ended, 1)),
@@ -122,8 +124,8 @@ fn a_rejected_delete_of_a_list_row_is_retried() {
     live(async { accepted(&Node::start(&disk, &clock).await.unwrap().create(lives).await) });
     disk.kill();
     live(async {
-        // The first delete fails. It is the delete of the previous owner's row, which the new owner sends
-        // after writing its own row for the session.
+        // The new owner writes its own active-list row for the session, and then deletes the previous owner's
+        // row. Make that delete fail once.
         let fails = vec![(Step::Deletes(Table::ActiveSessions, keys::shard(0)), 1)];
         let (node, _) = next_owner(&clock, &disk, Faults { fails, ..Faults::default() }).await;
         accepted(&node.say(&customer(), lives, ("m", None, "still here")).await);

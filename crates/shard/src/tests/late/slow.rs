@@ -14,14 +14,14 @@ use holdfast_store::store::rows::{
 use crate::start;
 use crate::tests::harness::{Clock, Node, SHARDS};
 
-/// An operation on a partition.
+/// A store operation, with its table and partition key.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Step {
     /// A read starts.
     Reads(Table, Bytes),
     /// A delete of single rows starts.
     Deletes(Table, Bytes),
-    /// Any other write completes.
+    /// A put, or the delete of a whole partition, completes.
     Wrote(Table, Bytes),
 }
 

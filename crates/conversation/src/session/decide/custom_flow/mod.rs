@@ -1,6 +1,6 @@
 //! Runs a custom flow: decides which step comes next and when it ends. Between decisions, the flow is always
 //! in a step that waits, and the session's state alone determines whether that step is over. Templates are
-//! rendered only when the flow moves.
+//! rendered only when the flow performs a [`Move`].
 
 mod actions;
 mod after_chat;
@@ -29,7 +29,8 @@ const CALL: (u64, u64) = (10_000, 43_200_000);
 pub(super) enum Move {
     /// Advance from the current step.
     On,
-    /// Agents have the conversation, so wait in this step.
+    /// An agent has the conversation, or it is waiting for one, so the flow enters the step with this index
+    /// and waits there.
     Wait(usize),
     /// The agent has left, so queue again.
     Again,
@@ -37,8 +38,8 @@ pub(super) enum Move {
     FollowUp,
     /// An agent has joined, so remove the bot.
     Relieve,
-    /// An agent takes over from this step, because the flow's messages either fail to reach the customer or
-    /// get no answer.
+    /// Hand the conversation over to an agent, because the flow's messages either fail to reach the customer
+    /// or get no answer. The value is the index of the current step.
     HandOver(usize),
     /// End the step with this result.
     Done(&'static str),
@@ -54,8 +55,8 @@ pub(super) struct FlowPosition<'a> {
 }
 
 impl Session {
-    /// The session's position in its custom flow. `None` if it uses the built-in flow, or if its step was
-    /// removed from the configuration.
+    /// The session's position in its custom flow. `None` if the session uses the built-in flow, or if its
+    /// current step was removed from the configuration.
     pub(super) fn flow_position<'a>(&self, rules: &DecisionContext<'a>) -> Option<FlowPosition<'a>> {
         let Some(at) = &self.flow else {
             let answers = || rules.center.flow(answers::NAME).filter(|_| self.starts_with_answer_bot(rules));
@@ -73,7 +74,7 @@ impl Session {
         position.flow.steps.get(position.place?)
     }
 
-    /// The flow's next move; `None` if it waits for an event or a deadline.
+    /// The flow's next move; `None` if the flow is waiting for an event or a deadline.
     pub(super) fn custom_move(
         &self,
         position: FlowPosition<'_>,
@@ -139,7 +140,7 @@ impl Session {
             .filter(|_| matches!(step.verb, StepAction::Ask(_) | StepAction::Bot(_)))
     }
 
-    /// Whether an agent has the conversation, or it waits for one.
+    /// Whether an agent has the conversation, or the conversation is waiting for an agent.
     fn is_with_agents(&self) -> bool {
         self.served_but(None) || self.line.waiting || self.line.offer.is_some() || self.line.work.is_some()
     }
@@ -177,7 +178,7 @@ impl Session {
             StepAction::Queue(_) if self.phase == Phase::Offline => {
                 self.follow_up_due(step, since).map(|at| (at, "timeout"))
             }
-            // An open offer is allowed to finish first.
+            // The step does not time out while an offer to an agent is open.
             StepAction::Queue(_) => {
                 let waits = self.line.waiting && self.line.offer.is_none() && !self.served_but(None);
                 self.wait_ends_at(step.within, rules).filter(|_| waits).map(|at| (at, "timeout"))

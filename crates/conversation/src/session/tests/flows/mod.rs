@@ -13,7 +13,7 @@ use super::{Play, Start};
 use crate::session::event::{Actor, EventKind, StepState};
 use crate::session::input::{Act, ActRequest, Input};
 
-/// Runs a script with this flow, and compares the transcript.
+/// Runs a script with this flow, and compares the transcript with `expected`.
 #[track_caller]
 fn check(flow: &str, script: &str, expected: &str) {
     with(flow).script(script).assert(expected);

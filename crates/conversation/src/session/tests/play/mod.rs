@@ -1,9 +1,9 @@
 //! The test harness: runs a script against one session as a shard worker would, and prints the events.
 //!
-//! A line is `WHEN WHO VERB REST`. WHEN is `m:ss` or `h:mm:ss` since the start, or a delay such as `+30s` or
-//! `+5ms`. Timers that are due before a line fire first, each at its deadline. WHO is `customer`, `eve` or
-//! `adam` (agents), `sam` (a supervisor), `crm` (an integration), `system`, or `clock`, which only advances
-//! the time. `journals answer` confirms all pending reservation commands.
+//! Each line of a script is `WHEN WHO VERB REST`. WHEN is `m:ss` or `h:mm:ss` since the start, or a delay
+//! such as `+30s` or `+5ms`. Timers that are due before a line fire first, each at its deadline. WHO is
+//! `customer`, `eve` or `adam` (agents), `sam` (a supervisor), `crm` (an integration), `system`, or `clock`,
+//! which only advances the time. `journals answer` confirms all pending reservation commands.
 
 mod render;
 
@@ -47,7 +47,7 @@ pub struct Play {
 
 const START: u64 = 1_000_000;
 
-/// The service of all tests.
+/// The service that tests start with.
 pub fn service() -> Service {
     Service {
         unit: "main".into(),
@@ -65,7 +65,7 @@ pub fn service() -> Service {
     }
 }
 
-/// The configuration of all tests.
+/// The configuration that tests start with.
 pub fn center(service: &Service, queue: &Queue) -> Center {
     let mut center = Center { version: 7, ..Center::default() };
     center.services.insert("chat".into(), service.clone());
@@ -99,7 +99,7 @@ pub enum Start {
     Served,
 }
 
-/// Runs a script, and compares the events after the setup.
+/// Runs `script` from the state `start`, and compares the new events and the other output with `expected`.
 #[track_caller]
 pub fn check(start: Start, script: &str, expected: &str) {
     let mut play = Play::at(start);
@@ -252,7 +252,7 @@ impl Play {
         }
     }
 
-    /// Simulates a takeover: replays the journal, and loses all presence.
+    /// Simulates a takeover: replays the journal, and forgets which parties are connected.
     pub fn take_over(&mut self) {
         self.session = replay(&self.events);
         self.presence = Presence::opened(self.now);

@@ -136,8 +136,8 @@ impl Channels {
     }
 }
 
-/// Lists the inbox emails that the mail server fails to return. Such emails are never moved out of the inbox,
-/// so only the oldest emails there are checked.
+/// Lists the inbox emails that the mail server fails to return. The mailbox reader moves all other emails out
+/// of the inbox, so the failing ones end up as the oldest there, and only the oldest are checked.
 async fn unavailable_emails(imap: &mut Connection, mailbox: &Mailbox) -> Result<Vec<Unread>, Reason> {
     imap.select(&mailbox.folder).await?;
     let mut uids = imap.search(&since(mailbox.starts_at())).await?;
