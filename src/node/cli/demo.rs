@@ -23,7 +23,7 @@ pub struct SampleOptions {
     /// The number of generated conversations
     #[arg(long, value_name = "COUNT", default_value_t = 2_000, requires = "sample_data")]
     pub sample_conversations: u64,
-    /// The number of whole days that they fill, before the day on which they end
+    /// The number of full days of history to generate before the day of --sample-end
     #[arg(long, value_name = "COUNT", default_value_t = 14, requires = "sample_data")]
     pub sample_days: u64,
     /// When the generated history ends, such as 2026-03-31T18:00:00Z [default: now]

@@ -38,7 +38,7 @@ fn check(tree: &Tree) -> Vec<String> {
                 (None, Some(language)) => {
                     if matches!(language, "sh" | "bash") && !is_in_a_test {
                         found.push(format!(
-                            "{}: no test has this document, but it says `{language}`",
+                            "{}: this document has a `{language}` block, but no test includes the document",
                             file.path
                         ));
                     }

@@ -19,7 +19,7 @@ use holdfast_testkit::step;
 
 pub use promtool::{PROMTOOL, rules as test_rules};
 
-/// Write the dashboards of Grafana and the objectives of Prometheus, and try them on a real cluster.
+/// Generate the Grafana dashboards and the Prometheus SLO rules, and test them on a real cluster.
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Dashboards are generated from xtask/src/dashboards/boards, and SLO rules from slo.rs next to it. Alerts are

@@ -130,8 +130,9 @@ impl Panel {
     }
 
     /// Restricts `query` to the cluster that `labels` select. For a `Number` panel, it also makes the query
-    /// return no data during an outage, unless `is_shown_in_outage` is set. Without this, rates, recording
-    /// rules and default values would keep the panel showing a number.
+    /// return no data during an outage, unless `is_shown_in_outage` is set. Otherwise the panel would show a
+    /// stale number, because rates, recording rules and default values still have a result after the last
+    /// node has stopped.
     pub fn expression(&self, query: &str, labels: &str) -> String {
         if self.shape == Shape::Number && !self.is_shown_in_outage {
             return query::within(&format!("({query}) and on () {ANY_NODE}"), labels);

@@ -18,12 +18,12 @@ struct Slo {
     good: &'static str,
     /// No alert fires for this many bad events or fewer, however high the error ratio is.
     tolerated_errors: u32,
-    /// Whether a very fast burn pages the on-call engineer.
+    /// Whether the on-call engineer is paged when errors use up the error budget very quickly.
     pages: bool,
 }
 
-/// All objectives. A whole-number bucket bound is matched as both `1` and `1.0`, because Prometheus releases
-/// format it differently.
+/// All objectives. The queries match a histogram's `le` label in two forms, such as `1` and `1.0`, because
+/// Prometheus releases format whole numbers differently.
 const ALL: [Slo; 4] = [
     Slo {
         name: "sends",
@@ -79,8 +79,9 @@ const BURNS: [(&str, &str, f64, bool); 4] =
 const QUICK: [&str; 5] = ["5m", "30m", "1h", "2h", "6h"];
 const SLOW: [&str; 3] = ["1d", "3d", "30d"];
 
-/// How many times a window is sampled to measure what share of it has data. Alerts that page multiply the
-/// error ratio by that share, so that one bad minute in a new cluster does not count as a bad hour.
+/// The number of samples used to measure what fraction of an alert's long window has data. Paging alerts
+/// multiply the error ratio by that fraction, so that one bad minute in a new cluster does not count as a bad
+/// hour.
 const COVERAGE_SAMPLES: u32 = 60;
 
 /// Aggregates by cluster. A cluster is identified by its namespace and job.

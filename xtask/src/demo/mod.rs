@@ -1,5 +1,5 @@
 //! `cargo xtask demo`: builds Holdfast, starts one node with the demo configuration, and prints its URLs. The
-//! store is in the build directory unless `--data` names another.
+//! node's data is in the build directory, unless `--data` is set.
 
 mod balancer;
 mod cluster;
@@ -39,7 +39,7 @@ values = ["{{ nick }}"]
 /// Build Holdfast, start one node with demo agents, and print its URLs.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "A new store gets a sample inbox and two weeks of history.
-Conversations are kept across runs; --fresh starts again.
+Conversations are kept across runs; --fresh deletes them.
 Arguments after -- are passed to `holdfast serve`.
 
 Examples:
@@ -61,14 +61,14 @@ pub struct Args {
     /// which needs Java 17 and Maven, unless HOLDFAST_CASSANDRA=host:port names one
     #[arg(long, conflicts_with_all = ["flows", "channels", "serve", "fresh"])]
     cluster: bool,
-    /// The cluster's port for customers; staff use the next one, ops the second and the page the tenth
+    /// The cluster's port for customers; staff use this port + 1, ops + 2, and the fault control page + 10
     #[arg(long, default_value_t = 7080, requires = "cluster")]
     #[arg(value_parser = clap::value_parser!(u16).range(1..65_500))]
     port: u16,
     /// Use this binary instead of building one
     #[arg(long, value_name = "FILE")]
     binary: Option<PathBuf>,
-    /// Port of the phone page; after changing it, start with --fresh
+    /// Port of the page that simulates a customer's phone; after changing it, start with --fresh
     #[arg(long, default_value_t = 7090, value_name = "PORT")]
     phone_port: u16,
     /// Delete the data of earlier runs first

@@ -68,10 +68,12 @@ enum What {
     after_help = "A pause is the time from a message's intended send time to its acknowledgement. Each session contributes its
 longest pause in the window. All figures are in takeover.json and rounds.json in target/drill. Each cluster
 setup has a subdirectory with a chart (takeover.svg), the history and the node logs. To use an existing
-Cassandra, set HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a limit is missed or the verdict is not ok.
+Cassandra, set HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a measurement exceeds its limit, or if the
+check of the recorded history finds a violation, such as a lost or duplicated message.
 
 During each fault, every node also owns a bot flow, a parked chat and a channel conversation, which are
-verified afterwards. Channels need the provider simulator beside --binary; the summary lists any skips.
+verified afterwards. The channel check needs the provider simulator in the same directory as the --binary
+file. Without it, the check is skipped, and the summary says so.
 
 Examples:
   cargo xtask drill takeover
@@ -99,7 +101,7 @@ pub struct Takeover {
     /// Warm-up seconds; Cassandra's JIT needs two to three minutes with three servers on two cores
     #[arg(long, default_value_t = 180, value_name = "SECONDS")]
     warm_up: u64,
-    /// Uncounted rounds per scenario, to warm up the JIT on the failover path (`silent` always does this)
+    /// Unmeasured rounds per scenario, to warm up Cassandra's JIT for failovers (`silent` always warms up)
     #[arg(long, default_value_t = 0, value_name = "N")]
     practice: u32,
     /// Length in seconds of the measurement windows before and after a fault
@@ -112,7 +114,7 @@ pub struct Takeover {
     /// release]
     #[arg(long, value_name = "FILE")]
     later: Option<PathBuf>,
-    /// Signed-in desks in the crowd scenario, which make the pages' requests
+    /// For `crowd`: the number of simulated agents who sign in and send the same requests as the agent UI
     #[arg(long, default_value_t = 0, value_name = "N")]
     desks: usize,
     /// The nodes' `store.cassandra.write_pace_ms`

@@ -15,8 +15,8 @@ use crate::load::center;
 
 /// The `--duration` of the load run in seconds. It is longer than any drill, because a signal ends the run.
 const DURATION: &str = "86400";
-/// The timeout for the first acknowledgements. It also limits how long the run may go without progress while
-/// it reads the transcripts at the end.
+/// The timeout for the first acknowledgements. It is also how long the load run may go without progress while
+/// reading the transcripts at the end.
 const TIMEOUT: Duration = Duration::from_secs(300);
 
 /// The name of the file for progress lines, which is in the same directory as the history file.
@@ -103,7 +103,8 @@ impl LoadProcess {
         if let Some(talkers) = people.talkers {
             // More than 200 new conversations a second overload two cores.
             let ramp = people.sessions.div_ceil(200);
-            // A conversation that only listens must not be reported as stuck.
+            // Use a long `--patience`, so that a conversation whose customer never sends is not reported as
+            // stuck.
             load.args([
                 "--talkers",
                 &talkers.to_string(),
@@ -156,8 +157,8 @@ impl LoadProcess {
     }
 
     /// Waits for the next progress line, and returns how many "second connections" the clients have opened so
-    /// far. A client opens such an additional connection when its node seems to hang. Returns `None` if this
-    /// release does not report the count.
+    /// far. A client opens such an additional connection when its node seems to hang. Returns `None` if the
+    /// `holdfast` binary is too old to report the count.
     pub fn second_connections(&mut self) -> anyhow::Result<Option<usize>> {
         let began = now();
         let path = self.history.with_file_name(PROGRESS);
@@ -200,7 +201,7 @@ impl LoadProcess {
         self.wait(RETURN_TIME)
     }
 
-    /// Ends the run. Returns whether its verdict is ok, and its last line of output.
+    /// Ends the load run. Returns whether all its checks passed, and its last line of output.
     pub fn end(mut self) -> anyhow::Result<(bool, String)> {
         eprintln!("--- transcripts and verdict");
         self.alive()?;

@@ -49,7 +49,7 @@ pub enum Scenario {
     StoreHangs,
     /// Wipe all Raft directories under the running nodes, then bootstrap a new cluster
     Wiped,
-    /// Take a journal that cannot be replayed through three takeovers
+    /// Corrupt one conversation's journal, then kill its owner three times
     Poison,
     /// No fault: measure the cost of Raft at idle and at full load (--full-rate)
     FullLoad,
@@ -149,7 +149,7 @@ impl Scenario {
             | Self::AddressEdgeStop
             | Self::AddressEdgeCut
             | Self::Crowd => window.max(STOPPED),
-            // A node detects that it was cut off only after the store is available again.
+            // Observe for longer than the hang, because a node may react only after the store resumes.
             Self::StoreHangs => window.max(STOPPED * 2),
             _ => window,
         }

@@ -154,9 +154,9 @@ impl Signer {
     }
 
     /// Derives 128 bits from the inputs. Every node computes the same value, and nobody without the key can
-    /// predict it. The value changes when the keys are rotated or a backup is restored. Never put the value
-    /// in a link: the server removes only a [`Credential`] from the text that it receives, and would not
-    /// recognize this value.
+    /// predict it. The value changes when the keys are rotated or a backup is restored. Never use the value
+    /// as a secret in a link. A user may paste the link into a message, and the server redacts only
+    /// [`Credential`] tokens from incoming text, so this value would be stored.
     #[must_use]
     pub fn derive(&self, purpose: &'static str, parts: &[&str]) -> u128 {
         self.with_key(Credential::Staff, |key| derive_with(key, purpose, parts))
@@ -260,7 +260,8 @@ fn detached(staff: &hmac::Key, kind: Credential, parts: &[&str], expires: Time) 
 }
 
 fn derive_with(staff: &hmac::Key, purpose: &str, parts: &[&str]) -> u128 {
-    // No token begins with this text, so the derived key cannot equal a token's signature.
+    // The staff key also signs tokens. No token begins with `holdfast derived`, so no token's signature can
+    // reveal the key derived here.
     let own = hmac::sign(staff, format!("holdfast derived {purpose}").as_bytes());
     let mut context = hmac::Context::with_key(&hmac::Key::new(hmac::HMAC_SHA256, own.as_ref()));
     for part in parts {

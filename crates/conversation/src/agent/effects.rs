@@ -1,6 +1,6 @@
-//! The effects that an agent's day needs, and its next wake-up. Effects are derived from the state: the
-//! worker compares them with the effects that it has already performed, and repeats any effect that got no
-//! response.
+//! Computes what the worker must do for an `AgentDay` (the state of one agent's working day), and when it
+//! must next check that state. Effects are derived from the state: the worker compares them with the effects
+//! that it has already performed, and repeats any effect that got no response.
 
 use holdfast_base::limits;
 use holdfast_base::types::routing::Availability;
@@ -19,7 +19,7 @@ pub struct PendingAgentEffect {
     pub want: AgentEffect,
 }
 
-/// What an agent's day needs the worker to do.
+/// An action that the worker must perform for an `AgentDay`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentEffect {
     /// Tell the matchmaker that the agent is signed in. `free` is 0 while the agent is not ready. Such an
@@ -32,8 +32,8 @@ pub enum AgentEffect {
     /// Occasionally ask a session whether it still uses an engaged reservation, so that a lost session cannot
     /// hold capacity forever. Nothing waits for the response.
     Check { session: SessionId, message: FromAgent },
-    /// Archive the ended day and remove its journal. The next day opens if anything is still held or signed
-    /// in.
+    /// Archive the `AgentDay` that has ended, and remove its journal. If the agent still has a reservation or
+    /// a signed-in device, start the journal of the next day.
     SealDay,
 }
 
@@ -68,8 +68,8 @@ impl AgentDay {
         let ready = self.all.ready;
         let load = self.load();
         let takes_offers = ready && !self.is_cooling_down(now);
-        // An agent with an open offer is ranked last for now, but gets their previous rank back unless they
-        // accept the offer.
+        // While an offer is open, report the agent as only just idle, so that they rank last. If they decline
+        // or miss the offer, their earlier idle time applies again.
         let is_open = |known: &Reservation| known.held.stage != Stage::Engaged && known.held.terms.weight > 0;
         let has_offer = self.held().values().any(is_open);
         AgentEffect::Announce(Availability {

@@ -79,7 +79,8 @@ impl Reader {
     }
 
     /// Whether this event ends the reader's access, because a customer left while the chat continues. The
-    /// caller then closes a live stream. A reader that is built later has this limit already.
+    /// caller then closes a live stream. A reader built after this event needs no such check, because its
+    /// `until` already marks where its access ends.
     #[must_use]
     pub fn ends_with(&self, event: &Event) -> bool {
         let EventKind::Left { party, reason, .. } = event.what else { return false };

@@ -17,8 +17,8 @@ use jiff::civil::Date;
 
 use crate::api::{Principal, RecordQuery};
 
-/// The start of the earliest month in every list (January 2020). Older imported records are listed in that
-/// month's partition, but keep their real start time.
+/// The start of January 2020. Record indexes have one partition per month, and this is their earliest month.
+/// An imported record that is older goes into the January 2020 partition, but keeps its real start time.
 pub const FIRST_RECORD: Time = Time(1_577_836_800_000);
 
 /// The names of the indexes that list a record. From storage level 3 on, contact attributes are hashed in
@@ -57,9 +57,9 @@ pub(super) fn undelivered_list(name: &str) -> String {
     format!("undelivered:{name}")
 }
 
-/// The write timestamp of the index row for a failed delivery. It is twice the failure's seq. When the
-/// delivery is replayed, the row is deleted with the next odd number, which is still lower than the timestamp
-/// of any later failure.
+/// The write timestamp of the index row for a failed delivery. It is `2 * seq`, where `seq` is the number of
+/// the event that recorded the failure. When the delivery is replayed, the delete uses the timestamp `2 * seq
+/// + 1`, so it removes this row but not the row of a later failure.
 fn failure_timestamp(failure: &Undelivered) -> i64 {
     i64::try_from(failure.recorded.0.saturating_mul(2)).unwrap_or(i64::MAX - 1)
 }

@@ -56,8 +56,8 @@
 {{- $wanted := int (include "holdfast.replicas" .) -}}
 {{- if and (eq .Values.store "cassandra") (not (.Values.site).name) (lt $wanted $majority) -}}
 {{- /*
-Having fewer nodes than a quorum is safe only if the cluster is not shrinking. `helm template` and Argo CD
-cannot look up the current size.
+Allow fewer replicas than a quorum in a new or growing cluster, but reject scaling down below a quorum.
+`helm template` and Argo CD cannot look up the current size, so they reject only with `nodes.requireQuorum`.
 */ -}}
 {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .) -}}
 {{- if or .Values.nodes.requireQuorum (lt $wanted (int ($running.spec).replicas)) -}}

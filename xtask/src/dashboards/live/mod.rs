@@ -27,14 +27,14 @@ use prometheus::{PROMETHEUS, Prometheus};
 
 /// The last octet of the address of the Cassandra server that this command starts.
 const FIRST: u8 = 181;
-/// The keyspace name is derived from this.
+/// The base of the Cassandra keyspace name.
 const NAME: &str = "dashboards";
 /// The node that is killed.
 const VICTIM: u8 = 2;
 /// The interval at which new customers write on the channels.
 const CUSTOMER_EVERY: Duration = Duration::from_secs(3);
 
-/// Ask every panel's query of a real cluster.
+/// Run every panel's query against a real cluster.
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// Seconds of traffic before and after the fault; the error budget rules need two minutes in total
@@ -128,7 +128,7 @@ fn start(folder: &Path, people: &People, mut plan: Plan, tables: &str) -> anyhow
 }
 
 /// Runs the load while a messaging provider has an outage and while a node is killed and restarted. Then
-/// checks the load's verdict.
+/// fails if the check of the recorded history finds a violation.
 fn converse(
     args: &Args,
     cluster: &Cluster,

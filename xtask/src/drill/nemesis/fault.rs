@@ -44,8 +44,8 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// All faults. `StoreNode` is included only if `servers` is set, because it needs several Cassandra
-    /// servers.
+    /// All faults. `StoreNode` is included only if `servers` is true, which means that the store has several
+    /// Cassandra servers.
     pub fn all(servers: bool) -> Vec<Self> {
         let all = [
             Self::Kill,

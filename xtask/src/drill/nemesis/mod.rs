@@ -49,7 +49,7 @@ const EVIDENCE_LINES: usize = 80;
 #[command(
     after_help = "Runs three nodes on Cassandra and injects faults in an order determined by the seed: kills, freezes, partitions
 (two-way, one-way and from the store), clock jumps, and kills of one Cassandra server. target/nemesis holds
-history.jsonl, the logs, and ledger.jsonl with every fault of every run. Exits with 1 if the verdict is not ok.
+history.jsonl, the logs, and ledger.jsonl with every fault of every run. Exits with 1 if a check finds a violation.
 
 Examples:
   cargo xtask nemesis --minutes 60
@@ -80,7 +80,7 @@ fn folder() -> PathBuf {
     step::target().join("nemesis")
 }
 
-/// Runs the nemesis. Fails if the verdict is not ok or the run was aborted.
+/// Runs the nemesis. Fails if a check finds a violation, such as a lost message, or if the run was aborted.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let binary = args.program.get()?;
     std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;

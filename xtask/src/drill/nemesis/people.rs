@@ -15,9 +15,9 @@ use crate::load::center;
 const AGENTS: u32 = 20;
 /// The number of distinct scripts, which are replayed repeatedly.
 const SCRIPTS: u64 = 60;
-/// The value of `--conversations`, which is more than any run can finish.
+/// The value of `--conversations`. It is so high that the load never ends before the nemesis stops it.
 const CONVERSATIONS: &str = "60000";
-/// Timers that are long enough for dormant customers never to be marked absent or removed.
+/// Long timeouts, so that the customer of a dormant conversation is never marked absent or removed.
 const LONG_TIMERS: &str =
     "[service.talk.timers]\nabsent_after = \"1h\"\nleave_after = \"2h\"\nidle_alert_after = \"2h\"\n";
 

@@ -1,4 +1,5 @@
-//! Derives each conversation's phases from the staff's transcripts in a load history.
+//! Derives each conversation's phases from the history file of `holdfast load`, using the transcripts that
+//! agents fetched.
 
 use std::collections::HashMap;
 use std::io::{BufRead as _, BufReader};

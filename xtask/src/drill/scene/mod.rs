@@ -73,8 +73,9 @@ impl Scene {
         &self.guard.0
     }
 
-    /// Runs one round while `side` keeps its additional conversations open. For a slowdown scenario, also
-    /// counts the second connections that clients open during the round because their node seems to hang.
+    /// Runs one round, during which `side` keeps a bot flow, a parked chat and a channel conversation open on
+    /// each node. If the scenario only slows the cluster down, also counts how often a client opens a second
+    /// connection because its node seems to hang.
     pub fn round(&mut self, scenario: Scenario, number: u32, side: &Side) -> anyhow::Result<Round> {
         ready::wait(self.cluster())?;
         let before = if scenario.is_slowdown() { self.play.second_connections()? } else { None };
@@ -162,7 +163,7 @@ impl Scene {
                 }
                 owned += snapshot.owned();
             }
-            // Until the map changes, the victims' shards have no owner.
+            // Until the ownership map changes, no surviving node owns the victims' shards.
             if round.map_changed.is_some() && owned == SHARDS {
                 round.served = Some(unix());
             }

@@ -44,8 +44,8 @@ impl Scene {
         self.caught_up()
     }
 
-    /// Freezes all Cassandra servers for a while. A takeover would not help, so every node must stay in the
-    /// cluster without ending its incarnation.
+    /// Freezes all Cassandra servers for a while. A takeover would not help, so the round fails if any node
+    /// is evicted or gives up its shards, which would end its incarnation.
     pub(super) fn hang_store(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let servers = self.servers()?.clone();
         let each = |act: fn(&Servers, u8) -> anyhow::Result<()>| {

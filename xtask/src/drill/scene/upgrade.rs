@@ -1,5 +1,5 @@
-//! A rolling upgrade to a later release, and a rollback. The data that the later release wrote must not
-//! disturb this release. Only one node is down at a time.
+//! A rolling upgrade to a later release, and a rollback. After the rollback, the current release must work
+//! with the data that the later release wrote. Only one node is down at a time.
 
 use std::time::Duration;
 

@@ -9,13 +9,14 @@ use super::people::{ALERT_MS, LAST_MESSAGE_ID, OFFER_MS};
 use crate::drill::observe::logs::parse_timestamp;
 use crate::drill::observe::window::{Span, UnixMicros};
 
-/// If a timer is due within this many microseconds of the window's end, it may fire after the window.
+/// A timer that is due within this many microseconds of the measurement window's end does not count as
+/// missing, because it may fire after the window.
 const MARGIN: UnixMicros = 2_000_000;
 
 /// The permitted delay of a timer, in milliseconds.
 pub const LATE: f64 = 1_000.0;
 
-/// The delays of the timers in a window.
+/// The delays of the timers that fired within a measurement window.
 #[derive(Debug)]
 pub struct Late {
     window: Span,

@@ -24,7 +24,8 @@ pub const ALERT_MS: u64 = 7_000;
 /// The time from the alert to the close, in milliseconds.
 const CLOSE_MS: u64 = 4_000;
 /// The number of agents who ignore their offers. The matchmaker pauses for two seconds once it has offered a
-/// customer to every agent, so there must be too many agents for that to happen within a round.
+/// customer to every agent, which would look like a late timer. With this many agents, that cannot happen
+/// within a round.
 const IGNORING_AGENTS: u32 = 12;
 /// The delay between successive final messages, and between the arrivals of waiting customers. It staggers
 /// their timers.

@@ -20,8 +20,8 @@ const PROBES: usize = 6;
 /// The maximum number of requests per measurement. A busy machine inflates the number of round trips, so the
 /// measurement continues while the result exceeds the limit or an earlier day's result.
 const PROBES_MAX: usize = 30;
-/// The wait before the idle minute. It is needed because nodes read the configuration through Paxos for ten
-/// seconds after a sign-out.
+/// How long to wait before counting the statements of an idle cluster. For ten seconds after a sign-out,
+/// nodes read the configuration through Paxos, which would inflate the count.
 const SETTLE: Duration = Duration::from_secs(12);
 const MINUTE: Duration = Duration::from_secs(60);
 const CONVERSATIONS: u32 = 50;
