@@ -41,7 +41,7 @@ enum What {
         /// Build only these, such as helm or kubeconform
         #[arg(value_name = "PROGRAM")]
         only: Vec<String>,
-        /// Build everything from source, even if an older version could be downloaded
+        /// Build everything from source, even if conda-forge has a prebuilt (older) version
         #[arg(long)]
         sources: bool,
     },
@@ -110,7 +110,8 @@ pub fn is_running() -> bool {
     !Node::all().is_empty()
 }
 
-/// Returns a prerequisite that this host lacks for starting a cluster without a long build, if there is one.
+/// Returns a missing prerequisite for starting a cluster, if any. The Kubernetes programs count as missing if
+/// they would first have to be compiled.
 pub fn missing() -> Option<&'static str> {
     let near = || {
         (!tools::are_available("kubernetes")).then_some("micromamba, or what `cargo xtask k8s build` makes,")

@@ -17,8 +17,8 @@ pub const PREFIX: &str = "load-";
 /// Writes the configuration for `sessions` concurrent sessions and `agents` agents.
 pub fn write(holdfast: &Path, file: &Path, (sessions, agents): (u32, u32)) -> anyhow::Result<()> {
     let hash = hash(holdfast)?;
-    // A conversation uses capacity until it is concluded, so each agent needs a little more than an equal
-    // share.
+    // A closed conversation still uses the agent's capacity until the agent concludes it, so each agent needs
+    // a little more capacity than `sessions / agents`.
     let capacity = sessions.div_ceil(agents.max(1)) + 5;
     // Synthetic agents only read, so the default idle timer would requeue every chat after ten minutes.
     let mut text = String::from(

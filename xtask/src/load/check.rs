@@ -6,7 +6,7 @@ use crate::cluster::Program;
 
 /// Check the history of a load test: every message must appear once, in order and unchanged.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "The last line is the verdict; the exit code is 1 unless it is ok.
+#[command(after_help = "The last line of output is the verdict. Exits with 1 unless the verdict is ok.
 
 Example:
   cargo xtask check --expect 10000")]

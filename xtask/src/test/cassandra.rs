@@ -121,8 +121,8 @@ pub struct Extras {
     pub cluster: bool,
 }
 
-/// The missing prerequisite for starting Cassandra servers, if any. Returns `None` if an existing cluster is
-/// used, or if a missing prerequisite must fail the run instead of skipping the tests.
+/// Returns the missing prerequisite for which the Cassandra tests should be skipped, if any. The tests are
+/// never skipped if an existing cluster is used, or if the `REQUIRED` environment variable is set to 1.
 pub fn missing_if_optional() -> Option<&'static str> {
     missing(Version::V5_0).filter(|_| named().is_none() && !is_required())
 }
@@ -229,7 +229,8 @@ impl On {
     }
 }
 
-/// The basic operator drill. `cargo xtask prove --short` runs all operator drills.
+/// The xtask arguments that run only the `kill` scenario of `holdfast drill`. `cargo xtask prove --short`
+/// runs the other scenarios too.
 const DRILLED: [&str; 4] = ["drill", "shipped", "--scenario=kill", "--window=3"];
 
 impl On {
@@ -249,8 +250,8 @@ impl On {
             return Ok(());
         }
         browser::install()?;
-        // Start new clusters, because every test leaves a keyspace that takes 10 to 25 MB of the server's
-        // small heap.
+        // Start a fresh Cassandra cluster for each group of tests, because every test leaves a keyspace that
+        // takes 10 to 25 MB of the server's small heap.
         let start = || Cluster::ours(ClusterLayout { first: FIRST }, self.settings.clone());
         let cluster = start()?;
         let mut comet = browser::playwright();
@@ -265,7 +266,8 @@ impl On {
     }
 }
 
-/// The compiled test binary. It is run directly, because a timeout would otherwise kill only Cargo.
+/// The compiled test binary. It is run without `cargo test`, because a timeout would kill only Cargo and
+/// leave the tests running.
 struct Binary(PathBuf);
 
 fn binary() -> anyhow::Result<Binary> {

@@ -94,8 +94,8 @@ fn fails_to_start(drill: &mut Command, report: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Waits until a node reports a nonzero value for the metric `name` with these labels. The `drill` label
-/// excludes drill traffic from the error budget.
+/// Waits until a node reports a nonzero value for the metric `name` with these labels. Drill traffic must
+/// have the `drill` label, because the SLO rules use that label to exclude it from the error budget.
 fn is_counted(cluster: &Cluster, name: &str, label: &str) -> anyhow::Result<()> {
     Wait::within(Duration::from_secs(90)).until(name, || {
         let mut snapshots = cluster.nodes().filter_map(|node| node.snapshot().ok());
@@ -103,7 +103,7 @@ fn is_counted(cluster: &Cluster, name: &str, label: &str) -> anyhow::Result<()> 
     })
 }
 
-/// The contact center configuration that the drill's canaries need.
+/// The contact center configuration for the drill's canaries, which are its synthetic conversations.
 pub fn canaries(binary: &Path) -> anyhow::Result<String> {
     let printed =
         Command::new(binary).args(["drill", "--canaries"]).env("HOLDFAST_DRILL_PASSWORD", PASSWORD).output();

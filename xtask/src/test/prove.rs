@@ -19,10 +19,10 @@ Examples:
   cargo xtask prove --short"
 )]
 pub struct Args {
-    /// Minutes for each open-ended step
+    /// Minutes for the simulation and for fault injection; each fuzz target gets a sixth of this time
     #[arg(long, default_value_t = 60, value_name = "MINUTES")]
     minutes: u32,
-    /// Run once, in 30 to 60 minutes: the full model, 1,000 simulated clusters, the operator drills and random faults
+    /// Run a shorter set (30 to 60 minutes): the model, 1,000 simulations, operator drills and random faults
     #[arg(long, conflicts_with = "minutes")]
     short: bool,
 }
@@ -43,7 +43,8 @@ fn parts(args: &Args) -> Vec<(&'static str, String)> {
         ];
     }
     let minutes = args.minutes;
-    // Each fuzz target gets a sixth of the time, because there are many and most findings come early.
+    // Each fuzz target runs for a sixth of `minutes`, because there are many targets, and a fuzzer finds most
+    // bugs early.
     let seconds = minutes * 10;
     vec![
         model,

@@ -5,8 +5,8 @@ use holdfast_testkit::step;
 /// Simulate clusters with node failures and lost writes, one per seed, and check every guarantee.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "The same seed gives the same run, event for event. Coverage of the expected situations is counted at the end, and
-the run fails if one never occurred. Everything runs inside one process.
+    after_help = "The same seed gives the same run, event for event. The simulation counts the situations that it is meant to
+cover, and fails if one of them never occurred. Everything runs inside one process.
 
 Examples:
   cargo xtask sim --seeds 10000 --minutes 60

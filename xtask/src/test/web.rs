@@ -12,8 +12,8 @@ use holdfast_testkit::step;
                         After a merge conflict in web/dist:  cargo xtask web\n\
                         As CI does:  cargo xtask web --check")]
 pub struct Args {
-    /// Fail if the build differs from the committed web/dist, and leave the tests to `cargo xtask test`;
-    /// skipped with a notice without Node.js
+    /// Run no tests, and fail if the build differs from the committed web/dist. If Node.js is missing, print
+    /// a notice and skip the check
     #[arg(long)]
     check: bool,
 }

@@ -187,7 +187,7 @@ YAML.
 {{- if and .Values.gateway.enabled (not .Values.gateway.parentRefs) -}}
 {{- $found = append $found "gateway.parentRefs is missing: name the Gateway, for example [{name: web, namespace: gateways}]." -}}
 {{- end -}}
-{{- /* Helm knows the resource kinds only with a live cluster. `helm template` lists only API groups. */ -}}
+{{- /* Check for CRDs only on a live cluster. Under `helm template`, no kind is known, not even v1/Pod. */ -}}
 {{- if .Capabilities.APIVersions.Has "v1/Pod" -}}
 {{- $needs := dict
   "cert-manager.io/v1/Certificate" (list (or $made (and (include "holdfast.mutual" .) (eq $peer.from "certManager"))) "cert-manager is not installed. Install it, or set tls.peer.from to secret (or to none on a trusted network)")

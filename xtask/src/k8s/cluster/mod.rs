@@ -25,8 +25,8 @@ use machine::Machine;
 use node::Node;
 use place::{API_PORT, folder, kubeconfig};
 
-/// The machines' scripts are copied to this directory, because the checkout may change while the cluster
-/// runs.
+/// The directory for copies of the scripts that start the simulated machines. Copies are needed because the
+/// checkout may change while the cluster runs.
 const SCRIPTS: &str = "scripts";
 
 const MACHINES: [(&str, &str); 4] = [
@@ -173,7 +173,8 @@ fn start() -> anyhow::Result<()> {
     Machine("door".to_owned()).start(forwarder.current_dir(folder()))?;
     let outside = Machine("outside".to_owned());
     let mut proxy = outside.in_network(&folder().join("bin/kube-proxy").to_string_lossy());
-    // This machine is not a node, so its kube-proxy uses the first node's settings.
+    // The `outside` machine is not a Kubernetes node and has no settings, so its kube-proxy uses the first
+    // node's settings.
     outside.start(proxy.arg("--config").arg(folder().join("nodes/n1/settings/proxy.json")))
 }
 

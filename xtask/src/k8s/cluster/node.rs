@@ -60,8 +60,8 @@ impl Node {
     pub fn kill(self) -> anyhow::Result<()> {
         // A frozen process does not exit until it is thawed.
         self.machine().kill(|| self.thaw())?;
-        // Remove the node's cgroups, as a reboot would. The kubelet spends three seconds on each stale
-        // cgroup.
+        // Remove the node's cgroups, as a reboot would. Otherwise the restarted kubelet would spend three
+        // seconds on each stale cgroup.
         let end = format!("/holdfast-{}", self.machine().0);
         let groups = groups();
         groups.lines().filter(|group| group.ends_with(&end)).try_for_each(|group| remove(Path::new(group)))

@@ -10,7 +10,7 @@ use super::machine::Machine;
 use super::node::Node;
 use super::place::{API_PORT, KUBERNETES, folder, kubeconfig};
 
-/// The timeout for one condition. A busy two-core machine needs about a tenth of it.
+/// The timeout for one condition. On a busy two-core machine, a condition takes about a tenth of this time.
 const TIMEOUT: Duration = Duration::from_secs(180);
 
 /// A `kubectl` command with the admin's credentials.

@@ -14,7 +14,7 @@ use super::{place, plain, sbom};
 /// Options for building Holdfast's image.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct Args {
-    /// Name and tag [default: localhost/holdfast:dev, or next]
+    /// Name and tag [default: localhost/holdfast:dev, or localhost/holdfast:next with --next]
     #[arg(long, value_name = "NAME:TAG")]
     name: Option<String>,
     /// The archive to write [default: target/images/holdfast.tar]
@@ -29,7 +29,7 @@ pub struct Args {
     /// Use this binary instead of building one; if it is dynamically linked, its libraries are added
     #[arg(long, value_name = "FILE", conflicts_with = "debug")]
     binary: Option<PathBuf>,
-    /// Simulate a later release; its tag is `next`
+    /// Build an image that simulates a later release, with the tag `next`
     #[arg(long)]
     next: bool,
 }
@@ -139,8 +139,8 @@ fn config() -> Value {
         "Env": [
             "PATH=/usr/bin",
             "HOLDFAST_STORE__DIRECTORY=/var/lib/holdfast",
-            // Set the host instead of each listener's address, because an edge rejects settings for listeners
-            // that it does not have.
+            // Set the bind address of all listeners at once. Edges use this image too, and an edge rejects a
+            // setting for a listener that it does not have.
             "HOLDFAST_LISTEN__HOST=::",
         ],
         "ExposedPorts": {"7080/tcp": {}, "7081/tcp": {}, "7082/tcp": {}, "7083/tcp": {}},

@@ -29,11 +29,11 @@ const WATCHDOG: &str = "HoldfastWatchdog";
 /// The alert for repeated Raft elections, and its threshold. The alert counts all elections in the last 15
 /// minutes, including those of earlier steps.
 const ELECTIONS: (&str, f64) = ("HoldfastElectionsRepeat", 4.0);
-/// The alert for slow failovers, which any earlier step may have caused. The test has so few failovers that a
-/// single slow one exceeds the error budget.
+/// The alert for slow failovers. It may fire in any step after one that had a slow failover. The test has so
+/// few failovers that a single slow one exceeds the error budget.
 const SLOW_FAILOVERS: &str = "HoldfastTakeoversSlow";
-/// A hung store triggers this alert only if there were few earlier sends, for example when that step runs
-/// alone. Otherwise, the failed sends stay within the error budget.
+/// The alert for failed sends, which may or may not fire during `Step::HangStore`. It fires if few sends
+/// succeeded earlier, for example when that step runs alone. Otherwise, the error ratio stays too low.
 const FAILED_SENDS: &str = "HoldfastSendsNotAcknowledged";
 /// The alert for a missing backup. It is always allowed, because the test cluster is never backed up.
 const NO_BACKUP: &str = "HoldfastBackupMissing";

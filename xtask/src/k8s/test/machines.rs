@@ -14,7 +14,8 @@ use crate::k8s::cluster::ready::kubectl;
 
 /// How long a machine stays unavailable. This is long enough for Kubernetes to notice the outage.
 const OUTAGE: Duration = Duration::from_secs(20);
-/// The minimum number of customers who must lose their connection.
+/// The minimum number of customers on the victim's edge before the outage, so that the outage affects
+/// clients.
 const CUSTOMERS: usize = 10;
 
 type Act = fn(Node) -> anyhow::Result<()>;

@@ -43,7 +43,7 @@ const AFTER: Duration = Duration::from_secs(3);
 #[command(after_help = "\
 Starts the cluster if it is not running, and removes what it started. After the steps it checks search, reports,
 the admin console, a messaging channel and an erasure. target/k8s holds all figures (k8s.json), a chart
-(k8s.svg), the history and the chart values. Exits with 1 if a limit is missed or the verdict is not ok.
+(k8s.svg), the history and the chart values. Exits with 1 if a limit is missed or a check fails.
 
 Examples:
   cargo xtask k8s test
@@ -178,8 +178,8 @@ fn record(report: &mut Report, what: &str, result: anyhow::Result<()>) {
     }
 }
 
-/// Returns the command for a load run through the Services of one or more releases. The name of each Service
-/// ends with one of `prefixes` and then the listener's name.
+/// Returns the command for a load run through the Services of one or more releases. Each entry of `prefixes`
+/// selects the Services `holdfast-{prefix}public` and `holdfast-{prefix}staff`.
 fn load_command(binary: &Path, prefixes: &[String]) -> anyhow::Result<Command> {
     let mut load = cluster::command_in_network(binary)?;
     load.arg("load");

@@ -23,10 +23,10 @@ pub const NAMESPACE: &str = "chat";
 pub const NAME: &str = "holdfast";
 /// Helm's `--timeout`.
 const HELM_TIMEOUT: &str = "5m";
-/// The secret with which edges authenticate to nodes. Both reject a secret of fewer than 32 characters.
+/// The secret with which edges authenticate to nodes. It must have at least 32 characters.
 const EDGE_SECRET: &str = "a-public-secret-for-the-edges-of-the-test";
 const _: () = assert!(EDGE_SECRET.len() >= 32);
-/// The port of the simulated provider, on the machine outside the nodes.
+/// The port of the simulated messaging provider, which runs on the `outside` machine (not a Kubernetes node).
 const PROVIDER_PORT: u16 = 7090;
 /// The key of a taint that the test puts on every machine. The release, DNS and Cassandra tolerate this
 /// taint.

@@ -77,7 +77,8 @@ impl Step {
     /// The alerts that the step must fire.
     pub fn alerts(self) -> &'static [&'static str] {
         match self {
-            // Blocked clients send nothing more, so there are too few errors to fire the SLO alerts reliably.
+            // The SLO alerts are not required. A client that waits for the hung store sends no further
+            // messages, so there are too few errors to fire those alerts reliably.
             Self::HangStore => &["HoldfastStoreAway", "HoldfastRevocationsStale"],
             _ => &[],
         }

@@ -1,5 +1,5 @@
 //! The cache of built programs. Each module's directory is named after a hash of its pinned sources and
-//! flags, so a change causes a new build and nothing is built twice.
+//! flags, so a program is rebuilt only when those change.
 
 use std::path::PathBuf;
 
