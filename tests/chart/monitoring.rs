@@ -52,7 +52,7 @@ fn overrides_change_only_what_they_name() {
         let groups = list(&objects.one("PrometheusRule", "chat-holdfast-alerts")["spec"]["groups"]);
         groups.iter().flat_map(|group| list(&group["rules"]).to_vec()).collect::<Vec<_>>()
     };
-    // `null` is what `helm upgrade --reuse-values` passes from an earlier release.
+    // `overrides` is `null` after `helm upgrade --reuse-values` from a release that did not have this value.
     let mut expected = alerts("monitoring.rules.overrides=null");
     let mut overrides = serde_json::Map::new();
     for (name, default, threshold) in [

@@ -14,7 +14,7 @@ pub const RESPONSES: &str = include_str!("../../../config/demo-responses.toml");
 /// The options of `serve` that generate history.
 #[derive(Clone, Debug, Default, Args)]
 pub struct SampleOptions {
-    /// Like --demo, but first fill an empty store with generated conversations, agents' days and contacts
+    /// Like --demo, but first fill an empty store with generated conversations, agent activity and contacts
     #[arg(long, conflicts_with = "center")]
     pub sample_data: bool,
     /// Like --demo, but a new store also gets a team inbox with a dozen conversations

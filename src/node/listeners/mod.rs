@@ -79,7 +79,7 @@ pub struct Listener {
     tls: Option<Arc<Tls>>,
     limit: u32,
     slots: Arc<Semaphore>,
-    /// The slots that connections over the limit hold while the listener sends them a rejection.
+    /// Limits how many connections beyond `limit` may stay open while the listener sends them an error.
     rejection_slots: Arc<Semaphore>,
 }
 
@@ -128,7 +128,7 @@ impl Listener {
         format!("{scheme}://{}", SocketAddr::new(host, self.address.port()))
     }
 
-    /// Its TLS configuration, for reloading the certificate.
+    /// The listener's TLS configuration, for reloading the certificate.
     #[must_use]
     pub fn tls(&self) -> Option<Arc<Tls>> {
         self.tls.clone()
@@ -173,7 +173,8 @@ impl Listener {
             Some(slot) => Counted::new(self.name, slot),
             None => {
                 metrics::shed("connections");
-                // A TLS client could not read a plain-text response.
+                // No slot is left for a proper rejection. Write the error directly, except on a TLS listener,
+                // whose client could not read plain text.
                 let written =
                     self.tls.is_none().then(|| stream.try_write(connection::rejection().as_bytes()));
                 return drop(written);

@@ -46,7 +46,7 @@ fn check(tree: &Tree) -> Vec<String> {
                 }
                 (Some(_), Some(_)) => kind = None,
                 (Some(true), None) if PROGRAMS.iter().any(|program| line.starts_with(program)) => {
-                    found.push(format!("{}: mark the block `sh`, or say why not: {line}", file.path));
+                    found.push(format!("{}: mark this block `sh` or `not run`: {line}", file.path));
                     kind = Some(false);
                 }
                 _ => {}

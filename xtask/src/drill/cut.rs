@@ -20,7 +20,7 @@ const BOTH: [&str; 2] = ["sport", "dport"];
 pub enum From {
     /// The other nodes.
     Peers,
-    /// The other nodes, in one direction: the node does not receive their packets.
+    /// The other nodes, in one direction only: the node's packets reach them, but theirs do not reach the node.
     PeersInbound,
     /// Cassandra.
     Store,

@@ -149,7 +149,8 @@ impl Scenario {
             | Self::AddressEdgeStop
             | Self::AddressEdgeCut
             | Self::Crowd => window.max(STOPPED),
-            // Observe for longer than the hang, because a node may react only after the store resumes.
+            // Observe for longer than the hang, because a node can detect that it was cut off only after the
+            // store responds again.
             Self::StoreHangs => window.max(STOPPED * 2),
             _ => window,
         }

@@ -24,8 +24,9 @@ struct Claims {
 }
 
 impl Claims {
-    /// The identifiers among the claims, by userdata key. A claim with an unexpected type or format is
-    /// ignored, because a website may use the claim's name for something else.
+    /// The customer number, email address and phone number in the claims, each under its userdata key. A
+    /// claim with an unexpected type or format is ignored, because a website may use the claim's name for
+    /// something else.
     fn identifiers(&self) -> BTreeMap<String, String> {
         let claims =
             [("customer", signed::CUSTOMER), ("email", signed::EMAIL), ("phone_number", signed::PHONE)];

@@ -122,8 +122,8 @@ impl std::fmt::Debug for Signer {
 }
 
 impl Signer {
-    /// A signer for a cluster's secret. The keys are derived, so that no other use of the secret can produce
-    /// a valid token.
+    /// A signer for a cluster's secret. It signs with keys derived from the secret, never with the secret
+    /// itself, so that no other use of the secret can produce a valid token.
     #[must_use]
     pub fn new(secret: &[u8; 32]) -> Self {
         let customers = ArcSwap::from_pointee(key(&customers_key(secret)));
@@ -154,9 +154,9 @@ impl Signer {
     }
 
     /// Derives 128 bits from the inputs. Every node computes the same value, and nobody without the key can
-    /// predict it. The value changes when the keys are rotated or a backup is restored. Never use the value
-    /// as a secret in a link. A user may paste the link into a message, and the server redacts only
-    /// [`Credential`] tokens from incoming text, so this value would be stored.
+    /// predict it. The value changes when the keys are rotated or a backup is restored. Never put the value
+    /// in a link. If a user pasted that link into a message, the value would be stored, because the server
+    /// redacts only [`Credential`] tokens from incoming text.
     #[must_use]
     pub fn derive(&self, purpose: &'static str, parts: &[&str]) -> u128 {
         self.with_key(Credential::Staff, |key| derive_with(key, purpose, parts))
@@ -235,7 +235,8 @@ impl Signer {
         let cut = bytes.len().checked_sub(TAG_BYTES).ok_or(Code::TokenInvalid)?;
         let (body, tag) = bytes.split_at(cut);
         let kind = body.first().copied().and_then(Credential::from_byte).ok_or(Code::TokenInvalid)?;
-        // Unsubscribing is harmless, and must work from any old email.
+        // Accept retired keys for an unsubscribe link, because it is harmless and must work from an old
+        // email.
         let unsubscribes = kind == Credential::Unsubscribe
             || kind == Credential::Emailed && body.ends_with(&[Purpose::Unsubscribe as u8]);
         let grace = if unsubscribes { RETIRED_KEYS_KEPT } else { 0 };

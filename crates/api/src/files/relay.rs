@@ -78,8 +78,8 @@ fn for_next_hop(headers: &mut HeaderMap) {
     headers.extend(length.map(|length| (header::CONTENT_LENGTH, length)));
 }
 
-/// Passes the body through. If the node stops reading, this drains the rest, so that the client receives the
-/// error instead of a reset connection.
+/// Wraps a request body for relaying. If the node stops reading the body, a task reads and discards the rest,
+/// so that the client receives the error instead of a reset connection.
 fn drained_on_abort(shared: &Arc<ApiState>, body: Body) -> Body {
     let (parts, mut next) = mpsc::channel(1);
     let own = shared.clone();

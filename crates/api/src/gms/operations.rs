@@ -1,4 +1,5 @@
-//! Maps GMS operations to those of the public API, for both REST and CometD.
+//! Maps the chat operations of Genesys Mobile Services (GMS) to those of the public API, for both REST and
+//! CometD.
 
 use std::borrow::Cow;
 use std::net::IpAddr;
@@ -241,7 +242,8 @@ fn required_field<'a>(form: &'a Form, name: &'static str) -> Result<&'a str, Pro
         .ok_or_else(|| Problem::field(Code::Malformed, name, format!("`{name}` is missing or empty")))
 }
 
-/// Stores both the text and the attributes, so that clients get them back unchanged.
+/// Builds a custom notice from the form's `message` and `eventAttributes`. Both are stored, so that clients
+/// get them back unchanged.
 fn custom(form: &Form) -> Notice {
     let attributes = form.get("eventAttributes").and_then(|text| serde_json::from_str::<Value>(text).ok());
     let data = json!({"message": form.get("message"), "eventAttributes": attributes});
@@ -265,9 +267,9 @@ async fn send_typing(shared: &Arc<ApiState>, chat: &Chat, on: bool, preview: Opt
     let _ = shared.sessions().ask(chat.who(), chat.session, ask).await;
 }
 
-/// Stores an act exactly once. Without an idempotency key, the same content from the same position counts as
-/// a duplicate for two minutes, on any node. If the request has neither a key nor a position, duplicates
-/// cannot be detected.
+/// Stores an act exactly once. Without an idempotency key, a request counts as a duplicate if the same
+/// content was sent with the same transcript position in the last two minutes, through any node. If the
+/// request has neither a key nor a position, duplicates cannot be detected.
 async fn write(
     shared: &Arc<ApiState>,
     chat: &Chat,
@@ -324,8 +326,8 @@ fn content(act: &Act) -> Option<Cow<'_, str>> {
     }
 }
 
-/// Derives a message id from a position and the content. It has only 16 bits of the hash, because the full
-/// hash would let a reader of the journal recover a masked number by brute force.
+/// Derives a message id from a position and the content. The id contains only 16 bits of the content's hash,
+/// because the full hash would let a reader of the journal recover a masked number by brute force.
 fn derived_id(place: u64, content: &str, attempt: u8) -> MessageId {
     let whole = ids::hashed("", content).0;
     MessageId(format!("gms-{place}-{}{}", &whole[..4], char::from(b'a' + attempt)))

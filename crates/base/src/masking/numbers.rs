@@ -1,5 +1,5 @@
-//! Splits a text into *pieces* (runs of digits or letters) and classifies the gaps between them. Rules match
-//! sequences of whole adjacent pieces, never a part of a piece.
+//! Splits a text into *pieces* (runs of digits or letters) and classifies the gaps between them. Masking
+//! rules match sequences of whole adjacent pieces, never a part of a piece.
 
 use std::ops::Range;
 
@@ -23,7 +23,8 @@ pub(super) enum Gap {
     Separator,
     /// A separator that includes a line break.
     Line,
-    /// Punctuation that usually separates list items, such as a comma. Only card numbers may contain it.
+    /// Punctuation that usually separates list items, such as a comma. Only the rule for card numbers matches
+    /// across such a gap.
     Mark,
     /// Anything else, or the start of the text.
     Text,
@@ -43,7 +44,7 @@ const GAP_BYTES: usize = 12;
 /// The maximum number of punctuation characters between two groups, as in `1111---1111`.
 const GAP_PUNCTUATION: usize = 3;
 
-/// All pieces of a folded text.
+/// All pieces of a text that the `fold` module has normalized.
 pub(super) fn pieces(text: &str) -> Vec<Piece> {
     let bytes = text.as_bytes();
     let mut found: Vec<Piece> = Vec::new();
@@ -58,7 +59,7 @@ pub(super) fn pieces(text: &str) -> Vec<Piece> {
     found
 }
 
-/// Whether a gap closes the Markdown emphasis of one group and opens that of the next: `** **`.
+/// Whether a gap consists of Markdown emphasis marks, like the gap between the digits in `**12** **34**`.
 fn is_emphasis(gap: &str) -> bool {
     ["***", "**", "*", "__", "`"].into_iter().any(|mark| {
         let middle = gap.strip_prefix(mark).and_then(|rest| rest.strip_suffix(mark));
@@ -92,7 +93,8 @@ fn gap(text: &str) -> Gap {
 pub(super) struct Scan<'a> {
     pub(super) text: &'a str,
     pub(super) pieces: &'a [Piece],
-    /// The key under which the text is stored; it may say what kind of number this is.
+    /// The name of the field that holds the text. Like a label in the text, it can indicate the kind of
+    /// number.
     pub(super) key: &'a str,
 }
 

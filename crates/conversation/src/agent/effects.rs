@@ -22,15 +22,16 @@ pub struct PendingAgentEffect {
 /// An action that the worker must perform for an `AgentDay`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentEffect {
-    /// Tell the matchmaker that the agent is signed in. `free` is 0 while the agent is not ready. Such an
-    /// agent gets no proposals, but their queues still count as staffed.
+    /// Tell the matchmaker that the agent is signed in. While the agent is not ready, `free` is 0, so the
+    /// matchmaker proposes no customers, but the agent's queues still count as staffed.
     Announce(Availability),
     /// Tell the matchmaker that the agent is signed out.
     Gone,
     /// Send a message to a session until it responds.
     Tell { session: SessionId, message: FromAgent },
-    /// Occasionally ask a session whether it still uses an engaged reservation, so that a lost session cannot
-    /// hold capacity forever. Nothing waits for the response.
+    /// Occasionally ask a session that the agent has accepted whether it still needs its reservation of the
+    /// agent's capacity, so that a lost session cannot hold that capacity forever. Nothing waits for the
+    /// response.
     Check { session: SessionId, message: FromAgent },
     /// Archive the `AgentDay` that has ended, and remove its journal. If the agent still has a reservation or
     /// a signed-in device, start the journal of the next day.
@@ -144,7 +145,8 @@ impl AgentDay {
             return None;
         }
         let absent = self.signed_in().keys().filter_map(|device| presence.absent_at(device));
-        // The check of an overdue reservation is already among the effects, and needs no wake-up.
+        // Wake up when a reservation becomes overdue. If it already is, `effects` returns its check, so no
+        // wake-up is needed.
         let overdue = self.held().values().map(|known| known.held.deadline.plus(limits::AGENT_HOLDS_GRACE));
         let upcoming = overdue.chain(self.all.cooldown_until).filter(|at| *at > now);
         let expiries = self.work().values().map(|work| work.until);

@@ -1,5 +1,6 @@
-//! Decides which events a reader may see (promise P7). A reader is built once from the state. After that,
-//! visibility depends only on an event's metadata, so live delivery, resume, history and export always agree.
+//! Decides which events a reader may see (P7 in `docs/promises.md`). A `Reader` is built once from the
+//! session's state. After that, visibility depends only on an event's metadata, so live delivery, resume,
+//! history and export always agree.
 
 use holdfast_base::types::{AgentId, Audience, PartyId, Role, Seq};
 use holdfast_config::center::Center;
@@ -64,8 +65,8 @@ impl Reader {
             return false;
         }
         match event.audience {
-            // The server's own jobs see every event, because they must find every reference, for example to a
-            // file. They disclose nothing that they read.
+            // The server's own jobs see every event, because they must find, for example, every file that a
+            // conversation refers to. They disclose nothing that they read.
             _ if self.who == Actor::System => true,
             Audience::Nobody => false,
             audience if self.admits(audience) => true,
@@ -163,8 +164,8 @@ impl Session {
     }
 
     /// Like [`Self::reader`], but also admits any agent if the conversation [is orphaned](Self::is_orphaned).
-    /// A human agent of the unit may also read the conversation if it is in the inbox, or if team reading is
-    /// enabled.
+    /// A human agent of the conversation's unit is also admitted if the conversation is in the team inbox, or
+    /// if the configuration lets agents read their team's conversations.
     ///
     /// # Errors
     /// As for [`Self::reader`].

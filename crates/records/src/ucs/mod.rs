@@ -76,8 +76,9 @@ pub enum TranscriptError {
     Invalid(#[from] Invalid),
 }
 
-/// Returns the id of the conversation with this Genesys `sessionId`. The mapping never changes, so a repeated
-/// import adds only new chats and does not restore erased ones.
+/// Returns the id of the conversation with this Genesys `sessionId`. The same `sessionId` always gives the
+/// same id, so a repeated import recognizes and skips the chats that were already imported, including those
+/// erased since.
 #[must_use]
 pub fn session_id(genesys: &str) -> SessionId {
     SessionId(hashed_id(&[b"ucs", genesys.as_bytes()]))

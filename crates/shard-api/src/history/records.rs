@@ -1,6 +1,6 @@
-//! The index rows from which lists of records are built. The rows are partitioned by month, and each points
-//! to a record's head. They are derived data and may lag briefly, so they are never used to authorize a read
-//! of a transcript.
+//! The index rows from which lists of conversation records are built. The rows are partitioned by month, and
+//! each points to a record's `Head` (its summary). They are derived data and may lag briefly, so they are
+//! never used to authorize a read of a transcript.
 
 use futures_util::future::try_join_all;
 use holdfast_base::text::normalize::fold;
@@ -58,8 +58,8 @@ pub(super) fn undelivered_list(name: &str) -> String {
 }
 
 /// The write timestamp of the index row for a failed delivery. It is `2 * seq`, where `seq` is the number of
-/// the event that recorded the failure. When the delivery is replayed, the delete uses the timestamp `2 * seq
-/// + 1`, so it removes this row but not the row of a later failure.
+/// the event that recorded the failure. When the delivery is replayed, the delete uses the timestamp
+/// `2 * seq + 1`, so it removes this row but not the row of a later failure.
 fn failure_timestamp(failure: &Undelivered) -> i64 {
     i64::try_from(failure.recorded.0.saturating_mul(2)).unwrap_or(i64::MAX - 1)
 }

@@ -1,5 +1,5 @@
-//! The staff operations that a node serves from its own services, without a shard's owner. They are the same
-//! on a single node and in a cluster.
+//! The staff operations that any node can serve from its `NodeServices`, without asking a shard's owner. They
+//! are the same on a single node and in a cluster.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -34,10 +34,10 @@ use super::parked_copy::ParkedCopy;
 use super::{OwnerSearch, other_overviews};
 use crate::services::NodeServices;
 
-/// Sends a request to its owner.
+/// Sends a request to the node that owns the request's shard.
 pub type Sender = Arc<dyn Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync>;
 
-/// A router that has a node's services, and can therefore serve staff.
+/// A router with access to `NodeServices`, which the staff operations need.
 pub trait NodeRouter: SessionRouter {
     /// The node's services.
     fn services(&self) -> &NodeServices;
@@ -63,8 +63,8 @@ pub trait NodeRouter: SessionRouter {
     }
 }
 
-/// Repeats an `impl` block for each [`NodeRouter`] type, which the block refers to as `Router`. The orphan
-/// rule forbids a blanket implementation of another crate's trait.
+/// Repeats an `impl` block for each [`NodeRouter`] type, which the block refers to as `Router`. A blanket
+/// `impl` is not possible, because the traits belong to another crate (the orphan rule).
 macro_rules! for_node_routers {
     ($implementation:item) => {
         const _: () = {

@@ -1,4 +1,5 @@
-//! A histogram whose counts are kept elsewhere, and copied here before each scrape.
+//! A Prometheus histogram for code that keeps its own bucket counts. The counts are copied into the histogram
+//! before each scrape.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -28,8 +28,8 @@ pub trait ClusterAdmin: Send + Sync + 'static {
     /// The cluster's status, as this node sees it.
     fn report(&self) -> Report;
 
-    /// Makes a test read from the store, and then returns the report. The test read detects a store outage
-    /// before the circuit breaker does.
+    /// Makes a test read from the store, and then returns the report. The report then shows a store outage
+    /// even if the store's circuit breaker has not opened yet.
     fn probe(&self) -> Wait<Report> {
         Box::pin(std::future::ready(self.report()))
     }
@@ -41,18 +41,18 @@ pub trait ClusterAdmin: Send + Sync + 'static {
 /// An operation on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Act {
-    /// Makes it a Raft voter.
+    /// Makes the node a Raft voter.
     Promote,
-    /// Makes it hand over its shards and accept no new ones.
+    /// Makes the node hand over its shards and accept no new ones.
     Drain,
-    /// Lets it accept shards again, as a new incarnation.
+    /// Lets the node accept shards again, as a new incarnation.
     Undrain,
     /// Removes a permanently stopped node.
     Remove,
 }
 
 impl Act {
-    /// Its name in the route and on the command line.
+    /// The operation's name in the route and on the command line.
     #[must_use]
     pub const fn word(self) -> &'static str {
         match self {

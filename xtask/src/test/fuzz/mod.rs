@@ -102,8 +102,8 @@ fn build() -> anyhow::Result<PathBuf> {
         .lines()
         .find_map(|line| line.strip_prefix("host: "))
         .context("rustc did not report its host")?;
-    // An explicit `--target` keeps build scripts from being instrumented. Instrumented build scripts would
-    // need the fuzzer's runtime, which they do not link.
+    // An explicit `--target` keeps build scripts from being instrumented. They would fail to link, because
+    // instrumented code needs the fuzzer's runtime.
     let mut cargo = step::cargo(&["build", "--release", "--target", host, "--manifest-path"]);
     cargo.arg(engine.join("Cargo.toml")).arg("--target-dir").arg(folder()).env("RUSTFLAGS", COVERAGE_FLAGS);
     step::run("build the fuzzer", &mut cargo)?;
@@ -112,8 +112,8 @@ fn build() -> anyhow::Result<PathBuf> {
 
 /// The names of the fuzz targets. The engine prints them when no target is selected.
 fn readers(engine: &Path) -> anyhow::Result<Vec<String>> {
-    // The engine prints the list in a panic message, and libFuzzer then writes a crash file into the working
-    // directory.
+    // Run in the fuzzer's folder, because the engine prints the list by panicking, and libFuzzer then writes
+    // a crash file into the working directory.
     let mut engine = Command::new(std::path::absolute(engine)?);
     let printed = engine.arg("-runs=1").env("HOLDFAST_FUZZ", "").current_dir(folder()).output()?;
     let printed = String::from_utf8_lossy(&printed.stderr).into_owned();
