@@ -46,7 +46,10 @@ fn check(tree: &Tree) -> Vec<String> {
                 }
                 (Some(_), Some(_)) => kind = None,
                 (Some(true), None) if PROGRAMS.iter().any(|program| line.starts_with(program)) => {
-                    found.push(format!("{}: mark this block `sh` or `not run`: {line}", file.path));
+                    found.push(format!(
+                        "{}: mark this block `sh`, or precede it with `{MARK}WHY -->`: {line}",
+                        file.path
+                    ));
                     kind = Some(false);
                 }
                 _ => {}

@@ -49,7 +49,7 @@ const EVIDENCE_LINES: usize = 80;
 #[command(
     after_help = "Runs three nodes on Cassandra and injects faults in an order determined by the seed: kills, freezes, partitions
 (two-way, one-way and from the store), clock jumps, and kills of one Cassandra server. target/nemesis holds
-history.jsonl, the logs, and ledger.jsonl with every fault of every run. Exits with 1 if a check finds a violation.
+history.jsonl, the logs, and ledger.jsonl with every fault of every run. Exits with 1 if a check fails.
 
 Examples:
   cargo xtask nemesis --minutes 60
