@@ -20,7 +20,7 @@ const BOTH: [&str; 2] = ["sport", "dport"];
 pub enum From {
     /// The other nodes.
     Peers,
-    /// The other nodes, in one direction only: the node's packets reach them, but theirs do not reach the node.
+    /// The other nodes, in one direction only: they receive the node's packets, but it receives none.
     PeersInbound,
     /// Cassandra.
     Store,
