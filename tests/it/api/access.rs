@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::support::http::{Stream, ask};
 use crate::support::node::{self, Plan};
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Node, Socket};
+use crate::support::{Agent, Customer, Node, Socket, copy_directory};
 
 const WALL_KEY: &str = "hk_fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210";
 const SUPERVISOR: &str = "roles = [\"supervisor\"]\nunits = [\"demo\"]";
@@ -184,7 +184,7 @@ async fn an_agent_who_is_offline_can_sign_out() {
     let data = node.data();
     let copy = node.scratch().join("copy");
     node.stop().await;
-    assert!(std::process::Command::new("cp").arg("-a").args([&data, &copy]).status().expect("cp").success());
+    copy_directory(&data, &copy);
     node.start_again().await;
     let ann = Agent::sign_in(&node, "ann").await;
     node.kill();

@@ -24,8 +24,8 @@ const HITS: usize = 15;
 const SPAN: u64 = 1_000;
 /// After a restart, the clients count as sending again once the node has acknowledged this many sends.
 const FLOWING: u64 = 30;
-/// The duration of a load run. On an idle machine, twenty kills take two thirds of it.
-const RUN_TIME: Duration = Duration::from_secs(45);
+/// The time that a load run allows for each kill and restart.
+const TIME_PER_KILL: Duration = Duration::from_secs(2);
 /// No kill starts during this final part of a load run, because the run might end before the clients resume
 /// sending.
 const SPARED: Duration = Duration::from_secs(6);
@@ -40,10 +40,12 @@ async fn twenty_kills_under_load_lose_nothing() {
     let mut hits = Vec::new();
     // A load run has a fixed duration, so a busy machine needs several runs to complete all the kills.
     while hits.len() < KILLS {
-        let options = options(&node);
+        let remaining = KILLS - hits.len();
+        let period = TIME_PER_KILL * u32::try_from(remaining).expect("at most twenty");
+        let options = Options { duration: Some(period + SPARED), ..options(&node) };
         let history = options.history.clone();
         let (report, killed) =
-            tokio::join!(load::run(options), kills(&mut node, &mut rng, KILLS - hits.len()));
+            tokio::join!(load::run(options), kills(&mut node, &mut rng, remaining, period));
         let report = report.expect("the load run completes");
         report.print();
         assert!(report.verdict.is_ok(), "seed {}: {}", rng.seed, report.verdict);
@@ -54,13 +56,12 @@ async fn twenty_kills_under_load_lose_nothing() {
     assert!(hit >= HITS, "only {hit} of {KILLS} kills hit a send: {hits:?}");
 }
 
-/// Repeatedly kills and restarts the node, each time at a random moment after sends have resumed. Returns the
-/// times of the kills in Unix milliseconds.
-async fn kills(node: &mut Node, rng: &mut Rng, most: usize) -> Vec<u64> {
+/// Repeatedly kills and restarts the node during `period`, each time at a random moment after sends have resumed.
+/// Returns the times of the kills in Unix milliseconds.
+async fn kills(node: &mut Node, rng: &mut Rng, most: usize, period: Duration) -> Vec<u64> {
     let mut killed = Vec::new();
     let began = now_millis();
-    while killed.len() < most && Duration::from_millis(now_millis().saturating_sub(began)) < RUN_TIME - SPARED
-    {
+    while killed.len() < most && Duration::from_millis(now_millis().saturating_sub(began)) < period {
         wait_for_sends(node).await;
         sleep_millis(rng.below(SPAN)).await;
         killed.push(now_millis());
@@ -99,7 +100,7 @@ pub fn options(node: &Node) -> Options {
         content: Content::Corpus(corpus::read(&sample, usize::MAX).expect("the sample")),
         sessions: SESSIONS,
         conversations: 20_000,
-        duration: Some(RUN_TIME),
+        duration: Some(Duration::from_secs(45)),
         ramp: Duration::ZERO,
         patience: Duration::from_secs(60),
         history: node.scratch().join("history.jsonl"),

@@ -1,12 +1,10 @@
 //! A restored backup may lack events that clients have already seen. Those clients get the error `rewound`,
 //! read the conversation again from the beginning, and continue.
 
-use std::path::Path;
-
 use serde_json::json;
 
 use super::super::support::customer::texts;
-use super::super::support::{Customer, Node};
+use super::super::support::{Customer, Node, copy_directory};
 
 #[tokio::test]
 async fn a_conversation_continues_after_an_older_backup_is_restored() {
@@ -16,13 +14,13 @@ async fn a_conversation_continues_after_an_older_backup_is_restored() {
     assert!(node.stop().await.success());
     let data = node.data();
     let backup = node.scratch().join("backup");
-    copy(&data, &backup);
+    copy_directory(&data, &backup);
     node.start_again().await;
     let lost = customer.send("m2", "after the backup").await.good()["seq"].as_u64().expect("a seq");
     let created_after_backup = Customer::create(&node, "support").await;
     assert!(node.stop().await.success());
     std::fs::remove_dir_all(&data).expect("removed");
-    copy(&backup, &data);
+    copy_directory(&backup, &data);
     node.start_again().await;
 
     let refused = customer.ask("GET", &format!("/events?from={lost}")).send().await;
@@ -45,18 +43,4 @@ async fn a_conversation_continues_after_an_older_backup_is_restored() {
     let stored = texts(&customer.events().await);
     let ours = stored.iter().filter(|text| text.contains("the backup") || text.contains("the restore"));
     assert_eq!(ours.collect::<Vec<_>>(), ["before the backup", "after the restore"]);
-}
-
-/// Copies a directory recursively.
-fn copy(from: &Path, to: &Path) {
-    std::fs::create_dir_all(to).expect("made");
-    for entry in std::fs::read_dir(from).expect("a directory") {
-        let entry = entry.expect("an entry");
-        let to = to.join(entry.file_name());
-        if entry.path().is_dir() {
-            copy(&entry.path(), &to);
-        } else {
-            std::fs::copy(entry.path(), to).expect("copied");
-        }
-    }
 }

@@ -13,6 +13,8 @@ pub mod socket;
 pub mod tunnel;
 pub mod wait;
 
+use std::path::Path;
+
 pub use agent::Agent;
 pub use customer::Customer;
 pub use desk::Desk;
@@ -23,4 +25,18 @@ pub use socket::Socket;
 /// confirm that a test fails on another build.
 pub fn binary() -> String {
     std::env::var("HOLDFAST_BIN").unwrap_or_else(|_| env!("CARGO_BIN_EXE_holdfast").to_owned())
+}
+
+/// Copies a directory recursively.
+pub fn copy_directory(from: &Path, to: &Path) {
+    std::fs::create_dir_all(to).expect("created");
+    for entry in std::fs::read_dir(from).expect("a directory") {
+        let entry = entry.expect("an entry");
+        let to = to.join(entry.file_name());
+        if entry.path().is_dir() {
+            copy_directory(&entry.path(), &to);
+        } else {
+            std::fs::copy(entry.path(), to).expect("copied");
+        }
+    }
 }
