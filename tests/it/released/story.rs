@@ -225,8 +225,8 @@ impl Story {
         Self { folder: folder.to_owned(), lines: lines.collect() }
     }
 
-    /// Clears the recorded responses. They contain timestamps from the previous release's store, so a new
-    /// recording would wait for a match that never comes.
+    /// Clears the recorded responses, whose timestamps come from the previous release's store. Otherwise a
+    /// request that is retried until it matches (see [`Line::may_lag`]) would time out on any other store.
     pub fn without_answers(mut self) -> Self {
         self.lines.iter_mut().for_each(|line| line.answer = Value::Null);
         self
@@ -347,10 +347,10 @@ impl Responses {
 /// who arrives sooner is told that no agent is signed in. The flow that sends this notice joins as a party,
 /// so later parties would get other numbers than the recorded ones.
 ///
-/// No route exposes the staffed flag, so this function sends reads that queue up behind the sign-in. The
-/// first read goes through the agent's journal, and the other two go through the matchmaker. The matchmaker
-/// publishes the flag only after it has handled a batch of requests, so it may answer the first of those two
-/// before publishing. `session` is any existing conversation.
+/// No route exposes the staffed flag, so this function sends reads that queue up behind the sign-in: one to
+/// the agent's journal, then two to the matchmaker. The matchmaker publishes the flag at the end of a batch
+/// of requests. One read is not enough, because it may be in the same batch as the sign-in. `session` is any
+/// existing conversation.
 async fn wait_until_staffed(node: &Addresses, token: &str, session: &str) {
     let routing = format!("/v1/sessions/{session}/routing");
     for (path, token) in [("/v1/agents/me", token), (&routing, KEY), (&routing, KEY)] {

@@ -114,7 +114,7 @@ impl Panel {
         Self { red: Some(value), ..self }
     }
 
-    /// Shows only values of at least `value` in green.
+    /// Shows values of at least `value` in green, lower values in orange, and 0 in red.
     pub const fn green_from(self, value: f64) -> Self {
         Self { green: Some(value), ..self }
     }

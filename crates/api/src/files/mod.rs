@@ -55,7 +55,7 @@ pub struct FileLimits {
 struct Admission {
     rules: FileRules,
     sent: FilesSent,
-    /// Whether an agent who is visible to the customer is present.
+    /// Whether an agent who is visible to the customer is present, or the conversation is parked.
     served: bool,
     /// Whether this is a retry of an upload that the conversation already has. A retry does not count against
     /// the quota.

@@ -16,8 +16,8 @@ use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
 use crate::Concern;
 
-/// All searches for closing delimiters together may scan at most this multiple of the source's length. The
-/// limit keeps the running time linear.
+/// Limits the total number of bytes scanned in searches for closing delimiters, as a multiple of the source's
+/// length. The limit keeps the running time linear.
 const SEARCHES_MAX: usize = 32;
 
 /// The kind of source text. Each variant treats more syntax as markup than the one before it. For example,
@@ -172,7 +172,7 @@ impl Scanner<'_> {
         self.dialect = self.dialect.max(dialect);
     }
 
-    /// Adds the bytes that a search of `text` scanned to `searched`, and returns the search's result `found`.
+    /// Counts a search of `text` toward the [`SEARCHES_MAX`] limit, and returns its result `found` unchanged.
     fn count(&self, text: &str, found: Option<usize>) -> Option<usize> {
         self.searched.set(self.searched.get() + found.unwrap_or(text.len()));
         found

@@ -23,7 +23,7 @@ pub(crate) fn panic_on(event: &Event) {
 fn a_journal_that_panics_on_replay_affects_no_other_session() {
     let clock = Clock::new();
     let disk = Disk::new();
-    // Far more sessions than shards, so that the poisoned session shares its shard with others.
+    // The harness has only a few shards, so the poisoned session shares its shard with other sessions.
     let all: Vec<_> = (1..=40).map(session).collect();
     let poisoned = all[0];
     live(async {

@@ -107,7 +107,7 @@ fn a_late_joiner_reads_from_the_start() {
 }
 
 #[test]
-fn an_agent_who_rejoins_sees_the_direct_messages_of_each_party() {
+fn an_agent_who_rejoins_still_sees_their_earlier_direct_messages() {
     let mut play = Play::at(Start::Served);
     play.script(
         "0:10 customer whispers eve one
@@ -138,7 +138,7 @@ fn an_agent_may_read_only_while_the_offer_is_open() {
 }
 
 #[test]
-fn only_staff_see_previews_and_only_others_see_typing() {
+fn only_staff_see_previews_and_nobody_sees_their_own_typing() {
     let play = Play::at(Start::Served);
     let typing = Ephemeral {
         party: PartyId(1),
