@@ -64,7 +64,7 @@ pub struct Settings {
     /// Where the secrets of the contact center configuration are.
     #[serde(default)]
     pub secrets: Secrets,
-    /// The default of `[messaging]` in the contact center configuration.
+    /// Defaults for the `[messaging]` table of the contact center configuration.
     #[serde(default)]
     pub messaging: Messaging,
     /// The admin console.
@@ -113,7 +113,7 @@ pub struct Secrets {
     pub directory: Option<PathBuf>,
 }
 
-/// The default of `[messaging]` in the contact center configuration.
+/// Defaults for the `[messaging]` table of the contact center configuration.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Messaging {
     /// The URL at which providers and customers reach the public listener.
@@ -209,7 +209,8 @@ pub struct Listen {
 
 /// The settings of one listener.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(expecting = "struct Door")] // The released text of the error for a value that is not a table.
+// The error for a value that is not a table keeps this type's former name, as in earlier releases.
+#[serde(expecting = "struct Door")]
 pub struct ListenerConfig {
     /// The address and port. With port 0 the system chooses a port, which the node writes to
     /// `addresses.json`.

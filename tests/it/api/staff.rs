@@ -141,8 +141,8 @@ async fn a_reconnected_agent_receives_the_missed_events() {
     drop(desk);
 
     let mut desk = ann.reconnect(1).await.expect("a socket");
-    // The server must wait for the `watch` frame before it replays this conversation. If the server wrongly
-    // replayed it at once, this request would give it time to do so, and the test would fail.
+    // The server must not replay this conversation before it receives the `watch` frame. The customer's
+    // request delays that frame, so that the test detects an early replay.
     known.send("c1", "Are you there?").await.good();
     assert!(desk.send(&json!({"op": "watch", "session": known.session, "from": seq})).await);
     // The two conversations' events arrive in any order.

@@ -22,8 +22,8 @@ export const KEYS = {
   finish: "Ctrl E",
   part: "F6",
   write: "Esc",
-  // Keep the shortcuts below at the end. A user may have assigned one of their keys to a command above before
-  // they existed. `commandOf` returns the first match, so the user's assignment still applies.
+  // The shortcuts below were added later, so a user may already have assigned the same key to a command
+  // above. Keep them at the end: `commandOf` returns the first match, so the user's assignment wins.
   invite: "Alt I",
   tag: "Alt G",
   park: "Alt L",

@@ -1,5 +1,5 @@
-//! Provides the cluster's programs in pinned versions, and caches them on the host. Each is downloaded if a
-//! prebuilt version exists, and otherwise built from its Go module.
+//! Provides the Kubernetes cluster's programs, and caches them on the host. Each is downloaded if a prebuilt
+//! version exists, and otherwise built from its pinned Go module. The prebuilt version may be older.
 
 pub mod conda;
 pub mod debian;
