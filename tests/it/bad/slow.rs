@@ -12,7 +12,8 @@ use crate::support::{Customer, Socket};
 /// of 1,024 events for that connection.
 const MESSAGES: usize = 1_400;
 /// The number of large messages, which fill the socket's buffers and block the server's write. The remaining
-/// messages are small, so that they overflow the server's queue before that write times out.
+/// messages are small and therefore quick to send: they must overflow the server's event queue before the
+/// blocked write times out.
 const LARGE: usize = 300;
 /// The number of sends that the fast client has in flight.
 const IN_FLIGHT: usize = 48;

@@ -53,7 +53,8 @@ pub const CASSANDRA_HELD_BATCHES: i64 = 16_384;
 pub const CASSANDRA_HELD_BYTES: i64 = 64 << 20;
 /// Maximum concurrent reads of slices. A slice is a range of rows in one partition.
 pub const CASSANDRA_READS: usize = 1_024;
-/// Read requests in flight for opening journals. Further reads wait, and are then combined into one request.
+/// The maximum number of read requests in flight that load journals. Further reads wait, and are then
+/// combined into one request.
 pub const CASSANDRA_OPENING_REQUESTS: usize = 4;
 /// Partitions per combined read.
 pub const CASSANDRA_COMPANY: usize = 16;

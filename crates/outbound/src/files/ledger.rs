@@ -19,7 +19,7 @@ const DAY: u64 = 86_400_000;
 pub enum Why {
     /// The upload has started, and it is not known whether an event references the file.
     Begun,
-    /// An event references the file, which must be deleted at the entry's time.
+    /// An event references the file, and the file is due for deletion at [`Noted::at`].
     Until,
 }
 

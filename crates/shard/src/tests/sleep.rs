@@ -74,8 +74,8 @@ async fn abandoned(clock: &std::sync::Arc<Clock>, id: SessionId, timers: &str) -
 
 /// Counts the events that marked a party as away, and those that removed a party for being absent.
 async fn absences(node: &Node, id: SessionId) -> (usize, usize) {
-    // Loading the session can produce absence events. The owner rejects this message from a non-participant
-    // only after it has published those events, so the read below includes them.
+    // Loading the session can produce absence events. To wait for them, send a message as Ben, who has not
+    // joined: the owner publishes those events before it rejects the message.
     node.say(&staff("ben"), id, ("not-joined", None, "Hello")).await.unwrap_err();
     let events = node.all(id).await.unwrap();
     let count = |is: fn(&EventKind) -> bool| events.iter().filter(|event| is(&event.what)).count();
@@ -94,7 +94,7 @@ fn absence_timers_keep_running_while_a_session_is_dormant() {
         let id = session(1);
         live(async {
             let node = abandoned(&clock, id, timers).await;
-            // A supervisor's read loads the session without restarting the absence timers.
+            // `absences` loads the session, which must not restart the absence timers.
             assert_eq!(absences(&node, id).await, before);
             clock.advance(270_000);
             let began = clock_now();

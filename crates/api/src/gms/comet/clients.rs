@@ -392,7 +392,7 @@ mod tests {
         assert_eq!(client.take().0, ["one", "two"]);
         client.received(first);
         let (messages, second) = client.take();
-        assert_eq!(messages, ["one", "two"], "both were also in an unacknowledged batch");
+        assert_eq!(messages, ["one", "two"], "the second batch held both and is unacknowledged");
         client.received(second);
         assert!(client.take().0.is_empty());
         let other = clients.begin(&*runtime, false, None).unwrap();

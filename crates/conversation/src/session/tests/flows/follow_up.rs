@@ -34,7 +34,7 @@ fn result(play: &Play) -> Option<&str> {
 }
 
 #[test]
-fn follow_up_work_survives_a_weekend_and_a_takeover_unseen_by_the_customer() {
+fn follow_up_work_is_hidden_from_the_customer_and_survives_a_weekend_and_a_takeover() {
     let mut play = left_over();
     let seen = play.view("customer");
     play.script("60:00:00 clock");

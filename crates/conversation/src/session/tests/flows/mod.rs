@@ -147,7 +147,7 @@ fn a_customer_who_left_gets_no_survey() {
 }
 
 #[test]
-fn staff_who_join_early_end_the_questions_and_the_customer_is_queued_when_they_leave() {
+fn the_questions_end_when_a_supervisor_joins_and_the_customer_is_queued_when_the_supervisor_leaves() {
     check(
         SURVEY,
         "0:00 customer creates
@@ -273,7 +273,7 @@ fn the_customer_is_queued_when_the_flow_is_removed() {
 }
 
 #[test]
-fn a_template_over_its_budget_is_false_or_empty() {
+fn a_template_that_exceeds_its_budget_evaluates_to_false_or_empty_text() {
     let mut play = with(
         "[[flow.main]]\nstep = \"a\"\nif = \"range(nick | length * 5000) | list | length > 5\"\nclose = \"no\"\n\
          [[flow.main]]\nstep = \"b\"\nsay = \"{% for i in range(nick | length * 5000) %}xx{% endfor %}\"\n\
