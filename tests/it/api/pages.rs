@@ -250,7 +250,7 @@ async fn a_desk_searches_its_colleagues_instead_of_loading_them() {
 }
 
 #[tokio::test]
-async fn a_follower_gets_only_its_parts_and_no_frame_for_other_changes() {
+async fn a_board_subscriber_gets_updates_only_for_the_parts_it_requested() {
     let node = Node::start().await;
     let sue = Agent::sign_in(&node, "sue").await;
     let ann = Agent::sign_in(&node, "ann").await;

@@ -130,6 +130,8 @@ async fn jsonp_and_websocket_transports_work() {
     assert_eq!(begun.await["messages"][0]["from"]["nickname"], "Ada Lee");
 }
 
+/// A client that has started long polling sends `timeout: 0` only after a failed poll. The server takes that
+/// as a sign that the previous response was lost.
 #[tokio::test]
 async fn a_lost_poll_response_with_a_message_forces_a_new_handshake() {
     let node = node().await;

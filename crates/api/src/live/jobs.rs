@@ -89,8 +89,8 @@ pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: Sessio
         let state = Arc::clone(&shared);
         let account = Account::current();
         let (sender, fetched) = oneshot::channel();
-        // Jobs are not polled while a socket write blocks, so fetch in a separate task, which counts the page
-        // against the budget for unread output as soon as it arrives.
+        // A fetched page must count against the budget for unread output immediately. Jobs are not polled
+        // while a socket write blocks, so a separate task fetches and counts the page.
         shared.runtime.spawn(Box::pin(async move {
             let page = client_page(&state, who, session, from, PAGE_EVENTS).await.map(paging::fit);
             let charge = account.charge(page.as_ref().map_or(0, paging::page_bytes));
@@ -160,8 +160,8 @@ pub async fn about(
     let beginning = shared.sessions().page(who.clone(), session, Seq(0), BEGINNING);
     let summary = shared.sessions().summary(who.clone(), session).await.ok()?;
     let mut pages = Vec::from_iter(beginning.await.ok());
-    // If the conversation was parked, its current wait began long after its first events, so read the latest
-    // events too.
+    // Read the latest events too. If the conversation was parked, the offer shows when it was queued again
+    // and what the customer wrote then, and those events may be beyond the first page.
     if let Some(read) = pages.first().filter(|page| page.more).map(|page| page.next) {
         let from = read.max(Seq(summary.seq.0.saturating_sub(BEGINNING as u64)));
         pages.extend(shared.sessions().page(who, session, from, BEGINNING).await.ok());

@@ -78,9 +78,9 @@ impl AgentDay {
 
     /// Decides the events for `input` at `now`, or at the time of the last event if that is later.
     ///
-    /// A day that has not been opened has no reservations, and only responds to sessions' commands. If the
-    /// previous day still held reservations, the caller must therefore open the new day first. A day that has
-    /// ended accepts only `Clock`.
+    /// A day that has not been opened only responds to sessions' commands, and knows of no reservations. If
+    /// the previous day still held any, the caller must first carry them over with [`Self::open_event`].
+    /// A day that has ended accepts only `Clock`.
     ///
     /// # Errors
     /// The input is rejected, and causes no events.

@@ -133,7 +133,7 @@ fn two_late_retries_store_one_message_and_keep_the_order() {
     });
 }
 
-/// In the first release, a join by invitation had only one id, its message id. Later releases send the
+/// In the first release, a join by invitation used the client's id as its message id. Later releases send the
 /// invitation's id as the message id and the client's id as `holder`. A retry in the new form must still
 /// match a join that was stored in the old form.
 #[test]

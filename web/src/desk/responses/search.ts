@@ -46,7 +46,8 @@ export function useSearch(
       sends = false;
     };
     return (_: number, key?: KeyboardEvent) => {
-      // The first Enter inserts the response and the second sends it, even if the server has not responded yet.
+      // The first Enter inserts the standard response, and the second sends it. If the second arrives while
+      // the search is still running, send as soon as the response has been inserted.
       if (key && isTaking) sends = true;
       else void take();
     };

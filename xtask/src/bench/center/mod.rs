@@ -39,8 +39,7 @@ pub struct Args {
     /// inbox work
     #[arg(long, default_value_t = 20)]
     seconds: u64,
-    /// Also measure this binary for comparison. Its simulated desks send the requests that the pages of its
-    /// release send
+    /// Also measure this binary for comparison. The simulated desks then behave like that release's web pages
     #[arg(long, value_name = "FILE")]
     baseline: Option<PathBuf>,
 }

@@ -32,7 +32,7 @@ pub struct StoreLink {
     /// The number of concurrent openings that the store can serve, and how many times that limit was
     /// exceeded.
     capacity: Arc<(AtomicUsize, AtomicUsize)>,
-    /// The journals whose record head this node has written.
+    /// The journals for which this node has written a summary row to `Table::RecordHeads`.
     written_heads: Arc<Mutex<BTreeSet<Bytes>>>,
     /// The session whose writes get no response.
     silent: watch::Sender<Option<SessionId>>,
@@ -128,7 +128,7 @@ impl StoreLink {
         self.held.lock().1
     }
 
-    /// Whether this node has written the session's record head.
+    /// Whether this node has written the session's summary row to `Table::RecordHeads`.
     pub fn has_written_head(&self, id: SessionId) -> bool {
         self.written_heads.lock().iter().any(|key| key.windows(16).any(|part| part == id.0))
     }
