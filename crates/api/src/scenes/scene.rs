@@ -55,7 +55,8 @@ impl Scene {
 
 /// Parses all scenes of a file.
 ///
-/// # Errors A line is invalid. The error message gives the line number and the expected syntax.
+/// # Errors
+/// A line is invalid. The error message gives the line number and the expected syntax.
 pub fn read(text: &str) -> Result<Vec<Scene>, String> {
     let mut scenes: Vec<Scene> = Vec::new();
     let mut comments: Vec<String> = Vec::new();

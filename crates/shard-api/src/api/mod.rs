@@ -94,8 +94,8 @@ pub struct Principal {
     /// Empty for customers.
     #[peer(5)]
     pub roles: Vec<StaffRole>,
-    /// The units that a staff member or an integration may see. A customer has no units, so for a customer
-    /// this field is reused to carry the marker that [`Self::in_background`] sets.
+    /// The units that a staff member or an integration may see. A customer has no units, so this field is
+    /// reused to mark a customer whose client is in the background (see [`Self::in_background`]).
     #[peer(6, put = principal::put_units, get = principal::get_units)]
     pub units: Vec<String>,
 }
@@ -169,8 +169,8 @@ pub struct EventPage {
     /// Whether events after `next` are published.
     pub more: bool,
     pub phase: holdfast_conversation::session::Phase,
-    /// The parties that the reader may know about. Nodes of the first release send an empty list. Staff get
-    /// the name of a party that has left only if the name appears in this page or in the session's latest
+    /// The parties that the reader may know about. Nodes of the first release send an empty list. If a party
+    /// has left, staff get its name only when the name appears in this page or in the session's latest
     /// events.
     pub voices: Vec<PartyInfo>,
 }
@@ -247,8 +247,9 @@ pub struct RecordQuery {
     pub states: Vec<RecordState>,
     /// The contact attributes to match, as pairs of name and value.
     pub contact: Vec<(String, String)>,
-    /// For each entry of `contact`, the conversations that match only because they are linked to a contact
-    /// with that attribute. Each conversation is given by its start time and session id.
+    /// Additional matches for the filters in `contact`, which the caller looks up. Maps an attribute to the
+    /// conversations (start time and session id) of the contacts that have it. These conversations match the
+    /// filter even if their own records lack the attribute.
     pub linked: BTreeMap<(String, String), BTreeSet<(Time, SessionId)>>,
     /// A channel or webhook to which a delivery has failed.
     pub undelivered: Option<String>,

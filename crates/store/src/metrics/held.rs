@@ -48,7 +48,8 @@ pub struct Shard {
     pub looks_failed: IntCounter,
     /// The latency of fence checks that found no fence, in seconds.
     pub look_seconds: Histogram,
-    /// Publications of stored events that waited for a fence check and were allowed by it.
+    /// Publications that fence checks released. One check can release the stored events of many journals, and
+    /// each of those journals counts as one publication.
     pub looks_shared: IntCounter,
     /// Timers that fired.
     pub timers_fired_total: IntCounter,

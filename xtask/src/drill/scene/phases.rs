@@ -2,8 +2,9 @@
 
 use holdfast_testkit::cluster::snapshot::Snapshot;
 
-/// Returns how much each sum and count of `holdfast_takeover_seconds` has increased, added up over all nodes.
-/// If a value has decreased, the node has restarted and counted from zero.
+/// Returns the cluster-wide increase of each `_sum` and `_count` series of the histogram
+/// `holdfast_takeover_seconds`. If a node's value has decreased, the node has restarted, so its whole new
+/// value counts as the increase.
 pub fn phases(before: &[(u8, Snapshot)], after: &[(u8, Snapshot)]) -> Vec<(String, f64)> {
     let mut grown = std::collections::BTreeMap::<String, f64>::new();
     for (number, snapshot) in after {

@@ -70,7 +70,8 @@ struct Play<'a> {
 
 /// Runs a scene to its last line.
 ///
-/// # Errors A line cannot be performed. The error message starts with the line number.
+/// # Errors
+/// A line cannot be performed. The error message starts with the line number.
 pub fn play(center: &Center, scene: &Scene) -> Result<Played, String> {
     let at_line = |number: usize| move |why: String| format!("{number}: {why}");
     let mut play = Play::begin(center, scene).map_err(at_line(scene.number))?;

@@ -213,8 +213,8 @@ fn an_up_to_date_subscriber_resumes_without_a_write() {
         accepted(&here.say(&customer(), id, ("m1", None, "first")).await);
         connection.receive(0, 1).await;
         let known = here.all(id).await.expect("the read should succeed").len() as u64;
-        // The new owner must not need to claim the session even if the customer has missed an event, provided
-        // that the event is hidden from the customer.
+        // Add an event that only staff can see. The customer never receives it, but still counts as up to
+        // date, so the next owner must resume the subscription without claiming the session.
         let aside = Act::say("between us", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("aside", None, aside)).await);
         while connection.last < known {
@@ -240,7 +240,8 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
         let id = owned_by(&fleet, "b");
         accepted(&node(&members[0], &store).create(id).await);
         let mut connection = Connection::open(&members[0], id).await;
-        // Fence checks hang on all nodes, so no node gives up its shards.
+        // Make fence checks hang, so that the owner cannot respond. They must hang on every node, because a
+        // node gives up its shards if it is the only one that cannot reach the store.
         members.iter().for_each(|member| member.store_link().hold_fence_checks(true));
         connection.submit(1);
         let answered = async {
