@@ -37,7 +37,7 @@ pub struct Args {
     /// chitchat, or a file of your own conversations
     #[arg(long, default_value = "chitchat", value_name = "NAME|FILE")]
     corpus: String,
-    /// Use no corpus: each customer sends again as soon as it is acknowledged; needs `-- --duration SECONDS`
+    /// Use no corpus: customers send again after each acknowledgement; needs `-- --duration SECONDS`
     #[arg(long, conflicts_with = "corpus")]
     synthetic: bool,
     /// Concurrent sessions

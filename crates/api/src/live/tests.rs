@@ -1,4 +1,5 @@
-//! Tests of an agent's feed for every order of summary and events, and of watches and frames.
+//! Tests of watches, frames and an agent's feed. The feed must work whether the summary of the agent's
+//! journal arrives before or after its events.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -110,7 +111,7 @@ fn an_offer_ends_as_accepted_timed_out_or_withdrawn() {
 }
 
 #[test]
-fn a_new_day_restarts_at_seq_one_and_keeps_its_reservations() {
+fn a_new_agent_journal_starts_at_seq_one_and_keeps_the_reservations() {
     let mut side = side();
     side.arrived(summary(40, BTreeMap::new()));
     let held = Held {

@@ -47,7 +47,7 @@ pub struct Facts {
     pub settled: bool,
     /// Whether the customer was told that the reply comes later.
     pub deferred: bool,
-    /// Whether the customer has yet to leave the message that an agent would answer.
+    /// Whether the customer was asked to leave a message, and has not yet written one.
     pub needs_message: bool,
 }
 
@@ -171,8 +171,8 @@ fn greet<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Command<'a> {
     if !world.open && !facts.served && !facts.deferred {
         let notice = say_once(at, ServiceText::Closed, world);
         return match (world.takes_messages, world.service.asynchronous.enabled) {
-            // Send nothing yet. The customer learns that the service is closed when they are told that the
-            // reply comes later.
+            // Send nothing yet. The session later sends one message, which says both that the service is
+            // closed and that the reply comes later.
             (true, _) => Command::Done("greeted"),
             (false, true) => notice.map_or(Command::Done("greeted"), |_| Command::PromiseReply),
             (false, false) => notice.unwrap_or(Command::Close),

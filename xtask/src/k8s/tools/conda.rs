@@ -1,5 +1,6 @@
-//! Downloads prebuilt programs from conda-forge if micromamba is installed, which takes seconds instead of
-//! ten minutes. etcd and CoreDNS are always built, because conda-forge has only very old versions of them.
+//! Downloads prebuilt programs from conda-forge if micromamba is installed. The download takes seconds,
+//! whereas building the programs takes ten minutes. etcd and CoreDNS are always built, because conda-forge
+//! has only very old versions of them.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

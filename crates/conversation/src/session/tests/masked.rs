@@ -162,7 +162,7 @@ fn sizes_are_checked_before_masking() {
 }
 
 #[test]
-fn a_huge_text_is_not_normalized_and_one_that_fits_afterwards_is() {
+fn normalization_skips_a_huge_text_but_can_shrink_a_long_text_to_fit() {
     let huge = Act::say("\r\n".repeat(limits::WIRE_BYTES), Audience::All);
     assert!(huge.clone().normalized() == huge);
     assert_eq!(Act::say("\r\n".repeat(limits::TEXT_BYTES), Audience::All).normalized().check_size(), Ok(()));

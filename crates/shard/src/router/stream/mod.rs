@@ -1,6 +1,6 @@
 //! The stream from one connection to one session or agent. The stream keeps each request until it is
 //! answered. When the owner changes, the stream resends the pending requests in order, before any newer
-//! request, and subscriptions are renewed.
+//! request. An established subscription ends instead, and the connection must subscribe again.
 
 mod way;
 
