@@ -77,7 +77,7 @@ fn a_policy_has_an_ingress_rule_for_every_port() {
 }
 
 #[test]
-fn egress_is_open_by_default_and_otherwise_limited_to_dns_peers_and_the_pools_rules() {
+fn egress_is_open_by_default_and_configured_rules_are_added_to_those_for_dns_and_for_peers() {
     let Some(tools) = tools() else { return };
     let whole = super::support::chart().join("ci/whole-values.yaml").display().to_string();
     let policies = |values: &str| {
@@ -101,8 +101,9 @@ fn egress_is_open_by_default_and_otherwise_limited_to_dns_peers_and_the_pools_ru
     }
 }
 
+/// Argo CD would report a difference if the Kubernetes API server had to fill in these defaults.
 #[test]
-fn routes_have_the_defaults_of_the_api_server() {
+fn http_routes_state_the_kubernetes_defaults_explicitly() {
     let Some(tools) = tools() else { return };
     let mesh = json!({"group": "", "kind": "Service", "name": "mesh"});
     let parents = json!([{"name": "web"}, mesh]);

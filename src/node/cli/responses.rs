@@ -40,7 +40,7 @@ pub struct Apply {
     /// Apply this older version again instead of a file
     #[arg(long, value_name = "N", conflicts_with = "file")]
     version: Option<u64>,
-    /// Fail unless this version is active [default: the active version]
+    /// Fail unless this version is still active [default: the version active when the command starts]
     #[arg(long, value_name = "N")]
     base: Option<u64>,
     /// The node to ask.

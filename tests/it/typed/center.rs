@@ -123,7 +123,7 @@ async fn the_configuration_survives_a_kill_and_changes_are_audited() {
 }
 
 #[tokio::test]
-async fn a_center_file_that_does_not_replace_the_demo_agents_causes_a_warning() {
+async fn a_node_warns_if_demo_agents_are_in_the_store_but_not_in_the_center_file() {
     const WARNING: &str = "the demo's public password";
     let mut node = Node::start().await;
     node.kill();

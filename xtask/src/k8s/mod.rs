@@ -113,9 +113,8 @@ pub fn is_running() -> bool {
 /// Returns a missing prerequisite for starting a cluster, if any. The Kubernetes programs count as missing if
 /// they would first have to be compiled.
 pub fn missing() -> Option<&'static str> {
-    let near = || {
-        (!tools::are_available("kubernetes")).then_some("micromamba, or what `cargo xtask k8s build` makes,")
-    };
+    let near =
+        || (!tools::are_available("kubernetes")).then_some("micromamba (or a prior `cargo xtask k8s build`)");
     cluster::missing().or_else(near)
 }
 

@@ -22,7 +22,8 @@ use holdfast_store::store::rows::{ReadError, Rows, Slice, Table};
 /// Describes a request that may be a retry, so that the event of its earlier attempt can be found.
 pub struct Wanted<'a> {
     pub ask: &'a ActRequest,
-    /// The actors under which the request's sender may have written an event.
+    /// The identities that the sender's events may have as their author. For example, an agent can appear as
+    /// a staff member, or as any party that the agent has been in this session.
     pub authors: &'a [Actor],
 }
 
@@ -39,7 +40,8 @@ impl Wanted<'_> {
     }
 }
 
-/// The reservations and external work that were still open when an agent's previous day ended.
+/// What an agent's daily journal inherits from the previous day's: the reservations that were still open, and
+/// unfinished work in other systems.
 pub type HeldBefore = holdfast_conversation::agent::CarriedOver;
 
 /// The result of reading a journal.

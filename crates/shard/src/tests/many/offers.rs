@@ -60,8 +60,8 @@ fn a_lost_announcement_of_an_idle_agent_is_resent() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b"]).await;
         let (matchmaker, other, agent) = apart(&fleet, &members);
-        // A node that has just gained a shard announces its agents to the matchmaker twice. Wait until the
-        // second time has passed, so that it cannot replace the announcement that this test drops.
+        // A node that has just gained a shard announces its agents to the matchmaker twice. Wait for both
+        // rounds to finish. Otherwise the second round could make up for the message that this test drops.
         other.pass(2 * limits::MOVED_AGAIN).await;
         matchmaker.cut(true);
         ready(&node(other, &store), &agent).await;
