@@ -58,8 +58,8 @@ const output = {
 
 /**
  * The chunks for code that several pages use. Every staff page loads `shared`, but only pages that show a
- * conversation load `talk`. Each group's chunk also contains the modules that its matching modules import,
- * except those that are already in an earlier group's chunk.
+ * conversation load `talk`. A module that matches a group's `test` goes into that group's chunk, together
+ * with its dependencies. If two groups would take the same module, the earlier group gets it.
  */
 const codeSplitting = {
   groups: [

@@ -1,6 +1,7 @@
 //! Tests every parser of untrusted bytes (`readers`). A parser must not panic, and any value that it decodes
-//! must survive a round trip. These tests feed the parsers saved fuzzer inputs, and corrupted copies of the
-//! golden rows of every release. `cargo xtask fuzz` searches for new inputs (`engine`).
+//! must survive a round trip. The tests use two kinds of input: inputs saved from earlier fuzzing, and
+//! corrupted copies of the rows that each release stores (`tests/golden`). To search for new inputs, run
+//! `cargo xtask fuzz`, which builds and starts the fuzzer in `tests/fuzz/engine`.
 
 mod mutations;
 mod readers;

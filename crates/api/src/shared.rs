@@ -59,8 +59,11 @@ pub type Audit = Arc<dyn Fn(AuditLine) + Send + Sync>;
 
 /// What all handlers share.
 pub struct ApiState {
-    /// The router for sessions.
-    #[deprecated(note = "bypasses the access policy; use `center()` or a permit of `edge::policy`")]
+    /// The router for sessions. Handlers use [`crate::policy`] instead, which the root package exports as
+    /// `holdfast::edge::policy`.
+    #[deprecated(
+        note = "bypasses the access policy; use `center()` or a permit of `holdfast::edge::policy`"
+    )]
     pub router: Arc<dyn SessionRouter>,
     /// The clock and the random generator.
     pub runtime: Arc<dyn Runtime>,
@@ -222,8 +225,8 @@ pub struct Streams {
 
 impl ApiState {
     /// Tells SSE and long-poll clients to resume elsewhere. Call it while the listeners still accept
-    /// connections, because these clients may need a new connection for requests that they send in the
-    /// meantime.
+    /// connections: until a client receives this instruction, it may open new connections to this node to
+    /// send requests.
     pub async fn part(&self) {
         let requests = &self.streams.requests;
         let some = requests.count() > 0;

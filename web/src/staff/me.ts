@@ -133,8 +133,8 @@ const SIGN_OUT_ATTEMPTS = 6;
 
 const signOuts = new SignOuts("staff", (agent) => {
   const prefixes = [`desk.${agent}.session.`, `admin.${agent}.`, `articles.${agent}.`, `responses.${agent}.`];
-  // The two prefixes below include no user name. If a different user is now signed in to this tab, their keys
-  // belong to that user and must be kept.
+  // The next two prefixes contain no user name, so the data under them belongs to the tab's current user.
+  // Keep that data if a different user is now signed in.
   if ((me.peek()?.agent ?? agent) === agent) prefixes.push("watch.session.", "unanswered.");
   const tab = new Store("sessionStorage", "holdfast.");
   for (const prefix of prefixes) {

@@ -14,7 +14,7 @@ use crate::machine::{anonymous_memory, settled_memory};
 use crate::report::{Bound, Report};
 
 /// How long the node first runs on a newly filled store. Two minutes after startup, the indexer and the
-/// statistics reread the newest conversations. Waiting for that keeps it out of the measurements.
+/// statistics reread the newest conversations. The measurements start after this work has finished.
 const RECHECKS_AFTER: Duration = Duration::from_secs(130);
 
 /// Measure restart time and memory with many dormant sessions.

@@ -82,8 +82,8 @@ pub async fn upload_at_least(
     run(shared, file, at_least, false, body).await
 }
 
-/// Like [`upload`], but with the query parameter `unless_answered=true`, the upload is rejected if a
-/// colleague has replied since the event `file.after`.
+/// Like [`upload`], but also reads the query parameter `unless_answered`. If it is `true` and a colleague has
+/// replied since the event `file.after`, the upload is rejected.
 pub(crate) async fn upload_as_asked(
     shared: &Arc<ApiState>,
     file: NewFile,
@@ -254,9 +254,9 @@ async fn share_upload(
     match &submitted {
         // Mark the copy as kept in the background, so that the response need not wait.
         Ok(receipt) if !receipt.repeated => shared.runtime.spawn(Box::pin(upload.keep(admission.rules.keep))),
-        // A duplicate usually means that an earlier upload shared its own copy. But this request's notice
-        // also counts as a duplicate if it was stored and then resubmitted after a failover, so check which
-        // copy the event names.
+        // An event with this message id already exists. Usually an earlier upload created it, and this copy
+        // is not needed. But this request may have created it and then retried after a failover, so keep
+        // this copy if the event refers to it.
         Ok(receipt) => match is_named(shared, file, receipt.seq, id).await {
             Some(true) => upload.keep(admission.rules.keep).await,
             Some(false) => upload.discard().await,

@@ -54,8 +54,8 @@ impl Response {
         self.units.is_empty() || self.units.iter().any(|unit| units.contains(unit))
     }
 
-    /// Whether the response is restricted to some or all of `units`. If so, a supervisor of those units may
-    /// change it.
+    /// Whether `self.units` is a non-empty subset of `units`. If so, a supervisor of `units` may change the
+    /// response.
     #[must_use]
     pub fn is_within(&self, units: &[String]) -> bool {
         !self.units.is_empty() && self.units.iter().all(|unit| units.contains(unit))

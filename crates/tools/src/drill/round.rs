@@ -205,7 +205,8 @@ async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(Stri
     };
     let survivors = nodes.statuses().await.into_iter().filter(|status| !victims.contains(&status.node));
     for status in survivors {
-        // Each node reports times by its own clock, so subtract that clock's offset from the drill's clock.
+        // `ahead` is how many milliseconds the node's clock is ahead of the drill's. Subtracting it converts
+        // the node's timestamps to the drill's clock.
         let ahead = status.at as f64 - now() as f64 / 1e3;
         for takeover in status.takeovers.iter().filter(|one| one.what == "takeover") {
             let at = takeover.at as f64 - ahead - from as f64 / 1e3;

@@ -61,7 +61,7 @@ impl Scene {
         round.fact("readable events of the quarantined session", read as f64, ("", Bound::Least(2.0)));
         let others = quarantined - f64::from(round.number);
         round.fact("other quarantined sessions", others, ("", Bound::Most(0.0)));
-        round.fact("bytes appended after its last event", row as f64, ("", Bound::None));
+        round.fact("bytes in the undecodable row", row as f64, ("", Bound::None));
         round.fault.to = unix();
         Ok(())
     }

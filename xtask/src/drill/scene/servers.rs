@@ -44,8 +44,9 @@ impl Scene {
         self.caught_up()
     }
 
-    /// Freezes all Cassandra servers for a while. A takeover would not help, so the round fails if any node
-    /// is evicted or gives up its shards, which would end its incarnation.
+    /// Freezes all Cassandra servers for a while. Every node must keep its shards, because no other node can
+    /// reach Cassandra either. The round fails if a node's incarnation (its period of cluster membership)
+    /// ends, for example because the node is evicted.
     pub(super) fn hang_store(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let servers = self.servers()?.clone();
         let each = |act: fn(&Servers, u8) -> anyhow::Result<()>| {

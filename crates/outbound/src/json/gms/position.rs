@@ -34,9 +34,9 @@ pub struct Typing {
 /// first stop of typing are reported.
 pub const fn typing(position: u64, last: Seq, types: bool) -> Typing {
     let base = index(last);
-    // `state` is 1 if no typing was reported, 2 if the start of typing was reported, and 3 if the end was
-    // reported too. If the client saw typing start and newer events have arrived since, the state stays 2
-    // until the end is reported.
+    // `state` is what the client has been told about typing since the event `last`: 1 for nothing, 2 for the
+    // start, and 3 for the start and the end. A start that was reported before `last` also counts as 2 if
+    // its end has not been reported.
     let state = match position.saturating_sub(base) {
         place @ 1..=3 => place,
         _ if position % 3 == 2 => 2,
