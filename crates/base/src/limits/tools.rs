@@ -22,7 +22,8 @@ pub const LOAD_REPEAT_WAIT: std::time::Duration = std::time::Duration::from_mill
 pub const LOAD_RECONNECT_WAIT: std::time::Duration = std::time::Duration::from_millis(50);
 /// A load client's maximum reconnect backoff.
 pub const LOAD_RECONNECT_WAIT_MAX: std::time::Duration = std::time::Duration::from_millis(500);
-/// The idle time after which a load client delays its reconnect, so that active conversations resume first.
+/// A load client counts as idle after this long without activity. If an idle client loses its connection, it
+/// delays its reconnect, so that active conversations resume first.
 pub const LOAD_QUIET: std::time::Duration = std::time::Duration::from_millis(QUIET_AFTER);
 /// The longest time for which an idle load client delays its reconnect.
 pub const LOAD_LEISURE: std::time::Duration = std::time::Duration::from_millis(QUIET_LONGEST);

@@ -132,8 +132,8 @@ impl Files {
         self.reader(copy, from..to)
     }
 
-    /// Overwrites the customer's private links, such as a link that resumes their conversation, in `content`,
-    /// which is a part of a file. The work runs on another thread, so that it does not delay chats.
+    /// Overwrites private links in a chunk of a file. An example is the link with which a customer resumes
+    /// their conversation. The work runs on another thread, so that it does not delay chats.
     ///
     /// # Errors
     /// The thread that does the work has failed.

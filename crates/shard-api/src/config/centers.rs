@@ -475,8 +475,8 @@ impl Place {
         self.seen.open
     }
 
-    /// When this node saw the service close, shifted forward by `ahead` milliseconds; 0 if the node did not
-    /// see it close.
+    /// The time at which this node saw the service close, or 0 if it did not. The time is converted to the
+    /// session's clock, which is `ahead` milliseconds ahead of the wall clock.
     #[must_use]
     pub fn closed_at(&self, ahead: i64) -> Time {
         let at = self.seen.closed_at;

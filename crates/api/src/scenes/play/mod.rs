@@ -235,7 +235,8 @@ impl<'a> Play<'a> {
         self.settle()
     }
 
-    /// Completes the session's pending effects. The simulated agents' journals respond immediately.
+    /// Completes the session's pending effects. A scene has no agent state machines, so this method responds
+    /// immediately to the commands that the session sends to them.
     fn settle(&mut self) -> Result<(), String> {
         if let Some(covers) = self.session.pending_identification() {
             return self.identify(covers);

@@ -139,7 +139,7 @@ impl Session {
         if let Some(work) = self.line.work.as_ref().filter(is_bots) {
             return Some(Next::Lose(work.clone()));
         }
-        // Every party leaves, except that of a custom flow, which may still send messages.
+        // Every party leaves. Only an unfinished custom flow stays, because it may still send messages.
         let goes_on = self.flow_position(rules).is_some_and(|position| position.place.is_some())
             || self.starts_after_chat(rules);
         let leaves = |here: &&Present| !goes_on || here.party.role != Role::Flow;
