@@ -60,8 +60,8 @@ async fn record() {
     let log: Vec<_> = log.lines().filter(|line| line.contains(r#""level":"INFO""#)).collect();
     write(&folder, "log-fields.txt", lists::log_fields(&log.join("\n")));
 
-    // Run a restore, so that the archived store contains the rows that a restore writes. The restore also
-    // puts the store on hold, which a request in `data.jsonl` then releases.
+    // Run a restore, so that the archived store contains the rows that a restore writes. After a restore,
+    // deliveries and retention are paused until an admin releases the store. `data.jsonl` has that request.
     assert!(node.stop().await.success());
     restore(&node.data(), &[]).await;
     node.start_again().await;

@@ -42,7 +42,7 @@ impl Idle {
 
     /// Sends a text of at most 125 bytes.
     pub fn send(&mut self, text: &str) -> anyhow::Result<()> {
-        assert!(text.len() <= 125, "a longer frame has another header");
+        assert!(text.len() <= 125, "the text must be at most 125 bytes");
         let header = [0x81, 0x80 | text.len() as u8, 0, 0, 0, 0];
         Ok(self.stream.write_all(&[&header[..], text.as_bytes()].concat())?)
     }

@@ -87,7 +87,7 @@ fn color(panel: &Value, value: Option<f64>) -> &str {
 }
 
 #[test]
-fn no_number_is_green_in_a_total_outage() {
+fn no_stat_panel_is_green_in_a_total_outage() {
     let mut checks = Vec::new();
     for board in boards::ALL.iter().map(super::panel::Board::json) {
         for panel in board["panels"].as_array().unwrap().iter().filter(|panel| panel["type"] == "stat") {

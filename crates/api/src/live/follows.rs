@@ -240,8 +240,8 @@ impl Connection {
         self.out.push_staff(&StaffServerFrame::Followed { followed });
     }
 
-    /// Leaves a silently joined conversation without waiting for the result. If the request fails, the absent
-    /// party times out.
+    /// Leaves a silently joined conversation without waiting for the result. If the request fails, the owner
+    /// removes the follower from the conversation after the absence timeout.
     pub(super) fn leave_for(&self, session: SessionId) {
         let shared = Arc::clone(&self.shared);
         let who = self.peer.who.clone();

@@ -26,7 +26,8 @@ pub struct Cassandra {
     pub rows: IntCounter,
     /// Bytes written.
     pub bytes: IntCounter,
-    /// Groups of rows that were merged into another group's request.
+    /// Row groups that were merged into another group's request. A row group holds rows of one batch that
+    /// belong to the same partition.
     pub merged: IntCounter,
     /// Reads that were merged into another read's request.
     pub read_together: IntCounter,
@@ -34,7 +35,7 @@ pub struct Cassandra {
     pub rows_read: IntCounter,
     /// Range reads that Cassandra rejected and that were retried in two halves.
     pub halved: IntCounter,
-    /// Groups of rows that wait to be sent.
+    /// Row groups that are waiting to be sent.
     pub queued: IntGauge,
     /// Bytes that are queued or in flight.
     pub held_bytes: IntGauge,

@@ -50,8 +50,8 @@ root context, then the object's own annotations.
 {{- end }}
 
 {{/*
-Renders a map as YAML, without its null and "" entries. Users can therefore remove a default by setting it to
-"", which they need because Helm and Argo CD do not always pass null through.
+Renders a map as YAML, without its null and "" entries. Helm and Argo CD do not always pass null through, so
+users can also remove a default by setting it to "".
 */}}
 {{- define "holdfast.compact" -}}
 {{- $kept := dict -}}
