@@ -12,8 +12,9 @@ pub fn code(text: &str) -> String {
     blocks.map(|block| block.split_once('\n').map_or("", |(_, code)| code)).collect::<Vec<_>>().join("\n")
 }
 
-/// Returns an error message for each command line in `text` that the parser rejects. `program` holds the
-/// words that start such a line, such as `cargo xtask`; the last word is the parser's own name.
+/// Returns an error message for each command line in `text` that the parser rejects. Only commands that
+/// start with the words in `program`, such as `cargo xtask`, are checked. The parser receives the last word
+/// of `program` as the program name.
 pub fn refused<P: Parser>(program: &[&str], (place, text): (&str, &str)) -> Vec<String> {
     let parse_error = |call: Vec<String>| {
         let error = P::try_parse_from(&call[program.len() - 1..]).err().filter(clap::Error::use_stderr)?;

@@ -8,9 +8,9 @@ pub const RECOVERIES: usize = 1;
 /// The minimum and maximum number of concurrent recovery reads on a node. The maximum is reached when the
 /// store's latency is high, and is low enough to leave store capacity for other nodes.
 pub const RECOVERIES_IN_ALL: std::ops::RangeInclusive<usize> = 2..=64;
-/// The minimum number of concurrent recovery reads while the node has no client requests that the reads could
-/// delay. Concurrent reads are combined, which costs the store less. On three servers, this minimum cut the
-/// worst delay of a dead node's alerts and offers from 0.88 s to 0.43 s.
+/// A higher minimum of concurrent recovery reads, for a node without recent client requests. There the reads
+/// delay no client, and they cost the store less because concurrent reads are combined. On three servers,
+/// this minimum cut the worst delay of a dead node's alerts and offers from 0.88 s to 0.43 s.
 pub const RECOVERIES_UNASKED: usize = 16;
 /// Milliseconds after a client request for which [`RECOVERIES_UNASKED`] does not apply.
 pub const ASKED_WITHIN: u64 = 500;
@@ -22,8 +22,8 @@ pub const RECOVERY_EARNED: u32 = 4;
 /// The maximum delay, in milliseconds, before a slow recovery read releases its concurrency permit. The delay
 /// frees the CPUs and the store for clients that are sending.
 pub const RECOVERY_REST: u64 = 100;
-/// Concurrent retries of failed journal reads, as many as fit in one request. The store may be overloaded, so
-/// they must not all be retried at once.
+/// Maximum number of concurrent retries of failed journal reads. Retrying all at once could overload the
+/// store. This many reads can be combined into one Cassandra request.
 pub const READ_AGAIN_AT_ONCE: usize = 16;
 /// Concurrent reads of list marks. A mark is the stored position at which reading one of a shard's lists
 /// starts.
