@@ -12,7 +12,7 @@ use super::support::{Pod, chart, each, for_each_shape, list, tools};
 /// Settings that the chart does not expose, with the reason.
 const NOT_EXPOSED: [(&str, &str); 4] = [
     ("node.role", "is an argument"),
-    ("cluster.secret_file", "the nodes of a store generate their own secret"),
+    ("cluster.secret_file", "by default, it is derived from a secret in the store"),
     ("listen.peer.connections", "is not used"),
     ("listen.host", "the image sets it"),
 ];

@@ -44,8 +44,8 @@ export function pages(names: readonly string[]): Plugin {
           .replaceAll(" crossorigin ", " ")
           .replace('<script type="module"', `<script src="${assets}again.js"></script>\n    <script type="module"`);
       }
-      // The API reference (`docs`) is built separately and needs no `again.js` of its own. It loads the copy
-      // that the build of the other pages emits.
+      // Emit `again.js`, which reloads a page whose scripts fail to load during a rolling upgrade. The API
+      // reference (`docs`) is built separately, and uses the copy that is emitted for the other pages.
       if (!names.includes("docs")) {
         this.emitFile({ type: "asset", fileName: "assets/again.js", source: read("./again.js") });
       }

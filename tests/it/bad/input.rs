@@ -85,6 +85,7 @@ async fn repeated_ids_closed_sessions_and_foreign_tokens() {
     assert_eq!(one.send("m1", "hello").await.good()["repeated"], true, "a retry after the close");
 }
 
+/// A retry with the same idempotency key returns the session that the first request created.
 #[tokio::test]
 async fn creation_keys_find_the_first_session() {
     let node = Node::start().await;

@@ -13,7 +13,7 @@ export interface Settings {
   language: string;
   accent: string;
   theme: string;
-  /** `start` moves the button to the opposite corner. */
+  /** The button's side. In left-to-right text, "start" is the left, and any other value is the right. */
   side: string;
 }
 

@@ -79,9 +79,9 @@ const BURNS: [(&str, &str, f64, bool); 4] =
 const QUICK: [&str; 5] = ["5m", "30m", "1h", "2h", "6h"];
 const SLOW: [&str; 3] = ["1d", "3d", "30d"];
 
-/// The number of samples used to measure what fraction of an alert's long window has data. Paging alerts
-/// multiply the error ratio by that fraction, so that one bad minute in a new cluster does not count as a bad
-/// hour.
+/// The number of samples that measure a long window's coverage, which is the fraction of it that has data.
+/// Paging alerts multiply the error ratio by the coverage, so that one bad minute in a new cluster does not
+/// count as a bad hour.
 const COVERAGE_SAMPLES: u32 = 60;
 
 /// Aggregates by cluster. A cluster is identified by its namespace and job.

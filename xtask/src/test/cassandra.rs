@@ -51,7 +51,8 @@ impl Needs {
     }
 }
 
-/// Single-server tests that run only with `--cluster`, because each runs several nodes for about a minute.
+/// Slow tests that run only with `--cluster`. Each runs several Holdfast nodes on one Cassandra server for
+/// about a minute.
 const SLOW: [&str; 3] =
     ["suites::backup::a_backup_under_traffic_", "suites::compose::the_nodes_", "suites::documents::"];
 

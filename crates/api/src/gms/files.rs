@@ -94,7 +94,7 @@ async fn upload(
     let (file, boundary) = form.file.clone().zip(multipart::boundary(headers)).ok_or_else(missing)?;
     let mut parser = multipart::Parser::new(&boundary, body);
     let part = parser.next_file().await?.ok_or_else(missing)?;
-    // The rest of the form takes at most `WIRE_BYTES`, which gives a lower bound for the file's size.
+    // The file's size is at least `Content-Length` minus `WIRE_BYTES`, the limit for the rest of the form.
     let declared = headers.get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse().ok());
     let at_least = declared.unwrap_or(0_u64).saturating_sub(WIRE_BYTES as u64);
     let new = NewFile {

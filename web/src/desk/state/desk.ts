@@ -174,7 +174,7 @@ export class Desk {
     this.lists.refresh();
   }
 
-  /** Shows a live chat if nothing is shown. Never picks other conversations, as that would mark them read. */
+  /** If nothing is shown, shows a live chat. Ignores inbox items, as showing one would mark it read. */
   private chooseLiveChat(session = PARTS.flatMap((part) => this.order.value[part])[0]): void {
     if (session && !this.chosen.value && view.value === "mine" && !isNarrow()) this.choose(session, false);
   }

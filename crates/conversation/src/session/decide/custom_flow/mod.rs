@@ -29,8 +29,8 @@ const CALL: (u64, u64) = (10_000, 43_200_000);
 pub(super) enum Move {
     /// Advance from the current step.
     On,
-    /// An agent has the conversation, or it is waiting for one, so the flow enters the step with this index
-    /// and waits there.
+    /// The conversation has an agent or is waiting for one, so enter the `queue` step with this index and
+    /// wait there.
     Wait(usize),
     /// The agent has left, so queue again.
     Again,
@@ -299,7 +299,8 @@ impl<'a> DecisionBuilder<'a> {
             return false;
         };
         let step = service.asynchronous.wake_step.as_ref().and_then(|step| flow.find(step));
-        // A conversation that the business started on a channel was parked before its flow began.
+        // If the business started the conversation on a channel, it was parked before its flow began. It then
+        // has no step to end, and starts at the first step if there is no `wake_step`.
         let is_new = self.state.flow.is_none() && self.state.channel().is_some();
         let step = step.or(is_new.then_some(0));
         let Some(place) = step.filter(|place| !flow.is_after(*place)) else { return false };
