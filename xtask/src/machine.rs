@@ -56,8 +56,8 @@ pub fn cpu(pid: u32) -> anyhow::Result<f64> {
     Ok(ticks as f64 / TICKS)
 }
 
-/// The CPU seconds used by those running threads of a process whose name contains `name`. Linux truncates
-/// thread names to 15 bytes.
+/// The CPU seconds used by a process's threads that have `name` in their thread name. Threads that have
+/// exited are not counted. Linux truncates thread names to 15 bytes.
 pub fn thread_cpu(pid: u32, name: &str) -> anyhow::Result<f64> {
     let ticks = |thread: std::fs::DirEntry| {
         let text = std::fs::read_to_string(thread.path().join("stat")).ok()?;

@@ -200,7 +200,8 @@ async fn fill_and_recover(left: u64) {
     sent.assert_stored(&customer).await;
     let failed = node.log().lines().filter(|line| line.contains("store.access failed")).count();
     println!(
-        "{left} bytes left: {} sends and {} of {IN_FLIGHT} under way acknowledged, all there; {failed} writes failed",
+        "{left} bytes left: acknowledged and stored {} sequential sends and {} of {IN_FLIGHT} concurrent \
+         sends; {failed} writes failed",
         sent.0.len(),
         burst.len()
     );

@@ -115,6 +115,7 @@ async fn connections_over_the_limit_are_rejected_and_existing_ones_work() {
     }
     assert!(page.send(&json!({"op": "send", "id": "m1", "text": "inside already"})).await);
     page.ack("m1").await;
+    // The limit of the public listener does not affect the ops listener.
     assert_eq!(ask("GET", &format!("{}/readyz", node.ops())).send().await.status, 200, "another listener");
     idle.truncate(10);
     until("a free connection slot", || async {

@@ -72,8 +72,8 @@ pub fn lines_of_settings(program: &Path) -> Vec<String> {
         .collect()
 }
 
-/// Asserts that `holdfast config check` accepts a file that sets every key to its default in an earlier
-/// release. `settings` is that release's `settings.txt`.
+/// Asserts that `holdfast config check` accepts the default settings of an earlier release. `settings` is
+/// that release's `settings.txt`.
 pub fn expect_taken(program: &Path, settings: &str) {
     let folder = tempfile::tempdir().expect("a folder");
     let is_set = |line: &&str| line.split_once(" = ").is_some_and(|(_, value)| value != "(none)");

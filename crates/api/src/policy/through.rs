@@ -168,8 +168,8 @@ pub(super) async fn related_summary(
     if let Some(listed) = super::follow_ups::listed_summary(shared, router, caller, session).await? {
         return Ok(Some(listed));
     }
-    // A supervisor may also read the conversations of the units that their own unit lists under `reads`, but
-    // only conversations that are linked to a contact.
+    // A unit's `reads` setting lists other units. The unit's supervisors may read a conversation of those
+    // units if it is linked to a contact.
     let who = history_reader(&shared.center(), caller);
     let own = &caller.who.units;
     let rights = Rights::new(&shared.center(), &caller.who);
@@ -183,8 +183,8 @@ pub(super) async fn related_summary(
 }
 
 impl RelatedAccess {
-    /// The conversation's contact, or `None` if the contact id is just the conversation's own id, as it is
-    /// for a conversation that is not linked to a contact.
+    /// The contact that the conversation is linked to, if any. An unlinked conversation uses its own id as
+    /// its contact id.
     fn linked_contact(&self) -> Option<ContactId> {
         self.contact.filter(|contact| *contact != ContactId::from(self.session))
     }

@@ -44,8 +44,8 @@ pub struct Round {
     /// How many second connections clients opened during the round because their node seemed to hang. `None`
     /// if they were not counted.
     pub second_connections: Option<usize>,
-    /// How much the total seconds and the count of each takeover phase increased during the round, keyed by
-    /// metric series.
+    /// The metric series of the takeover phases, each with its increase during the round. A phase has two
+    /// series: its total seconds and its count.
     pub phases: Vec<(String, f64)>,
     /// The number of Raft terms that began during the round.
     pub new_terms: usize,

@@ -21,7 +21,7 @@ use archive::{Archive, Entry};
 pub enum Image {
     /// Holdfast: one static binary and its SBOM
     Holdfast(program::Args),
-    /// Apache Cassandra: a small Java and its jars, for tests
+    /// Apache Cassandra with a minimal Java runtime, for tests
     Cassandra,
 }
 

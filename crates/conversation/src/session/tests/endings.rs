@@ -120,6 +120,7 @@ fn leaving_with_keep() {
     );
 }
 
+/// The customer leaves with the option `close_if_no_agent`. An agent is present, so the chat stays open.
 #[test]
 fn leaving_with_close_if_no_agent_while_an_agent_is_present() {
     check(
