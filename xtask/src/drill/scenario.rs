@@ -169,7 +169,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_scenario_has_limits_and_counts_second_connections_if_they_are_limited() {
+    fn every_scenario_has_limits_and_only_slowdowns_limit_second_connections() {
         for scenario in Scenario::value_variants() {
             let checks = checks(Suite::Takeover, &scenario.name()).unwrap();
             let is_limited = checks.iter().any(|check| matches!(check, Check::SecondConnections(_)));

@@ -13,8 +13,8 @@ pub const REQUEST_HEAD_MS: u64 = 120_000;
 pub const KEEP_ALIVE_MS: u64 = 3_660_000;
 /// Milliseconds between checks of a connection's idle timeout.
 pub const KEEP_ALIVE_LOOK_MS: u64 = 30_000;
-/// [`KEEP_ALIVE_MS`] applies only while at least `limit / KEEP_ALIVE_FREE` of a listener's connection slots
-/// are free.
+/// A listener is nearly full when fewer than one in this many of its connection slots are free. Its idle
+/// timeout then drops from [`KEEP_ALIVE_MS`] to [`REQUEST_HEAD_MS`].
 pub const KEEP_ALIVE_FREE: usize = 10;
 /// How many connections over a listener's limit are kept open until the client has received the rejection.
 /// Any further connection is closed as soon as the rejection is written.

@@ -221,15 +221,16 @@ pub const RECENT_EVENTS: usize = 64;
 pub const RECENT_BYTES: usize = 64 * 1024;
 /// Maximum number of subscribers to one session.
 pub const SESSION_FOLLOWERS: usize = 256;
-/// Events between two checkpoints. This also limits how many rows' buffers an open session keeps in memory.
+/// Events between two checkpoints (stored snapshots of a journal's state).
 pub const CHECKPOINT_EVENTS: u64 = 128;
 /// Maximum bytes of a stored event. The largest events are a creation with full userdata and contact data,
-/// and a change of all userdata. A segment of such events fits in a partition of 100 MB.
+/// and a change of all userdata. A journal segment of 1,024 such events fits in a partition of 100 MB.
 pub const EVENT_BYTES: usize = 95 * 1024;
-/// Maximum tombstones in a shard's active list, which a takeover must scan. The effective limit is this
-/// number or twice the number of live rows, whichever is larger. Beyond that, the oldest journals are
-/// relisted (moved to the end of the list), so that the list's mark (where reads start) can advance past the
-/// tombstones. Scanning 700 tombstones takes a few milliseconds; Cassandra warns at 1,000.
+/// Maximum tombstones in a shard's list of active journals (the active list). A takeover scans this list from
+/// a stored position, the mark, which cannot advance past a live row. If the tombstones exceed both this
+/// number and twice the number of live rows, the owner relists the oldest journals: it moves their rows to
+/// the end of the list. The mark can then advance past the tombstones. Scanning 700 tombstones takes a few
+/// milliseconds; Cassandra warns at 1,000.
 pub const LIST_TOMBSTONES: usize = 700;
 /// A new mark of the active list is written only if it skips at least this many tombstones.
 pub const LIST_MARK_EVERY: usize = 200;
@@ -239,8 +240,8 @@ pub const LIST_AHEAD: usize = 16;
 pub const LIST_ANEW: usize = 2;
 /// A new mark of the wake-up list is written only if it skips at least this many handled wake-ups.
 pub const WAKEUPS_MARK_EVERY: usize = 200;
-/// A queued customer is not told that the service has closed if the flow sent a message within this many
-/// milliseconds before closing time.
+/// When a service closes, it notifies its queued customers. It skips a customer whose flow has sent a message
+/// since closing time, or at most this many milliseconds before it.
 pub const CLOSING_TOLD: u64 = 2_000;
 /// Milliseconds by which two clocks may differ and still count as equal.
 pub const CLOCK_NEAR: u64 = 100;

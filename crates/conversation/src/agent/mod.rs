@@ -14,7 +14,7 @@
 //! |---|---|---|---|
 //! | `Held` | reserved | `Offered` | |
 //! | `Denied` | reserved, offered | `Released{Denied}` | |
-//! | `NotHeld` | reserved, offered, engaged | `Released{Denied}`, which is final: the journal asks only if the deadline has passed or the agent is engaged | |
+//! | `NotHeld` | reserved, offered, engaged | `Released{Denied}` | |
 //! | `Denied`, `Held` | engaged | none: the reply is outdated | |
 //! | any reply | ended | none: the reply is outdated | |
 //! | engage | reserved, offered | `Engaged` | `Done` |
@@ -23,6 +23,9 @@
 //! | engage | denied without free capacity, released, or unknown | none: only this journal grants capacity | `GaveUp` |
 //! | release | held in any stage, or denied | `Released{Session}` | `Done` |
 //! | release | released or unknown | none: it is already free | `Done` |
+//!
+//! `NotHeld` is the session's reply when the agent's journal asks whether it still holds a reservation. The
+//! journal asks only after the reservation's deadline, so this reply frees the capacity in every stage.
 //!
 //! A command to engage a released reservation has two possible causes: the command is outdated, or the
 //! session received a duplicate `Reserved` message and made the offer again. `GaveUp` is the correct response

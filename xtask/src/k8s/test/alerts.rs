@@ -18,7 +18,8 @@ use crate::k8s::{cluster, tools};
 
 /// The monitoring runbook. Its second YAML example is the configuration under test.
 const GUIDE: &str = include_str!("../../../../docs/runbook/monitoring.md");
-/// Prometheus's address, in the network namespace of the machine that is not a Kubernetes node.
+/// Prometheus's address. Prometheus runs in the network namespace of the simulated machine `outside`, which
+/// is in the cluster's network but is not a Kubernetes node.
 const ADDRESS: &str = "127.0.0.1:9090";
 /// How long it may take until every pod has been scraped.
 const SCRAPE_TIMEOUT: Duration = Duration::from_secs(90);

@@ -142,8 +142,8 @@ fn an_earlier_owners_row_stays_while_its_replacement_is_unwritten() {
     live(async {
         let [id, fifth] = [lives, others[4]].map(JournalId::Session);
         let claim = wrote(Table::Heads, &id, 1);
-        // The write of the claim is made to wait for its own completion, so it is never stored. The active
-        // list is read only after the claim has been sent.
+        // Block the write of the claim forever, by making it wait for its own completion. Delay the read of
+        // the active list until the fifth of the `others` is stored, by which time the claim has been sent.
         let order = vec![(claim.clone(), claim), (reads_list(0), wrote(Table::Heads, &fifth, 1))];
         let (node, _) = next_owner(&clock, &disk, Faults { order, ..Faults::default() }).await;
         let who = customer();
