@@ -107,8 +107,11 @@ async fn expect_support(node: &Node, lines: &[&str]) {
     .await;
 }
 
+/// A message that is left outside opening hours does not count as a live wait. A live chat that waits too
+/// long is deferred (it becomes an offline message). It counts as one missed live wait, and is not counted as
+/// a live wait again when an agent accepts it.
 #[tokio::test]
-async fn a_left_message_is_not_a_live_wait_but_a_slow_wait_is_missed_once() {
+async fn live_waits_exclude_offline_messages_and_count_a_deferred_chat_once() {
     let tables = "[service_defaults]\nleave_message = true\n[hours.never]\nzone = 'UTC'\nopen = []\n\
                   [service.night]\nunit = 'demo'\nqueue = 'support'\nhours = 'never'\n\
                   [service.day]\nunit = 'demo'\nqueue = 'support'\ntimers.leave_message_after = '1s'\n";
@@ -138,8 +141,11 @@ async fn a_left_message_is_not_a_live_wait_but_a_slow_wait_is_missed_once() {
     expect_support(&node, &totals).await;
 }
 
+/// The alert `HoldfastQueueStuck` counts live customers as `queue_waiting` minus `queue_messages`. No agent
+/// is signed in, so both chats are deferred. The first counts as a message, because its service defines no
+/// opening hours. The second counts as live, because it arrives within its service's opening hours.
 #[tokio::test]
-async fn an_unstaffed_queue_is_stuck_only_within_opening_hours() {
+async fn a_chat_in_an_unstaffed_queue_counts_as_live_only_within_opening_hours() {
     let tables = "[service_defaults]\nleave_message = true\n\
                   [hours.always]\nzone = 'UTC'\nopen = ['mon-sun 00:00-24:00']\n\
                   [service.open]\nunit = 'demo'\nqueue = 'support'\nhours = 'always'\n";

@@ -80,7 +80,7 @@ fn foreign_variables_are_ignored() {
 }
 
 #[test]
-fn names_file_line_key_and_allowed_values() {
+fn an_error_names_the_file_line_key_and_allowed_values() {
     let findings = wrong("\n[log]\nformat = \"xml\"\n\n[listen.public]\naddress = \"nowhere\"\n");
     assert_eq!(findings.len(), 2, "{findings:?}");
     assert!(findings[0].starts_with("holdfast.toml:6: listen.public.address: "), "{findings:?}");

@@ -19,8 +19,8 @@ use crate::report::{Bound, Report, median};
 
 /// How long the baseline server may take to become ready.
 const START_TIMEOUT: Duration = Duration::from_secs(30);
-/// With at least `SHARE.1` concurrent sessions, the node's send rate must be at least `SHARE.0` times the
-/// baseline's.
+/// The throughput limit, as a pair: the minimum ratio of the node's send rate to the baseline's, and the
+/// minimum number of concurrent sessions at which that ratio is required.
 const SHARE: (f64, u64) = (1.0, 100);
 /// Configuration that effectively disables the session timers. Each round leaves its sessions open. With the
 /// default timers, the node would later mark them as absent and close them, and those writes would slow

@@ -119,7 +119,7 @@ struct Supervisor {
 }
 
 impl Supervisor {
-    #[expect(clippy::disallowed_methods, reason = "it ends with this value, and no simulation runs it")]
+    #[expect(clippy::disallowed_methods, reason = "`drop` joins the thread, and no simulation runs it")]
     fn start(cluster: Cluster) -> Self {
         let should_stop = Arc::<AtomicBool>::default();
         let stop = should_stop.clone();

@@ -1,6 +1,7 @@
 //! Rate limits for failed sign-ins. Successful sign-ins are not counted. Failures are counted by account and
-//! by address, so an attacker cannot lock out other accounts, or a legitimate user who signs in from another
-//! address or a known device. The number of tracked keys is bounded.
+//! by address, so guessing one account's password does not lock out other accounts. An attacker at a single
+//! address cannot lock out the targeted user either, if that user signs in from another address or a known
+//! device. The number of tracked keys is bounded.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;

@@ -1,5 +1,6 @@
 //! Tests of a shard's active list (the stored list of its active journals), with real workers. Reads of the
 //! list must skip the tombstones of deleted rows, and the list must contain exactly the open sessions.
+//! A read starts at the list's mark, a stored position that the owner advances past the tombstones.
 
 use std::collections::BTreeSet;
 
@@ -45,7 +46,7 @@ pub(super) async fn until(of: (&Node, u16), is: impl Fn(&reading::Active, &BTree
 }
 
 #[test]
-fn the_list_starts_above_ended_sessions_and_keeps_the_open_ones() {
+fn a_read_of_the_list_skips_ended_sessions_and_returns_the_open_ones() {
     let clock = Clock::new();
     let disk = Disk::new();
     let mut ids = (1..).map(session).filter(|id| place::shard_of_session(*id, SHARDS) == 0);
@@ -64,8 +65,8 @@ fn the_list_starts_above_ended_sessions_and_keeps_the_open_ones() {
         }
     });
     disk.kill();
-    // As other sessions end, the new owner rewrites the previous owner's rows, so that reads can skip the
-    // tombstones that the previous owner left.
+    // The mark cannot advance past the row of an open session. So whenever other sessions end, the new owner
+    // moves such rows from the previous owner's epoch to the end of the list.
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         until((&node, 0), |active, ids| *ids == alive && active.mark.epoch.generation() == 1).await;

@@ -32,7 +32,8 @@ pub fn victims(scenario: Scenario, number: u32, snapshots: &[(u8, Snapshot)]) ->
         Scenario::TwoInARow => rotated(all, 2),
         Scenario::RestartAll | Scenario::Rolling | Scenario::Upgrade => all,
         Scenario::Wiped => rotated(all.clone(), all.len()),
-        // Of the three nodes, one serves the customers, one the staff, and one neither.
+        // Customers connect to one of the three nodes, and staff to another. Choose the third, which has no
+        // clients.
         Scenario::AddressOwner => {
             fewest(snapshots, &|snapshot| connections(snapshot, "public") + connections(snapshot, "staff"))
         }

@@ -29,7 +29,8 @@ const CONVERSATIONS: u32 = 50;
 /// Records the number of sequential store round trips for each request that has a round-trip budget.
 pub fn round_trips(soak: &Soak) -> anyhow::Result<()> {
     let day = soak.clock.day();
-    // The budget applies to an unfiltered list, and only this API key has access to all units.
+    // The budget for a history page assumes that no records are filtered out. A caller sees only the records
+    // of its units, so use the only API key that has access to all units.
     let manager = soak.supervisor.with_key(lock(&soak.ledger).rotated_key.as_deref().unwrap_or_default());
     let ended = lock(&soak.ledger).ended.get(&day).cloned().unwrap_or_default();
     let archived = ended.iter().find(|chat| chat.canary != ERASED).context("no conversation ended today")?;

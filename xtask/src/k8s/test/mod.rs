@@ -42,8 +42,8 @@ const AFTER: Duration = Duration::from_secs(3);
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Starts the cluster if it is not running, and removes what it started. After the steps it checks search, reports,
-the admin console, a messaging channel and an erasure. target/k8s holds all figures (k8s.json), a chart
-(k8s.svg), the history and the chart values. Exits with 1 if a limit is missed or a check fails.
+the admin console, a messaging channel and an erasure. target/k8s holds all figures (k8s.json), a plot
+(k8s.svg), the history and the Helm values. Exits with 1 if a limit is missed or a check fails.
 
 Examples:
   cargo xtask k8s test

@@ -47,7 +47,7 @@ pub fn begin(name: &str) -> anyhow::Result<PathBuf> {
     for folder in ["corpus", "kept"] {
         let rows = std::fs::read_to_string(committed_path(folder, name)).unwrap_or_default();
         for (at, row) in rows.lines().enumerate() {
-            std::fs::write(corpus.join(format!("{folder}-{at}")), unhex(row).context("a row is no number")?)?;
+            std::fs::write(corpus.join(format!("{folder}-{at}")), unhex(row).context("invalid hex line")?)?;
         }
     }
     let seeds =
