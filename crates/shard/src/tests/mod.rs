@@ -10,6 +10,7 @@ mod level;
 mod list;
 mod live_changes;
 mod many;
+mod pending;
 pub(crate) mod poison;
 mod polling;
 mod power;

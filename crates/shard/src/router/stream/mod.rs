@@ -224,12 +224,8 @@ impl SessionStream {
         if state.attaching.is_some() && !self.send_attach(state) {
             return false;
         }
-        for at in 0..state.unanswered.len() {
-            if !self.send_one(state, at) {
-                return false;
-            }
-        }
-        true
+        // Index from the back, because `send_one` removes a rejected request, which shifts the later ones.
+        (1..=state.unanswered.len()).rev().all(|unsent| self.send_one(state, state.unanswered.len() - unsent))
     }
 
     fn send_last(self: &Arc<Self>, state: &mut State) -> bool {

@@ -1,0 +1,78 @@
+//! Tests of requests that wait in a cluster router's stream until the shard has a worker.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::stream::BoxStream;
+use holdfast_base::types::{Audience, MessageId};
+use holdfast_config::center::Center;
+use holdfast_conversation::session::input::{Act, ActRequest};
+use holdfast_shard_api::api::nodes::{Lost, Method, Owner, Owners, Peers};
+use holdfast_shard_api::api::{Delivery, Mailbox, RequestError, SessionRouter as _, Wait};
+
+use super::harness::{Clock, customer, live, session};
+use crate::router::{CenterSource, ClusterRouter, OwnerSearch};
+use crate::services::local::{LocalShards, NoRemoteShards};
+
+/// A cluster in which this node owns every shard and has no peers.
+struct Alone;
+
+impl Owners for Alone {
+    fn owner(&self, _: u16) -> Owner {
+        Owner::Here(1)
+    }
+
+    fn changed(&self, _: u16, _: Owner) -> Wait<()> {
+        Box::pin(std::future::pending())
+    }
+
+    fn others(&self) -> Vec<Arc<str>> {
+        Vec::new()
+    }
+}
+
+impl Peers for Alone {
+    fn call(&self, _: &str, _: Method, _: Bytes, _: Duration) -> Wait<Result<Bytes, Lost>> {
+        Box::pin(std::future::ready(Err(Lost)))
+    }
+
+    fn open(&self, _: &str, _: Bytes) -> Result<BoxStream<'static, Bytes>, Lost> {
+        Err(Lost)
+    }
+}
+
+impl CenterSource for Alone {
+    fn center(&self) -> Arc<Center> {
+        unreachable!("streams do not read the configuration")
+    }
+}
+
+#[test]
+fn a_worker_with_a_full_queue_rejects_every_pending_request_in_order() {
+    live(async {
+        let shards = LocalShards::open(1, Arc::new(NoRemoteShards));
+        let search =
+            OwnerSearch::new((Clock::new().runtime(), shards.clone()), Arc::new(Alone), Arc::new(Alone));
+        let router = ClusterRouter::on(search, Alone);
+        let (mailbox, mut inbox) = Mailbox::open(8);
+        for tag in 1..=4 {
+            let act = Act::say("hello", Audience::All);
+            let ask = ActRequest { by: customer().by, id: MessageId(format!("m{tag}")), after: None, act };
+            router.submit(customer(), session(1), ask, (mailbox.clone(), tag));
+        }
+        assert!(inbox.is_empty(), "the requests wait for a worker");
+
+        // The runtime has one thread, so the queue is full before the stream finds the worker.
+        let _queue = shards.enter(0);
+        while shards.recovered(0).is_ok() {}
+
+        let mut deliveries = Vec::new();
+        inbox.recv_many(&mut deliveries, 8).await;
+        let rejected = deliveries.iter().filter_map(|delivery| match delivery {
+            Delivery::Answer { tag, result: Err(RequestError::Busy { .. }) } => Some(*tag),
+            _ => None,
+        });
+        assert_eq!(rejected.collect::<Vec<_>>(), [1, 2, 3, 4]);
+    });
+}
