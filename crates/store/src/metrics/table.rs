@@ -130,13 +130,13 @@ metrics! {
         "Links to other nodes, by state: `connected`, `resetting`, `refused`, `unreachable`, `silent`, \
          `turned_away`.";
     PEER_HELLOS = Gauge "holdfast_peer_hellos" ["outcome"] "handshakes"
-        "Peer handshakes. Inbound: welcomed, broken, crowded_out, or rejected for secret, named or tls. \
-         Outbound: dialed, refused_there, failed_there.";
+        "Inbound: `welcomed`, `broken`, `crowded_out`; rejected: `secret`, `tls`, `named` (wrong node or \
+         version). Outbound: `dialed`, `refused_there`, `failed_there`.";
     EDGES = Gauge "holdfast_edges" [] "edges"
         "Edges (`serve --role edge`) connected to this node.";
     EDGE_DENIED = Counter "holdfast_edge_denied_total" ["what"] "requests"
-        "Edge requests denied by this node. act and service are normal; who, agent, note, queues, \
-         recovered and store suggest a compromised edge.";
+        "Edge requests denied by this node. `act` and `service` are normal; `who`, `agent`, `note`, \
+         `queues`, `recovered` and `store` suggest a compromised edge.";
     NODES_HEARD = Gauge "holdfast_edge_nodes_heard" [] "nodes"
         "Nodes from which this edge receives heartbeats. 0 on a node, and on an edge that is turning \
          clients away.";
@@ -155,10 +155,10 @@ metrics! {
     QUEUE_WAITING = Gauge "holdfast_queue_waiting" ["queue"] "sessions"
         "Sessions waiting for an agent.";
     QUEUE_WAIT = Waits "holdfast_queue_wait_seconds" ["queue", "outcome"] "seconds"
-        "Time in queue until an agent accepted (answered), the chat ended (abandoned) or a message was taken \
-         (deferred). Omits left messages and emails.";
+        "Time that a live chat waited in a queue until an agent accepted it (`answered`), it ended \
+         (`abandoned`) or it became a left message (`deferred`).";
     QUEUE_MESSAGES = Gauge "holdfast_queue_messages" ["queue"] "sessions"
-        "Waiting sessions that are left messages or emails. During opening hours, omits chats that were \
+        "Emails and left messages that are waiting in the queue. During opening hours, omits chats that were \
          deferred for lack of agents.";
     MESSAGE_WAITS = Counter "holdfast_message_waits_total" ["queue", "outcome"] "waits"
         "Ended waits of left messages and emails, by outcome: answered, abandoned.";
@@ -183,8 +183,8 @@ metrics! {
         "Contact lookups by result: `created`, `matched`, `repeated` (the conversation was already linked) \
          or `backfilled` (an earlier record).";
     BACKFILL_REACHED = Gauge "holdfast_contact_backfill_timestamp_seconds" [] "unix time"
-        "Start time of the last earlier record that the contact backfill has linked; 0 unless the backfill \
-         is running on this node.";
+        "Start time of the conversation that the contact backfill has reached, working from oldest to \
+         newest; 0 unless the backfill is running on this node.";
     IDENTIFY_SECONDS = Histogram "holdfast_identify_seconds" [] "seconds"
         "Time that the contact directory took to identify a conversation, including the fence check.";
     CHANNEL_INBOUND = Counter "holdfast_channel_inbound_events_total" ["channel", "outcome"] "events"
