@@ -61,7 +61,8 @@ async fn record() {
     write(&folder, "log-fields.txt", lists::log_fields(&log.join("\n")));
 
     // Run a restore, so that the archived store contains the rows that a restore writes. After a restore,
-    // deliveries and retention are paused until an admin releases the store. `data.jsonl` has that request.
+    // deliveries and retention are paused until an admin resumes them with
+    // `POST /v1/admin/store/release`. `data.jsonl` has that request.
     assert!(node.stop().await.success());
     restore(&node.data(), &[]).await;
     node.start_again().await;

@@ -253,8 +253,9 @@ impl AgentDay {
         AgentReceipt::Done
     }
 
-    /// Handles a session's reply. See the upper half of the table in [`crate::agent`]. The reply `Noted`
-    /// frees no capacity, because a session that gives up a reservation also sends a release.
+    /// Handles a session's reply. See the upper half of the table in [`crate::agent`]. `Noted` only
+    /// acknowledges a message, so it frees no capacity. If that message made the session give up the
+    /// reservation, the session sends a separate release command.
     fn on_session_reply(&self, id: ReservationId, answer: ReservationReply) -> Vec<AgentEventKind> {
         let Some(known) = self.all.held.get(&id) else { return Vec::new() };
         match (answer, known.held.stage) {

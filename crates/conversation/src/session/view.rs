@@ -47,8 +47,8 @@ impl Reader {
         }
     }
 
-    /// Ignores retractions after event `published`. An unpublished retraction may still be lost, and a reader
-    /// that had already skipped the retracted message would never receive it.
+    /// Ignores retractions after event `published`. An unpublished retraction may still be lost, so it must
+    /// not hide its message yet. Otherwise the reader could permanently miss a message that remains valid.
     #[must_use]
     pub fn as_of(mut self, published: Seq) -> Self {
         self.withheld.retain(|retraction| retraction.by <= published);

@@ -110,8 +110,8 @@ fn cores(server: &Server, time: Duration) -> anyhow::Result<f64> {
     Ok((machine::cpu(server.pid())? - before) / began.elapsed().as_secs_f64())
 }
 
-/// Calls `step` with 0, 1 and so on, once per `every` from `due` until `end`. Returns the number of calls
-/// that succeeded.
+/// Calls `step(0)`, `step(1)` and so on at the interval `every`. The first call is at the time `due`, and no
+/// call starts after `end`. Returns the number of calls that succeeded.
 fn repeat(
     desks: &Desks,
     (mut due, every, end): (Instant, Duration, Instant),
