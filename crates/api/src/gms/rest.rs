@@ -232,8 +232,9 @@ async fn dispatch(
     in_time(shared, operations::perform(shared, chat, operation, form, key)).await.map(Answer::into_response)
 }
 
-/// Applies the response deadline. After a timeout the outcome is unknown; the client retries, and the server
-/// detects the retry if it is a duplicate.
+/// Applies the response deadline. After a timeout the outcome is unknown, so the client retries. If the first
+/// attempt was stored, `operations::write` detects the duplicate by its idempotency key or transcript
+/// position.
 pub async fn in_time<T>(
     shared: &ApiState,
     answer: impl Future<Output = Result<T, Problem>>,

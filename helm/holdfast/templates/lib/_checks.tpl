@@ -57,7 +57,8 @@
 {{- if and (eq .Values.store "cassandra") (not (.Values.site).name) (lt $wanted $majority) -}}
 {{- /*
 Allow fewer replicas than a quorum in a new or growing cluster, but reject scaling down below a quorum.
-`helm template` and Argo CD cannot look up the current size, so they reject only with `nodes.requireQuorum`.
+`helm template` and Argo CD cannot look up the current size, so there the check fails only if
+`nodes.requireQuorum` is set.
 */ -}}
 {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .) -}}
 {{- if or .Values.nodes.requireQuorum (lt $wanted (int ($running.spec).replicas)) -}}

@@ -35,7 +35,7 @@ pub enum Cluster {
     /// Allow a new bootstrap after all Raft directories were lost. Connects to the store, not to a node.
     #[command(after_help = REFOUND)]
     Refound {
-        /// The lost generation, as logged by the waiting nodes
+        /// The lost cluster's generation number. Nodes that are waiting for that cluster log it
         #[arg(value_name = "GENERATION")]
         lost: u32,
         /// The store.

@@ -9,8 +9,8 @@ use super::people::{ALERT_MS, LAST_MESSAGE_ID, OFFER_MS};
 use crate::drill::observe::logs::parse_timestamp;
 use crate::drill::observe::window::{Span, UnixMicros};
 
-/// A margin in microseconds. A timer that is due within this margin plus [`OFFER_MS`] of the measurement
-/// window's end does not count as missing, because it may fire after the window.
+/// A margin in microseconds. A timer that is due near the end of the measurement window may fire after the
+/// window, so it does not count as missing. "Near" means within the sum of this margin and [`OFFER_MS`].
 const MARGIN: UnixMicros = 2_000_000;
 
 /// The permitted delay of a timer, in milliseconds.

@@ -1,6 +1,7 @@
-//! CometD over a WebSocket, with arrays of messages in both directions. If the client acknowledges batches,
-//! messages are sent with the reply to a poll. Otherwise they are pushed immediately. Conversations outlive
-//! the socket, so that the client can reconnect.
+//! CometD over a WebSocket, with arrays of messages in both directions. Even on a WebSocket, the client polls
+//! with `/meta/connect`. If the client uses CometD's acknowledgement extension, the server sends new messages
+//! with the reply to a poll. Otherwise it pushes them immediately. Conversations outlive the socket, so that
+//! the client can reconnect.
 
 use std::net::IpAddr;
 use std::sync::Arc;

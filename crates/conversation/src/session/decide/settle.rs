@@ -1,7 +1,7 @@
 //! Extends a decision with its consequences: repeatedly adds the next change that the session's state or its
-//! flow requires, until none is left. These changes depend only on the state, not on the last event, so they
-//! also finish a decision that was only partly stored because of a torn write (one that stored only some of
-//! the events) or a takeover.
+//! flow requires, until none is left. These changes depend only on the state, not on the last event. They
+//! therefore also finish a decision whose events were only partly stored, as can happen after a torn write or
+//! a takeover.
 
 use std::collections::BTreeMap;
 
