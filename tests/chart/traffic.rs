@@ -77,7 +77,7 @@ fn a_policy_has_an_ingress_rule_for_every_port() {
 }
 
 #[test]
-fn egress_is_open_by_default_and_configured_rules_are_added_to_those_for_dns_and_for_peers() {
+fn egress_is_open_by_default_and_still_allows_dns_and_peers_when_restricted() {
     let Some(tools) = tools() else { return };
     let whole = super::support::chart().join("ci/whole-values.yaml").display().to_string();
     let policies = |values: &str| {

@@ -6,7 +6,7 @@ use super::super::support::{Agent, Node};
 use super::{Chat, check, node, texts_of, types};
 
 #[tokio::test]
-async fn messages_and_typing_reach_the_client_through_a_kill() {
+async fn the_client_receives_messages_and_typing_and_its_chat_survives_a_crash() {
     let mut node = node().await;
     let ann = Agent::sign_in(&node, "ann").await;
     let mut desk = ann.ready().await;

@@ -106,7 +106,7 @@ cluster, and does so only once.
 {{- end -}}
 {{- end }}
 
-{{/* The key or the directory of the decision log. */}}
+{{/* The decision log's settings: the key file of its bucket, or its shared directory. */}}
 {{- define "holdfast.env.decisionLog" -}}
 {{- if (.Values.decisionLog).secretName -}}
 {{- include "holdfast.env" (list "decision_log.key_file" "/etc/holdfast/decision-log/key") -}}

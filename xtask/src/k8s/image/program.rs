@@ -84,7 +84,7 @@ pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
             let built = build("release", &["--features", "next"], &[])?;
             let next = built.with_file_name("holdfast-next");
             // Cargo writes both builds to the same path.
-            std::fs::rename(built, &next).context("the later release cannot be kept")?;
+            std::fs::rename(built, &next).context("cannot rename the binary to holdfast-next")?;
             Ok(next)
         }
     }

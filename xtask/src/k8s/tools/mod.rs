@@ -1,5 +1,6 @@
 //! Provides the Kubernetes cluster's programs, and caches them on the host. Each is downloaded if a prebuilt
-//! version exists, and otherwise built from its pinned Go module. The prebuilt version may be older.
+//! version exists, and otherwise built from its pinned Go module. The prebuilt version may be older than
+//! the pinned one.
 
 pub mod conda;
 pub mod debian;

@@ -299,8 +299,8 @@ impl<'a> DecisionBuilder<'a> {
             return false;
         };
         let step = service.asynchronous.wake_step.as_ref().and_then(|step| flow.find(step));
-        // If the business started the conversation on a channel, it was parked before its flow began. It then
-        // has no step to end, and starts at the first step if there is no `wake_step`.
+        // A conversation that the business started on a channel is parked before its flow begins. Such a
+        // conversation has no step to end, and starts at the first step if there is no `wake_step`.
         let is_new = self.state.flow.is_none() && self.state.channel().is_some();
         let step = step.or(is_new.then_some(0));
         let Some(place) = step.filter(|place| !flow.is_after(*place)) else { return false };
