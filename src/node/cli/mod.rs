@@ -189,8 +189,8 @@ pub struct Serve {
     /// Seed nodes; without them, a node with an empty directory bootstraps a cluster [cluster.join]
     #[arg(long, value_name = "HOST:PORT,...")]
     pub join: Option<String>,
-    /// Which node bootstraps a cluster. alone: any new node without --join. once: only the first node to
-    /// start, so all nodes can use the same --join [cluster.found]
+    /// Which node bootstraps a cluster. With "alone", any new node that has no --join does. With "once", only
+    /// the first node to start does, so all nodes can use the same --join [cluster.found]
     #[arg(long, value_name = "WHO")]
     pub found: Option<String>,
     /// Listen address for customers [listen.public.address]

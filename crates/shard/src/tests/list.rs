@@ -65,8 +65,9 @@ fn a_read_of_the_list_skips_ended_sessions_and_returns_the_open_ones() {
         }
     });
     disk.kill();
-    // The mark cannot advance past the row of an open session. So whenever other sessions end, the new owner
-    // moves such rows from the previous owner's epoch to the end of the list.
+    // The list is sorted by epoch, so the rows that the previous owner wrote for the open sessions come
+    // first, and they block the mark. When other sessions end, the new owner rewrites these rows in its own
+    // epoch, which moves them to the end of the list.
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         until((&node, 0), |active, ids| *ids == alive && active.mark.epoch.generation() == 1).await;

@@ -50,7 +50,7 @@ main = [
 "#;
 
 #[test]
-fn asks_routes_and_asks_again_after_the_chat() {
+fn a_flow_routes_by_the_customers_answer_and_runs_a_survey_after_the_chat() {
     check(
         SURVEY,
         "0:00 customer creates hi

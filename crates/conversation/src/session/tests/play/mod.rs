@@ -3,7 +3,10 @@
 //! Each line of a script is `WHEN WHO VERB REST`. WHEN is `m:ss` or `h:mm:ss` since the start, or a delay
 //! such as `+30s` or `+5ms`. Timers that are due before a line fire first, each at its deadline. WHO is
 //! `customer`, `eve` or `adam` (agents), `sam` (a supervisor), `crm` (an integration), `system`, or `clock`,
-//! which only advances the time. `journals answer` confirms all pending reservation commands.
+//! which only advances the time.
+//!
+//! The special line `WHEN journals answer` simulates the agents' journals: they confirm every reservation
+//! command that the session has pending.
 
 mod render;
 
