@@ -107,7 +107,7 @@ async fn expect_support(node: &Node, lines: &[&str]) {
     .await;
 }
 
-/// A message that is left outside opening hours does not count as a live wait. A live chat that waits too
+/// A message that arrives outside opening hours does not count as a live wait. A live chat that waits too
 /// long is deferred (it becomes an offline message). It counts as one missed live wait, and is not counted as
 /// a live wait again when an agent accepts it.
 #[tokio::test]

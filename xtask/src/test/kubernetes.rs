@@ -6,8 +6,9 @@ use holdfast_testkit::step;
 use super::summary::Summary;
 use crate::k8s;
 
-/// The test's command. It uses a debug build, so pauses are not checked. The message rate is halved because
-/// the full rate would saturate two cores, and requests would then time out whenever a process starts.
+/// The test's command. It uses a debug build, so the limits on failover pauses are not checked. The message
+/// rate is halved because the full rate would saturate two cores, and requests would then time out whenever a
+/// process starts.
 const TEST: &str = "xtask k8s test --debug --rate 25 --step upgrade,rollback,scale-up,scale-down,delete-pod,kill-leader,kill-edge,freeze,cut,\
                     power-off,drain,lose-first";
 

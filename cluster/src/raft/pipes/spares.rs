@@ -3,7 +3,7 @@
 //! A handshake takes at least three round trips, which a change of leader should not have to wait for.
 //!
 //! A connection that is open but not yet used is a *spare*. Only the greeting has been sent on it. A used
-//! connection never becomes a spare again, so one client cannot receive another client's replies.
+//! connection never becomes a spare again, so one caller cannot receive another caller's replies.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

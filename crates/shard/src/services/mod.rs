@@ -81,7 +81,7 @@ pub struct NodeServices {
     pub page_reads: Arc<page_reads::PageReads>,
     /// Recent reads of workbins and follow-up lists.
     pub shared_lists: Arc<SharedLists>,
-    /// The maintenance jobs, which run on the node that has the contact directory.
+    /// The maintenance jobs, which run on the node that owns the contact directory's shard.
     pub maintenance_jobs: watch::Sender<Vec<Arc<dyn MaintenanceJob>>>,
     /// The node's files and search index, for erasing data from them. It is set soon after the node starts.
     pub erasure_ports: Arc<OnceLock<ErasurePorts>>,

@@ -1,6 +1,6 @@
 //! Tests with a store whose operations are delayed, reordered or fail once. Ended journals must be removed
-//! from the shard's list of active journals (the active list), dormant ones must wake on time, and no
-//! reservation may be lost.
+//! from the shard's list of active journals (the active list), dormant ones must wake on time, and agents
+//! must not lose their reservations.
 
 mod days;
 mod feed;
@@ -54,8 +54,8 @@ fn reads_list(shard: u16) -> Nth {
     (Step::Reads(Table::ActiveSessions, keys::shard(shard)), 1)
 }
 
-/// Creates two sessions in shard 0, one open and one ended. Then writes the rows that `again` returns for the
-/// ended session, as if their deletes had been lost.
+/// Creates two sessions in shard 0, one open and one ended. Then restores some of the ended session's rows,
+/// as if their deletes had been lost. The callback `again` builds those rows.
 fn one_lives_one_ended(
     clock: &Arc<Clock>,
     disk: &Disk,
@@ -135,7 +135,7 @@ fn a_rejected_delete_of_a_list_row_is_retried() {
 }
 
 #[test]
-fn an_earlier_owners_row_stays_while_its_replacement_is_unwritten() {
+fn the_previous_owners_list_row_is_kept_until_the_new_row_is_stored() {
     let (clock, disk, [lives, others @ ..]) = (Clock::new(), Disk::new(), sessions::<12>(0));
     live(async { accepted(&Node::start(&disk, &clock).await.unwrap().create(lives).await) });
     disk.kill();

@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn targets_own_the_most_shards_and_exclude_the_leader_by_default() {
+    fn by_default_a_drill_targets_the_followers_with_the_most_shards() {
         let victims = |scenario| victims(scenario, &cluster(3));
         assert_eq!(victims(Scenario::Kill), ["n2"]);
         assert_eq!(victims(Scenario::KillTwo), ["n2", "n1"]);
