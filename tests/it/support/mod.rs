@@ -21,8 +21,8 @@ pub use desk::Desk;
 pub use node::Node;
 pub use socket::Socket;
 
-/// The path of the binary under test. `HOLDFAST_BIN` overrides it, for example to record a release or to
-/// confirm that a test fails on another build.
+/// The path of the binary under test. `HOLDFAST_BIN` overrides it, for example to record test fixtures with a
+/// released binary (`docs/development/releasing.md`), or to confirm that a test fails on another build.
 pub fn binary() -> String {
     std::env::var("HOLDFAST_BIN").unwrap_or_else(|_| env!("CARGO_BIN_EXE_holdfast").to_owned())
 }

@@ -27,7 +27,8 @@ pub struct AgentSide {
     /// The reservations that the client had been shown when the feed was interrupted.
     shown: BTreeMap<ReservationId, Held>,
     early: Vec<Arc<AgentEvent>>,
-    /// Sessions that stopped while the summary was pending. The summary may still list them.
+    /// The sessions that ended (`EventKind::Stopped`) while the socket was waiting for the agent's summary.
+    /// That summary may still list them.
     stopped: BTreeSet<SessionId>,
     /// The alerts that were sent to the client, ordered by the time at which they end.
     alerts: BTreeSet<(Time, SessionId, Seq)>,
@@ -70,7 +71,7 @@ impl AgentSide {
         }
     }
 
-    /// Records that a session stopped, so that a pending summary does not start watching it again.
+    /// Records that a session ended, so that the socket does not watch it again when the summary arrives.
     pub fn stopped(&mut self, session: SessionId) {
         if self.view.is_none() {
             self.stopped.insert(session);

@@ -64,8 +64,9 @@ fn an_ended_day_is_unlisted_even_if_a_request_arrives_first() {
     leave_ended_day_listed(&clock, &disk, live_session);
     let live_session = JournalId::Session(live_session);
     let order = vec![
-        // Delay the read of the active list until the agent's request looks up the current day's number,
-        // which is stored under day 0. The new owner then finds day 1 on the list while it is opening day 2.
+        // Day 0 is not a real day: its record stores the number of the agent's current day. Delay the read of
+        // the active list until the agent's request reads that record. The new owner then finds day 1 on the
+        // list while it is opening day 2.
         (reads_list(shard()), reads(Table::RecordHeads, &day(0), 1)),
         (reads(Table::Heads, &day(2), 1), reads(Table::Heads, &live_session, 1)),
     ];

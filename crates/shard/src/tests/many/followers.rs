@@ -257,8 +257,8 @@ fn an_unanswered_request_times_out_on_an_open_stream() {
     });
 }
 
-/// A client that reads from seq 0 may already have seen every event at the previous owner. The new owner
-/// cannot know, so it must return all of those events.
+/// A read from seq 0 does not tell the new owner which events the client has already seen. The response must
+/// therefore include every event that the previous owner may have shown.
 #[test]
 fn the_first_page_from_a_new_owner_includes_everything_already_shown() {
     play(async {
