@@ -141,8 +141,8 @@ async fn a_reconnected_agent_receives_the_missed_events() {
     drop(desk);
 
     let mut desk = ann.reconnect(1).await.expect("a socket");
-    // The server must not replay this conversation before it receives the `watch` frame. The customer's
-    // request delays that frame, so that the test detects an early replay.
+    // The server must not replay this conversation before it receives the `watch` frame. Send a customer
+    // message before that frame, so that a server with this bug has time to start the replay.
     known.send("c1", "Are you there?").await.good();
     assert!(desk.send(&json!({"op": "watch", "session": known.session, "from": seq})).await);
     // The two conversations' events arrive in any order.
@@ -156,6 +156,8 @@ async fn a_reconnected_agent_receives_the_missed_events() {
     assert_eq!((first[&known.session], first[&forgotten.session]), (seq + 1, 1));
 }
 
+/// A reconnecting client announces in the `watches` query parameter how many `watch` frames it will send.
+/// This client announces three and sends none.
 #[tokio::test]
 async fn an_agent_who_sends_fewer_watches_than_announced_gets_offers() {
     let node = Node::start().await;

@@ -225,8 +225,9 @@ impl Story {
         Self { folder: folder.to_owned(), lines: lines.collect() }
     }
 
-    /// Clears the recorded responses, whose timestamps come from the previous release's store. Otherwise a
-    /// request that is retried until it matches (see [`Line::may_lag`]) would time out on any other store.
+    /// Clears the recorded responses, so that the story can be recorded for a new release. The old responses
+    /// have timestamps from the previous release's store, so they never match the new store. A request that
+    /// is retried until its response matches (see [`Line::may_lag`]) would therefore time out.
     pub fn without_answers(mut self) -> Self {
         self.lines.iter_mut().for_each(|line| line.answer = Value::Null);
         self
@@ -273,7 +274,8 @@ impl Story {
             let has_caught_up = !line.may_lag() || check_compatible(&line.answer, &json).is_ok();
             (is_there && has_caught_up).then_some((answer.status, json))
         };
-        // A recording waits up to a minute for conversations to become dormant.
+        // Use a long timeout. When a release is being recorded, a request may have to wait up to a minute for
+        // conversations to become dormant.
         let (status, answer) = until_within(PATIENCE * 4, &line.ask, asked).await;
         for (name, path) in &line.keep {
             let kept = at(&answer, path).unwrap_or_else(|| panic!("{}: no {path} in {answer}", line.ask));

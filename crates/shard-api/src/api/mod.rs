@@ -247,9 +247,9 @@ pub struct RecordQuery {
     pub states: Vec<RecordState>,
     /// The contact attributes to match, as pairs of name and value.
     pub contact: Vec<(String, String)>,
-    /// Additional matches for the filters in `contact`, which the caller looks up. Maps an attribute to the
-    /// conversations (start time and session id) of the contacts that have it. These conversations match the
-    /// filter even if their own records lack the attribute.
+    /// Conversations that match a filter in `contact` even if their own records lack the attribute. For each
+    /// filter, the caller finds the contacts that have the attribute, and lists their conversations here as
+    /// pairs of start time and session id.
     pub linked: BTreeMap<(String, String), BTreeSet<(Time, SessionId)>>,
     /// A channel or webhook to which a delivery has failed.
     pub undelivered: Option<String>,

@@ -429,6 +429,8 @@ fn requests_on_an_edges_stream_are_checked_too() {
     });
 }
 
+/// A customer's devices reopen a closed conversation concurrently, through an edge and through two nodes.
+/// Exactly one new session must be created, and every device must receive its id.
 #[test]
 fn devices_reopen_into_one_session_through_an_edge_and_any_node() {
     play(async {
