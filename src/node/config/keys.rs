@@ -174,7 +174,7 @@ pub const KEYS: [Key; 93] = [
         "listen.pace_boards",
         "false",
         "true, false",
-        "Large boards share 32 MB/s, and refresh less often beyond that. `init` sets it.",
+        "Whether large supervisor boards refresh less often to stay within 32 MB/s. `init` turns it on.",
     ),
     key("listen.public.address", "\"127.0.0.1:7080\"", ADDRESS, "Listener for customers and channels."),
     key(
@@ -286,7 +286,7 @@ pub const KEYS: [Key; 93] = [
         "cluster.found",
         "\"alone\"",
         "alone, once",
-        "Who bootstraps. alone: any new node without `cluster.join`. once: the first node, once per store.",
+        "With `alone`, a new node without `cluster.join` bootstraps. With `once`, only a store's first node.",
     ),
     key(
         "cluster.advertise",
@@ -323,7 +323,7 @@ pub const KEYS: [Key; 93] = [
         "files.url",
         "",
         "path of a directory, s3://BUCKET, store, off",
-        "Storage for uploads, shared by all nodes. Default: `files` in `store.directory`; with Cassandra `store`.",
+        "Shared storage for uploads. Default: `store` on Cassandra, otherwise `files` in `store.directory`.",
     ),
     key(
         "files.endpoint",
@@ -331,7 +331,7 @@ pub const KEYS: [Key; 93] = [
         "an http:// or https:// URL",
         "S3 endpoint, such as http://minio:9000. The default is Amazon S3.",
     ),
-    key("files.region", "\"us-east-1\"", "name of a region, environment", "Region of the bucket."),
+    key("files.region", "\"us-east-1\"", "a name, or `environment` for AWS_REGION", "Region of the bucket."),
     key(
         "files.key_file",
         "",
@@ -355,14 +355,14 @@ pub const KEYS: [Key; 93] = [
         "encryption.vault.url",
         "",
         "an https:// URL without credentials; http:// only on loopback",
-        "Vault or OpenBao server that holds the key, instead of a file. An outage only prevents starts.",
+        "Vault or OpenBao server that holds the key, instead of a file. Nodes need it only at startup.",
     ),
     key("encryption.vault.key", "", "NAME or MOUNT/NAME", "Its Transit key. The default mount is `transit`."),
     key(
         "encryption.vault.token_file",
         "",
         "path of a file",
-        "A token that may encrypt and decrypt with that key. With a role: the service account's token.",
+        "A token that may encrypt and decrypt with that key. If `role` is set, the service account's token.",
     ),
     key(
         "encryption.vault.role",
@@ -413,13 +413,13 @@ pub const KEYS: [Key; 93] = [
         "decision_log.url",
         "",
         "path of a directory, s3://BUCKET, s3://BUCKET/PREFIX",
-        "Where nodes log what a restore must not undo; shared by all nodes. See docs/runbook/backup.md.",
+        "Shared log of changes, such as erasures, that must survive a restore. See docs/runbook/backup.md.",
     ),
     key("decision_log.endpoint", "", "an http:// or https:// URL", "S3 endpoint. The default is Amazon S3."),
     key(
         "decision_log.region",
         "\"us-east-1\"",
-        "name of a region, environment",
+        "a name, or `environment` for AWS_REGION",
         "Region of the decision log's bucket.",
     ),
     key(
@@ -440,7 +440,7 @@ pub const KEYS: [Key; 93] = [
         "an http:// or https:// URL",
         "S3 endpoint of the export. The default is Amazon S3.",
     ),
-    key("export.region", "\"us-east-1\"", "name of a region, environment", "Region of the export's bucket."),
+    key("export.region", "\"us-east-1\"", "a name, or `environment` for AWS_REGION", "Region of the bucket."),
     key(
         "export.key_file",
         "",

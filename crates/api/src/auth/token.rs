@@ -82,8 +82,8 @@ pub struct SharedFile {
     /// For a link issued to staff, the grant that must remain valid for the link to work. Release 0.2.0
     /// rejects links that contain a grant.
     pub grant: Option<Box<Grant>>,
-    /// If the link was requested with the parameter `through`, the conversation that the agent must still
-    /// hold for the link to work.
+    /// Another conversation of the same customer, which gave the agent access to this file (the request's
+    /// `through` parameter). The link works only while the agent holds that conversation.
     pub through: Option<SessionId>,
 }
 

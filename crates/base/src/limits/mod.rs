@@ -240,8 +240,8 @@ pub const LIST_AHEAD: usize = 16;
 pub const LIST_ANEW: usize = 2;
 /// A new mark of the wake-up list is written only if it skips at least this many handled wake-ups.
 pub const WAKEUPS_MARK_EVERY: usize = 200;
-/// When a service closes, it notifies its queued customers. It skips a customer whose flow has sent a message
-/// since closing time, or at most this many milliseconds before it.
+/// Queued customers are notified when their service closes, unless their flow has recently sent them a
+/// message. A message counts as recent from this many milliseconds before closing time.
 pub const CLOSING_TOLD: u64 = 2_000;
 /// Milliseconds by which two clocks may differ and still count as equal.
 pub const CLOCK_NEAR: u64 = 100;
@@ -249,9 +249,9 @@ pub const CLOCK_NEAR: u64 = 100;
 pub const CLOCK_BELIEVED: u64 = 5_000;
 /// Milliseconds for which token expiry ignores a forward jump of the system clock.
 pub const CLOCK_PATIENCE: u64 = 7 * 86_400_000;
-/// A journal with a pending deadline does not become dormant if its clock differs from the wall clock by more
-/// than this many milliseconds. A dormant journal is woken by the wall clock, so it would wake at the wrong
-/// time.
+/// Each journal measures deadlines on its own monotonic clock, but dormant journals are woken by the wall
+/// clock. If the two clocks differ by more than this many milliseconds, a journal with a pending deadline
+/// stays in memory, because it would otherwise wake at the wrong time.
 pub const CLOCK_ASLEEP: u64 = 10_000;
 /// Idle milliseconds after which a session becomes dormant, which unloads it from memory.
 pub const DORMANT_AFTER: u64 = 30_000;
@@ -429,7 +429,7 @@ pub const CONTACT_BYTES: usize = 8 * 1024;
 /// accepts an offer may always join.
 pub const PARTIES: usize = 32;
 /// The number of former parties that a session remembers so that they keep their read access. It also limits
-/// the number of agents in a record's head.
+/// the number of agents that the conversation's record lists.
 pub const PAST_PARTIES: usize = 64;
 /// Ended reservations that a session keeps, so that a delayed duplicate is rejected instead of offered again.
 pub const ENDED_RESERVATIONS: usize = 16;
@@ -467,8 +467,8 @@ const _: () =
 pub const IDLE_LOOK_MS: u64 = 250;
 /// Milliseconds without a response from the store after which a node asks its peers whether they reach it.
 pub const STORE_SILENT: u64 = 400;
-/// Timeout in milliseconds of the request that a peer sends to the store when it is asked whether it reaches
-/// the store.
+/// Milliseconds that a peer waits for the store when it tests its own connection. Another node requests this
+/// test after [`STORE_SILENT`].
 pub const STORE_ASKED: u64 = 300;
 /// Milliseconds that a node keeps waiting for the store after a peer has reported reaching it.
 pub const STORE_TURN: u64 = 200;
