@@ -1,2 +1,2 @@
-import{S as e,ht as t,mt as n,wn as r}from"./shared.js";import{r as i}from"./Fold.js";function a({text:a,section:o=`channel`}){return r(i,{section:o,name:e.value.name,lang:n(a),text:t(a).replace(/(run) `holdfast channel try NAME --register`/gi,(e,t)=>`${t===`Run`?`Choose`:`choose`} “Register at the provider” under Connect`)})}
+import{C as e,En as t,_t as n,gt as r}from"./shared.js";import{r as i}from"./Fold.js";function a({text:a,section:o=`channel`}){return t(i,{section:o,name:e.value.name,lang:r(a),text:n(a).replace(/(run) `holdfast channel try NAME --register`/gi,(e,t)=>`${t===`Run`?`Choose`:`choose`} “Register at the provider” under Connect`)})}
 export{a as t};

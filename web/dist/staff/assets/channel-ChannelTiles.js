@@ -1,4 +1,4 @@
-import{Vr as e,ni as t,wn as n}from"./shared.js";import{K as r}from"./channels.js";import{i}from"./catalog.js";import{K as a,_ as o,at as s,j as c,t as l,x as u}from"./words.js";import{a as d}from"./Link.js";import{t as f}from"./Tile.js";import{n as p,t as m}from"./NewEntry.js";import{n as h,r as g,t as _}from"./providers.js";async function v(e,t){let[n,r,i]=[t(`service`),`service`,`messaging`]
+import{En as e,Ur as t,ii as n}from"./shared.js";import{G as r}from"./channels.js";import{i}from"./catalog.js";import{K as a,_ as o,at as s,j as c,t as l,x as u}from"./words.js";import{a as d}from"./Link.js";import{t as f}from"./Tile.js";import{n as p,t as m}from"./NewEntry.js";import{n as h,r as g,t as _}from"./providers.js";async function v(e,t){let[n,r,i]=[t(`service`),`service`,`messaging`]
 ,s=n.find(({values:e})=>a(e.async))??n.find(e=>e.name===i)
 ,{unit:c,queue:l,hours:u,masks:d,dispositions:f}=n[0]?.values??{}
 ;if(s||!c||!l)return s?.name;let m={...await p(e,r,i,g(`service`)),unit:c,queue:l,async:!0}
@@ -8,10 +8,10 @@ async function y(e,t,n){let r=s({kind:n},`service`,await v(e,t))
 ;return n===`email`?{...r,since:`${new Date().toISOString().slice(0,16)}:00Z`}:(t(`messaging`).length>0||c.data.peek()?.public_url?.startsWith(`https:`)||e.put({section:`messaging`,name:``,version:o.peek()},{}),r)}
 function b(){let a=d()
 ,o=i(`service`,`messaging`)
-,s=e(``)
+,s=t(``)
 ,c=(u(`channel`).anyOf??[]).map(({title:e=``})=>e)
 ,p=[...new Set([..._,...c])].filter(e=>c.includes(e))
 ;if(!o)return null;let v={title:l(s.value),values:()=>y(a,o,s.value)}
-;return n(t,{children:[n(`h2`,{children:g(`add`)}),n(`div`,{class:`admin-choice-tiles`,children:p.map(e=>{let t=h(e)
-;return n(f,{icon:r(e),title:l(e),detail:t?g(t):``,onSelect:()=>s.value=e},e)})}),s.value&&n(m,{section:`channel`,preset:v,onClose:()=>s.value=``})]})}
+;return e(n,{children:[e(`h2`,{children:g(`add`)}),e(`div`,{class:`admin-choice-tiles`,children:p.map(t=>{let n=h(t)
+;return e(f,{icon:r(t),title:l(t),detail:n?g(n):``,onSelect:()=>s.value=t},t)})}),s.value&&e(m,{section:`channel`,preset:v,onClose:()=>s.value=``})]})}
 export{b as default};

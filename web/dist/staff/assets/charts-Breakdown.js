@@ -1,4 +1,4 @@
-import{C as e,T as t,c as n,i as r,l as i,n as a,o,p as s,s as c}from"./figures.js";import{t as l}from"./Chart.js";import{wn as u}from"./shared.js";var d={bot_lookups:o,bot_results:n}
+import{C as e,T as t,c as n,i as r,l as i,n as a,o,p as s,s as c}from"./figures.js";import{t as l}from"./Chart.js";import{En as u}from"./shared.js";var d={bot_lookups:o,bot_results:n}
 ,f=e=>e.reduce((e,t)=>e+t,0)
 ;function p(t,n){let r=n?t/n:null
 ;return{value:r,text:e(r,`ratio`)}}

@@ -1,25 +1,22 @@
-import{$n as e,Hn as t,Jn as n,Lr as r,Tr as i,Vr as a,Zr as o,_t as s,dt as c,gr as l,lt as u,nr as d,ut as f,vt as p,wn as m}from"./shared.js";import{H as h,U as g,f as _}from"./channels.js";import{C as v}from"./work.js";var y=50
-;async function b({session:e,through:t,facts:r}){let{link:i,channel:a}=r.peek()
-,o={path:{contact:i?.contact_id??e},query:{through:t,limit:y}}
-,{entries:s}=await n(`GET /v1/contacts/{contact}/history`,o)
-;return s.flatMap(({record:e})=>e??[]).filter(t=>t.session!==e&&t.ended===null&&t.channel===a)}
-function x(e){let t=r(h(e))
-;return g(e)?v(`merge.unverified`,{address:t}):t}
-function S({desk:n,one:r,address:g,onClose:y}){let{session:S}=r
-,{busy:C,error:w,run:T}=f()
-,E=o(r.lastShown)
-,D=r.through!==``||e.value
-,O=c(async()=>D?b(r):null,`${S} ${D}`)
-,k=a(``)
-,A=k.value||O.data.value?.length===1&&O.data.value[0]?.session||``
-,j=c(async()=>A?_(A):null,A)
-,M=j.data.value?.address
-,N=!!M&&x(M)!==x(g)
-,P=a(``)
-,F=async()=>{let e=N?{confirm:[g,M].map(h)}:{}
-,t={id:l(),into:A,after:E.current,...e}
-;await d(`POST /v1/sessions/{session}/merge`,{path:{session:S},body:t}),y(),n.choose(A),n.lists.refresh()
+import{$r as e,En as t,Ur as n,Wn as r,Xn as i,bt as a,dt as o,ft as s,ir as c,pt as l,vr as u,yt as d,zr as f}from"./shared.js";import{H as p,V as m,d as h}from"./channels.js";import{C as g}from"./work.js";var _=50
+;async function v({session:e,facts:t}){let{entries:n}=await i(`GET /v1/inbox`,{query:{contact_of:e,limit:_}})
+;return n.filter(e=>e.channel===t.peek().channel)}
+function y(e){let t=f(m(e))
+;return p(e)?g(`merge.unverified`,{address:t}):t}
+function b({desk:i,one:f,address:p,onClose:_}){let{session:b}=f
+,{busy:x,error:S,run:C}=s()
+,w=e(f.lastShown)
+,T=l(()=>v(f),b)
+,E=n(``)
+,D=E.value||T.data.value?.length===1&&T.data.value[0]?.session||``
+,O=l(async()=>D?h(D):null,D)
+,k=O.data.value?.address
+,A=!!k&&y(k)!==y(p)
+,j=n(``)
+,M=async()=>{let e=A?{confirm:[p,k].map(m)}:{}
+,t={id:u(),into:D,after:w.current,...e}
+;await c(`POST /v1/sessions/{session}/merge`,{path:{session:b},body:t}),_(),i.choose(D),i.lists.refresh()
 }
-,I=O.problem.value??j.problem.value
-;return m(s,{title:v(`merge.title`),action:O.data.value?.length?v(`merge`):void 0,disabled:C.value||!M||N&&P.value!==A,error:w.value||(I?u(I):``),onSubmit:()=>void T(F),onClose:y,children:[m(`p`,{children:v(D?O.data.value?.length===0?`merge.none`:`merge.hint`:`merge.take`)}),!!O.data.value?.length&&m(`fieldset`,{class:`options`,"aria-label":v(`merge.title`),children:O.data.value.map(e=>m(p,{name:`into`,value:e.session,checked:e.session===A,detail:i(e.started),onSelect:()=>k.value=e.session,children:e.subject??t(e.service)},e.session))}),N&&m(`label`,{class:`merge-confirm`,children:[m(`input`,{type:`checkbox`,checked:P.value===A,onChange:({currentTarget:e})=>P.value=e.checked?A:``}),v(`merge.confirm`,{source:x(g),target:x(M)})]})]})}
-export{S as MergeDialog};
+,N=T.problem.value??O.problem.value
+;return t(d,{title:g(`merge.title`),action:T.data.value?.length?g(`merge`):void 0,disabled:x.value||!k||A&&j.value!==D,error:S.value||(N?o(N):``),onSubmit:()=>void C(M),onClose:_,children:[t(`p`,{children:g(T.data.value?.length===0?`merge.none`:`merge.hint`)}),!!T.data.value?.length&&t(`fieldset`,{class:`options`,"aria-label":g(`merge.title`),children:T.data.value.map(e=>t(a,{name:`into`,value:e.session,checked:e.session===D,detail:e.preview?.text??``,onSelect:()=>E.value=e.session,children:e.subject??r(e.service)},e.session))}),A&&t(`label`,{class:`merge-confirm`,children:[t(`input`,{type:`checkbox`,checked:j.value===D,onChange:({currentTarget:e})=>j.value=e.checked?D:``}),g(`merge.confirm`,{source:y(p),target:y(k)})]})]})}
+export{b as MergeDialog};

@@ -1,22 +1,22 @@
-import{Ct as e,Lt as t,Vr as n,Zr as r,_t as i,on as a,ut as o,wn as s}from"./shared.js";import{i as c,r as l}from"./labels.js";import{c as u,o as d}from"./contacts.js";var f=[`email`,`phone`,`customer`]
+import{$r as e,En as t,Tt as n,Ur as r,cn as i,ft as a,yt as o,zt as s}from"./shared.js";import{i as c,r as l}from"./labels.js";import{c as u,o as d}from"./contacts.js";var f=[`email`,`phone`,`customer`]
 ,p=({key:e,value:t})=>({kind:e,value:t.trim()})
 ,m=(e,t)=>e.filter(e=>e.value.trim()&&!t.some(({key:t,value:n})=>t===e.key&&n===e.value)).map(p)
 ;function h({attributes:e,conversation_attributes:t,identifiers:n}){let r=new Map(Object.entries(t).filter(([e,t])=>!u(e,t,n)))
 ,i=new Map(Object.entries(e))
 ;return[...new Set([`name`,...i.keys(),...r.keys()])].map(e=>({key:e,value:i.get(e)??``,isStored:!0,inherited:r.get(e)}))}
-function g({contact:e,profile:t,onClose:a}){let{current:l}=r(t)
+function g({contact:n,profile:i,onClose:s}){let{current:l}=e(i)
 ,u=l.identifiers.filter(({kind:e})=>f.some(t=>t===e)).map(({kind:e,value:t})=>({key:e,value:t,isStored:!0}))
-,p=n(u)
-,g=n(h(l))
-,{busy:v,error:y,run:b}=o()
-,x=async()=>{let t={...d(l.attributes,g.value),add_identifiers:m(p.value,u),remove_identifiers:m(u,p.value)}
-;(Object.values(t).every(e=>Object.keys(e).length===0)||await b(()=>e.edit(t)))&&a()
+,p=r(u)
+,g=r(h(l))
+,{busy:v,error:y,run:b}=a()
+,x=async()=>{let e={...d(l.attributes,g.value),add_identifiers:m(p.value,u),remove_identifiers:m(u,p.value)}
+;(Object.values(e).every(e=>Object.keys(e).length===0)||await b(()=>n.edit(e)))&&s()
 }
-;return s(i,{title:c(`edit.title`),action:c(`save`),disabled:v.value,error:y.value,onSubmit:()=>void x(),onClose:a,children:[s(_,{kind:`attribute`,rows:g.value,onChange:e=>g.value=e}),s(_,{kind:`identifier`,rows:p.value,onChange:e=>p.value=e})]})}
-function _({kind:n,rows:i,onChange:o}){let u=r(null)
-,d=(e,t)=>o(i.map((n,r)=>r===e?{...n,...t}:n))
-;return s(`fieldset`,{ref:u,class:`options`,children:[s(`legend`,{children:c(`edit.${n}s`)}),i.map((r,a)=>s(`div`,{class:`contact-row`,children:[s(v,{kind:n,row:r,onChange:e=>d(a,{key:e})}),s(`input`,{class:`field`,dir:`auto`,"aria-label":r.isStored?l(r.key):c(`edit.${n}Value`),value:r.value,placeholder:r.inherited,onInput:({currentTarget:e})=>d(a,{value:e.value})}),s(e,{bare:!0,small:!0,icon:t,iconLabel:c(`edit.remove`,{name:r.value||l(r.key)}),onClick:()=>o(i.filter(e=>e!==r))})]},a)),s(e,{bare:!0,small:!0,icon:a,onClick:()=>{o([...i,{key:n===`identifier`?f[0]:``,value:``}]),setTimeout(()=>u.current?.querySelector(`.contact-row:last-of-type .field`)?.focus())
-},children:c(`edit.${n}Add`)})]})}
-function v({kind:e,row:t,onChange:n}){if(t.isStored)return s(`span`,{class:`cut soft`,children:l(t.key)});let r={class:`field`,"aria-label":c(`edit.${e}Key`),value:t.key}
-;return e===`attribute`?s(`input`,{...r,required:t.value!==``,onInput:({currentTarget:e})=>n(e.value)}):s(`select`,{...r,onChange:({currentTarget:e})=>n(e.value),children:f.map(e=>s(`option`,{value:e,children:l(e)},e))})}
+;return t(o,{title:c(`edit.title`),action:c(`save`),disabled:v.value,error:y.value,onSubmit:()=>void x(),onClose:s,children:[t(_,{kind:`attribute`,rows:g.value,onChange:e=>g.value=e}),t(_,{kind:`identifier`,rows:p.value,onChange:e=>p.value=e})]})}
+function _({kind:r,rows:a,onChange:o}){let u=e(null)
+,d=(e,t)=>o(a.map((n,r)=>r===e?{...n,...t}:n))
+;return t(`fieldset`,{ref:u,class:`options`,children:[t(`legend`,{children:c(`edit.${r}s`)}),a.map((e,i)=>t(`div`,{class:`contact-row`,children:[t(v,{kind:r,row:e,onChange:e=>d(i,{key:e})}),t(`input`,{class:`field`,dir:`auto`,"aria-label":e.isStored?l(e.key):c(`edit.${r}Value`),value:e.value,placeholder:e.inherited,onInput:({currentTarget:e})=>d(i,{value:e.value})}),t(n,{bare:!0,small:!0,icon:s,iconLabel:c(`edit.remove`,{name:e.value||l(e.key)}),onClick:()=>o(a.filter(t=>t!==e))})]},i)),t(n,{bare:!0,small:!0,icon:i,onClick:()=>{o([...a,{key:r===`identifier`?f[0]:``,value:``}]),setTimeout(()=>u.current?.querySelector(`.contact-row:last-of-type .field`)?.focus())
+},children:c(`edit.${r}Add`)})]})}
+function v({kind:e,row:n,onChange:r}){if(n.isStored)return t(`span`,{class:`cut soft`,children:l(n.key)});let i={class:`field`,"aria-label":c(`edit.${e}Key`),value:n.key}
+;return e===`attribute`?t(`input`,{...i,required:n.value!==``,onInput:({currentTarget:e})=>r(e.value)}):t(`select`,{...i,onChange:({currentTarget:e})=>r(e.value),children:f.map(e=>t(`option`,{value:e,children:l(e)},e))})}
 export{g as EditDialog};

@@ -1,2 +1,2 @@
-import{br as e,ri as t,wn as n,zr as r}from"./shared.js";import{t as i}from"./figures.js";var a=document.getElementById(`page`)
-;await r(navigator.languages,e),a&&t(n(i,{}),a);
+import{En as e,Sr as t,Vr as n,ai as r}from"./shared.js";import{t as i}from"./figures.js";var a=document.getElementById(`page`)
+;await n(navigator.languages,t),a&&r(e(i,{}),a);

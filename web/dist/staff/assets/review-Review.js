@@ -1,11 +1,11 @@
-import{Ct as e,Fr as t,Ir as n,Jn as r,Tr as i,Vr as a,dt as o,ni as s,wn as c}from"./shared.js";var l={title:`Check for unreadable email: {title}`,help:`Open these in a mail program. To remove one from this list, move or delete it there.`,none:`There is nothing to check.`,loading:`Checking the mailbox…`,failed:`The mailbox cannot be reached. Try again later.`,more:`Show older email`,folder:`Folder: {folder}`,too_large:`Larger than 40 MB`,too_complex:`Too many parts`,malformed:`Damaged`,unreadable:`Damaged, or too many parts`,no_sender:`No sender address`,own_address:`Sent from your own address`,unknown_bounce:`Delivery report for an unknown email`,rejected:`Could not be stored`,unavailable:`The mail server cannot open it`}
-,u=n(l,{de:()=>t(()=>import(`./review-de.js`),[],import.meta.url)})
+import{Dr as e,En as t,Lr as n,Rr as r,Tt as i,Ur as a,Xn as o,ii as s,pt as c}from"./shared.js";var l={title:`Check for unreadable email: {title}`,help:`Open these in a mail program. To remove one from this list, move or delete it there.`,none:`There is nothing to check.`,loading:`Checking the mailbox…`,failed:`The mailbox cannot be reached. Try again later.`,more:`Show older email`,folder:`Folder: {folder}`,too_large:`Larger than 40 MB`,too_complex:`Too many parts`,malformed:`Damaged`,unreadable:`Damaged, or too many parts`,no_sender:`No sender address`,own_address:`Sent from your own address`,unknown_bounce:`Delivery report for an unknown email`,rejected:`Could not be stored`,unavailable:`The mail server cannot open it`}
+,u=r(l,{de:()=>n(()=>import(`./review-de.js`),[],import.meta.url)})
 ,d=3e4
-;function f({name:e}){let t=o(()=>r(`GET /v1/channels`,{}),`channels`).data.value?.channels.filter(t=>t.kind===`email`&&(!e||t.name===e))
-;return c(s,{children:t?.map(e=>c(p,{name:e.name,title:e.title},e.name))})}
-function p({name:e,title:t}){let n=a(!1)
-;return c(`details`,{class:`email-review`,onToggle:({currentTarget:e})=>n.value=e.open,children:[c(`summary`,{children:u(`title`,{title:t})}),n.value&&c(m,{name:e})]})}
-function m({name:t,cursor:n}){let f=a(!1)
-,p=o(()=>r(`GET /v1/channels/{name}/review`,{path:{name:t},query:{cursor:n},timeoutMs:d}).catch(()=>`failed`),t).data.value
-;return!p||p===`failed`?c(`p`,{role:`status`,children:u(p??`loading`)}):c(s,{children:[!n&&c(`p`,{class:`soft`,children:u(p.emails.length>0?`help`:`none`)}),c(`ul`,{children:p.emails.map(({reason:e,folder:t,received_at:n,from:r,subject:a},o)=>c(`li`,{children:[c(`b`,{children:u(Object.hasOwn(l,e)?e:`unreadable`)}),c(`p`,{dir:`auto`,children:[r,a].filter(Boolean).join(` · `)}),c(`p`,{class:`soft`,children:[n&&i(n),u(`folder`,{folder:t})].filter(Boolean).join(` · `)})]},o))}),p.cursor&&(f.value?c(m,{name:t,cursor:p.cursor}):c(e,{small:!0,onClick:()=>f.value=!0,children:u(`more`)}))]})}
+;function f({name:e}){let n=c(()=>o(`GET /v1/channels`,{}),`channels`).data.value?.channels.filter(t=>t.kind===`email`&&(!e||t.name===e))
+;return t(s,{children:n?.map(e=>t(p,{name:e.name,title:e.title},e.name))})}
+function p({name:e,title:n}){let r=a(!1)
+;return t(`details`,{class:`email-review`,onToggle:({currentTarget:e})=>r.value=e.open,children:[t(`summary`,{children:u(`title`,{title:n})}),r.value&&t(m,{name:e})]})}
+function m({name:n,cursor:r}){let f=a(!1)
+,p=c(()=>o(`GET /v1/channels/{name}/review`,{path:{name:n},query:{cursor:r},timeoutMs:d}).catch(()=>`failed`),n).data.value
+;return!p||p===`failed`?t(`p`,{role:`status`,children:u(p??`loading`)}):t(s,{children:[!r&&t(`p`,{class:`soft`,children:u(p.emails.length>0?`help`:`none`)}),t(`ul`,{children:p.emails.map(({reason:n,folder:r,received_at:i,from:a,subject:o},s)=>t(`li`,{children:[t(`b`,{children:u(Object.hasOwn(l,n)?n:`unreadable`)}),t(`p`,{dir:`auto`,children:[a,o].filter(Boolean).join(` · `)}),t(`p`,{class:`soft`,children:[i&&e(i),u(`folder`,{folder:r})].filter(Boolean).join(` · `)})]},s))}),p.cursor&&(f.value?t(m,{name:n,cursor:p.cursor}):t(i,{small:!0,onClick:()=>f.value=!0,children:u(`more`)}))]})}
 export{f as default};

@@ -318,21 +318,21 @@ function an(e){e.__c=e.__()
 function on(e,t){return!e||e.length!=t.length||t.some(function(t,n){return!_e(t,e[n])})}
 function sn(e,t){return typeof t==`function`?t(e):t}
 var cn=Symbol.for(`preact-signals`)
-;function ln(){if(mn>1)mn--;
+;function ln(){if(P>1)P--;
 else{var e
 ,t=!1
-;for((function(){var e=er
-;for(er=void 0;e!==void 0;){var t=e.S
+;for((function(){var e=_n
+;for(_n=void 0;e!==void 0;){var t=e.S
 ;if(t.v===e.v)for(var n=t.t
 ;n!==void 0;n=n.x)n.i===e.i&&(n.i=t.i);
 e=e.o
 }})();pn!==void 0;){var n=pn
-;for(pn=void 0,hn++;n!==void 0;){var r=n.u
-;if(n.u=void 0,n.f&=-3,!(8&n.f)&&rr(n))try{n.c()
+;for(pn=void 0,mn++;n!==void 0;){var r=n.u
+;if(n.u=void 0,n.f&=-3,!(8&n.f)&&nr(n))try{n.c()
 }catch(n){t||=(e=n,!0)
 }n=r
-}}if(hn=0,mn--,t)throw e}}
-function un(e){if(mn>0)return e();_n=++gn,mn++;
+}}if(mn=0,P--,t)throw e}}
+function un(e){if(P>0)return e();gn=++hn,P++;
 try{return e()}finally{ln()
 }}
 var dn
@@ -343,100 +343,100 @@ var dn
 try{return e()}finally{N=t,dn=n
 }}
 var pn=void 0
+,P=0
 ,mn=0
 ,hn=0
 ,gn=0
-,_n=0
-,er=void 0
-,tr=0
-;function nr(e){if(N!==void 0){var t=e.n
+,_n=void 0
+,er=0
+;function tr(e){if(N!==void 0){var t=e.n
 ;if(t===void 0||t.t!==N)return t={i:0,S:e,p:N.s,n:void 0,t:N,e:void 0,x:void 0,r:t},N.s!==void 0&&(N.s.n=t),N.s=t,e.n=t,32&N.f&&e.S(t),t;if(t.i===-1)return t.i=0,t.n!==void 0&&(t.n.p=t.p,t.p!==void 0&&(t.p.n=t.n),t.p=N.s,t.n=void 0,N.s.n=t,N.s=t),t}}
-function P(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
+function F(e,t){this.v=e,this.i=0,this.n=void 0,this.t=void 0,this.l=0,this.W=t?.watched,this.Z=t?.unwatched,this.name=t?.name
 }
-P.prototype.brand=cn,P.prototype.h=function(){return!0},P.prototype.S=function(e){var t=this
+F.prototype.brand=cn,F.prototype.h=function(){return!0},F.prototype.S=function(e){var t=this
 ,n=this.t
 ;n!==e&&e.e===void 0&&(e.x=n,this.t=e,n===void 0?fn(function(){var e
 ;(e=t.W)==null||e.call(t)
 }):n.e=e)
-},P.prototype.U=function(e){var t=this
+},F.prototype.U=function(e){var t=this
 ;if(this.t!==void 0){var n=e.e
 ,r=e.x
 ;n!==void 0&&(n.x=r,e.e=void 0),r!==void 0&&(r.e=n,e.x=void 0),e===this.t&&(this.t=r,r===void 0&&fn(function(){var e
 ;(e=t.Z)==null||e.call(t)
 }))
-}},P.prototype.subscribe=function(e){var t=this
-;return L(function(){var n=t.value
+}},F.prototype.subscribe=function(e){var t=this
+;return ur(function(){var n=t.value
 ;fn(function(){return e(n)})
-},{name:`sub`})},P.prototype.valueOf=function(){return this.value},P.prototype.toString=function(){return this.value+``},P.prototype.toJSON=function(){return this.value},P.prototype.peek=function(){var e=this
-;return fn(function(){return e.value})},Object.defineProperty(P.prototype,"value",{get:function(){var e=nr(this)
-;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(hn>100)throw Error(`Cycle detected`);{let e=this
-;mn!==0&&hn===0&&e.l!==_n&&(e.l=_n,er={S:e,v:e.v,i:e.i,o:er})
-}this.v=e,this.i++,tr++,mn++;
+},{name:`sub`})},F.prototype.valueOf=function(){return this.value},F.prototype.toString=function(){return this.value+``},F.prototype.toJSON=function(){return this.value},F.prototype.peek=function(){var e=this
+;return fn(function(){return e.value})},Object.defineProperty(F.prototype,"value",{get:function(){var e=tr(this)
+;return e!==void 0&&(e.i=this.i),this.v},set:function(e){if(e!==this.v){if(mn>100)throw Error(`Cycle detected`);{let e=this
+;P!==0&&mn===0&&e.l!==gn&&(e.l=gn,_n={S:e,v:e.v,i:e.i,o:_n})
+}this.v=e,this.i++,er++,P++;
 try{for(var t=this.t
 ;t!==void 0;t=t.x)t.t.N()
 }finally{ln()
 }}}});
-function F(e,t){return new P(e,t)}
-function rr(e){for(var t=e.s
+function I(e,t){return new F(e,t)}
+function nr(e){for(var t=e.s
 ;t!==void 0;t=t.n)if(t.S.i!==t.i||!t.S.h()||t.S.i!==t.i)return!0;return!1}
-function ir(e){for(var t=e.s
+function rr(e){for(var t=e.s
 ;t!==void 0;t=t.n){var n=t.S.n
 ;if(n!==void 0&&(t.r=n),t.S.n=t,t.i=-1,t.n===void 0){e.s=t;
 break}}}
-function ar(e){for(var t=e.s
+function ir(e){for(var t=e.s
 ,n=void 0
 ;t!==void 0;){var r=t.p
 ;t.i===-1?(t.S.U(t),r!==void 0&&(r.n=t.n),t.n!==void 0&&(t.n.p=r)):n=t,t.S.n=t.r,t.r!==void 0&&(t.r=void 0),t=r
 }e.s=n
 }
-function or(e,t){P.call(this,void 0,t),this.x=e,this.s=void 0,this.g=tr-1,this.f=4
+function ar(e,t){F.call(this,void 0,t),this.x=e,this.s=void 0,this.g=er-1,this.f=4
 }
-or.prototype=new P,or.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===tr))return!0;if(this.g=tr,this.f|=1,this.i>0&&!rr(this))return this.f&=-2,!0;var e=N
-;try{ir(this),N=this;
+ar.prototype=new F,ar.prototype.h=function(){if(this.f&=-3,1&this.f)return!1;if((36&this.f)==32||(this.f&=-5,this.g===er))return!0;if(this.g=er,this.f|=1,this.i>0&&!nr(this))return this.f&=-2,!0;var e=N
+;try{rr(this),N=this;
 var t=this.x()
 ;(16&this.f||this.v!==t||this.i===0)&&(this.v=t,this.f&=-17,this.i++)
 }catch(e){this.v=e,this.f|=16,this.i++
-}return N=e,ar(this),this.f&=-2,!0},or.prototype.S=function(e){if(this.t===void 0){this.f|=36;
+}return N=e,ir(this),this.f&=-2,!0},ar.prototype.S=function(e){if(this.t===void 0){this.f|=36;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.S(t)
-}P.prototype.S.call(this,e)
-},or.prototype.U=function(e){if(this.t!==void 0&&(P.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
+}F.prototype.S.call(this,e)
+},ar.prototype.U=function(e){if(this.t!==void 0&&(F.prototype.U.call(this,e),this.t===void 0)){this.f&=-33;
 for(var t=this.s
 ;t!==void 0;t=t.n)t.S.U(t)
-}},or.prototype.N=function(){if(!(2&this.f)){this.f|=6;
+}},ar.prototype.N=function(){if(!(2&this.f)){this.f|=6;
 for(var e=this.t
 ;e!==void 0;e=e.x)e.t.N()
-}},Object.defineProperty(or.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=nr(this)
+}},Object.defineProperty(ar.prototype,"value",{get:function(){if(1&this.f)throw Error(`Cycle detected`);var e=tr(this)
 ;if(this.h(),e!==void 0&&(e.i=this.i),16&this.f)throw this.v;return this.v}});
-function I(e,t){return new or(e,t)}
-function sr(e){var t=e.j
-;if(e.j=void 0,typeof t==`function`){mn++;
+function L(e,t){return new ar(e,t)}
+function or(e){var t=e.j
+;if(e.j=void 0,typeof t==`function`){P++;
 var n=N
 ;N=void 0;
 try{t()
-}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,cr(e),t}finally{N=n,ln()
+}catch(t){throw e.x=void 0,e.f&=-2,e.f|=8,sr(e),t}finally{N=n,ln()
 }}}
-function cr(e){for(var t=e.s
+function sr(e){for(var t=e.s
 ;t!==void 0;t=t.n)t.S.U(t);
-e.s=void 0,sr(e)
+e.s=void 0,or(e)
 }
-function lr(e){if(N!==this)throw Error(`Out-of-order effect`);ar(this),N=e,this.f&=-2;
-try{8&this.f&&cr(this)
+function cr(e){if(N!==this)throw Error(`Out-of-order effect`);ir(this),N=e,this.f&=-2;
+try{8&this.f&&sr(this)
 }finally{ln()
 }}
-function ur(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,dn&&dn.push(this)
+function lr(e,t){this.x=e,this.j=void 0,this.s=void 0,this.u=void 0,this.f=32,this.name=t?.name,dn&&dn.push(this)
 }
-ur.prototype.c=function(){var e=this.S()
+lr.prototype.c=function(){var e=this.S()
 ;try{if(8&this.f||this.x===void 0)return;var t=this.x()
 ;typeof t==`function`&&(this.j=t)
 }finally{e()
-}},ur.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,sr(this),ir(this),mn++;
+}},lr.prototype.S=function(){if(1&this.f)throw Error(`Cycle detected`);this.f|=1,this.f&=-9,or(this),rr(this),P++;
 var e=N
-;return N=this,lr.bind(this,e)},ur.prototype.N=function(){2&this.f||(this.f|=2,this.u=pn,pn=this)
-},ur.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||cr(this)
-},ur.prototype.dispose=function(){this.d()
+;return N=this,cr.bind(this,e)},lr.prototype.N=function(){2&this.f||(this.f|=2,this.u=pn,pn=this)
+},lr.prototype.d=function(){this.x=void 0,this.f|=8,1&this.f||sr(this)
+},lr.prototype.dispose=function(){this.d()
 };
-function L(e,t){var n=new ur(e,t)
+function ur(e,t){var n=new lr(e,t)
 ;try{n.c()
 }catch(e){throw n.d(),e}var r=n.d.bind(n)
 ;return r[Symbol.dispose]=r,r}
@@ -446,7 +446,7 @@ var dr
 ,mr=typeof window<`u`&&!!window.__PREACT_SIGNALS_DEVTOOLS__
 ,hr=[]
 ,gr=[]
-;L(function(){dr=this.N
+;ur(function(){dr=this.N
 })();
 function _r(t,n){e[t]=n.bind(null,e[t]||function(){})
 }
@@ -461,10 +461,10 @@ function ti(e){var t=this
 var a=ft(function(){for(var e=t
 ,r=t.__v
 ;r=r.__;)if(r.__c){r.__c.__$f|=4;
-break}var a=I(function(){var e=i.value.value
+break}var a=L(function(){var e=i.value.value
 ;return e===0?0:!0===e?``:e||``})
-,o=I(function(){return!Array.isArray(a.value)&&!n(a.value)})
-,s=L(function(){if(this.N=li,o.value){var t=a.value
+,o=L(function(){return!Array.isArray(a.value)&&!n(a.value)})
+,s=ur(function(){if(this.N=li,o.value){var t=a.value
 ;e.__v&&e.__v.__e&&e.__v.__e.nodeType===3&&(e.__v.__e.data=t)
 }})
 ,c=t.__$u.d
@@ -473,18 +473,18 @@ break}var a=I(function(){var e=i.value.value
 ,o=a[0]
 ,s=a[1]
 ;return o.value?s.peek():s.value}
-ti.displayName=`ReactiveTextNode`,Object.defineProperties(P.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ti},props:{configurable:!0,get:function(){var e=this
+ti.displayName=`ReactiveTextNode`,Object.defineProperties(F.prototype,{constructor:{configurable:!0,value:b(S,null).constructor},type:{configurable:!0,value:ti},props:{configurable:!0,get:function(){var e=this
 ;return{data:{get value(){return e.value}}}}},__b:{configurable:!0,value:1}}),_r(`__b`,function(e,t){if(ei(),fr=void 0,typeof t.type==`string`){var n
 ,r=t.props
 ;for(var i
  in r)if(i!==`children`){var a=r[i]
-;a instanceof P&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
+;a instanceof F&&(n||(t.__np=n={}),n[i]=a,r[i]=a.peek())
 }}e(t)
 }),_r(`__r`,function(e,t){if(e(t),t.type!==S){ei();
 var n
 ,r=t.__c
 ;r&&(r.__$f&=-2,(n=r.__$u)===void 0&&(r.__$u=n=function(e,t){var n
-;return L(function(){n=this
+;return ur(function(){n=this
 },{name:t}),n.c=e,n}(function(e){return function(){var t
 ;mr&&((t=this.y)==null||t.call(this)),e.__$f|=1,e.setState({})
 }}(r),typeof t.type==`function`?t.type.displayName||t.type.name:``))),fr=r,ei(n)
@@ -504,9 +504,9 @@ var n
 }}e(t)
 });
 function ni(e,t,n,r){var i=t in e&&e.ownerSVGElement===void 0
-,a=F(n)
+,a=I(n)
 ;return{o:function(e,t){a.value=e,r=t
-},d:L(function(){this.N=li;
+},d:ur(function(){this.N=li;
 var n=a.value.value
 ;r[t]!==n&&(r[t]=n,i?e[t]=n:n!=null&&(!1!==n||t[4]===`-`)?e.setAttribute(t,n):e.removeAttribute(t))
 })}}
@@ -537,9 +537,9 @@ for(var f
 ;if(!(r||a||4&this.__$f)||1&this.__$f)return!0}else if(!(r||4&this.__$f)||3&this.__$f)return!0;for(var o
  in e)if(o!==`__source`&&e[o]!==this.props[o])return!0;for(var s
  in this.props)if(!(s in e))return!0;return!1};
-function R(e,t){return ft(function(){return F(e,t)},[])}
+function R(e,t){return ft(function(){return I(e,t)},[])}
 function ri(e,t){var n=dt(e)
-;return n.current=e,fr.__$f|=4,ft(function(){return I(function(){return n.current()},t)},[])}
+;return n.current=e,fr.__$f|=4,ft(function(){return L(function(){return n.current()},t)},[])}
 var ii=typeof requestAnimationFrame>`u`?setTimeout:function(e){var t=function(){clearTimeout(n),cancelAnimationFrame(r),e()
 }
 ,n=setTimeout(t,35)
@@ -563,15 +563,15 @@ function li(){gr.push(this)===1&&(e.requestAnimationFrame||ai)(ci)
 function ui(e,t){var n=dt(e)
 ;n.current=e;
 var r=fr
-;M(function(){return L(function(){if(this.N=si,!(r&&8&r.__$f))return n.current()},t)},[])
+;M(function(){return ur(function(){if(this.N=si,!(r&&8&r.__$f))return n.current()},t)},[])
 }
-var z=F(`en`)
-,di=F(null)
+var z=I(`en`)
+,di=I(null)
 ,fi=[`ar`,`fa`,`he`,`ur`]
 ,pi=`en`
 ,mi=[]
 ,hi=e=>`⁨${e}⁩`
-;function gi(e,t={}){let n=F({code:`en`,texts:e})
+;function gi(e,t={}){let n=I({code:`en`,texts:e})
 ,r=async r=>{let i=t[r]
 ;n.value=i?{code:r,texts:(await i()).default}:{code:`en`,texts:e}
 }
@@ -659,7 +659,7 @@ function so(e,t=Date.now()){let n=new Date(e).getFullYear()===new Date(t).getFul
 ;return ga(n?`short`:`shortYear`,n?r:{...r,year:`numeric`}).format(new Date(e))}
 function co(e,t=Date.now()){let n=io(t,e)
 ;return n===0?to(e):Math.abs(n)===1?`${ao(n)} ${to(e)}`:`${n>0&&n<7?ga(`weekday`,{weekday:`short`}).format(new Date(e)):so(e,t)} ${to(e)}`}
-var lo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, a reply failed, or a related email arrived`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.completing":`{name} completed this conversation`,"event.completingSpam":`{name} marked this conversation as spam`,"event.undone":`{name} undid that`,"event.keptOpen":`It stays open, because something changed before it closed`,"event.linked.merged_from":`{name} merged another conversation into this one`,"event.linked.merged_into":`{name} merged this conversation into another one`,"event.linked.forward_answered":`The forward was answered`,"event.linked.reopens":`{name} reopened this conversation`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.numbered":`Customer {number}`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyClosed":`The conversation is already closed. You can reopen it.`,"refused.differentCustomer":`Not merged: these conversations may belong to different people.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"colleague.away":`Away until {day}`,"event.waitReturned":`The previous conversation needs a reply again. An answer may not have been delivered.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
+var lo={"event.queued":`In queue: {queue}`,"event.offered":`Offered to {agent}`,"event.offerEnded":`{agent} did not accept the offer`,"event.assigned":`Assigned to {agent}`,"event.concluded":`{agent} completed wrap-up`,"event.transferred":`Transferred to {to}`,"event.disposition":`Outcome: {code}`,"event.note":`Note`,"talk.original":`Masked in the transcript. Visible to you until {time}.`,"event.customerData":`{name} (customer)`,"event.data":`Saved: {data}`,"event.idle":`The chat is inactive and will close soon`,"event.stopped":`Conversation completed`,"event.toColleagues":`Internal note from {name}`,"event.toSupervisors":`{name} to supervisors`,"event.toOne":`{name} to {only}`,"event.identified":`Linked to a contact (unverified)`,"event.identifiedVerified":`Linked to a contact (verified)`,"event.relinked":`Linked to another contact`,"event.invited.consult":`{from} asked {to} for a consult`,"event.invited.conference":`{from} invited {to} to a conference`,"event.invitationDeclined":`{name} declined the invitation`,"event.invitationTimedOut":`The invitation to {name} expired`,"event.invitationUnavailable":`{name} is unavailable for the invitation`,"event.invitationCancelled":`The invitation to {name} was canceled`,"event.consultBegan":`{name} joined as a consultant, hidden from the customer`,"event.consultEnded":`The consult with {name} ended`,"event.warmTransfer":`Warm transfer to {name}`,"event.taken":`{name} took the conversation`,"event.parked":`Snoozed until {due}`,"event.parkedToClose":`Snoozed; closes on {due}`,"event.unparked":`Resumed`,"event.unparked.message":`Open again: the customer wrote`,"event.unparked.due":`Open again: it is due, a reply failed, or a related email arrived`,"event.tags":`Tags: {changes}`,"event.contactTags":`Contact tags: {changes}`,"event.completing":`{name} completed this conversation`,"event.completingSpam":`{name} marked this conversation as spam`,"event.undone":`{name} undid that`,"event.keptOpen":`It stays open, because something changed before it closed`,"event.linked.merged_from":`{name} merged another conversation into this one`,"event.linked.merged_into":`{name} merged this conversation into another one`,"event.linked.forward_answered":`The forward was answered`,"event.linked.reopens":`{name} reopened this conversation`,"event.followedUp":`Followed up in a later conversation`,"event.followUpDismissed":`{name} dismissed the follow-up`,"event.missedFirstReply":`The deadline for the first reply was missed`,"event.missedNextReply":`The deadline for the next reply was missed`,"workbin.own":`Me`,"workbin.personal":`{name}`,"tags.find":`Find a tag`,"tags.remove":`Remove tag {tag}`,"part.failed":`This part of the page did not load. Please reload the page.`,"form.cancel":`Cancel`,"form.close":`Close`,"deferred.closed":`Asked to leave a message: outside opening hours`,"deferred.unstaffed":`Asked to leave a message: no agent was signed in`,"deferred.full":`Asked to leave a message: the queue was full`,"deferred.slow":`Asked to leave a message: the wait was long`,"customer.numbered":`Customer {number}`,"customer.visitor":`Visitor {code}`,"role.customer":`Customer`,"role.recipient":`Recipient`,"role.agent":`Agent`,"role.supervisor":`Supervisor`,"role.bot":`Bot`,"role.flow":`Automated message`,"role.system":`System`,"role.integration":`Integration`,"page.all":`Pages`,"page.inbox":`Inbox`,"page.contacts":`Contacts`,"page.watch":`Monitor`,"page.responses":`Responses`,"page.reports":`Reports`,"page.admin":`Admin`,"self.menu":`{name}: account and sign out`,"self.language":`Language`,"self.browserLanguage":`Same as browser`,"self.secondFactor":`Two-step verification`,"self.signOut":`Sign out`,"password.change":`Change password`,"password.choose":`Choose a password`,"password.temporary":`Your password is temporary. Choose your own to continue.`,"password.current":`Current password`,"password.new":`New password`,"password.hint":`at least {length} characters`,"password.again":`Repeat the new password`,"password.save":`Save password`,"password.done":`Your password has been changed. Your other devices are signed out.`,"password.short":`The new password must have at least {length} characters.`,"password.differs":`The two entries of the new password differ.`,"password.same":`The new password must differ from the current one.`,"password.wrong":`The current password is incorrect.`,"password.none":`You sign in with your company account. Change your password there.`,"status.keys":`Shortcuts:`,"status.current":`Updated {time}`,"status.lost":`Offline. Last updated {time}`,"status.away":`Offline. Reconnecting…`,"choose.colleague":`Find a colleague`,"choose.more":`Type to find more`,"choose.searching":`Searching…`,"choose.failed":`The search is unavailable. Trying again…`,"choose.none":`No matches`,"signIn.title":`Sign in to Holdfast`,"signIn.name":`Name or email`,"signIn.forgot":`Forgot password?`,"signIn.password":`Password`,"signIn.go":`Sign in`,"signIn.silent":`The server is not responding. Try again in a moment.`,"refused.offerOver":`The offer expired or was accepted by another agent.`,"refused.notAssigned":`This conversation is not assigned to you. Accept or join it first.`,"refused.signedOut":`You were signed out. Sign in again to continue your conversations.`,"refused.signIn":`Incorrect name or password.`,"refused.attempts":`Too many attempts. Try again in a minute.`,"refused.state":`This action is not possible in your current status.`,"refused.target":`This queue or agent no longer exists. Choose another.`,"refused.disposition":`This outcome no longer exists. Choose another.`,"refused.notAllowed":`You do not have permission to do this.`,"refused.atCapacity":`You do not have enough free capacity. Complete or snooze a conversation first.`,"refused.alreadyAssigned":`Another agent has already taken this conversation.`,"refused.alreadyInvited":`This colleague or queue is already invited or taking part.`,"refused.noConsult":`This invitation or consult has already ended.`,"refused.notAsync":`Conversations of this service cannot be snoozed.`,"refused.unreadMessages":`Still open: the customer has just written. Read the new message first.`,"refused.noTag":`This tag no longer exists. Choose another.`,"refused.noContact":`This contact does not exist or belongs to another unit.`,"refused.sameContact":`These are already the same contact.`,"refused.notMerged":`These contacts are no longer merged.`,"refused.versionConflict":`The contact was changed in the meantime. Save again to apply your changes to the new version.`,"refused.replyWindowClosed":`The reply window is closed. Send a template, or wait until the customer writes.`,"refused.optedOut":`The customer has opted out of messages on this channel.`,"refused.noChannel":`This channel is no longer configured.`,"refused.noTemplate":`This template is no longer configured.`,"refused.noMessage":`This message is no longer available.`,"refused.notFailed":`This message has already been sent again.`,"refused.alreadySent":`A message to a channel cannot be retracted.`,"refused.retractExpired":`It is too late to retract this message.`,"refused.noIdentifier":`This visitor cannot be blocked, because they gave no email address, phone number or customer number.`,"refused.onHold":`A legal hold protects this data. An admin must release it first.`,"refused.erased":`This conversation was erased.`,"refused.levelTooLow":`This feature is not enabled on the server.`,"refused.alreadyClosed":`The conversation is already closed. You can reopen it.`,"refused.differentCustomer":`Not merged: these conversations may belong to different people.`,"refused.alreadyAnswered":`Not sent: a colleague has just replied. Read their reply first.`,"colleague.away":`Away until {day}`,"event.waitReturned":`The previous conversation needs a reply again. An answer may not have been delivered.`,"event.inInbox":`Waiting for the team`,"event.folded":`{count} events`,"wait.seconds":`{count} s`,"wait.minutes":`{count} min`,"wait.hours":`{count} h`,"wait.days":`{count} d`}
 ,uo=[`en`,`de`]
 ,V=gi(lo,{de:()=>B(()=>import(`./staff-de.js`),[],import.meta.url)})
 ;function fo(e,t=e){if(t&&t!==e)return t;let n=e.replaceAll(`_`,` `).trim()
@@ -972,8 +972,8 @@ handle(e){let t=this.announced.get(e)
 ,nl=new W(`sessionStorage`,`holdfast.tab.`)
 ;function rl(e,t){let n=e.prefix+t
 ,r=tl.get(n)
-;if(r)return r;let i=F(nl.get(n)??e.get(t)??``)
-;return L(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
+;if(r)return r;let i=I(nl.get(n)??e.get(t)??``)
+;return ur(()=>{nl.set(n,i.value),i.value?e.set(t,i.value):e.remove(t)
 }),tl.set(n,i),i}
 function il(e){for(let[t,n]
 of tl)e(t)&&(n.value=``);
@@ -983,7 +983,7 @@ for(let t
 function al(){let e=new URLSearchParams(globalThis.location?.hash.slice(1))
 ,t=e.get(`account`)
 ;return t?{kind:`link`,link:{account:t,key:e.get(`key`)??``,expires:Number(e.get(`expires`))||0}}:null}
-var ol=F(al())
+var ol=I(al())
 ;globalThis.addEventListener?.(`hashchange`,()=>al()&&location.reload());
 function sl(){let e=new URLSearchParams(globalThis.location?.search)
 ;return e.has(`state`)&&(e.has(`code`)||e.has(`error`))}
@@ -1007,10 +1007,10 @@ var ml=()=>G.get(`me`)
 ;function _l(e,t,n){typeof window<`u`&&(window.addEventListener(`storage`,({key:r})=>(r===null||r===e.prefix+t)&&n()),window.addEventListener(`pageshow`,({persisted:e})=>e&&n()))
 }
 var eu=()=>ol.peek()!==null||sl()
-,q=F(eu()?null:hl())
-,tu=I(()=>q.value?.roles?.includes(`supervisor`)??q.value!==null)
-,nu=I(()=>q.value?.roles?.includes(`admin`)??!1)
-,ru=F()
+,q=I(eu()?null:hl())
+,tu=L(()=>q.value?.roles?.includes(`supervisor`)??q.value!==null)
+,nu=L(()=>q.value?.roles?.includes(`admin`)??!1)
+,ru=I()
 ,iu=(e,t)=>el(e,{token:q.peek()?.token,...t})
 ,J=iu
 ,au=((e,t)=>ls(()=>iu(e,t)))
@@ -1066,10 +1066,10 @@ var td=100
 ,rd=1e3
 ,id=5e3
 ,ad=3e4
-,X=F(null)
-,od=F(!1)
-,sd=F(void 0)
-,cd=I(()=>new Map(X.value?.agents.map(e=>[e.agent,e])))
+,X=I(null)
+,od=I(!1)
+,sd=I(void 0)
+,cd=L(()=>new Map(X.value?.agents.map(e=>[e.agent,e])))
 ,ld={requested:new Set,next:[]}
 ,ud
 ;async function dd(){return(!ud||Date.now()-ud.at>ad)&&(ud={at:Date.now(),loaded:J(`GET /v1/choices`,{})}),{agents:(await ud.loaded)?.agents??[],cursor:null}}
@@ -1114,7 +1114,7 @@ var ff=(e,t)=>fo(e,af(t)?.steps?.find(t=>t.step===e)?.title)
 ,pf=e=>fo(e,X.value?.tags?.find(t=>t.tag===e)?.title)
 ,mf=e=>(X.value?.tags??[]).filter(({units:t})=>!e||t.includes(e)).map(({tag:e})=>e)
 ,hf=(e={})=>Object.entries(e).map(([e,t])=>`${fo(e)} ${t}`).join(`, `)
-,gf=F([])
+,gf=I([])
 ;function _f(e){let t=e.match(/^agent:(.*)/)?.[1]
 ;return t===void 0?fo(e,gf.value.find(t=>t.workbin===e)?.title):t===q.value?.agent?V(`workbin.own`):V(`workbin.personal`,{name:nf(t)})}
 var ep=e=>e.async||e.leave_message
@@ -1228,9 +1228,9 @@ var t_=600
 of t){let t=r.exec(n)?.slice(1)
 ;if(t)return i.replace(/\{([*-]?)\}/g,(n,r)=>{let i=t.shift()??``
 ;return r===`*`?e(i):r?``:i})}return n}}
-var i_=F(e=>e)
+var i_=I(e=>e)
 ,a_=()=>z.value.toLowerCase().startsWith(`de`)
-;L(()=>{a_()&&B(()=>import(`./server-de.js`).then(e=>i_.value=r_(e.default),()=>{}),[],import.meta.url)
+;ur(()=>{a_()&&B(()=>import(`./server-de.js`).then(e=>i_.value=r_(e.default),()=>{}),[],import.meta.url)
 });
 var o_=e=>a_()?i_.value(e):e
 ,s_=e=>o_(e)===e?`en`:z.value
@@ -1238,7 +1238,7 @@ var o_=e=>a_()?i_.value(e):e
 ;function l_(e){let t=e.code&&c_[e.code]
 ;return t?V(t):(e.code===`malformed_field`||e.code===`too_large`)&&e.field&&e.field!==`text`&&o_(e.detail??``)||ma(e)}
 var u_=(e,t=l_)=>e instanceof U?t(e.details):String(e)
-,d_=class{constructor(e){this.data=F(null),this.problem=F(null),this.generation=0,this.read=e
+,d_=class{constructor(e){this.data=I(null),this.problem=I(null),this.generation=0,this.read=e
 }
 async load(){this.generation+=1;
 let{generation:e}=this
@@ -1258,7 +1258,7 @@ function p_(e=l_){let t=R(!1)
 ;return{busy:t,error:n,run:async r=>{if(t.peek())return!1;t.value=!0,n.value=``;
 try{return await r(),!0}catch(t){return n.value=u_(t,e),!1}finally{t.value=!1
 }}}}
-function m_(e){let t=F(null)
+function m_(e){let t=I(null)
 ,n=!1
 ,r=()=>{n||(n=!0,e().then(e=>t.value=e,()=>t.value=`failed`))
 }
@@ -1282,9 +1282,9 @@ function t1(){let e=R(``)
 ,n=e=>new Intl.DisplayNames(e,{type:`language`}).of(e)??e
 ;return Z(S,{children:[Z(ag,{label:V(`self.language`),emptyLabel:V(`self.browserLanguage`),choices:uo.map(e=>({value:e,label:n(e)})),value:di.value??``,onChange:({currentTarget:{value:e}})=>t(e)}),Z(_g,{text:e.value})]})}
 var n1=5e3
-,r1=F(_c.now())
-,i1=F(!0)
-,a1=F(_c.now())
+,r1=I(_c.now())
+,i1=I(!0)
+,a1=I(_c.now())
 ;function o1(e){let t=Date.now()
 ,n=()=>{let n=e()
 ;i1.value=Date.now()-(n||t)<n1,n&&(a1.value=n+_c.skew),i1.value&&(r1.value=_c.now())
@@ -1296,90 +1296,93 @@ var s1=e=>Math.max(0,Math.floor((r1.value-Date.parse(e))/1e3))
 ,c1=[[`days`,86400],[`hours`,3600],[`minutes`,60]]
 ;function l1(e){let[t,n]=c1.find(([,t])=>e>=t)??[`seconds`,1]
 ;return V(`wait.${t}`,{count:Math.max(0,Math.floor(e/n))})}
-function u1(e){let t=Math.round(e)>=3600
+function u1(e){let t=c1.findIndex(([,t])=>e>=t)
+,[n,r]=[c1[t],c1[t+1]]
+;return!n||!r||e%n[1]<r[1]?l1(e):`${l1(e)} ${l1(e%n[1])}`}
+function d1(e){let t=Math.round(e)>=3600
 ,[n,r]=t?[`hours`,`minutes`]:[`minutes`,`seconds`]
 ,i=Math.max(0,Math.round(t?e/60:e))
 ,[a,o]=[V(`wait.${n}`,{count:Math.floor(i/60)}),V(`wait.${r}`,{count:i%60})]
 ;return i<60?o:i%60?`${a} ${o}`:a}
-var d1=e=>e===`inbox`||e===`contacts`
-,f1=()=>tu.value||!!q.value?.roles?.includes(`agent`)
-,p1=[{page:`inbox`,icon:_h,word:`page.inbox`},{page:`contacts`,icon:tg,word:`page.contacts`,isShown:f1},{page:`watch`,icon:sp,word:`page.watch`,isShown:()=>tu.value},{page:`reports`,icon:lp,word:`page.reports`},{page:`responses`,icon:mm,word:`page.responses`,isShown:()=>tu.value||nu.value},{page:`admin`,icon:up,word:`page.admin`,isShown:()=>nu.value}]
-,m1=e=>new URL(e||`.`,mc).href
-,h1=e=>`${m1(``)}?${new URLSearchParams(e)}`
-,g1=`holdfast-desk`
-,_1=`holdfast-beside`
-;function e0(){try{return window.opener?.name===g1}catch{return!1}}
-function t0(e,t,n=!0){return d1(t)?d1(e)?{href:`#${t}`,target:void 0}:{href:`${m1(``)}#${t}`,target:n||e0()?g1:void 0,onClick:({currentTarget:e})=>{e0()&&(e.search=window.opener.location.search)
-}}:{href:m1(t),target:d1(e)&&n?_1:void 0}}
-function n0({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return M(()=>o1(()=>t.lastReceivedAt),[t]),M(()=>{d1(e)&&(window.name=g1)
-},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":V(`page.all`),children:[Z(ap,{class:`mark`}),p1.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{...t0(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:V(r)})]},t)),Z(e1,{})]}),o,Z(`footer`,{class:`status ${i1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[V(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(r0,{state:t.state.value})]})]})}
-function r0({state:e}){let t=no(a1.value)
+var f1=e=>e===`inbox`||e===`contacts`
+,p1=()=>tu.value||!!q.value?.roles?.includes(`agent`)
+,m1=[{page:`inbox`,icon:_h,word:`page.inbox`},{page:`contacts`,icon:tg,word:`page.contacts`,isShown:p1},{page:`watch`,icon:sp,word:`page.watch`,isShown:()=>tu.value},{page:`reports`,icon:lp,word:`page.reports`},{page:`responses`,icon:mm,word:`page.responses`,isShown:()=>tu.value||nu.value},{page:`admin`,icon:up,word:`page.admin`,isShown:()=>nu.value}]
+,h1=e=>new URL(e||`.`,mc).href
+,g1=e=>`${h1(``)}?${new URLSearchParams(e)}`
+,_1=`holdfast-desk`
+,e0=`holdfast-beside`
+;function t0(){try{return window.opener?.name===_1}catch{return!1}}
+function n0(e,t,n=!0){return f1(t)?f1(e)?{href:`#${t}`,target:void 0}:{href:`${h1(``)}#${t}`,target:n||t0()?_1:void 0,onClick:({currentTarget:e})=>{t0()&&(e.search=window.opener.location.search)
+}}:{href:h1(t),target:f1(e)&&n?e0:void 0}}
+function r0({page:e,socket:t,status:n,onKeys:r,isServing:i=!1,class:a,children:o}){return M(()=>o1(()=>t.lastReceivedAt),[t]),M(()=>{f1(e)&&(window.name=_1)
+},[e]),Z(`div`,{class:`staff ${a??``}`,children:[Z(`nav`,{class:`rail`,"aria-label":V(`page.all`),children:[Z(ap,{class:`mark`}),m1.filter(({isShown:e})=>e?.()??!0).map(({page:t,icon:n,word:r})=>Z(`a`,{...n0(e,t,i),"aria-current":t===e?`page`:void 0,children:[Z(n,{size:`large`}),Z(`span`,{children:V(r)})]},t)),Z(e1,{})]}),o,Z(`footer`,{class:`status ${i1.value?``:`lost`}`,children:[n,Z(`span`,{class:`grow`}),r&&Z(`button`,{type:`button`,class:`keys`,onClick:r,children:[V(`status.keys`),` `,Z(`kbd`,{children:`?`})]}),Z(i0,{state:t.state.value})]})]})}
+function i0({state:e}){let t=no(a1.value)
 ;return Z(S,{children:[Z(`span`,{id:`line`,"data-state":e,class:`row as-of`,children:[Z(`span`,{class:`dot ${i1.value?`on`:``}`}),V(i1.value?`status.current`:`status.lost`,{time:t})]}),Z(`span`,{class:`unseen`,role:`status`,children:i1.value?``:V(`status.away`)})]})}
-var i0=`popup-`
-,a0=500
-,o0=()=>window.parent!==window
-,s0=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
-;function c0(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
+var a0=`popup-`
+,o0=500
+,s0=()=>window.parent!==window
+,c0=()=>window.open(``,`_blank`,`popup,width=520,height=680`)
+;function l0(e){return new Promise(t=>{let n=n=>{clearInterval(i),removeEventListener(`message`,r),e.close(),t(n)
 }
 ,r=({source:t,origin:r,data:i})=>{t===e&&r===location.origin&&typeof i?.sso==`string`&&n(new URLSearchParams(i.sso))
 }
-,i=setInterval(()=>e.closed&&n(null),a0)
+,i=setInterval(()=>e.closed&&n(null),o0)
 ;addEventListener(`message`,r)
 })}
-var l0=45e3
-,u0=1e3
-,d0=()=>J(`GET /v1/sign-in`,{timeoutMs:l0})
-;async function f0(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
+var u0=45e3
+,d0=1e3
+,f0=()=>J(`GET /v1/sign-in`,{timeoutMs:u0})
+;async function p0(e){let t=new Uint8Array(await crypto.subtle.digest(`SHA-256`,new TextEncoder().encode(e)))
 ;return btoa(String.fromCharCode(...t)).replaceAll(`+`,`-`).replaceAll(`/`,`_`).replaceAll(`=`,``)}
-async function p0(e){if(!isSecureContext)return{reason:`insecure`};if(o0())return m0(e);let t=await h0(e,H())
+async function m0(e){if(!isSecureContext)return{reason:`insecure`};if(s0())return h0(e);let t=await g0(e,H())
 ;return`reason`in t?t:(G.set(`sso`,t.pending),location.assign(t.url),null)}
-async function m0(e){let t=s0()
-;if(!t)return{reason:`blocked`};let n=await h0(e,i0+H())
+async function h0(e){let t=c0()
+;if(!t)return{reason:`blocked`};let n=await g0(e,a0+H())
 ;if(`reason`in n)return t.close(),n;t.location.href=n.url.href;
-let r=await c0(t)
-;return r?_0(r,n.pending,pu):{reason:`denied`}}
-async function h0(e,t){let n=await d0().catch(()=>null)
+let r=await l0(t)
+;return r?ev(r,n.pending,pu):{reason:`denied`}}
+async function g0(e,t){let n=await f0().catch(()=>null)
 ;if(!n)return{reason:`silent`};let r=n.providers.find(t=>t.provider===e)
 ;if(!r?.authorize||!/^https?:\/\/[^/]/.test(r.authorize))return{reason:`unavailable`};let[i,a]=[H(),H()+H()]
 ,o={provider:e,issuer:r.issuer,state:t,nonce:i,verifier:a,page:location.href}
 ,s=new URL(r.authorize)
-,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await f0(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
+,c={response_type:`code`,client_id:r.client,redirect_uri:mc.href,scope:r.scope,state:t,nonce:i,code_challenge:await p0(a),code_challenge_method:`S256`,...K.get(`signedOut`)?{max_age:`0`}:{}}
 ;for(let[e,t]
 of Object.entries(c))s.searchParams.set(e,t);
 return{url:s,pending:o}}
-async function g0(){let e=new URLSearchParams(location.search)
+async function _0(){let e=new URLSearchParams(location.search)
 ;if(function(e){let t=window.opener
 ;return!t||!e.get(`state`)?.startsWith(`popup-`)?!1:(t.postMessage({sso:e.toString()},location.origin),!0)}(e))return;let t=G.get(`sso`)
 ;G.remove(`sso`),history.replaceState(null,``,t?.page??mc.href);
-let n=await _0(e,t,fu)
+let n=await ev(e,t,fu)
 ;n&&G.set(`ssoFailure`,n),location.reload()
 }
-async function _0(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
+async function ev(e,t,n){if(!t||t.state!==e.get(`state`))return{reason:`stale`};let{provider:r,issuer:i,verifier:a,nonce:o}=t
 ,[s,c]=[e.get(`iss`),e.get(`code`)]
-;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,u0)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:ou()},timeoutMs:l0})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
-var ev={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
-,tv={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
-,nv=gi(ev,{de:async()=>({default:tv})})
-,rv=e=>e&&{text:nv(e.reason),detail:e.detail}
-;function iv(){let e=ol.value
-;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(ap,{class:`mark`}),!e&&Z(`h1`,{children:V(`signIn.title`)}),e?Z(h_,{step:e}):Z(av,{})]})})}
-function av(){let{value:e}=R(sl())
-;return M(()=>{e&&g0()
-},[e]),e?Z(`p`,{role:`status`,children:nv(`finishing`)}):Z(ov,{})}
-function ov(){let e=R(K.get(`methods`))
+;if(s&&i&&s.replace(/\/+$/,``)!==i.replace(/\/+$/,``))return{reason:`stale`};if(!c)return{reason:`denied`,detail:[e.get(`error`),e.get(`error_description`)].filter(Boolean).join(`: `).slice(0,d0)};try{return n(await J(`POST /v1/sign-in`,{body:{provider:r,code:c,verifier:a,nonce:o,redirect:mc.href,device:ou()},timeoutMs:u0})),K.remove(`signedOut`),null}catch(e){return!(e instanceof U)||e.status===0?{reason:`silent`}:e.code===`provider_away`?{reason:`unavailable`}:{reason:e.code===`no_group`?`noGroup`:`rejected`,detail:po(e.message)}}}
+var tv={continue:`Continue with {title}`,admins:`Administrator sign-in`,or:`or use a password`,finishing:`Signing you in…`,insecure:`Single sign-on requires HTTPS. Open this page at its https:// address.`,unavailable:`The identity provider is unavailable. Try again in a moment.`,stale:`This sign-in has expired or was started in another tab. Please try again.`,blocked:`The browser blocked the sign-in window. Allow pop-ups for this site and try again.`,denied:`The identity provider did not sign you in.`,noGroup:`Your account has no access to Holdfast.`,rejected:`Sign-in failed.`,silent:`The server is not responding. Try again in a moment.`,unconfirmed:`The server did not confirm the sign-out. To be sure, sign in and out again.`}
+,nv={continue:`Weiter mit {title}`,admins:`Anmeldung für Administratoren`,or:`oder mit Passwort`,finishing:`Sie werden angemeldet…`,insecure:`Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.`,unavailable:`Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.`,stale:`Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.`,blocked:`Der Browser hat das Anmeldefenster blockiert. Erlauben Sie Pop-ups für diese Seite und versuchen Sie es erneut.`,denied:`Der Identitätsanbieter hat Sie nicht angemeldet.`,noGroup:`Ihr Konto hat keinen Zugriff auf Holdfast.`,rejected:`Die Anmeldung ist fehlgeschlagen.`,silent:`Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.`,unconfirmed:`Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.`}
+,rv=gi(tv,{de:async()=>({default:nv})})
+,iv=e=>e&&{text:rv(e.reason),detail:e.detail}
+;function av(){let e=ol.value
+;return Z(`main`,{class:`sign-in`,children:Z(`div`,{class:`methods`,children:[Z(ap,{class:`mark`}),!e&&Z(`h1`,{children:V(`signIn.title`)}),e?Z(h_,{step:e}):Z(ov,{})]})})}
+function ov(){let{value:e}=R(sl())
+;return M(()=>{e&&_0()
+},[e]),e?Z(`p`,{role:`status`,children:rv(`finishing`)}):Z(sv,{})}
+function sv(){let e=R(K.get(`methods`))
 ,t=R(null)
-;M(()=>{t.value=rv(function(){let e=G.get(`ssoFailure`)
-;return G.remove(`ssoFailure`),e}()),ls(d0).then(t=>{K.set(`methods`,t),e.value=t
+;M(()=>{t.value=iv(function(){let e=G.get(`ssoFailure`)
+;return G.remove(`ssoFailure`),e}()),ls(f0).then(t=>{K.set(`methods`,t),e.value=t
 },()=>e.value=null)
 },[e,t]);
 let n=e.value?.providers??[]
 ,r=ru.value
-,i=r&&(r===`sign_out_unconfirmed`?nv(`unconfirmed`):l_({code:r}))
-,a=Z(sv,{onForgot:async()=>{ol.value={kind:`forgot`,byEmail:!!(await d0().catch(()=>e.peek()))?.password_reset}
+,i=r&&(r===`sign_out_unconfirmed`?rv(`unconfirmed`):l_({code:r}))
+,a=Z(cv,{onForgot:async()=>{ol.value={kind:`forgot`,byEmail:!!(await f0().catch(()=>e.peek()))?.password_reset}
 },isMain:n.length===0,onTrouble:e=>t.value={text:e}})
 ,o=e.value?.passwords===`admins`
-;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=rv(await p0(e)),children:nv(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:nv(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:nv(`admins`)}),a]}):a]})}
-function sv({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
+;return Z(S,{children:[Z(`p`,{class:`trouble`,role:`alert`,children:[t.value?.text??i,t.value?.detail&&Z(`small`,{dir:`auto`,children:t.value.detail})]}),n.map(({provider:e,title:n},r)=>Z($,{primary:r===0,onClick:async()=>t.value=iv(await m0(e)),children:rv(`continue`,{title:n})},e)),n.length>0&&!o&&Z(`p`,{class:`or soft`,children:rv(`or`)}),o?Z(`details`,{children:[Z(`summary`,{class:`soft`,children:rv(`admins`)}),a]}):a]})}
+function cv({isMain:e,onForgot:t,onTrouble:n}){let r=R(!1)
 ,i=async e=>{let t=new FormData(e)
 ,i=e=>String(t.get(e)??``)
 ;r.value=!0;
@@ -1388,9 +1391,9 @@ try{await su(i(`agent`).trim(),i(`password`))
 }}
 ;return Z(`form`,{id:`sign-in`,onSubmit:e=>{e.preventDefault(),i(e.currentTarget)
 },children:[Z(ag,{label:V(`signIn.name`),id:`agent`,name:`agent`,autocomplete:`username`,autocapitalize:`none`,spellcheck:!1,required:!0,autofocus:e}),Z(ag,{label:V(`signIn.password`),id:`password`,name:`password`,type:`password`,autocomplete:`current-password`,required:!0}),Z($,{type:`submit`,primary:e,disabled:r.value,children:V(`signIn.go`)}),Z($,{bare:!0,onClick:t,children:V(`signIn.forgot`)})]})}
-var cv=4
-,lv=24e4
-,uv=class{constructor(e,t,n=``){this.uploads=F([]),this.limits=F(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
+var lv=4
+,uv=24e4
+,dv=class{constructor(e,t,n=``){this.uploads=I([]),this.limits=I(null),this.links=new Map,this.current=null,this.through=n,this.session=e,this.transport=t
 }
 async loadLimits(){if(this.limits.value)return;let e={token:this.transport.token(),path:{session:this.session}}
 ;this.limits.value=await this.transport.call(`GET /v1/sessions/{session}/files`,e).catch(()=>null)
@@ -1408,7 +1411,7 @@ retry(e){this.update(e,({error:e,guard:t,...n})=>({...n,id:H(),sent:0})),this.ru
 link(e,t=!1){let n=this.links.get(e)
 ;if(n&&!t&&Date.now()<n.until)return n.link;let r={token:this.transport.token(),path:{session:this.session,seq:e},query:{through:this.through}}
 ,i=this.transport.call(`GET /v1/sessions/{session}/files/{seq}`,r).then(e=>({...e,url:new URL(e.url.slice(1),mc).href}))
-;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+lv}),i}
+;return i.catch(()=>this.links.delete(e)),this.links.set(e,{link:i,until:Date.now()+uv}),i}
 remove(e){return this.transport.call(`DELETE /v1/sessions/{session}/files/{seq}`,{token:this.transport.token(),path:{session:this.session,seq:e}})}
 update(e,t){this.uploads.value=this.uploads.value.map(n=>n.id===e?t(n):n)
 }
@@ -1416,15 +1419,15 @@ async run(){let e=this.uploads.value.find(e=>!e.error)
 ;if(this.current||!e)return;let[{id:t,file:n},r]=[e,new AbortController]
 ,i=0
 ,a=e=>this.update(t,t=>({...t,sent:e}))
-,o=e=>{if(i++>=cv&&e.status)throw e;a(0)
+,o=e=>{if(i++>=lv&&e.status)throw e;a(0)
 }
 ;this.current={id:t,request:r},await this.transport.upload(e,n.name||`file`,{signal:r.signal,onProgress:a,onRetry:o}).then(()=>this.cancel(t),({details:e,status:n})=>this.update(t,t=>({...t,error:{...e,status:n}}))),this.current=null,this.run()
 }
 }
-,dv=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
+,fv=(e,t)=>({call:gc.request,token:t,upload:({file:n,audience:r,response:i,guard:a},o,s)=>{let c=`POST /v1/sessions/{session}/${i?`response-files`:`files`}`
 ,l={...i?{response:i}:{audience:r,name:o},...a&&{unless_answered:!0,...a}}
 ;return gc.upload(c,()=>({token:t(),path:{session:e},query:l,file:n}),s)}})
-,fv=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=F([]),this.parties=F(new Map),this.outbox=F([]),this.typists=F(new Map),this.answers=F(new Map),this.originals=F(new Map),this.read=F(0),this.files=e.token?new uv(this.session,dv(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
+,pv=class extends fc{constructor(e){super({...e,onChange:()=>this.publish()}),this.events=I([]),this.parties=I(new Map),this.outbox=I([]),this.typists=I(new Map),this.answers=I(new Map),this.originals=I(new Map),this.read=I(0),this.files=e.token?new dv(this.session,fv(this.session,e.token),e.through):null,this.outbox.value=[...this.thread.outbox]
 }
 receive(e){return e.typing?(this.setTyping(e.typing),!0):lc(this.thread,e)}
 send(e,t={}){return this.thread.post({op:`send`,text:e,...t})}
@@ -1439,11 +1442,11 @@ publish(){un(()=>{this.parties.value=this.partyMap,this.typists.value=this.typin
 })
 }
 }
-,pv=9e5
-;function mv(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
+,mv=9e5
+;function hv(e,{field:t,ranges:n}){let r=(e,r={})=>Object.fromEntries(Object.entries(r).map(([r,i])=>[r,`${e}.${r}`===t?es(i,n):i]))
 ;if(t===`cc`&&`cc`in e)return{...e,cc:es(e.cc?.join(`, `)??``,n).split(`, `)};if(e.type===`message`&&t!==`text`){let{template:t,attributes:n,...r}=e
 ;return r}return e.type===`joined`?{...e,party:{...e.party,nick:es(e.party.nick,n)}}:e.type===`data`?{...e,set:r(`data`,e.set)}:e.type===`created`?{...e,contact:r(`contact`,e.contact),data:r(`data`,e.data)}:e}
-var hv=class extends fv{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=F({})
+var gv=class extends pv{constructor(...e){super(...e),this.originalTimers=new Map,this.composing=I({})
 }
 receive(e){return e.typing?.agent&&!e.typing.party?(this.composing.value={...this.composing.value,[e.typing.agent]:e.typing.on?_c.now():0},!0):e.original?(this.showOriginal(e.original),e.typing&&this.setTyping(e.typing),!0):super.receive(e)}
 showRedaction(e){let t={...e,type:`message_redacted`,seq:0,at:``,audience:`staff`}
@@ -1456,61 +1459,61 @@ dispose(){for(let e
  of this.originalTimers.values())clearTimeout(e);
 super.dispose()
 }
-redact(e){e.field!==`cc`&&super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?mv(t,e):t);
+redact(e){e.field!==`cc`&&super.redact(e),this.eventList=this.eventList.map(t=>t.seq===e.of?hv(t,e):t);
 for(let t
  of e.field===`nick`?this.eventList:[])t.type===`joined`&&this.addParty(t.party),t.type===`notice`&&this.applyNotice(t);
 this.hideOriginal(e.of)
 }
 showOriginal(e){let{seq:t,until:n}=e
-,r=Math.min(Date.parse(n)-Date.now(),pv)
+,r=Math.min(Date.parse(n)-Date.now(),mv)
 ;r>0&&(clearTimeout(this.originalTimers.get(t)),this.originals.value=new Map(this.originals.value).set(t,e),this.originalTimers.set(t,setTimeout(()=>this.hideOriginal(t),r)))
 }
 hideOriginal(e){let t=new Map(this.originals.value)
 ;t.delete(e)&&(this.originals.value=t)
 }
 }
-,gv=`erased`
-,_v=6e4
-,ey=5e3
-,ty=/\.session\.([^.]+)\.(?:draft|out)\./
-,ny=[K,new W(`sessionStorage`,K.prefix)]
-,ry=new Set
-,iy=0
-;function ay(e){return ry.add(e),()=>void ry.delete(e)}
-function oy(e){let t=t=>t.includes(`.session.${e}.`)
+,_v=`erased`
+,ey=6e4
+,ty=5e3
+,ny=/\.session\.([^.]+)\.(?:draft|out)\./
+,ry=[K,new W(`sessionStorage`,K.prefix)]
+,iy=new Set
+,ay=0
+;function oy(e){return iy.add(e),()=>void iy.delete(e)}
+function sy(e){let t=t=>t.includes(`.session.${e}.`)
 ;for(let t
- of ry)t(e);
+ of iy)t(e);
 il(t);
 for(let e
- of ny)for(let n
+ of ry)for(let n
  of e.keys(``).filter(t))e.remove(n)
 }
-function sy(e){oy(e),K.set(gv,e),K.remove(gv)
+function cy(e){sy(e),K.set(_v,e),K.remove(_v)
 }
-globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+gv&&t&&oy(JSON.parse(t))
+globalThis.addEventListener?.(`storage`,({key:e,newValue:t})=>{e===K.prefix+_v&&t&&sy(JSON.parse(t))
 });
-var cy=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
-,ly=e=>e instanceof U&&e.code===`session_erased`
-;async function uy(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>ly(t)&&sy(e))
+var ly=e=>e.type===`closed`&&e.why===`asked`&&e.by===void 0
+,uy=e=>e instanceof U&&e.code===`session_erased`
+;async function dy(e){await J(`GET /v1/sessions/{session}`,{path:{session:e}}).catch(t=>uy(t)&&cy(e))
 }
-function dy(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
-,t=ny.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
-;return new Set(t.flatMap(e=>ty.exec(e)?.[1]??[]))}
-async function fy(){iy=Date.now();
+function fy(){let e=e=>/(^|\.)desk\./.test(e)&&!e.includes(`desk.${q.peek()?.agent}.session.`)
+,t=ry.flatMap(t=>t.keys(``).filter(n=>!e(n)&&t.get(n)))
+;return new Set(t.flatMap(e=>ny.exec(e)?.[1]??[]))}
+async function py(){ay=Date.now();
 for(let e
- of dy())q.peek()&&await uy(e)
+ of fy())q.peek()&&await dy(e)
 }
-globalThis.addEventListener?.(`focus`,()=>Date.now()-iy>=_v&&fy());
-var py={before:18e5,retry:6e4}
-,my=1e3
-,hy=2**31-1
-,gy=class{constructor(e,t){this.state=F(`connecting`),this.models=F(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
+globalThis.addEventListener?.(`focus`,()=>Date.now()-ay>=ey&&py());
+var my={before:18e5,retry:6e4}
+,hy=1e3
+,gy=2**31-1
+,_y=class{constructor(e,t){this.state=I(`connecting`),this.models=I(new Map),this.tokenChangesAtAttempt=0,this.resumedByServer=new Set,this.unopened=new Set,this.options=t,this.who=e,this.tokenChangesAtConnect=Y.done,this.socket=this.createSocket()
 }
 createSocket(){return new tc({network:gc,path:()=>`v1/agents/me/ws?watches=${this.models.value.size-this.resumedByServer.size}`,token:()=>(this.tokenChangesAtAttempt=Y.done,q.value?.token??this.who.token),onFrame:e=>this.receive(e),onConnect:()=>this.onConnect(),onDisconnect:()=>{for(let e
  of this.models.value.values())e.thread.disconnected();
 this.state.value=`reconnecting`
-},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:my})}
-start(){this.socket.start(),this.scheduleRenewal(),fy()
+},onEnd:()=>this.end(`token_expired`),onLost:e=>this.isStillSignedIn(e),busy:()=>[...this.models.value.values()].some(e=>e.thread.busy),pingAfterMs:hy})}
+start(){this.socket.start(),this.scheduleRenewal(),py()
 }
 stop(){clearTimeout(this.renewTimer),this.socket.stop();
 for(let e
@@ -1522,7 +1525,7 @@ send(e){return this.socket.send(e)}
 probe(){this.socket.probe()
 }
 open(e,{serverStarts:t,serverResumes:n,...r}={}){let i=this.models.value.get(e)
-;if(i)return i;let a=new hv({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
+;if(i)return i;let a=new gv({session:e,store:this.options.store,isMe:e=>e.agent===q.value?.agent,token:()=>q.peek()?.token??``,transmit:t=>void this.socket.send({...t,session:e}),reconnect:()=>this.socket.reconnect(),probe:()=>this.socket.probe(),...r})
 ;return this.models.value=new Map(this.models.value).set(e,a),n&&this.resumedByServer.add(e),this.unopened.delete(e)&&!t&&!n&&this.socket.send({op:`unwatch`,session:e}),(t||n?this.socket.open:this.socket.send({op:`watch`,session:e,from:a.thread.resume()}))&&a.thread.connected(),a}
 adopt(e){this.resumedByServer.delete(e)
 }
@@ -1544,7 +1547,7 @@ this.options.onConnect?.()
 receive(e){e.token&&q.value?.agent===this.who.agent&&(pu({...q.value,...e.token}),this.scheduleRenewal());
 let t=e.session??e.ack?.session??e.refused?.session
 ,n=t?this.models.value.get(t):void 0
-;if(t&&e.refused?.code===`session_erased`)sy(t);
+;if(t&&e.refused?.code===`session_erased`)cy(t);
 else if(n?.receive(e))return;t&&e.event&&this.unopened.add(t),this.options.onFrame(e)
 }
 async isStillSignedIn(e){if(this.state.value=`reconnecting`,e%3!=0)return!0;try{await J(`GET /v1/agents/me`,{})
@@ -1554,18 +1557,18 @@ end(e){Y.pending?Y.pending.then(()=>this.state.peek()!==`ended`&&this.end(e)):Y.
 scheduleRenewal(){clearTimeout(this.renewTimer);
 let e=Date.parse(q.value?.expires_at??``)
 ;if(Number.isNaN(e))return;let t=e-Date.now()
-,n=Math.min(hy,Math.max(0,t-Math.min(py.before,t/2)))
+,n=Math.min(gy,Math.max(0,t-Math.min(my.before,t/2)))
 ;this.renewTimer=setTimeout(()=>void this.renew(),n)
 }
 async renew(){let{value:e}=q
 ;if(e){try{let t=await J(`POST /v1/agents/me/token`,{body:{}})
 ;q.peek()===e&&pu({...e,...t})
-}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(py.retry)
+}catch(e){if(!(e instanceof U)||!e.retryable)return;await ho(my.retry)
 }this.scheduleRenewal()
 }}
 }
-,_y=8
-;function e2(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
+,e2=8
+;function t2(e={}){let{isOpen:t=!1,side:n=`below`,gap:r=4,hasAnchorWidth:i}=e
 ,a=dt(null)
 ,o=dt(null)
 ,s=dt(!1)
@@ -1576,165 +1579,167 @@ let{offsetWidth:s,offsetHeight:c}=o.current
 ,l=getComputedStyle(o.current).direction===`rtl`?e.right-s:e.left
 ,u=e.top-r-c
 ,d=e.bottom+r
-,f=n===`below`?d+c<=innerHeight-_y:u<=_y
-;t.left=`${Math.max(_y,Math.min(l,innerWidth-s-_y))}px`,t.top=`${f?d:Math.max(_y,u)}px`
+,f=n===`below`?d+c<=innerHeight-e2:u<=e2
+;t.left=`${Math.max(e2,Math.min(l,innerWidth-s-e2))}px`,t.top=`${f?d:Math.max(e2,u)}px`
 }
 ;return ut(()=>{(t||s.current)&&o.current?.togglePopover(t),s.current=t,t&&c()
 }),{anchor:a,box:o,place:c}}
-function t2({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
+function n2({label:e,icon:t,worded:n,form:r,id:i,class:a,lazy:o,text:s,onToggle:c,children:l}){let u=R(!1)
 ,d=ht()
 ,f=i??`menu-${d}`
-,p=e2()
+,p=t2()
 ;return Z(S,{children:[Z(`span`,{ref:p.anchor,class:`opener`,children:Z($,{small:!0,bare:!!n,popovertarget:f,...n?{}:{iconLabel:e},title:e,class:a,children:[Z(t,{...n?{}:{size:`small`}}),n&&Z(`span`,{class:`word`,children:s??e})]})}),Z(`div`,{ref:p.box,id:f,popover:`auto`,role:`group`,"aria-label":e,class:`menu`,onBeforeToggle:({newState:e})=>u.value=e===`open`,onToggle:e=>{let t=e.currentTarget
-;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),n2(t))
+;c?.(t.matches(`:popover-open`)),t.matches(`:popover-open`)&&(p.place(),r2(t))
 },onClick:e=>{!r&&e.target.closest(`button`)&&e.currentTarget.hidePopover()
 },onKeyDown:e=>{if(r||![`ArrowDown`,`ArrowUp`].includes(e.key))return;let t=[...e.currentTarget.querySelectorAll(`button`)]
 ;t[(t.indexOf(document.activeElement)+(e.key===`ArrowDown`?1:-1)+t.length)%t.length]?.focus(),e.preventDefault()
 },children:(!o||u.value)&&l})]})}
-function n2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
+function r2(e){e.contains(document.activeElement)||e.querySelector(`[autofocus], input, select, button`)?.focus()
 }
-var r2=e=>{let t=document.getElementById(e)
-;t?.togglePopover()&&n2(t)
+var i2=e=>{let t=document.getElementById(e)
+;t?.togglePopover()&&r2(t)
 }
-,i2=e=>e&&e!==`Customer`?e:``
-,a2=(e,t)=>i2(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
-,o2=`system.deferred`
-,s2=[`closed`,`unstaffed`,`full`,`slow`]
-,c2=e=>s2.find(t=>t===e[o2])
-,l2=e=>c2(e)!==void 0
-;function u2(e){let t=c2(e)
+,a2=e=>e&&e!==`Customer`?e:``
+,o2=(e,t)=>a2(e)||V(`customer.visitor`,{code:t.slice(-4).toUpperCase()})
+,s2=`system.deferred`
+,c2=[`closed`,`unstaffed`,`full`,`slow`]
+,l2=e=>c2.find(t=>t===e[s2])
+,u2=e=>l2(e)!==void 0
+;function d2(e){let t=l2(e)
 ;return t?V(`deferred.${t}`):null}
-var d2={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
-,f2=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>d2[e]??e).trim()
-,p2=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
-,m2=({key:e})=>p2.has(e)
-,h2=e=>e.key===`Enter`&&!e.isComposing
-;function g2(e){let t=R(0)
+var f2={ı:`i`,ß:`ss`,ø:`o`,ł:`l`,đ:`d`,æ:`ae`,œ:`oe`,ς:`σ`}
+,p2=e=>e.normalize(`NFKD`).replace(/\p{M}/gu,``).toLowerCase().replace(/[ıßøłđæœς]/g,e=>f2[e]??e).trim()
+,m2=new Map([[`ArrowDown`,1],[`ArrowUp`,-1]])
+,h2=({key:e})=>m2.has(e)
+,g2=e=>e.key===`Enter`&&!e.isComposing
+;function _2(e){let t=R(0)
 ,n=R(0)
-,{id:r,count:i,at:a=t,picks:o=h2,onPick:s,onDismiss:c,followsPointer:l}=e
+,{id:r,count:i,at:a=t,picks:o=g2,onPick:s,onDismiss:c,followsPointer:l}=e
 ,u=e=>Math.max(0,Math.min(e,i-1))
 ,d=e=>`${r}-${e}`
 ,f=u(a.value)
 ;return M(()=>void document.getElementById(d(f))?.scrollIntoView({block:`nearest`}),[f,n.value]),{active:f,activeId:i>0?d(f):void 0,moveTo(e){a.value=e,n.value+=1
 },onKey(e){let t=u(a.peek())
-,n=p2.get(e.key)
+,n=m2.get(e.key)
 ;if(n)a.value=(t+n+i)%Math.max(1,i);
 else if(o(e))s(t,e);
 else if(e.key===`Escape`&&c)c();
 else return!1;return e.preventDefault(),!0},option:e=>({id:d(e),role:`option`,tabIndex:-1,"aria-selected":e===f,onPointerMove:l?()=>a.value=e:void 0,onPointerDown:e=>e.preventDefault(),onClick:()=>{a.value=e,s(e)
 }})}}
-var _2=50
-;function e4(e,t){let n=f2(t).split(/\s+/)
-,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=f2(`${e} ${t} ${r}`)
+var e4=50
+;function t4(e,t){let n=p2(t).split(/\s+/)
+,r=e.filter(({label:e,hint:t=``,value:r})=>{let i=p2(`${e} ${t} ${r}`)
 ;return n.every(e=>i.includes(e))})
 ,[i=``]=n
-,a=f2(t)
-,o=({label:e})=>f2(e)===a?0:1
-,s=({label:e})=>+!f2(e).startsWith(i)
+,a=p2(t)
+,o=({label:e})=>p2(e)===a?0:1
+,s=({label:e})=>+!p2(e).startsWith(i)
 ;return r.sort((e,t)=>o(e)-o(t)||(e.group===t.group?s(e)-s(t):0))}
-var t4=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>f2(e)===f2(t)))
-;function n4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ht()
+var n4=(e,t)=>e.find(({value:e})=>e===t)??e.find(({value:e,label:n})=>[e,n].some(e=>p2(e)===p2(t)))
+;function r4({name:e,label:t,choices:n,text:r,onText:i,hint:a,trouble:o,onChoose:s,empty:c}){let l=ht()
 ,u=R(!1)
-,{anchor:d,box:f}=e2({isOpen:u.value,hasAnchorWidth:!0})
+,{anchor:d,box:f}=t2({isOpen:u.value,hasAnchorWidth:!0})
 ,p=R(!1)
-,m=!p.value&&t4(n,r)!==void 0
-,h=e4(n,m?``:r)
-,g=h.slice(0,_2)
+,m=!p.value&&n4(n,r)!==void 0
+,h=t4(n,m?``:r)
+,g=h.slice(0,e4)
 ,_=e=>{let t=d.current?.value??r
-;return t===r?g[e]:e4(n,t)[0]}
+;return t===r?g[e]:t4(n,t)[0]}
 ,v=e=>{e&&i(e.label),e&&s?.(e),p.value=!1,u.value=!1
 }
 ;ut(()=>{d.current&&d.current.value!==r&&(d.current.value=r)
 },[r]);
-let y=g2({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
+let y=_2({id:`${l}-list`,count:g.length,picks:({key:e})=>e===`Enter`&&_(0)!==void 0,onPick:(e,t)=>v(t?_(e):g[e]),onDismiss:()=>u.value=!1})
 ,b=e=>{u.value=e&&n.length>0,y.moveTo(Math.max(0,m?g.findIndex(({label:e})=>e===r):0))
 }
 ;return Z(`div`,{class:`labelled choose`,children:[Z(`label`,{class:`label`,for:l,children:t}),Z(`input`,{ref:d,id:l,name:e,class:`field`,role:`combobox`,autocomplete:`off`,dir:`auto`,placeholder:a,"aria-expanded":u.value,"aria-controls":`${l}-list`,"aria-autocomplete":`list`,"aria-activedescendant":u.value?y.activeId:void 0,"aria-invalid":o?!0:void 0,"aria-describedby":o?`${l}-trouble`:void 0,onInput:({currentTarget:e})=>{p.value=!0,i(e.value),b(!0),y.moveTo(0)
 },onClick:()=>{p.value=!1,b(!0)
-},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!m2(e))||(m2(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
-}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>_2)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
-function r4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
+},onBlur:()=>b(!1),onKeyDown:e=>{(u.value?!y.onKey(e):!h2(e))||(h2(e)&&!u.value&&b(!0),e.preventDefault(),e.stopPropagation())
+}}),Z(`div`,{id:`${l}-list`,ref:f,popover:`manual`,role:`listbox`,"aria-label":t,class:`menu choices`,children:[g.map((e,t)=>Z(`div`,{...y.option(t),"data-value":e.value,children:[Z(`span`,{class:`cut`,dir:`auto`,children:e.label}),Z(`span`,{class:`soft small-text cut`,children:e.status||(e.hint??e.group)})]},e.value+e.group)),(g.length===0||h.length>e4)&&Z(`div`,{tabIndex:-1,class:`soft`,role:`option`,"aria-selected":`false`,"aria-disabled":`true`,children:g.length>0?V(`choose.more`):c??V(`choose.none`)})]}),o&&Z(`p`,{class:`trouble`,id:`${l}-trouble`,role:`alert`,children:o})]})}
+function i4(){let e=[...new URLSearchParams(location.search)].filter(([,e])=>e!==``)
 ;return Object.fromEntries(e)}
-var i4=F(r4())
-;addEventListener(`popstate`,()=>i4.value=r4());
-function a4(e,{step:t=!1}={}){let n=Object.entries({...i4.peek(),...e}).filter(([,e])=>e!==``)
+var a4=I(i4())
+;addEventListener(`popstate`,()=>a4.value=i4());
+function o4(e,{step:t=!1}={}){let n=Object.entries({...a4.peek(),...e}).filter(([,e])=>e!==``)
 ,r=new URLSearchParams(n).toString()
 ,i=`${location.pathname}${r&&`?${r}`}`
-;t?history.pushState(null,``,i):history.replaceState(null,``,i),i4.value=Object.fromEntries(n)
+;t?history.pushState(null,``,i):history.replaceState(null,``,i),a4.value=Object.fromEntries(n)
 }
-function o4(e,t=()=>a4(e,{step:!0})){let n=Object.entries({...i4.value,...e}).filter(([,e])=>e!==``)
+function s4(e,t=()=>o4(e,{step:!0})){let n=Object.entries({...a4.value,...e}).filter(([,e])=>e!==``)
 ;return{href:`?${new URLSearchParams(n)}`,onClick:e=>{e.ctrlKey||e.metaKey||e.shiftKey||(e.preventDefault(),t())
 }}}
-var s4=100
-,c4=3e3
-,l4=I(()=>{let e=new Map
+var c4=100
+,l4=3e3
+,u4=L(()=>{let e=new Map
 ;for(let{nick:t}
 of X.value?.agents??[])e.set(t,(e.get(t)??0)+1);
 return e})
-,u4=({agent:e,nick:t})=>(l4.value.get(t)??0)>1?`${t} (${e})`:t||e
-,d4=({away_until:e})=>e&&Date.parse(e)>_c.now()?V(`colleague.away`,{day:so(e)}):``
-;function f4(){let e=new AbortController
+,d4=({agent:e,nick:t})=>(u4.value.get(t)??0)>1?`${t} (${e})`:t||e
+,f4=({away_until:e})=>e&&Date.parse(e)>_c.now()?V(`colleague.away`,{day:so(e)}):``
+;function p4(e){let t=gd(e)
+;return[nf(e),t&&f4(t)].filter(Boolean).join(` · `)}
+function m4(){let e=new AbortController
 ,t=e=>{e instanceof KeyboardEvent&&(e.key!==`Enter`||e.isComposing)||(e.preventDefault(),e.stopPropagation())
 }
 ;for(let n
  of[`keydown`,`submit`])addEventListener(n,t,{capture:!0,signal:e.signal});
 return()=>e.abort()}
-function p4(e,t=``,n=!1){let r=ft(()=>F(new Map),[ri(()=>X.value?.revision).value,t,n])
+function h4(e,t=``,n=!1){let r=ft(()=>I(new Map),[ri(()=>X.value?.revision).value,t,n])
 ,i=od.value?[...new Set(e(e=>r.value.get(e)===!0))]:[]
 ;M(()=>{if(i.length===0)return;let e=async e=>{if(!n&&typeof r.peek().get(e)==`boolean`)return;let i=await md({q:e,unit:t,availability:n}).catch(()=>null)
 ;r.value=new Map(r.peek()).set(e,i)
 }
-,a=setTimeout(()=>i.map(e),s4)
-,o=setInterval(()=>i.map(e),c4)
+,a=setTimeout(()=>i.map(e),c4)
+,o=setInterval(()=>i.map(e),l4)
 ;return()=>{clearTimeout(a),clearInterval(o)
 }},[JSON.stringify(i),r]);
 let a=i.some(e=>e!==``&&!r.value.has(e))
-;ut(()=>a?f4():void 0,[a]);
+;ut(()=>a?m4():void 0,[a]);
 let o=i.some(e=>r.value.get(e)===null)
 ;return V(a?`choose.searching`:o?`choose.failed`:`choose.none`)}
-function m4(e,t=!0,n=``){return M(()=>{if(!t)return;_d();
-let e=setInterval(()=>od.peek()||_d(),c4)
-;return()=>clearInterval(e)},[t]),p4(()=>t?[e.trim()]:[],n,t)}
-function h4({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
-,o=p4(()=>a.value===null?[]:[a.value.trim()],i)
-;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(n4,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
+function g4(e,t=!0,n=``){return M(()=>{if(!t)return;_d();
+let e=setInterval(()=>od.peek()||_d(),l4)
+;return()=>clearInterval(e)},[t]),h4(()=>t?[e.trim()]:[],n,t)}
+function _4({label:e,choices:t,chosen:n,onChange:r,unit:i}){let a=R(null)
+,o=h4(()=>a.value===null?[]:[a.value.trim()],i)
+;return Z(`div`,{class:`colleague-field`,onFocusOut:()=>a.value=null,onKeyDownCapture:e=>e.key===`Enter`&&e.preventDefault(),children:Z(r4,{name:`colleague`,label:e,hint:V(`choose.colleague`),choices:t,empty:o,text:a.value??n,onText:e=>{a.value=e,e||r(``)
 },onChoose:({value:e})=>{a.value=null,r(e)
 }})})}
-var g4=[30,60,120,300,600,1800]
-,_4=new W(`localStorage`,`holdfast.watch.`)
-,e3=F(_4.get(`limit`)??120)
-,t3=I(()=>{let e=Number(i4.value.limit)
-;return e>0?e:e3.value})
-;function n3(e){e3.value=e,_4.set(`limit`,e)
+var e3=[30,60,120,300,600,1800]
+,t3=new W(`localStorage`,`holdfast.watch.`)
+,n3=I(t3.get(`limit`)??120)
+,r3=L(()=>{let e=Number(a4.value.limit)
+;return e>0?e:n3.value})
+;function i3(e){n3.value=e,t3.set(`limit`,e)
 }
-function r3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((r1.value-Date.parse(e))/1e3))
-;return{seconds:t,part:Math.min(1,t/t3.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,t3.value)}}
-function i3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
+function a3(e){if(!e)return{seconds:0,part:0,heat:``};let t=Math.max(0,Math.floor((r1.value-Date.parse(e))/1e3))
+;return{seconds:t,part:Math.min(1,t/r3.value),heat:function(e,t){return e>=t?`hot`:e>=t*2/3?`warm`:``}(t,r3.value)}}
+function o3(e,t){if(e===null||t===null)return``;let n=Math.round(t*1e3)-Math.round(e*1e3)
 ;return n>100?`hot`:n>0?`warm`:``}
-function a3(e){return new Set(e).size===1?e[0]??null:null}
-var o3=new W(`sessionStorage`,`holdfast.unanswered.`)
-;function s3(e,t){o3.clear(``),o3.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
+function s3(e){return new Set(e).size===1?e[0]??null:null}
+var c3=new W(`sessionStorage`,`holdfast.unanswered.`)
+;function l3(e,t){c3.clear(``),c3.set(`session.${e}.draft.question`,t.replace(/\s+/g,` `))
 }
-function c3(){let[e=``]=o3.keys(``)
-,t=o3.get(e)??``
-;return o3.clear(``),t}
-function l3(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
+function u3(){let[e=``]=c3.keys(``)
+,t=c3.get(e)??``
+;return c3.clear(``),t}
+function d3(e,t){let n=URL.createObjectURL(new Blob([e],{type:`application/octet-stream`}))
 ;Object.assign(document.createElement(`a`),{href:n,download:t}).click(),setTimeout(()=>URL.revokeObjectURL(n),6e4)
 }
-function u3(e,t){let n=new Intl.NumberFormat(z.peek()).format(.5).includes(`,`)?`;`:`,`
+function f3(e,t){let n=new Intl.NumberFormat(z.peek()).format(.5).includes(`,`)?`;`:`,`
 ,r=e=>{let t=e.replace(/^[=+@-]/,`'$&`)
 ;return/[",;\r\n]/.test(t)?`"${t.replaceAll(`"`,`""`)}"`:t}
-;l3(`﻿${t.map(e=>`${e.map(r).join(n)}\r
+;d3(`﻿${t.map(e=>`${e.map(r).join(n)}\r
 `).join(``)}`,e)
 }
-var d3=e=>u3(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
-;function f3(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
+var p3=e=>f3(`passwords.csv`,[[`name`,`password`],...e.map(({name:e,password:t})=>[e,t])])
+;function m3(e){let t=/^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1]
 ,n=t?.match(t.length===3?/./g:/../g)
 ;return n?n.map(e=>Number.parseInt(e.repeat(3-e.length),16)):null}
-var p3=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
-;function m3(e){let[t,n,r]=e.map(e=>{let t=e/255
+var h3=e=>`#${e.map(e=>Math.round(e).toString(16).padStart(2,`0`)).join(``)}`
+;function g3(e){let[t,n,r]=e.map(e=>{let t=e/255
 ;return t<=.04045?t/12.92:((t+.055)/1.055)**2.4})
 ;return .2126*t+.7152*n+.0722*r}
-var h3=e=>m3(e)>.179?`#000`:`#fff`
-,g3=`_preview`
-;export{t0 as $,tu as $n,ht as $r,em as $t,u2 as A,df as An,to as Ar,sh as At,fy as B,rf as Bn,ri as Br,dp as Bt,o4 as C,ip as Cn,no as Cr,$ as Ct,g2 as D,mf as Dn,ro as Dr,ph as Dt,t4 as E,sd as En,io as Er,tm as Et,r2 as F,of as Fn,B as Fr,hm as Ft,hv as G,pf as Gn,I as Gr,sm as Gt,ly as H,tf as Hn,ui as Hr,gh as Ht,e2 as I,od as In,gi as Ir,dm as It,r0 as J,J as Jn,ft as Jr,ih as Jt,fv as K,_f as Kn,L as Kr,uh as Kt,gy as L,_d as Ln,hi as Lr,oh as Lt,a2 as M,gd as Mn,fa as Mr,_p as Mt,i2 as N,cf as Nn,la as Nr,om as Nt,f2 as O,sf as On,_a as Or,ig as Ot,t2 as P,tp as Pn,ua as Pr,um as Pt,f1 as Q,nu as Qn,ut as Qr,gm as Qt,ey as R,ep as Rn,z as Rr,lm as Rt,i4 as S,hp as Sn,eo as Sr,og as St,e4 as T,nf as Tn,co as Tr,th as Tt,cy as U,hf as Un,fn as Ur,eg as Ut,sy as V,af as Vn,R as Vr,ah as Vt,ay as W,ff as Wn,un as Wr,cm as Wt,h1 as X,ou as Xn,mt as Xr,mh as Xt,n0 as Y,lu as Yn,pt as Yr,nm as Yt,m1 as Z,cu as Zn,dt as Zr,cp as Zt,d4 as _,_h as _n,ho as _r,gg as _t,u3 as a,b as ai,gp as an,mu as ar,s1 as at,p4 as b,am as bn,uo as br,mg as bt,s3 as c,pm as cn,_c as cr,d_ as ct,i3 as d,mm as dn,W as dr,f_ as dt,ct as ei,rg as en,q as er,a1 as et,g4 as f,up as fn,U as fr,l_ as ft,h4 as g,rm as gn,H as gr,_g as gt,r3 as h,hh as hn,mo as hr,o_ as ht,p3 as i,pe as ii,pp as in,ed as ir,r1 as it,l2 as j,X as jn,ma as jr,rh as jt,o2 as k,lf as kn,so as kr,lh as kt,c3 as l,fp as ln,el as lr,u_ as lt,n3 as m,dh as mn,es as mr,s_ as mt,f3 as n,S as ni,fm as nn,au as nr,i1 as nt,d3 as o,nh as on,fl as or,l1 as ot,t3 as p,mp as pn,ls as pr,a_ as pt,iv as q,gf as qn,F as qr,sp as qt,h3 as r,k as ri,tg as rn,su as rr,o1 as rt,l3 as s,ng as sn,rl as sr,m_ as st,g3 as t,M as ti,im as tn,uu as tr,u1 as tt,a3 as u,_m as un,mc as ur,p_ as ut,u4 as v,eh as vn,fo as vr,e_ as vt,n4 as w,Z as wn,oo as wr,ag as wt,a4 as x,fh as xn,V as xr,dg as xt,m4 as y,ch as yn,po as yr,hg as yt,uy as z,ef as zn,ta as zr,op as zt};
+var _3=e=>g3(e)>.179?`#000`:`#fff`
+,e6=`_preview`
+;export{p1 as $,cu as $n,dt as $r,cp as $t,s2 as A,sf as An,_a as Ar,ig as At,dy as B,ep as Bn,z as Br,lm as Bt,a4 as C,fh as Cn,V as Cr,dg as Ct,n4 as D,nf as Dn,co as Dr,th as Dt,t4 as E,Z as En,oo as Er,ag as Et,n2 as F,cf as Fn,la as Fr,om as Ft,oy as G,hf as Gn,fn as Gr,eg as Gt,cy as H,rf as Hn,ri as Hr,dp as Ht,i2 as I,tp as In,ua as Ir,um as It,av as J,_f as Jn,ur as Jr,uh as Jt,gv as K,ff as Kn,un as Kr,cm as Kt,t2 as L,of as Ln,B as Lr,hm as Lt,u2 as M,df as Mn,to as Mr,sh as Mt,o2 as N,X as Nn,ma as Nr,rh as Nt,_2 as O,sd as On,io as Or,tm as Ot,a2 as P,gd as Pn,fa as Pr,_p as Pt,h1 as Q,ou as Qn,mt as Qr,mh as Qt,_y as R,od as Rn,gi as Rr,dm as Rt,o4 as S,am as Sn,uo as Sr,mg as St,r4 as T,ip as Tn,no as Tr,$ as Tt,uy as U,af as Un,R as Ur,ah as Ut,py as V,ef as Vn,ta as Vr,op as Vt,ly as W,tf as Wn,ui as Wr,gh as Wt,r0 as X,J as Xn,ft as Xr,ih as Xt,i0 as Y,gf as Yn,I as Yr,sp as Yt,g1 as Z,lu as Zn,pt as Zr,nm as Zt,f4 as _,hh as _n,mo as _r,o_ as _t,f3 as a,k as ai,tg as an,su as ar,r1 as at,g4 as b,eh as bn,fo as br,e_ as bt,l3 as c,nh as cn,fl as cr,l1 as ct,o3 as d,fp as dn,el as dr,u_ as dt,ut as ei,gm as en,nu as er,n0 as et,e3 as f,_m as fn,mc as fr,p_ as ft,_4 as g,dh as gn,es as gr,s_ as gt,a3 as h,mp as hn,ls as hr,a_ as ht,h3 as i,S as ii,fm as in,au as ir,o1 as it,d2 as j,lf as jn,so as jr,lh as jt,p2 as k,mf as kn,ro as kr,ph as kt,u3 as l,ng as ln,rl as lr,m_ as lt,i3 as m,up as mn,U as mr,l_ as mt,m3 as n,ct as ni,rg as nn,q as nr,d1 as nt,p3 as o,pe as oi,pp as on,ed as or,s1 as ot,r3 as p,mm as pn,W as pr,f_ as pt,pv as q,pf as qn,L as qr,sm as qt,_3 as r,M as ri,im as rn,uu as rr,i1 as rt,d3 as s,b as si,gp as sn,mu as sr,u1 as st,e6 as t,ht as ti,em as tn,tu as tr,a1 as tt,s3 as u,pm as un,_c as ur,d_ as ut,d4 as v,rm as vn,H as vr,_g as vt,s4 as w,hp as wn,eo as wr,og as wt,h4 as x,ch as xn,po as xr,hg as xt,p4 as y,_h as yn,ho as yr,gg as yt,ty as z,_d as zn,hi as zr,oh as zt};

@@ -1,13 +1,13 @@
-import{Bn as e,Ct as t,Hn as n,Hr as r,Jn as i,Sn as a,Vr as o,jn as s,wn as c,wr as l}from"./shared.js";import{k as u}from"./work.js";var d=({contact:e,identity:t},n)=>t!==``&&n.identity===t||Object.entries(e).some(([e,t])=>t!==``&&n.contact[e]===t)
-;async function f(e,t){let{records:n}=await i(`GET /v1/records`,{query:{through:e,limit:50}})
+import{En as e,Er as t,Hn as n,Nn as r,Tt as i,Ur as a,Wn as o,Wr as s,Xn as c,wn as l}from"./shared.js";import{k as u}from"./work.js";var d=({contact:e,identity:t},n)=>t!==``&&n.identity===t||Object.entries(e).some(([e,t])=>t!==``&&n.contact[e]===t)
+;async function f(e,t){let{records:n}=await c(`GET /v1/records`,{query:{through:e,limit:50}})
 ;return n.filter(n=>n.session!==e&&d(t,n))}
 var p=5
-;function m({one:i}){let d=o([])
-,m=o(!1)
-,{session:h}=i
-;if(r(()=>{let{contact:e,identity:t}=i.facts.value
-;!s.value||!t&&Object.keys(e).every(e=>e===`name`)||d.peek().length||f(h,{contact:e,identity:t}).then(e=>{d.value=e
+;function m({one:c}){let d=a([])
+,m=a(!1)
+,{session:h}=c
+;if(s(()=>{let{contact:e,identity:t}=c.facts.value
+;!r.value||!t&&Object.keys(e).every(e=>e===`name`)||d.peek().length||f(h,{contact:e,identity:t}).then(e=>{d.value=e
 }).catch(()=>{})
 }),d.value.length===0)return null;let g=m.value?d.value:d.value.slice(0,p)
-;return c(`section`,{children:[c(`h2`,{children:[u(`earlier.title`),` `,c(`span`,{class:`small-text soft`,children:d.value.length})]}),c(`ul`,{class:`past`,children:g.map(t=>c(`li`,{children:c(`button`,{type:`button`,"aria-current":i.past.value?.session===t.session?`true`:void 0,onClick:()=>i.past.value=t,children:[c(a,{size:`small`}),c(`span`,{class:`cut`,children:[n(t.service),t.disposition&&e(t.disposition)].filter(Boolean).join(`, `)}),c(`time`,{dateTime:t.started,children:l(t.started)})]})},t.session))}),g.length<d.value.length&&c(t,{bare:!0,small:!0,onClick:()=>m.value=!0,children:u(`earlier.all`,{count:d.value.length})})]})}
+;return e(`section`,{children:[e(`h2`,{children:[u(`earlier.title`),` `,e(`span`,{class:`small-text soft`,children:d.value.length})]}),e(`ul`,{class:`past`,children:g.map(r=>e(`li`,{children:e(`button`,{type:`button`,"aria-current":c.past.value?.session===r.session?`true`:void 0,onClick:()=>c.past.value=r,children:[e(l,{size:`small`}),e(`span`,{class:`cut`,children:[o(r.service),r.disposition&&n(r.disposition)].filter(Boolean).join(`, `)}),e(`time`,{dateTime:r.started,children:t(r.started)})]})},r.session))}),g.length<d.value.length&&e(i,{bare:!0,small:!0,onClick:()=>m.value=!0,children:u(`earlier.all`,{count:d.value.length})})]})}
 export{m as Earlier};
