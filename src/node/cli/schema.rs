@@ -230,8 +230,8 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
     Ok(Exit::Stopped)
 }
 
-/// Marks the cluster generation `lost` as abandoned in the store, so that the nodes may bootstrap a new
-/// cluster. Each bootstrap on a store starts a new generation.
+/// Records in the store that a cluster generation is abandoned, so that the nodes may bootstrap a new
+/// cluster. Each bootstrap on a store starts a new generation; `lost` is the number of the one to abandon.
 pub(super) async fn refound(settings: Settings, lost: u32) -> anyhow::Result<Exit> {
     // Connect first to fail with a reason if Cassandra is unreachable, because `store` would wait forever.
     session(&settings).await?;

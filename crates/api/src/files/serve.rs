@@ -202,9 +202,9 @@ pub async fn download(
     })
 }
 
-/// Streams a byte range of a text file with the customer's private links removed. Each block is read with a
-/// margin on both sides, so that a link that crosses the block's boundary is found too. Otherwise a caller
-/// could reassemble a link by requesting small ranges.
+/// Streams a byte range of a text file, and overwrites private links, such as the link with which a customer
+/// resumes their conversation. Each block is read with a margin on both sides, so that a link that crosses
+/// the block's boundary is found too. Otherwise a caller could reassemble a link by requesting small ranges.
 pub(crate) fn text_for_staff(files: Files, copy: FileCopy, (from, to): (u64, u64), size: u64) -> Body {
     const BLOCK_BYTES: usize = 1 << 20;
     const MARGIN_BYTES: u64 = 4096;

@@ -63,8 +63,8 @@ pub(super) struct Received {
 /// canceled.
 ///
 /// # Errors
-/// The file is rejected. Each check fails as early as possible. If the outcome is unknown, the client can
-/// retry with the same id.
+/// The file fails a check, or the outcome is unknown. Checks run as early as possible, so a file can be
+/// rejected before it is fully received. If the outcome is unknown, the client can retry with the same id.
 pub async fn upload(shared: &Arc<ApiState>, file: NewFile, body: Body) -> Result<Receipt, Problem> {
     upload_at_least(shared, file, 0, body).await
 }

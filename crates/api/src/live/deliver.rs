@@ -216,8 +216,8 @@ impl Connection {
                 watch.ending = true;
                 jobs::page(&self.jobs, &self.shared, self.peer.who.clone(), session, last);
             }
-            // The owner has fewer events than the client. It may have been evicted without knowing it, so
-            // retry.
+            // The client has more events than the node that responded. That node may be a former owner that
+            // has not yet noticed its eviction, so retry.
             Err(RequestError::Refused(Refusal::Stale { .. })) if watch.tries < MAX_ATTACH_FAILURES => {
                 return self.retry_attach(session);
             }

@@ -74,7 +74,7 @@ fn an_offer_is_shown_once_whether_the_event_or_the_summary_comes_first() {
     assert_eq!(shown(&all), 1);
 }
 
-/// The agent's journal learns late that a conversation has stopped, so its summary may still list it.
+/// The agent's summary may still list a stopped conversation, because the agent's journal is updated later.
 #[test]
 fn a_session_that_stopped_before_the_summary_arrived_is_not_watched_again() {
     let held = Held {

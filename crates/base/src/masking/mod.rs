@@ -4,7 +4,7 @@
 //!
 //! | module | purpose |
 //! |---|---|
-//! | `fold`, `escapes` | read any script, percent encoding and backslash escapes |
+//! | `fold`, `escapes` | normalize Unicode digits and separators; decode percent and backslash escapes |
 //! | `json` | mask the values and keys of JSON and keep it valid |
 //! | `numbers`, `labels` | split a text into groups of digits; read the words before them |
 //! | `builtin` | cards, IBANs, phone numbers, national IDs |
@@ -356,8 +356,8 @@ fn merge_hits(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
     merged
 }
 
-/// Whether the text has enough digits for any rule. Digits of other scripts are counted only if the text is
-/// not ASCII.
+/// Whether the text has enough digits for any built-in rule. ASCII text skips the slower count that includes
+/// non-ASCII digits.
 fn may_hold_a_number(text: &str) -> bool {
     let digits = text.bytes().filter(u8::is_ascii_digit).count();
     digits >= FEWEST_DIGITS

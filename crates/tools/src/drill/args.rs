@@ -66,7 +66,7 @@ pub struct DrillArgs {
     /// Seconds allowed for full recovery; allow more if Kubernetes delays repeated pod restarts
     #[arg(long, default_value_t = 180, value_name = "SECONDS")]
     pub patience: u32,
-    /// Pause limit, in milliseconds above the baseline before the fault [default: depends on the scenario]
+    /// Milliseconds by which a pause may exceed the pre-fault baseline [default: depends on the scenario]
     #[arg(long, value_name = "MS")]
     pub most: Option<f64>,
     /// Abort the drill and end its faults when more than this percentage of sends fail within ten seconds
