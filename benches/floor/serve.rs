@@ -1,4 +1,5 @@
-//! The baseline server: the real assembly and listeners, with a router that only inserts.
+//! The benchmark's baseline server. It uses the real startup code and listeners, but its router only inserts
+//! each message into Cassandra and delivers it.
 
 use std::net::SocketAddr;
 use std::sync::Arc;

@@ -16,8 +16,9 @@ use cluster::node::Node;
 #[derive(Debug, clap::Args)]
 #[command(
     after_help = "Each node is a set of Linux namespaces with its own containerd, kubelet and kube-proxy; etcd and the control
-plane are real. `build` compiles the programs once per machine and version (20 minutes on two cores, or 3 if
-micromamba can fetch Kubernetes; needs Go 1.26) and caches them in HOLDFAST_CACHE or the user's cache directory.
+plane are real. `build` compiles the programs once per machine and version, and caches them in HOLDFAST_CACHE
+or the user's cache directory. It needs Go 1.26. On two cores it takes 20 minutes, or 3 minutes if micromamba
+can download Kubernetes.
 Requires root, Linux and cgroups v1 or hybrid.
 
 On other systems, run the same chart and tests on kind:

@@ -122,8 +122,8 @@ pub struct Extras {
     pub cluster: bool,
 }
 
-/// Returns the missing prerequisite for which the Cassandra tests should be skipped, if any. The tests are
-/// never skipped if an existing cluster is used, or if the `REQUIRED` environment variable is set to 1.
+/// Returns the name of a missing prerequisite, such as Java, so that the caller can skip the Cassandra tests.
+/// Always returns `None` if an existing cluster is used, or if `HOLDFAST_REQUIRE_CASSANDRA` is 1.
 pub fn missing_if_optional() -> Option<&'static str> {
     missing(Version::V5_0).filter(|_| named().is_none() && !is_required())
 }

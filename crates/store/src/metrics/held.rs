@@ -48,8 +48,8 @@ pub struct Shard {
     pub looks_failed: IntCounter,
     /// The latency of fence checks that found no fence, in seconds.
     pub look_seconds: Histogram,
-    /// Publications that fence checks released. One check can release the stored events of many journals, and
-    /// each of those journals counts as one publication.
+    /// How often a journal's stored events were published after a successful fence check. One check can cover
+    /// many journals, and each of them is counted.
     pub looks_shared: IntCounter,
     /// Timers that fired.
     pub timers_fired_total: IntCounter,

@@ -62,8 +62,8 @@ function useListing(desk: Desk, view: ListView, isOwn: boolean): Listing {
     return isOwn ? undefined : () => listing.cancel();
   }, [listing, isOwn || desk.lists.revision.value]);
   useEffect(() => {
-    // Reload when the view's conversation count changes. A busy view's count changes constantly, so for an
-    // inactive user, reload only on rare changes: the view is Follow-up, or the list was or has become empty.
+    // Reload when the view's conversation count changes. In a busy view that happens constantly. So while the
+    // user is idle, reload only in the Follow-up view, or if the new count is zero or the list has no rows.
     const isRare = view === "follow_up" || !count || listing.entries.peek().length === 0;
     if (listing.data.peek() && (isInUse() || (isRare && !document.hidden))) reload();
   }, [count]);
