@@ -109,7 +109,7 @@ export function Frame({ page, socket, status, onKeys, isServing = false, class: 
   );
 }
 
-/** Shows when the last frame arrived from the server, for example "Current as of 15:21:09". */
+/** Shows when the page last received data from the server, for example "Current as of 15:21:09". */
 export function AsOf({ state }: { state?: ConnectionState }) {
   const time = clockTime(asOf.value);
   return (

@@ -78,7 +78,7 @@ enum What {
     Sends(sends::Args),
     /// Durable sends per second, compared with PostgreSQL, Redis streams and ejabberd
     Peers(peers::Args),
-    /// Whole conversations per CPU second of three nodes and Cassandra, compared with another release
+    /// CPU cost of a complete conversation on three nodes and Cassandra, compared with another release
     Conversations(conversations::Args),
     /// CPU time, memory and downloads per desk, with 1,000 and 10,000 agents
     Center(center::Args),
@@ -94,11 +94,11 @@ enum What {
     DeadWebhook(webhooks::DeadArgs),
     /// Backfill, indexing, search and reports over a year of generated conversations
     Reports(reports::Args),
-    /// Open time and memory of sessions with 100,000 events
+    /// Time and memory needed to open sessions with 100,000 events
     Long(long::Args),
     /// Sends on Cassandra, compared with a baseline server that does one prepared insert per send
     Floor(floor::Args),
-    /// Latency with 2,000 concurrent conversations at their recorded pace
+    /// Latency while 2,000 recorded conversations are replayed concurrently, at their original pace
     Pace(pace::Args),
 }
 

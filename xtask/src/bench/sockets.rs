@@ -116,7 +116,7 @@ fn probe(server: &Server) -> anyhow::Result<f64> {
         let response = client.send("POST", &path, (Some(&token), Some(&body)))?;
         ensure!(
             (200..300).contains(&response.status),
-            "a send beside idle sockets: {} {}",
+            "a send failed during the latency measurement: {} {}",
             response.status,
             response.body
         );

@@ -55,8 +55,9 @@ pub struct People {
     pub transport: String,
 }
 
-/// Returns a `holdfast load` command that runs until it is signalled. It targets the load balancer `one` if
-/// that is given, and all nodes otherwise. The caller adds the options that select the conversations.
+/// Returns a `holdfast load` command that runs until it is signalled. Its clients connect through the load
+/// balancer if there is one, and otherwise directly to all nodes. The caller adds the options that select the
+/// conversations.
 pub fn load(cluster: &Cluster, one: Option<&Haproxy>) -> Command {
     let mut load = Command::new("setpriv");
     // Kill the load run when this process exits, for example after Ctrl-C.
@@ -89,7 +90,7 @@ pub struct LoadProcess {
 
 impl LoadProcess {
     /// Starts a synthetic load, and records it in `history`. The clients connect through the load balancer
-    /// `one` if that is given, and directly to all nodes otherwise.
+    /// if there is one, and otherwise directly to all nodes.
     pub fn start(
         cluster: &Cluster,
         (people, one): (&People, Option<&Haproxy>),

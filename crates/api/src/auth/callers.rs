@@ -1,6 +1,6 @@
 //! Axum extractors that authenticate the caller of a request. A handler that takes such an extractor runs
 //! only if authentication succeeds.
-#![expect(deprecated, reason = "creates the identity that the policy reads")]
+#![expect(deprecated, reason = "this module must set `Staff::who`, which the access policy reads")]
 
 use std::net::IpAddr;
 use std::sync::Arc;

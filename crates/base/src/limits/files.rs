@@ -17,7 +17,7 @@ pub const BUCKET_PART: usize = 5 << 20;
 pub const FILE_HEAD: usize = 8 * 1024;
 /// Milliseconds without data after which an upload is aborted.
 pub const UPLOAD_STALLED: u64 = 30_000;
-/// Milliseconds that an upload may take at any speed. A longer upload must sustain at least [`UPLOAD_PACE`].
+/// Milliseconds by which an upload may fall behind the minimum rate, [`UPLOAD_PACE`], before it is aborted.
 pub const UPLOAD_SLOW: u64 = 120_000;
 /// Minimum upload rate in bytes per millisecond, well below that of a slow mobile connection.
 pub const UPLOAD_PACE: u64 = 4;

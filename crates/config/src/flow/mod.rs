@@ -43,7 +43,8 @@ pub struct Facts {
     pub served: bool,
     /// Whether the conversation is assigned to an agent.
     pub assigned: bool,
-    /// Whether the agents' journals have confirmed all pending commands.
+    /// Whether no pending work keeps the session from stopping, such as a request that an agent's journal has
+    /// not confirmed, an undelivered message or an attachment that is not yet stored.
     pub settled: bool,
     /// Whether the customer was told that the reply comes later.
     pub deferred: bool,
