@@ -209,7 +209,8 @@ pub struct Listen {
 
 /// The settings of one listener.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-// The error for a value that is not a table keeps this type's former name, as in earlier releases.
+// If the value is not a table, serde's error names this type. `Door` is its former name, which keeps the
+// error text the same as in earlier releases.
 #[serde(expecting = "struct Door")]
 pub struct ListenerConfig {
     /// The address and port. With port 0 the system chooses a port, which the node writes to
@@ -310,7 +311,8 @@ pub struct Cluster {
     pub found: Found,
     /// The address at which other nodes reach the peer listener, if it differs from the listen address.
     pub advertise: Option<String>,
-    /// The IP address of the advertised host, which must not change while this process runs.
+    /// The current IP address of the advertised host, so that peers need not wait for DNS. The host must keep
+    /// this address while the process runs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ip: Option<IpAddr>,
     /// The number of Raft voters, once the cluster has that many nodes.

@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn released_targets_select_the_modules_of_other_crates() {
+    fn an_old_log_target_selects_a_module_that_moved_to_another_crate() {
         assert!(
             std::any::type_name::<holdfast_core::shard::fence::CheckPace>().starts_with("holdfast_shard::")
         );

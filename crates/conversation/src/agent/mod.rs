@@ -5,10 +5,13 @@
 //! [`AgentDay`] is the state. [`AgentDay::decide`] turns an input into events, [`AgentDay::apply`] applies
 //! them, and [`AgentDay::effects`] lists the messages to send. [`DevicePresence`] is kept only in memory.
 //!
-//! A reservation sets aside some of the agent's capacity for one session. The table shows how the agent's
-//! journal handles each message from that session, so that both agree despite lost, duplicated and late
-//! messages. The session sends the command *engage* when the agent accepts, and *release* when it no longer
-//! needs the capacity.
+//! A reservation sets aside some of the agent's capacity for one session. The session replies `Held` if it
+//! takes the reservation, and `Denied` if it does not. Later it sends the command *engage* when the agent
+//! accepts, and *release* when it no longer needs the capacity.
+//!
+//! An active reservation is *reserved*, *offered* or *engaged*. It ends as *denied* (after `Denied` or
+//! `NotHeld`) or as *released* (after *release*). The table shows how the agent's journal handles each
+//! message, so that it agrees with the session despite lost, duplicated and late messages.
 //!
 //! | Message from the session | State of the reservation | Event | Response |
 //! |---|---|---|---|
@@ -16,13 +19,14 @@
 //! | `Denied` | reserved, offered | `Released{Denied}` | |
 //! | `NotHeld` | reserved, offered, engaged | `Released{Denied}` | |
 //! | `Denied`, `Held` | engaged | none: the reply is outdated | |
-//! | any reply | ended | none: the reply is outdated | |
+//! | any reply | denied, released | none: the reply is outdated | |
 //! | engage | reserved, offered | `Engaged` | `Done` |
 //! | engage | engaged | none | `Done` |
 //! | engage | denied; capacity is free and a device is signed in | `Engaged`: the later message wins | `Done` |
-//! | engage | denied without free capacity, released, or unknown | none: only this journal grants capacity | `GaveUp` |
-//! | release | held in any stage, or denied | `Released{Session}` | `Done` |
-//! | release | released or unknown | none: it is already free | `Done` |
+//! | engage | denied; no free capacity or no device | none: only this journal grants capacity | `GaveUp` |
+//! | engage | released, unknown | none: only this journal grants capacity | `GaveUp` |
+//! | release | reserved, offered, engaged, denied | `Released{Session}` | `Done` |
+//! | release | released, unknown | none: it is already free | `Done` |
 //!
 //! `NotHeld` is the session's reply when the agent's journal asks whether it still holds a reservation. The
 //! journal asks only after the reservation's deadline, so this reply frees the capacity in every stage.

@@ -130,8 +130,8 @@ fn folder() -> anyhow::Result<PathBuf> {
 
 fn test(args: &Args) -> anyhow::Result<Report> {
     let (this, next) = args.images()?;
-    // Build the later release first. Cargo writes both builds to the same path, and the tests need this
-    // release's binary there.
+    // Build `next` before `this`. Cargo writes both binaries to the same path, and the tests need the binary
+    // of `this` to remain there.
     let images = next.into_iter().chain([this.clone()]).map(|release| Image::Holdfast(release).make());
     let images = images.collect::<anyhow::Result<Vec<_>>>()?;
     let binary = program::binary(&this)?;

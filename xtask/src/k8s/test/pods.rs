@@ -16,9 +16,9 @@ use crate::k8s::cluster::ready::read;
 const EDGES: usize = 2;
 /// The timeout for a full recovery. A restarted node needs about 30 seconds.
 pub const PATIENCE: Duration = Duration::from_secs(180);
-/// The maximum time until a lost machine's pods are removed from all Services. This is shorter than the 16
-/// seconds that Kubernetes needs to notice a lost machine in this cluster, so the limit checks that the
-/// removal does not depend on that timeout.
+/// The maximum time until a lost machine's pods are removed from all Services. Kubernetes needs 16 seconds to
+/// notice a lost machine in this cluster. The limit is shorter, so the test passes only if Holdfast itself
+/// marks the pods as not ready (`cluster.pods`).
 const REMOVAL_LIMIT: Duration = Duration::from_secs(10);
 /// Timeouts for a request to the API server, and for a scrape through its proxy.
 const API_TIMEOUT: Duration = Duration::from_secs(10);
