@@ -30,8 +30,8 @@ pub const CASSANDRA_WRITE_REQUESTS: usize = 4;
 /// The maximum number of partitions that are tracked after a failed write. Such a partition is not batched
 /// with others until a write to it succeeds.
 pub const CASSANDRA_APART: usize = 4_096;
-/// A write request counts as slow after this multiple of the median latency. Other partitions then stop
-/// waiting for it.
+/// A write request counts as slow after this multiple of the median latency. It then no longer counts toward
+/// [`CASSANDRA_WRITE_REQUESTS`], so that it does not delay writes to other partitions.
 pub const CASSANDRA_LATE_MEDIANS: u32 = 3;
 /// A write request never counts as slow before this many milliseconds have passed.
 pub const CASSANDRA_LATE_MS: u64 = 5;

@@ -107,8 +107,8 @@ impl LocalCalls {
         }
     }
 
-    /// Submits an act without waiting. Later, `to` is called with `tag`: either with the act's result, or to
-    /// report that the worker ended without responding.
+    /// Submits an act without waiting. The sink `to` later receives `tag` and the act's result. If the worker
+    /// ends without responding, [`ReplySink::lost`] is called instead.
     ///
     /// # Errors
     /// The request was not enqueued. Nothing is then delivered to `to`.

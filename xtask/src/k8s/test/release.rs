@@ -199,7 +199,7 @@ impl Release {
 /// Removes the namespace if it exists.
 pub fn remove() -> anyhow::Result<()> {
     let mut delete = kubectl(&["delete", "namespace", NAMESPACE, "--ignore-not-found", "--timeout=120s"]);
-    step::run("no namespace of an earlier test", silent(&mut delete)).map(drop)
+    step::run("remove the namespace if it exists", silent(&mut delete)).map(drop)
 }
 
 fn taint() -> anyhow::Result<()> {

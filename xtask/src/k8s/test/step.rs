@@ -22,7 +22,7 @@ const HANG_TIME: Duration = Duration::from_secs(90);
 /// A fault or a maintenance operation that the test performs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 pub enum Step {
-    /// Rolling upgrade to a release with unknown events and messages
+    /// Rolling upgrade to a simulated later release, which adds new kinds of events and messages
     Upgrade,
     /// Roll back to this release, which then reads the newer data
     Rollback,
