@@ -115,7 +115,7 @@ impl Template {
     /// Builds the events of a conversation in which a customer writes, an agent accepts, and the two exchange
     /// messages. The session is then idle for months.
     fn new(center: &Center, now: Time, texts: u64) -> Result<Self> {
-        let service = center.services.get(SERVICE).context("the center has no service for this")?;
+        let service = center.services.get(SERVICE).context("the configuration has no service `async`")?;
         let queue = center.queues.get(&service.queue).context("the service has no queue")?;
         let masks = holdfast::masking::Masks::default();
         let rules = DecisionContext {

@@ -51,7 +51,7 @@ export function pages(names: readonly string[]): Plugin {
       }
       for (const name of names.flatMap((page) => OLDER[page] ?? [])) {
         if (bundle[`assets/${name}.js`])
-          this.error(`assets/${name}.js is what pages of the first release ask for: name the part otherwise`);
+          this.error(`assets/${name}.js is reserved for pages of the first release: rename the chunk`);
         this.emitFile({ type: "asset", fileName: `assets/${name}.js`, source: read("./older.js") });
       }
     },

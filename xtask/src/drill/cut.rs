@@ -28,7 +28,7 @@ pub enum From {
     Clients,
 }
 
-/// The rules that mark and drop the nodes' packets. They are removed on drop.
+/// A guard for the nftables rules that mark and block the nodes' packets. Dropping it removes the rules.
 pub struct Cuts {
     table: String,
     cleanup: Child,

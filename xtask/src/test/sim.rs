@@ -26,7 +26,7 @@ pub struct Args {
     /// Run only this seed and print its last events
     #[arg(long, conflicts_with_all = ["seeds", "minutes", "from", "mutations"])]
     seed: Option<u64>,
-    /// Disable each protocol rule in turn and count the seeds that detect it [default: 20 seeds]
+    /// Disable each protocol rule in turn and count the seeds that then fail [default: 20 seeds]
     #[arg(long, conflicts_with_all = ["minutes", "from"])]
     mutations: bool,
     /// Disable only this rule; --mutations prints the names

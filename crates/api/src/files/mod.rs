@@ -60,8 +60,8 @@ struct Admission {
     /// Whether this is a retry of an upload that the conversation already has. A retry does not count against
     /// the quota.
     repeats: bool,
-    /// Whether the upload must be rejected if a colleague has replied since the event that `NewFile::after`
-    /// names.
+    /// Whether the request set `unless_answered`. Such an upload is rejected if a colleague has replied after
+    /// `NewFile::after`, the last event that the sender saw.
     is_guarded: bool,
     /// Whether the file arrived on a channel such as email, possibly from a sender who is not a party.
     is_from_channel: bool,

@@ -22,8 +22,8 @@ use holdfast_store::store::rows::{ReadError, Rows, Slice, Table};
 /// Describes a request that may be a retry, so that the event of its earlier attempt can be found.
 pub struct Wanted<'a> {
     pub ask: &'a ActRequest,
-    /// The identities that the sender's events may have as their author. For example, an agent can appear as
-    /// a staff member, or as any party that the agent has been in this session.
+    /// The actors under which the sender's events may be stored. For example, an agent's event is stored
+    /// either under the agent's staff id, or under one of the agent's party ids in this session.
     pub authors: &'a [Actor],
 }
 

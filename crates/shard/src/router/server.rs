@@ -318,7 +318,7 @@ struct Over;
 /// The event that woke the task that serves a stream on the owner.
 enum Turn {
     Up((u64, Bytes)),
-    /// The result of the pending attach.
+    /// The worker responded to the pending attach, which is the request to subscribe this stream to events.
     Attached(Result<Seq, Missed>),
     Delivery(Delivery),
     /// The worker ended without responding to a request.

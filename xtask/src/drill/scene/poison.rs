@@ -26,7 +26,7 @@ struct Canary {
 impl Scene {
     /// Corrupts a new canary's journal, and repeatedly kills its owner.
     pub(super) fn poison(&mut self, round: &mut Round) -> anyhow::Result<()> {
-        let slot = self.cluster().plan.nodes.first().copied().context("a cluster has a node")?;
+        let slot = self.cluster().plan.nodes.first().copied().context("the cluster has no nodes")?;
         let canary = Canary::create(slot)?;
         let response = canary.send(slot, "before")?;
         ensure!(
@@ -36,9 +36,9 @@ impl Scene {
             response.1
         );
         let row = canary.poison(self)?;
-        let shard = shard(&canary.session).context("an id names a shard")?;
+        let shard = shard(&canary.session).context("the canary's session id is invalid")?;
         for _ in 0..TAKEOVERS {
-            let asked = self.cluster().plan.nodes.first().context("a node")?.ops();
+            let asked = self.cluster().plan.nodes.first().context("the cluster has no nodes")?.ops();
             let owner =
                 Owners::fetch(asked, &self.key)?.owner(shard).context("the shard should have an owner")?;
             self.cluster().node(owner)?.kill()?;
@@ -110,7 +110,7 @@ impl Canary {
         let rows = store.run(&read, Consistency::One)?;
         // A position is the epoch and the seq, eight bytes each. In hex, text order equals numeric order.
         let last = rows.iter().flatten().max().context("the canary has no journal")?;
-        let (epoch, seq) = last.split_at_checked(16).context("a position is 16 bytes")?;
+        let (epoch, seq) = last.split_at_checked(16).context("a position must be 16 bytes")?;
         let seq = u64::from_str_radix(seq, 16)?;
         let event = b"no event of any release";
         // The row starts with its version, 1, followed by a CBOR map. Key 0 holds the last seq that the

@@ -60,14 +60,14 @@ fn runtime(java: &Path, folder: &Path) -> anyhow::Result<PathBuf> {
     let settings = Command::new(java).args(["-XshowSettings:properties", "-version"]).output()?;
     let settings = String::from_utf8_lossy(&settings.stderr).into_owned();
     let home = settings.lines().find_map(|line| line.trim().strip_prefix("java.home = "));
-    let mut link = Command::new(Path::new(home.context("Java does not say where it is")?).join("bin/jlink"));
+    let mut link = Command::new(Path::new(home.context("Java does not report java.home")?).join("bin/jlink"));
     link.args(["--add-modules", MODULES, "--compress=2", "--strip-java-debug-attributes", "--no-man-pages"]);
     link.args(["--no-header-files", "--output"]).arg(folder);
     if folder.is_dir() {
         std::fs::remove_dir_all(folder)?;
     }
     std::fs::create_dir_all(folder.parent().unwrap_or(folder))?;
-    step::run("a small Java for Cassandra's image", &mut link)?;
+    step::run("a minimal Java runtime for Cassandra's image", &mut link)?;
     Ok(folder.to_owned())
 }
 
