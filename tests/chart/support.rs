@@ -64,8 +64,8 @@ impl Tools {
     }
 }
 
-/// Returns the Helm arguments of every shape. A shape is one example values file, or the default values,
-/// which need no arguments.
+/// Returns the Helm arguments of every shape. A shape is a set of chart values: either an example values file
+/// or the defaults. The argument list for the defaults is empty.
 pub fn shapes() -> Vec<Vec<String>> {
     let mut files: Vec<PathBuf> = std::fs::read_dir(chart().join("ci"))
         .expect("the folder ci")

@@ -43,7 +43,9 @@ fn check(tree: &Tree) -> Vec<String> {
     let files = tree.0.iter().filter(|file| !EXEMPT.iter().any(|path| file.path.starts_with(path)));
     let unknown = files.flat_map(|file| variable_names(&file.text).map(move |name| (file, name)));
     let unknown = unknown.filter(|(_, name)| !known(name));
-    unknown.map(|(file, name)| format!("{}: {name} is in no table of src/node/config", file.path)).collect()
+    unknown
+        .map(|(file, name)| format!("{}: {name} is not in KEYS or OTHERS (src/node/config)", file.path))
+        .collect()
 }
 
 #[test]

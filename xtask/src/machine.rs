@@ -29,7 +29,7 @@ pub fn note_load(report: &mut Report) -> anyhow::Result<()> {
     if !busy.is_empty() {
         let names: Vec<_> = busy.iter().take(4).map(|(ticks, name)| format!("{name} {ticks} %")).collect();
         report.note(format!(
-            "WARNING: other processes are using the CPU, so the results are too low: {}",
+            "WARNING: other processes are using the CPU, so the results may be worse than usual: {}",
             names.join(", ")
         ));
     }
@@ -99,7 +99,7 @@ pub fn busy() -> anyhow::Result<f64> {
     let text = std::fs::read_to_string("/proc/stat")?;
     let ticks: Vec<f64> =
         text.split_whitespace().skip(1).take(8).map_while(|tick| tick.parse().ok()).collect();
-    let [user, nice, system, _, _, hard, soft, _] = ticks[..] else { bail!("/proc/stat has no such line") };
+    let [user, nice, system, _, _, hard, soft, _] = ticks[..] else { bail!("/proc/stat has no CPU totals") };
     Ok((user + nice + system + hard + soft) / TICKS)
 }
 

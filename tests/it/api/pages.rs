@@ -57,7 +57,7 @@ async fn a_widget_gets_the_form_and_hours_of_a_service() {
     assert_eq!(show("nothing").await.code(), "no_service");
 }
 
-/// An export omits the keys that a release added unless they are set, so that the previous release can read
+/// An export includes a newly introduced key only if that key is set, so that the previous release can read
 /// the export.
 #[tokio::test]
 async fn a_configuration_without_new_keys_is_stored_and_exported_without_them() {

@@ -46,7 +46,7 @@ pub struct Args {
 enum What {
     /// Measure failover pauses while nodes are killed, frozen, restarted, added and removed
     Takeover(Takeover),
-    /// Lose, isolate and restore each of three sites, on links with a real delay; needs root
+    /// Fail, isolate and restore each of three sites, with network latency between them; needs root
     Site(site::Args),
     /// Verify messaging channels and event webhooks while nodes are killed and providers misbehave
     Channels(channels::Args),
@@ -110,7 +110,7 @@ pub struct Takeover {
     /// Measure the baseline before the fault in every Nth round
     #[arg(long, default_value_t = 5, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     quiet_every: u32,
-    /// For `upgrade`: the binary to upgrade to from --binary [default: a build that simulates a later
+    /// For `upgrade`: the newer binary, which replaces --binary [default: a build that simulates a later
     /// release]
     #[arg(long, value_name = "FILE")]
     later: Option<PathBuf>,

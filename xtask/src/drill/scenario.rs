@@ -11,7 +11,7 @@ pub enum Scenario {
     KillFollower,
     /// SIGKILL the Raft leader
     KillLeader,
-    /// SIGSTOP a node that owns sessions for ten seconds
+    /// SIGSTOP a node that owns sessions; resume it after ten seconds
     Stop,
     /// SIGKILL two of five nodes within 100 ms
     TwoInARow,
@@ -35,9 +35,9 @@ pub enum Scenario {
     AddressOwner,
     /// Behind a load balancer: SIGKILL the node that customers are connected to
     AddressEdge,
-    /// Behind a load balancer: SIGSTOP the node that customers are connected to for ten seconds
+    /// Behind a load balancer: SIGSTOP the customers' node for ten seconds
     AddressEdgeStop,
-    /// Behind a load balancer: isolate the node that customers are connected to for ten seconds
+    /// Behind a load balancer: isolate the customers' node for ten seconds
     AddressEdgeCut,
     /// SIGKILL a node with many clients (--crowd), few of which send (--talkers)
     Crowd,
@@ -169,7 +169,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_scenario_has_limits_and_only_slowdowns_limit_second_connections() {
+    fn every_scenario_has_limits_and_only_slowdowns_have_a_second_connection_limit() {
         for scenario in Scenario::value_variants() {
             let checks = checks(Suite::Takeover, &scenario.name()).unwrap();
             let is_limited = checks.iter().any(|check| matches!(check, Check::SecondConnections(_)));

@@ -49,7 +49,8 @@ pub struct Args {
     /// Number of agents
     #[arg(long, default_value_t = 20, value_name = "N")]
     agents: u32,
-    /// Public listener of a running node (repeatable); also pass --staff-url, and agent options after --
+    /// Public listener of a running node (repeatable). Requires --staff-url; pass the agent options after
+    /// `--`
     #[arg(long, value_name = "URL", requires = "staff_url")]
     url: Vec<String>,
     /// Staff listener of a running node (repeatable)
@@ -125,7 +126,7 @@ fn run_load(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<
     if !args.url.is_empty() {
         load.args(args.url.iter().flat_map(|url| ["--url", url]));
         load.args(args.staff_url.iter().flat_map(|url| ["--staff-url", url]));
-        eprintln!("--- play");
+        eprintln!("--- run the load");
         return Ok(load.args(&args.load).status().context("holdfast load cannot be run")?.code());
     }
     let store = store::Store::start(args.store.unwrap_or(store::Kind::Embedded), holdfast)?;
@@ -136,7 +137,7 @@ fn run_load(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<
     load.args(["--agents-prefix", center::PREFIX, "--agents-count", &args.agents.to_string()]);
     load.env("HOLDFAST_LOAD_PASSWORD", center::PASSWORD);
     if args.disturb.is_none() {
-        eprintln!("--- play");
+        eprintln!("--- run the load");
         return Ok(load.args(&args.load).status().context("holdfast load cannot be run")?.code());
     }
     let cluster =

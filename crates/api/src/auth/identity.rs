@@ -47,7 +47,8 @@ impl Claims {
 /// The contents of a signed identity that has been verified.
 pub struct Identity {
     pub subject: String,
-    /// Further identifiers, by their key in [`signed`].
+    /// The customer number, email address and phone number, if present, under the userdata keys that
+    /// [`signed`] defines.
     pub identifiers: BTreeMap<String, String>,
 }
 

@@ -87,8 +87,8 @@ pub struct Asked {
     pub id: MessageId,
     /// Whether accepting an offer subscribes the socket to its session.
     pub watch: bool,
-    /// When a supervisor follows an agent, the server joins that agent's conversations on the supervisor's
-    /// behalf. For such a join request, this is the followed agent, and the client gets no response.
+    /// The followed agent, if the server made this request to join that agent's conversation on behalf of a
+    /// supervisor. The client gets no response to such a request.
     pub follows: Option<AgentId>,
     /// A copy of the request, kept in case the session responds that the agent's capacity must be reserved
     /// first.

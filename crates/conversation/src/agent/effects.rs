@@ -29,9 +29,8 @@ pub enum AgentEffect {
     Gone,
     /// Send a message to a session until it responds.
     Tell { session: SessionId, message: FromAgent },
-    /// Occasionally ask a session that the agent has accepted whether it still needs its reservation of the
-    /// agent's capacity, so that a lost session cannot hold that capacity forever. Nothing waits for the
-    /// response.
+    /// Occasionally ask an accepted session whether it still needs its reservation. Otherwise a lost session
+    /// could hold the agent's capacity forever. Nothing waits for the response.
     Check { session: SessionId, message: FromAgent },
     /// Archive the `AgentDay` that has ended, and remove its journal. If the agent still has a reservation or
     /// a signed-in device, start the journal of the next day.

@@ -84,6 +84,7 @@ impl SessionRouter for SingleNodeRouter {
                 reply.give(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER }));
             }
             Err(Unsent::NotHere(ToSession::Act(_, _, reply))) => reply.give(Err(RequestError::Closing)),
+            // An `Unsent` error returns the original message, which is always `ToSession::Act` here.
             Err(_) => unreachable!("the message that was sent comes back"),
         }
     }

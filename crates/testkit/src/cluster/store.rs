@@ -1,5 +1,5 @@
-//! The store of a local cluster: an external Cassandra, or servers that are started for it. Only keyspaces
-//! with the prefix `holdfast_try_` are ever dropped.
+//! The store of a local cluster: either an existing Cassandra cluster, or Cassandra servers that this module
+//! starts. Only keyspaces with the prefix `holdfast_try_` are ever dropped.
 
 use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::path::Path;

@@ -17,9 +17,9 @@ use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scene::clock::{micros, unix};
 use crate::drill::silent::people::{Desk, Guest};
 
-/// The number of conversations and of client threads. Several threads are needed because a request may block
-/// during a takeover.
+/// The number of conversations.
 const SLEEPERS: usize = 120;
+/// The number of client threads. Several are needed because a request may block during a takeover.
 const THREADS: usize = 8;
 /// A session is unloaded after 30 idle seconds. The extra two seconds allow for writing the session to the
 /// store.

@@ -41,8 +41,8 @@ pub struct Round {
     pub settled: UnixMicros,
     /// How long a node may be silent before it is suspected, in milliseconds.
     pub suspect_after: f64,
-    /// How many second connections clients opened during the round because their node seemed to hang. `None`
-    /// if they were not counted.
+    /// How many times during the round a client opened a second connection because its node seemed to hang.
+    /// `None` if this was not counted.
     pub second_connections: Option<usize>,
     /// The metric series of the takeover phases, each with its increase during the round. A phase has two
     /// series: its total seconds and its count.

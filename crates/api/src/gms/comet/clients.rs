@@ -243,8 +243,8 @@ impl Client {
     }
 
     /// Records a poll, and returns whether the client may have lost messages. Once a client has started long
-    /// polling, it asks for an immediate response (`at_once`) only after a failed poll. Unless it uses
-    /// acknowledgements, the messages in the failed poll's response are no longer queued and cannot be
+    /// polling, it asks for an immediate response (`at_once`) only after a failed poll. If the client does
+    /// not use acknowledgements, the messages of that failed poll have already left the queue and cannot be
     /// resent.
     pub fn may_have_missed(&self, at_once: bool) -> bool {
         let mut waiting = self.waiting.lock();

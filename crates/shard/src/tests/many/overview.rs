@@ -22,7 +22,7 @@ async fn shows(member: &Member, what: &str, so: impl Fn(&Overview) -> bool) {
 }
 
 #[test]
-fn every_node_lists_all_waiting_customers_also_after_a_takeover() {
+fn every_node_lists_all_waiting_customers_before_and_after_a_takeover() {
     play(async {
         let (fleet, store, members) = fleet(&["a", "b", "c"]).await;
         let ids: Vec<_> = (0..12).map(session).collect();
