@@ -102,7 +102,7 @@ async fn connections_over_the_limit_are_rejected_and_existing_ones_work() {
     let node = Plan::new().set("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "50").start().await;
     let customer = Customer::create(&node, "support").await;
     let mut page = customer.socket(0).await.expect("a socket");
-    until("the first requests to be gone", || async { (open_connections(&node).await <= 1.0).then_some(()) })
+    until("only the WebSocket to be open", || async { (open_connections(&node).await <= 1.0).then_some(()) })
         .await;
     let mut idle = open(address(&node), 49).await;
     until("all connections to be accepted", || async {

@@ -130,12 +130,12 @@ metrics! {
         "Links to other nodes, by state: `connected`, `resetting`, `refused`, `unreachable`, `silent`, \
          `turned_away`.";
     PEER_HELLOS = Gauge "holdfast_peer_hellos" ["outcome"] "handshakes"
-        "Inbound: `welcomed`, `broken`, `crowded_out`; rejected: `secret`, `tls`, `named` (wrong node or \
-         version). Outbound: `dialed`, `refused_there`, `failed_there`.";
+        "Peer handshakes. Inbound: welcomed, broken, crowded_out, rejected for secret, tls, named (wrong \
+         node/version). Outbound: dialed, refused_there, failed_there.";
     EDGES = Gauge "holdfast_edges" [] "edges"
         "Edges (`serve --role edge`) connected to this node.";
     EDGE_DENIED = Counter "holdfast_edge_denied_total" ["what"] "requests"
-        "Edge requests denied by this node. `act` and `service` are normal; `who`, `agent`, `note`, \
+        "Edge requests this node denied, by type. `act` and `service` are normal; `who`, `agent`, `note`, \
          `queues`, `recovered` and `store` suggest a compromised edge.";
     NODES_HEARD = Gauge "holdfast_edge_nodes_heard" [] "nodes"
         "Nodes from which this edge receives heartbeats. 0 on a node, and on an edge that is turning \
@@ -158,8 +158,8 @@ metrics! {
         "Time that a live chat waited in a queue until an agent accepted it (`answered`), it ended \
          (`abandoned`) or it became a left message (`deferred`).";
     QUEUE_MESSAGES = Gauge "holdfast_queue_messages" ["queue"] "sessions"
-        "Emails and left messages that are waiting in the queue. During opening hours, omits chats that were \
-         deferred for lack of agents.";
+        "Emails and left messages that are waiting in the queue. A chat that became a left message for lack \
+         of agents is not counted during opening hours.";
     MESSAGE_WAITS = Counter "holdfast_message_waits_total" ["queue", "outcome"] "waits"
         "Ended waits of left messages and emails, by outcome: answered, abandoned.";
     LIVE_WAITS = Counter "holdfast_live_waits_total" ["queue", "result"] "waits"
@@ -206,7 +206,7 @@ metrics! {
     DELIVERIES_PENDING = Gauge "holdfast_deliveries_pending" ["kind", "name"] "targets"
         "Conversations on this node with events that are not yet delivered to this destination.";
     DELIVERY_OLDEST = Gauge "holdfast_delivery_oldest_timestamp_seconds" ["kind", "name"] "unix time"
-        "Since when the oldest pending delivery on this node has been due. 0 if none is pending.";
+        "Time at which the oldest pending delivery on this node became due. 0 if none is pending.";
     DELIVERY_FAILING = Gauge "holdfast_delivery_failing" ["kind", "name", "reason"] "0 or 1"
         "1 while a destination needs attention, by reason: circuit_open, credentials_rejected, \
          credentials_expiring, disconnected (an SMPP bind).";
@@ -251,7 +251,7 @@ metrics! {
     DECISIONS_DROPPED = Counter "holdfast_decisions_dropped_total" [] "entries"
         "Decisions that this node gave up writing to the decision log.";
     RESTORE_HELD = Gauge "holdfast_restore_held" [] "0 or 1"
-        "1 while deliveries and retention wait for their release after a restore.";
+        "1 while deliveries and retention are paused after a restore, until `holdfast store release` is run.";
     ENCRYPTION_KEYS = Gauge "holdfast_encryption_keys" [] "keys"
         "Keys that could open the store when this node started; 0 if the store is not encrypted.";
     ENCRYPTION_KEY_FAILING = Gauge "holdfast_encryption_key_failing" [] "0 or 1"
@@ -288,8 +288,8 @@ metrics! {
     LOOK_SECONDS = Histogram "holdfast_look_seconds" [] "seconds"
         "Latency of fence checks that found no fence; not recorded when the store responds synchronously.";
     LOOKS_SHARED = Counter "holdfast_looks_shared_total" [] "publications"
-        "Publications released by fence checks, one per session. Divide by the checks to get the batching \
-         factor.";
+        "Sessions whose events were published after a fence check, summed over all checks. Divide by the \
+         checks to get the batching factor.";
     STORE_COMMITS = Counter "holdfast_store_commits_total" [] "commits"
         "Group commits of the embedded store, one sync each.";
     STORE_ROWS = Counter "holdfast_store_rows_total" [] "rows"

@@ -161,6 +161,8 @@ fn sizes_are_checked_before_masking() {
     }
 }
 
+/// A text far above the size limit is not normalized. A text that is moderately above the limit is
+/// normalized, and passes the size check if that shortens it enough.
 #[test]
 fn normalization_skips_a_huge_text_but_can_shrink_a_long_text_to_fit() {
     let huge = Act::say("\r\n".repeat(limits::WIRE_BYTES), Audience::All);

@@ -77,6 +77,8 @@ fn a_lost_announcement_of_an_idle_agent_is_resent() {
     });
 }
 
+/// The node that owns the agent's journal dies before it handles the matchmaker's proposal. The agent must
+/// still get the offer, without waiting for the proposal to time out.
 #[test]
 fn a_proposal_lost_with_the_agents_owner_is_sent_to_the_new_owner() {
     play(async {
