@@ -195,6 +195,11 @@ impl Waits {
         self.turns.iter().any(|turn| turn.kind == TurnKind::Answer && turn.loss != Some(Loss::Withdrawn))
     }
 
+    /// Whether nobody has written, and no wait was inherited.
+    pub(super) fn is_unused(&self) -> bool {
+        self.turns.is_empty() && self.written_at.is_none() && !self.has_request
+    }
+
     /// Whether any request is remembered, answered or not.
     pub(super) fn remembers_request(&self) -> bool {
         self.turns.iter().any(Turn::is_request)

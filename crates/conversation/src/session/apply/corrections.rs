@@ -37,7 +37,8 @@ impl Session {
             LinkKind::MergedFrom if !self.merged_from().contains(&link.session.to_string()) => {
                 self.corrections.get_or_insert_default().merged_from.push(link.session.to_string());
             }
-            LinkKind::MergedFrom | LinkKind::ForwardAnswered | LinkKind::Reopens | LinkKind::Redirected => {}
+            LinkKind::Reopens => self.corrections.get_or_insert_default().is_reopened = true,
+            LinkKind::MergedFrom | LinkKind::ForwardAnswered | LinkKind::Redirected => {}
         }
         // As after a message, staff must see it before they snooze, complete or merge the conversation.
         if !matches!(link.kind, LinkKind::MergedInto | LinkKind::Reopens) {

@@ -94,6 +94,9 @@ impl Session {
         // stranded.
         let is_lost = |work: &&Work| self.has_customer() && self.party_of(&work.agent).is_none();
         let lost = self.line.work.as_ref().filter(is_lost);
+        if lost.is_some() && self.is_unknown_to_customer() {
+            return Some(Next::Close(CloseWhy::Empty));
+        }
         lost.map(|work| Next::Lose(work.clone())).or_else(|| self.requeue_for_configuration(rules))
     }
 

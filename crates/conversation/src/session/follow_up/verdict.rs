@@ -132,7 +132,8 @@ impl Session {
     /// Whether the pre-chat form holds a question that nobody has answered.
     fn is_form_open(&self, service: &Service, trust: Trust) -> bool {
         let bot = &self.follow_up.exchange.bot;
-        if self.waits.has_persons_answer() || self.waits.forgotten.0 > 0 {
+        // Reopening copies the form. If its question was still open, the wait is inherited instead.
+        if self.waits.has_persons_answer() || self.waits.forgotten.0 > 0 || self.is_reopened_silently() {
             false
         } else if !self.waits.has_answer(trust) || bot.answer == Some(BotAnswer::Missing) {
             self.has_form_question(service, |_| true)

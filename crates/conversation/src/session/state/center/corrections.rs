@@ -17,6 +17,9 @@ pub(crate) struct CorrectionState {
     /// Session ids, including those whose merge was interrupted.
     #[store(3)]
     pub(crate) merged_from: Vec<String>,
+    /// Whether staff reopened the previous conversation as this one, without a message.
+    #[store(4)]
+    pub(crate) is_reopened: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
@@ -31,6 +34,16 @@ pub(crate) struct Completion {
 }
 
 impl Session {
+    pub(crate) fn is_reopened_silently(&self) -> bool {
+        self.corrections.as_ref().is_some_and(|corrections| corrections.is_reopened)
+    }
+
+    /// Whether the customer does not know of this conversation, and waits for nothing in it. It then ends
+    /// without an automatic message.
+    pub(crate) fn is_unknown_to_customer(&self) -> bool {
+        self.is_reopened_silently() && self.waits.is_unused()
+    }
+
     /// The completion that can still be undone.
     pub(crate) fn completion(&self) -> Option<&Completion> {
         self.corrections.as_ref()?.completion.as_ref().filter(|_| self.phase == Phase::Online)

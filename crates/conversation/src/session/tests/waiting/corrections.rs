@@ -3,11 +3,12 @@
 use holdfast_base::types::{MessageId, Seq, SessionId, Time};
 
 use super::examples::{INBOX, played};
+use super::setup::Setup;
 use super::steps::Step::{
     self, Answer, Ask, Cancel, Deliver, Fail, FailLate, MergeIn, Snooze, Transfer, Undo,
 };
 use super::world::World;
-use crate::session::event::{Correction, EventKind, LinkKind, Linked, Merge};
+use crate::session::event::{Correction, Event, EventKind, HOUR, LinkKind, Linked, Merge};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Phase, Refusal, SPAM};
 
@@ -91,6 +92,19 @@ fn a_source_stays_open_unless_its_whole_wait_has_moved_and_no_link_has_followed(
     assert_eq!(decide(&world, read, merge(Some(since.plus(1)))), Err(Refusal::UnreadMessages));
     world.perform(MergeIn, 0);
     assert_eq!(decide(&world, read, merge(Some(since))), Err(Refusal::UnreadMessages));
+}
+
+#[test]
+fn a_reopened_conversation_in_which_nobody_writes_ends_without_a_message() {
+    for (channel, has_inbox) in [("mail", false), ("sms", false), ("sms", true)] {
+        let setup = Setup { channel: Some(channel), has_inbox, ..INBOX };
+        let mut world = played(setup, &[Step::Take, Answer, Deliver, Step::Complete, Step::Reopen]);
+        assert_eq!(world.earlier.len(), 1);
+        world.pass(2_000 * HOUR);
+        let is_message = |event: &Event| matches!(event.what, EventKind::Message { .. });
+        assert!(!world.play.events.iter().any(is_message), "{}", world.play.transcript());
+        assert!(world.play.session.head().open_follow_up().is_none() && world.play.session.queue().is_none());
+    }
 }
 
 #[test]

@@ -261,7 +261,9 @@ impl World {
         let is_removed = self.play.events.iter().any(|event| {
             matches!(event.what, EventKind::Left { party: PartyId(1), reason: LeaveReason::Removed, .. })
         });
-        if !self.receive(ChannelEvent { referenced, ..self.channel_event(kind) }) || is_removed {
+        if !self.receive(ChannelEvent { referenced, ..self.channel_event(kind) })
+            || is_removed && step == Step::Edit
+        {
             return;
         }
         let key = (self.earlier.len(), seq);
